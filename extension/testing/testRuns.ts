@@ -22,6 +22,7 @@ import {
 } from 'vscode'
 import { appendTo, getOrMake } from '../../server/common/wire/collections.js'
 import { coverageOf, placesOfTrace } from '../../server/common/wire/editor/messages.js'
+import { outcomeOf } from '../../server/common/wire/outcome.js'
 import type { CheckReport } from '../../server/common/wire/report.js'
 import { scopeNotes } from '../../server/common/wire/scope.js'
 import { verdictText } from '../../server/common/wire/trace/reason.js'
@@ -246,7 +247,7 @@ const childrenOf = ({ children }: TestItem): TestItem[] => Array.from(children, 
 
 const summaryOf = ({ protocol, properties, statistics }: CheckReport): string =>
   `${protocol}: ${Object.entries(properties)
-    .map(([name, property]) => [`${name} ${property.verdict}`, ...scopeNotes(property)].join(' · '))
+    .map(([name, property]) => [`${name} ${outcomeOf(property)}`, ...scopeNotes(property)].join(' · '))
     .join(', ')} (${statistics.distinct} ${statistics.distinct === 1 ? 'state' : 'states'})`
 
 /**
@@ -260,8 +261,9 @@ async function messageOf(
   name: string,
   item: TestItem,
 ): Promise<TestMessage> {
-  const { verdict, expected, trace } = report.properties[name]
-  const text = verdictText(report.properties[name])
+  const property = report.properties[name]
+  const { expected, trace } = property
+  const text = verdictText(property)
   const explanations = [trace?.reason ?? trace?.text, trace?.explanation?.text].filter(
     (each) => each !== undefined && !text.includes(each),
   )
@@ -269,7 +271,7 @@ async function messageOf(
   // VS Code shows the expected and actual output instead of the message, so set them only if there is no trace to show.
   if (!trace) {
     message.expectedOutput = expected ?? 'holds'
-    message.actualOutput = verdict
+    message.actualOutput = [outcomeOf(property), ...scopeNotes({ notes: property.notes })].join(' · ')
   }
   if (item.uri && item.range) message.location = new Location(item.uri, item.range)
   if (trace) message.stackTrace = await framesOf(server, cell, report.protocol, trace)

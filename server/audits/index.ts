@@ -9,7 +9,7 @@ import { advice } from './advice/advice.js'
 import type { SizeAdvisor } from './advice/sizeAdvisor.js'
 import { assumptions } from './assumptions.js'
 import { defaults } from './defaults.js'
-import { readCoverage } from './vacuity/searched.js'
+import { coverageAudit } from './vacuity/searched.js'
 import { seekTraps } from './vacuity/traps.js'
 import { Vacuity } from './vacuity/vacuity.js'
 import { untestedByCheck } from './vacuity/withUntested.js'
@@ -20,7 +20,7 @@ import { untestedByCheck } from './vacuity/withUntested.js'
  * @param isRead will anybody read more than the verdicts?
  */
 export const auditsOf = (protocol: Protocol, isRead: boolean): SearchingAudit[] => [
-  { read: readCoverage },
+  coverageAudit(protocol, isRead),
   assumptions,
   ...[hooks.auditOf?.(protocol) ?? []].flat(),
   livingKeys(),

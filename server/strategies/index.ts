@@ -62,7 +62,7 @@ const inTicks: Purpose['rules'] = [
   'anyMessages', // Searches for any number of messages.
   'fewMishaps', // All runs in which little goes wrong.
   'randomRuns',
-  lookBeyondBound, // A property holds, but the bound has cut states: probe for a violation a little beyond it.
+  lookBeyondBound, // A step out of the bound may violate a property: probe for its run.
   noteMessageBound, // No search: say which verdicts still depend on a bound on messages.
 ]
 const inRealTime: Purpose['rules'] = [

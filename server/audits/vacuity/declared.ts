@@ -1,32 +1,28 @@
 /** What the code of a protocol shows to be untested: a property that cannot fail. */
-import type { AnyStateMachine } from 'xstate'
-import { idsByRole, type NodeId, type Protocol } from '../../../protocols/model/index.js'
-import { isOneList } from '../../../protocols/model/roles/oneOf.js'
 import { unlessThrown } from '../../common/wire/errors.js'
 import type { Untested } from '../../common/wire/untested.js'
-import { writesOutside } from '../../engine/code/effects/reader.js'
 import { type AnyFunction, nodesIn } from '../../engine/code/functions.js'
 import { type AnyNode, childrenOf, descendantsOf, memberOf, nameOf } from '../../engine/code/syntax.js'
-import { pure, stateNodes } from '../../engine/confinement/index.js'
+import { pure } from '../../engine/confinement/index.js'
 import type { KnownProperty } from '../../engine/properties/index.js'
-import { monitorTags, watchObject } from '../../engine/semantics/index.js'
+import { functionsReachedBy, watchObject } from '../../engine/semantics/index.js'
 import { functionsOf } from '../../engine/traces/index.js'
 
-export function slipsIn(property: KnownProperty): Untested[] {
-  const own = functionsOf(property).map(([, each]) => each)
-  const all = 'spec' in property && 'apply' in property.spec ? [property.spec.apply] : own
-  return [
-    ...(all.some((each) => writesOutside(each)) ? [{ kind: 'remembers' } as const] : []),
-    ...(demandsOf(property).some(isTrueUnread) ? [{ kind: 'constant' } as const] : []),
-    ...(property.kind === 'monitor' && !canFail(property.machine) ? [{ kind: 'noViolation' } as const] : []),
-    ...own.flatMap(slipsInCallbacks),
-  ]
-}
+export const idleCodeOf = (property: KnownProperty): Untested[] => [
+  ...(demandsOf(property).some(isTrueUnread) ? [{ kind: 'constant' } as const] : []),
+  ...functionsOf(property)
+    .flatMap(([, own]) => nodesIn(own))
+    .filter(comparesItself)
+    .map((node): Untested => ({ kind: 'selfComparison', name: descendantsOf(node).map(nameOf).find(Boolean) ?? '' })),
+  ...callbacksOf(property)
+    .filter(isIgnored)
+    .map(({ method }): Untested => ({ kind: 'ignoredResult', method })),
+]
 
-function canFail({ root }: AnyStateMachine): boolean {
-  const tags = stateNodes(root).flatMap((node) => node.tags)
-  const isMisspelt = tags.some((tag) => /^violat/i.test(tag))
-  return tags.includes(monitorTags.violation) || (tags.includes(monitorTags.pending) && !isMisspelt)
+/** The functions of a property, and the user's helpers that they call. */
+export function userCodeOf(property: KnownProperty): AnyFunction[] {
+  const own = functionsOf(property).map(([, each]): AnyFunction => each)
+  return [...new Set([...own, ...functionsReachedBy(own)])]
 }
 
 type Demand = (...args: never[]) => unknown
@@ -52,40 +48,42 @@ function isTrueUnread(demand: Demand): boolean {
   return unlessThrown(() => Boolean(pure(() => demand(argument(), argument(), argument()))) && !isRead) ?? false
 }
 
-export function listsAsInputs(protocol: Protocol): Untested[] {
-  const byRole = idsByRole(protocol)
-  return Object.entries(protocol.nodes).flatMap(([role, { input }]) => {
-    const hasList = (id: NodeId) => {
-      const peers = byRole[role].filter((other) => other !== id)
-      return isOneList(input?.(id, peers, byRole))
-    }
-    return byRole[role].some(hasList) ? { kind: 'listAsInput', role } : []
-  })
-}
-
 // Slips that the source of a property shows, and that make a test always true or always false.
 
 const testing = ['filter', 'some', 'every', 'find', 'findIndex', 'findLast', 'findLastIndex']
 const listing = ['filter', 'map', 'flatMap']
 
-function slipsInCallbacks(value: AnyFunction): Untested[] {
-  const nodes = nodesIn(value)
+/** A function that is written as the first argument of a method. */
+interface Callback {
+  readonly method: string
+  readonly body: AnyNode
+  readonly results: readonly AnyNode[]
+  /** Does anything use the result of the method? */
+  readonly isUsed: boolean
+}
+
+export function callbacksOf(property: KnownProperty): Callback[] {
+  const nodes = userCodeOf(property).flatMap((each) => nodesIn(each))
   const unused = new Set(nodes.flatMap((node) => (node.type === 'ExpressionStatement' ? node.expression : [])))
-  return nodes.flatMap((node): Untested[] => {
-    if (comparesItself(node))
-      return [{ kind: 'selfComparison', name: descendantsOf(node).map(nameOf).find(Boolean) ?? '' }]
+  return nodes.flatMap((node) => {
     const callback = node.type === 'CallExpression' && node.arguments[0]
     if (!callback || !isFunction(callback)) return []
-    const method = methodOf(node)
     const { body } = callback
     const results = body.type === 'BlockStatement' ? returnedIn(body) : [body]
-    if (method === 'forEach')
-      return body.type === 'BlockStatement' && results.some(isFalse) ? [{ kind: 'ignoredResult', method }] : []
-    if (unused.has(node) || !(testing.includes(method) || listing.includes(method))) return []
-    if (results.length === 0) return [{ kind: 'noResult', method }]
-    const isList = testing.includes(method) && results.every((result) => listing.includes(methodOf(result)))
-    return isList ? [{ kind: 'ignoredResult', method }] : []
+    return { method: methodOf(node), body, results, isUsed: !unused.has(node) }
   })
+}
+
+export const isTestOrList = ({ method, isUsed }: Callback): boolean =>
+  isUsed && (testing.includes(method) || listing.includes(method))
+
+/** `forEach` drops a result, and a list counts as true even if it is empty. */
+function isIgnored({ method, body, results, isUsed }: Callback): boolean {
+  // Beside a statement with an effect, `return false` may be meant as `continue`.
+  if (method === 'forEach')
+    return results.some(isFalse) && !descendantsOf(body).some(({ type }) => type === 'ExpressionStatement')
+  const isTest = isUsed && testing.includes(method) && results.length > 0
+  return isTest && results.every((result) => listing.includes(methodOf(result)))
 }
 
 const isFunction = (node: AnyNode) => node.type === 'ArrowFunctionExpression' || node.type === 'FunctionExpression'

@@ -4,12 +4,11 @@ import { kindOf } from '../../engine/code/nodeKind.js'
 import { type AnyTransition, stateNodes } from '../../engine/confinement/index.js'
 import { type Model, snapshotKey, transitionId } from '../../engine/semantics/index.js'
 
-export function idleTimers({ localStates, values, envelopes }: Model): Untested[] {
+export function idleTimers({ localStates, values }: Model): Untested[] {
   const keyOf = (local: number) => {
     const { snapshot } = localStates.all[local]
     return snapshot && snapshotKey(snapshot, values).key
   }
-  const senders = new Set(envelopes.all.map(({ from }) => from))
   const isIdle = new Map<AnyTransition, boolean>()
   for (const { local, envelope, step } of localStates.origins()) {
     if (envelope !== undefined) continue
@@ -17,9 +16,8 @@ export function idleTimers({ localStates, values, envelopes }: Model): Untested[
     for (const transition of transitions) {
       if (isIdle.get(transition) === false) continue
       const isAlone = transitions.length === 1 && sent.length + observed.length === 0
-      // A node that never sends has nothing to retry, so a timer that restarts itself is just its clock.
-      const restarts = transition.reenter && senders.has(localStates.all[local].node) ? 1 : 0
-      const isQuiet = isAlone && timers.put.length <= restarts && isTimer(transition)
+      // In a state that starts nothing, there is nothing to retry.
+      const isQuiet = isAlone && timers.put.length === 0 && isTimer(transition) && startsWork(transition.source)
       // Counting an attempt does not make it.
       isIdle.set(
         transition,

@@ -12,7 +12,7 @@ import { stringOf } from '../../engine/code/syntax.js'
 import { pure, tryBriefly } from '../../engine/confinement/index.js'
 import { baselineOf, type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
 import { functionsReachedBy, type Model } from '../../engine/semantics/index.js'
-import { firstStatesOf, keysReadBy, mayWriteKey, raised, valueAt, withRaised } from './keys.js'
+import { firstStatesOf, type Key, keysReadBy, mayWriteKey, raised, valueAt, withRaised } from './keys.js'
 import type { Premise } from './premises.js'
 import { sampleStates } from './watchReads.js'
 
@@ -37,7 +37,10 @@ export function ingredientsOf(property: KnownProperty, model: Model): Premise[] 
   const entries = emptyKeysOf(property, model).filter((each) =>
     verdictsWith(each, 1, property, model).some((holds) => holds !== false),
   )
-  return [...states, ...entries].map(({ text, absence, role, isIn }) => ({
+  const missing = [...states, ...entries]
+  // If the nodes' own states could combine into a violation, the property has tested that they never do.
+  if (missing.length === 0 || verdictsWith(missing[0], 0, property, model).includes(false)) return []
+  return missing.map(({ text, absence, role, isIn }) => ({
     text,
     absence,
     goal: { kind: 'reachable', predicate: (state: State) => state[role].some((node) => node.up && isIn(node)) },
@@ -81,20 +84,29 @@ const unenteredStatesOf = (property: KnownProperty, { protocol, coverage, nodes 
   })
 
 /** Only those that the machine's own code would fill, and no `catch`. A store has tables that are only looked up. */
-const emptyKeysOf = (property: KnownProperty, model: Model): Ingredient[] =>
-  keysReadBy(property, model).keys.flatMap(({ role, path }): Ingredient | [] => {
-    const firstValues = firstStatesOf(role, model).map(({ context }) => valueAt(context, path))
-    if (firstValues.some((value) => typeof value === 'boolean' || raised(value) === undefined)) return []
-    const [name, empty] = [path.join('.'), valueText(firstValues[0])]
-    const isIn = ({ context }: Node) => valueText(valueAt(context, path)) !== empty
+function emptyKeysOf(property: KnownProperty, model: Model): Ingredient[] {
+  const { keys } = keysReadBy(property, model)
+  const firstValuesOf = ({ role, path }: Key) => firstStatesOf(role, model).map(({ context }) => valueAt(context, path))
+  const changeOf = (key: Key) => {
+    const first = firstValuesOf(key).map(valueText)
+    return ({ context }: Node) => !first.includes(valueText(valueAt(context, key.path)))
+  }
+  return keys.flatMap(({ role, path }): Ingredient | [] => {
+    if (firstValuesOf({ role, path }).some((value) => typeof value === 'boolean' || raised(value) === undefined))
+      return []
+    const [name, isIn] = [path.join('.'), changeOf({ role, path })]
     const { machine } = model.protocol.nodes[role]
-    // Roles may divide the work of one machine between them.
-    const alike = model.nodes.filter((node) => model.protocol.nodes[node.role].machine === machine)
-    if (path[0] === 'tables' || alike.some(({ role }) => occursIn(model, { role, isIn }))) return []
+    // Roles may divide the work of one machine between them, and the same code may read `a.backup` and `b.backup`.
+    const alike = [
+      ...model.nodes.flatMap(({ role }) => (model.protocol.nodes[role].machine === machine ? { role, path } : [])),
+      ...keys.filter((other) => other.role === role && other.path.at(-1) === path.at(-1)),
+    ]
+    if (path[0] === 'tables' || alike.some((key) => occursIn(model, { role: key.role, isIn: changeOf(key) }))) return []
     if (!mayWriteKey(machine, path[0]) || kindOf(machine).isWrittenOnError?.(model.protocol, { role, path })) return []
     const addTo = (node: Node) => (isIn(node) ? {} : { context: withRaised(node.context, path) as object })
     return { role, text: `${name} changes`, absence: { kind: 'unchangedKey', name }, isIn, addTo }
   })
+}
 
 /** Could the state help to violate the property, and does no property forbid it from the start? */
 function isNeeded(state: Ingredient, property: KnownProperty, model: Model): boolean {

@@ -2,7 +2,8 @@
 import type { AnyStateMachine } from 'xstate'
 import { otherNames } from '../../../protocols/model/fairness.js'
 import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
-import { nearest } from '../../../protocols/model/validation/nearest.js'
+import { distinctBy } from '../../common/wire/collections.js'
+import { unlessThrown } from '../../common/wire/errors.js'
 import type { Untested } from '../../common/wire/untested.js'
 import { sourceOf } from '../../engine/code/functions.js'
 import { pure } from '../../engine/confinement/index.js'
@@ -14,7 +15,7 @@ export function untestedOf(name: string, property: KnownProperty, search: Search
   const { model } = search
   return [
     ...(property.ofOperations ? ofHistory(model) : []),
-    ...(property.kind === 'monitor' ? ofMonitor(property.machine, search) : []),
+    ...(property.kind === 'monitor' ? ofMonitor(name, property.machine, search) : []),
     ...(property.demand ? idleFairness(property, model) : []),
     ...(asksForDuplicates(property, model) ? [{ kind: 'noDuplicateStep' } as const] : []),
     ...(property.kind === 'noDeadlock' ? restlessTimers(model) : []),
@@ -60,23 +61,50 @@ function byzantineRoles(property: KnownProperty, { nodes, protocol }: Model): Un
   return roles.flatMap((name) => (members?.has(name) ? { kind: 'idleNode', name } : []))
 }
 
-/** A role that takes no part matters if the property reads it and it never moves, or if `with` has misspelt its name. */
+/** A property cannot fail if all roles that it reads take no part: they never move, and no message concerns them. */
 function loneRoles(property: KnownProperty, { nodes, envelopes, localStates, protocol }: Model): Untested[] {
   const talking = new Set(envelopes.all.flatMap(({ from, to }) => [nodes[from].role, nodes[to].role]))
   const moves = (role: string) =>
     localStates.all.filter(({ node, up }) => up && nodes[node].role === role).length > (protocol.nodes[role].count ?? 1)
-  return Object.keys(protocol.nodes)
-    .filter((role) => talking.size > 0 && !talking.has(role))
-    .filter((role) => nearest(role, [...talking], 1) || (!moves(role) && membersReadBy([property]).has(role)))
-    .map((role) => ({ kind: 'loneRole', role }))
+  const roles = Object.keys(protocol.nodes)
+  const idle = roles.filter((role) => talking.size > 0 && !talking.has(role) && !moves(role))
+  if (idle.length === 0) return []
+  const members = membersReadBy([property])
+  const read = roles.filter((role) => members.has(role))
+  return read.every((role) => idle.includes(role)) ? read.map((role) => ({ kind: 'loneRole', role })) : []
 }
 
-function ofMonitor(monitor: AnyStateMachine, { model, successors }: Search): Untested[] {
+/** With more nodes that emit as they start, their orders are too many to compare. */
+const maxStartsCompared = 12
+
+/** All nodes start in the initial state, in one order. Would another one leave a monitor in another state? */
+function isOrderOfStartsSeen(name: string, { model: { observers }, successors }: Search): boolean {
+  const monitor = observers.all.findIndex(({ property }) => property === name)
+  const isSeenIn = (starts: readonly number[]): boolean => {
+    if (starts.length > maxStartsCompared) return true
+    // By the subset of the nodes that have started, as bits: the states that its orders lead to.
+    const after = [new Set([observers.all[monitor].initial])]
+    for (let subset = 1; subset < 2 ** starts.length; subset++) {
+      const byLast = starts.flatMap((observed, last) =>
+        subset & (1 << last)
+          ? [...after[subset ^ (1 << last)]].map((at) => observers.after(monitor, at, observed))
+          : [],
+      )
+      after.push(new Set(byLast))
+      if (after[subset].size > maxStartsCompared) return true
+    }
+    return after.at(-1)!.size > 1
+  }
+  const observedAt = (start: number) => successors.initialise(start).flatMap(({ observations }) => observations || [])
+  const all = pure(() => distinctBy(successors.starts.map(observedAt)))
+  // The monitor may fail in an order that it does not expect.
+  return all.some((starts) => starts.length > 1 && (unlessThrown(() => pure(() => isSeenIn(starts))) ?? true))
+}
+
+function ofMonitor(name: string, monitor: AnyStateMachine, search: Search): Untested[] {
+  const { model } = search
   const awaited = eventsOf(monitor)
-  const starting = pure(() => successors.initialise()).filter(({ observed }) =>
-    observed.some(({ type }) => awaited?.includes(type) ?? true),
-  )
-  const found: Untested[] = starting.length > 1 ? [{ kind: 'orderedStarts' }] : []
+  const found: Untested[] = isOrderOfStartsSeen(name, search) ? [{ kind: 'orderedStarts' }] : []
   if (model.protocol.faults.crash?.max && awaited?.some((type) => type.startsWith('effect.')))
     found.push({ kind: 'atomicEffects' })
   return found

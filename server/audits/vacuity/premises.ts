@@ -19,11 +19,31 @@ export interface Premise {
   readonly absence: Untested
   /** A property that has a run if and only if the premise occurs. Without one, only its own property's search can tell. */
   readonly goal?: Property<never>
+  /** Set if only one operand of a conjunction needs it. */
+  readonly conjunct?: Conjunct | undefined
   /** Yields often. @returns `undefined` if this search cannot tell */
   occursIn(search: Search, isComplete: boolean): Generator<void, boolean | undefined>
 }
 
+/** The operand number `index` of `count`, in the conjunction that is the sub-expression `of`. */
+interface Conjunct {
+  readonly of: number
+  readonly index: number
+  readonly count: number
+}
+
 type Condition = (state: never) => boolean
+
+interface NamedCondition extends Pick<Premise, 'text' | 'conjunct'> {
+  readonly condition: Condition
+}
+
+/** Of the premises that never occur, those that leave the whole property untested. One tested operand tests `a && b`. */
+export const decisiveAmong = (unmet: readonly Premise[]): Premise[] =>
+  unmet.filter(({ conjunct: own }) => {
+    const untested = unmet.flatMap(({ conjunct }) => (conjunct && conjunct.of === own?.of ? conjunct.index : []))
+    return !own || new Set(untested).size === own.count
+  })
 
 /** Of a search that is not complete, only so many states are examined. */
 const maxPartialStates = 100_000
@@ -45,7 +65,10 @@ export function premisesOf(name: string, property: KnownProperty): Premise[] {
 }
 
 function ofConditions(name: string, property: KnownProperty): Premise[] {
-  return conditionsOf(property).map(({ text, condition }) => occurrenceOf(name, property, text, condition))
+  return conditionsOf(property).map(({ text, condition, conjunct }) => ({
+    ...occurrenceOf(name, property, text, condition),
+    conjunct,
+  }))
 }
 
 type StateTest = Pick<StatePredicate, 'at' | 'knownValue'>
@@ -146,13 +169,14 @@ export function* excusedRunIn(property: object, search: Search): Generator<void,
   return found.get([...found.keys()].sort()[0])
 }
 
-function conditionsOf(property: KnownProperty): { readonly text: string; readonly condition: Condition }[] {
+function conditionsOf(property: KnownProperty): NamedCondition[] {
   const baseline = baselineOf([property])
   if (baseline) return [baseline.premise]
   // A condition puts a `forEach` to the test if it is true for some instance.
   if (property.instances)
     return [...groupBy(instancesOf(property).flatMap(conditionsOf), ({ text }) => text)].map(([text, all]) => ({
       text,
+      conjunct: all[0].conjunct,
       condition: (state) => all.some(({ condition }) => condition(state)),
     }))
   if (property.kind === 'converges') {
@@ -168,7 +192,7 @@ function conditionsOf(property: KnownProperty): { readonly text: string; readonl
 }
 
 /** The conditions in `!p || q`, `p ? q : true`, `list.every(q)` and `if (!p) return true`. Empty if the source of the function is not known. */
-function implications(predicate: Condition): { text: string; condition: Condition }[] {
+function implications(predicate: Condition): NamedCondition[] {
   const instrumented = instrumentedOf(predicate)
   if (!instrumented) return []
   const { rows } = instrumented
@@ -181,23 +205,41 @@ function implications(predicate: Condition): { text: string; condition: Conditio
       return isElseTrue ? parts.filter((each) => rows[each].slot === 'condition') : []
     }),
   )
-  const when = (text: string, isMet: IsMet) => ({ text, condition: sometimes(instrumented, isMet) })
+  const when = (at: number, text: string, isMet: IsMet): NamedCondition => ({
+    text,
+    condition: sometimes(instrumented, isMet),
+    conjunct: conjunctAt(rows, at),
+  })
   const results = [...rows.keys()].filter((row) => rows[row].result && rows[row].owner < 0)
   const hasExits = results.length > 1 && results.slice(0, -1).every((row) => rows[row].text === 'true')
   const exits = rows.flatMap(({ slot, parent, text }) => (slot === 'condition' && parent < 0 ? text : []))
   const noExit = exits.length === results.length - 1 ? `!(${exits.join(' || ')})` : 'no early `return` is taken'
   return [
-    ...[...asked].map((wanted) => when(rows[wanted].text, (row, value) => row === wanted && Boolean(value))),
+    ...[...asked].map((wanted) => when(wanted, rows[wanted].text, (row, value) => row === wanted && Boolean(value))),
     ...rows.flatMap(({ kind, text, owner }, call) =>
       kind === 'every' && owner < 0 && rows.some((each) => each.owner === call)
-        ? when(`${text.split(/\s*\.every\(/)[0]} has an item`, (row) => rows[row].owner === call)
+        ? when(call, `${text.split(/\s*\.every\(/)[0]} has an item`, (row) => rows[row].owner === call)
         : [],
     ),
     ...countedIn(rows).map((list) =>
-      when(`${rows[list].text} has an item`, (row, value) => row === list && Object(value).length > 0),
+      when(list, `${rows[list].text} has an item`, (row, value) => row === list && Object(value).length > 0),
     ),
-    ...(hasExits && rows[results.at(-1)!].text !== 'false' ? [when(noExit, (row) => row === results.at(-1))] : []),
+    ...(hasExits && rows[results.at(-1)!].text !== 'false'
+      ? [when(results.at(-1)!, noExit, (row) => row === results.at(-1))]
+      : []),
   ]
+}
+
+/** The operand of the outermost `&&` that contains a sub-expression. */
+function conjunctAt(rows: Instrumented['rows'], row: number): Conjunct | undefined {
+  const chain = [row]
+  for (let at = row; at >= 0; chain.unshift(at)) at = rows[at].parent >= 0 ? rows[at].parent : rows[at].owner
+  const of = chain.slice(0, -1).find((at) => rows[at]?.kind === 'and')
+  if (of === undefined) return undefined
+  const operandsOf = (at: number): number[] =>
+    rows[at].kind === 'and' ? [...rows.keys()].filter((each) => rows[each].parent === at).flatMap(operandsOf) : [at]
+  const operands = operandsOf(of)
+  return { of, index: operands.findIndex((each) => chain.includes(each)), count: operands.length }
 }
 
 /** The filters in `filter(p).length <= 1`, where one item is allowed. States are left to `ingredientsOf`. */

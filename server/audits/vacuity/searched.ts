@@ -1,19 +1,51 @@
 /** What the tables of a search show to be untested. They hold at least all that has happened, so nothing is made up. */
+import type { Protocol } from '../../../protocols/model/index.js'
 import type { Untested } from '../../common/wire/untested.js'
-import type { FinishedSearch, SearchNotes } from '../../engine/checker/audit.js'
+import type { Audit, FinishedSearch, SearchNotes } from '../../engine/checker/audit.js'
+import { propertiesOf } from '../../engine/properties/index.js'
 import { impossibleFaultsIn } from '../assumptions.js'
 import { actorWarnings, timerWarnings } from './actorWarnings.js'
 import { coverageOf } from './exercised.js'
 import { MissingNames } from './missingNames.js'
 import { untestedOf } from './ofProperty.js'
+import { Slips } from './slips.js'
 import { untestedAround, untestedByNodes } from './surroundings.js'
 
-export function readCoverage(finished: FinishedSearch): SearchNotes {
+/** @param isRead will anybody read more than the verdicts? */
+export function coverageAudit(protocol: Protocol, isRead: boolean): Audit {
+  const slips = new Slips(protocol)
+  /** The properties that are unknown need only one look for slips. */
+  const unread = new Set(isRead ? Object.keys(protocol.properties) : [])
+  return {
+    read(finished) {
+      const { model } = finished.search
+      // A name that the machines of another version lack is no slip of this one.
+      const isOwn = Object.entries(protocol.nodes).every(
+        ([role, { machine }]) => model.protocol.nodes[role]?.machine === machine,
+      )
+      const missing = new MissingNames(model, isOwn ? slips : new Slips(model.protocol))
+      const notes = readCoverage(finished, missing)
+      return {
+        ...notes,
+        annotate(report) {
+          for (const [name, property] of isOwn ? propertiesOf(model.protocol) : [])
+            if (report.properties[name].verdict === 'unknown' && unread.delete(name)) missing.of(name, property)
+          return notes.annotate(report)
+        },
+      }
+    },
+    conclude(report) {
+      slips.refuse(report)
+      return report
+    },
+  }
+}
+
+function readCoverage(finished: FinishedSearch, missing: MissingNames): Required<SearchNotes> {
   const { search, options, isComplete } = finished
   const { model } = search
   const impossible = impossibleFaultsIn(finished)
   const ofNodes = untestedByNodes(model)
-  const missing = new MissingNames(model)
   let around: Untested[] | undefined
   return {
     untested: (name, property) => [

@@ -13,7 +13,9 @@ import { isImplied, type KnownProperty, propertiesOf } from '../../engine/proper
 import type { CheckOptions, Search } from '../../engine/search/index.js'
 import { firstRange, type Model, mayHit } from '../../engine/semantics/index.js'
 import { unchangedFirstContexts, untestedActors } from './actors.js'
+import { gapsOf } from './exercised.js'
 import { idleTimers } from './idleTimers.js'
+import { meantBy } from './slips.js'
 
 export function untestedAround(
   search: Search,
@@ -99,7 +101,8 @@ function hiddenErrors(search: Search): Untested[] {
   return [...roles].sort().map((role) => ({ kind: 'hiddenError', role }))
 }
 
-function lostMessages({ nodes, envelopes, protocol }: Model): Untested[] {
+function lostMessages(model: Model): Untested[] {
+  const { nodes, envelopes, protocol } = model
   // An actor may listen to the messages of its node, or wait for one as the answer to a call.
   const known = new Map(
     knownActors(protocol, nodes).map(({ role, logics }) => [
@@ -118,7 +121,14 @@ function lostMessages({ nodes, envelopes, protocol }: Model): Untested[] {
         (envelopes.arrives(from, to) && (isAnswer || (known.get(nodes[to].role)?.includes(type) ?? true))),
     )
   }
-  return [...isTaken.keys()].sort().flatMap((name) => (isTaken.get(name) ? [] : { kind: 'lostMessage', name }))
+  const lost = [...isTaken.keys()].sort().filter((name) => !isTaken.get(name))
+  const unsent = lost.length > 0 ? gapsOf(model).unsentMessages : []
+  return lost.map((name) => {
+    const receivers = envelopes.all.filter(({ event }) => event.type === name).map(({ to }) => nodes[to].role)
+    const awaited = unsent.filter((type) => receivers.some((role) => known.get(role)?.includes(type)))
+    if (awaited.length === 0) return { kind: 'lostMessage', name }
+    return { kind: 'unmatchedMessage', name, awaited: meantBy(name, awaited) ?? awaited[0] }
+  })
 }
 
 function idleMembership({ protocol: { membership }, nodes, localStates, envelopes }: Model): Untested[] {

@@ -6,7 +6,7 @@ import { checkVariant } from '../../engine/checker/attempts/extraSearches.js'
 import { propertiesOf } from '../../engine/properties/index.js'
 import { unprepared } from '../../engine/search/index.js'
 
-/** Few enough to be cheap beside a check that needs its reductions. */
+/** Few enough to be cheap beside a check that needs its reductions. The option `states` replaces it. */
 const maxStates = 250_000
 
 /** From every state, some run without faults is fair even in this sense. */
@@ -53,7 +53,7 @@ function* searchAllSteps(attempt: Attempt, report: CheckReport): Proposals {
   return answered(report, found, names, ({ untested = [] }) => untested.filter(isAboutTraps))
 }
 
-const statesFor = ({ options }: Attempt): number => Math.min(options.states ?? maxStates, maxStates)
+const statesFor = ({ options }: Attempt): number => options.states ?? maxStates
 
 /** The report with the answers of another check, for the properties that hold in that one. */
 function answered(

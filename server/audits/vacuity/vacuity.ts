@@ -16,7 +16,7 @@ import { propertyOf } from '../../engine/properties/index.js'
 import { type Search, unprepared } from '../../engine/search/index.js'
 import { falsifiability } from './falsifiable.js'
 import { ingredientsOf } from './ingredients.js'
-import { changeFor, excusedRunIn, type Premise, premisesOf } from './premises.js'
+import { changeFor, decisiveAmong, excusedRunIn, type Premise, premisesOf } from './premises.js'
 
 /** Limits of the hunts for a premise. The first is mostly enough. */
 const huntedStates = [2000, 50_000]
@@ -62,7 +62,7 @@ export class Vacuity implements SearchingAudit {
    * may visit twice as many states.
    */
   *#seekPremises(attempt: Attempt, report: CheckReport): Proposals {
-    const all = holdingIn(report).flatMap((name) => this.#of(name))
+    const all = holdingIn(report).flatMap((name) => this.#unmetOf(name))
     const sought = all.filter((premise) => premise.goal && !this.#occurs.has(premise))
     yield* this.#huntPremises(attempt, report)
     if (sought.length === 0) return this.#noteIn(report)
@@ -102,7 +102,7 @@ export class Vacuity implements SearchingAudit {
         const { untested = [] } = properties[name]
         properties[name] = { ...properties[name], untested: [this.#excusing.get(name)!, ...untested] }
       }
-      const unmet = this.#of(name).filter((premise) => !this.#occurs.get(premise))
+      const unmet = this.#unmetOf(name)
       if (unmet.length === 0) continue
       const found = unmet.map((each) => (this.#occurs.has(each) ? each.absence : openPremise(each)))
       const never = found.flatMap((each) => (each.kind === 'condition' ? each.text : []))
@@ -116,6 +116,10 @@ export class Vacuity implements SearchingAudit {
       antecedents.push(...never.map((condition) => `${name}: ${condition}${since && ` (${since.trim()})`}`))
     }
     return { ...report, properties, vacuity: { ...report.vacuity, antecedents } }
+  }
+
+  #unmetOf(name: string): Premise[] {
+    return decisiveAmong(this.#of(name).filter((premise) => !this.#occurs.get(premise)))
   }
 
   #of(name: string, search?: Search): Premise[] {

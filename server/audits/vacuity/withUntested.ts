@@ -17,7 +17,7 @@ import { baselineOf, type KnownProperty, propertiesOf } from '../../engine/prope
 import { visitReached } from '../../engine/semantics/index.js'
 import { fixedValuesIn } from '../fixedValues.js'
 import { unseenEffects } from './actors.js'
-import { listsAsInputs, slipsIn } from './declared.js'
+import { idleCodeOf } from './declared.js'
 import { untestedByAssumptions } from './surroundings.js'
 
 /** Begins to watch the variables outside of the machines, so make it before the first search. */
@@ -37,7 +37,7 @@ export function untestedByCheck(protocol: Protocol): Audit {
 function withUntested(protocol: Protocol, report: CheckReport, sharedVariables: readonly string[]): CheckReport {
   const ofStandIns = untestedByAssumptions(protocol, report.assumed ?? [])
   const shared = sharedVariables.map((name): Untested => ({ kind: 'sharedVariable', name }))
-  const ofAll = [...shared, ...fixedValuesIn(protocol, report.assumed ?? []), ...listsAsInputs(protocol)]
+  const ofAll = [...shared, ...fixedValuesIn(protocol, report.assumed ?? [])]
   const properties = { ...report.properties }
   const warnings: string[] = []
   for (const [name, property] of propertiesOf(protocol)) {
@@ -48,9 +48,8 @@ function withUntested(protocol: Protocol, report: CheckReport, sharedVariables: 
       ...(known.without?.includes('from') ? [] : prefixIn(report)),
       ...acceptedBy(property),
       ...(baselineOf([property])?.untested(protocol) ?? []),
-      ...slipsIn(property),
+      ...idleCodeOf(property),
       ...unseenEffects(property, report.assumed ?? []),
-      ...replacedSenders(name, report),
     ])
     warnings.push(...own.flatMap((each) => warningOf(each, `“${name}”`) ?? []))
     // `asIfSerial` refuses running clocks, so its reader could do nothing about a fixed time.
@@ -84,13 +83,6 @@ const isCause = (cause: Untested, { kind }: Untested): boolean | undefined =>
 
 const prefixIn = ({ assumed = [] }: CheckReport): Untested[] =>
   assumed.flatMap((each) => (each.kind === 'from' ? { kind: 'prefix', steps: each.steps } : []))
-
-const replacedSenders = (property: string, { assumed = [] }: CheckReport): Untested[] =>
-  assumed.flatMap((each) =>
-    each.kind === 'replacedSender' && each.role === `monitor "${property}"`
-      ? each.names.map((name) => ({ kind: each.kind, name }))
-      : [],
-  )
 
 function acceptedBy(property: KnownProperty): Untested[] {
   if (property.kind === 'noUnhandledError') {

@@ -25,6 +25,8 @@ export type Hint =
   | { readonly kind: 'afterViolation' }
   /** No violation was found, but the check has fixed, replaced or skipped something. `advice` says what to write. */
   | { readonly kind: 'untried'; readonly notes: readonly Note[]; readonly advice?: string }
+  /** No run inside the bound violates the property, but the steps that leave it were not all judged. */
+  | { readonly kind: 'border' }
   /** Only random walks were made. */
   | { readonly kind: 'walks' }
   /** The runs of a liveness property were judged only in this many of the first states. */

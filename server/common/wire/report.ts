@@ -319,7 +319,7 @@ export interface CheckReport<P extends string = string> extends MayBeInExercise 
   readonly warnings?: readonly string[]
   /** The bounds of all properties. `undefined` if no verdict depends on a bound. */
   readonly bounds?: readonly BoundReport[]
-  /** Runs that leave a declared bound, and violate a property that holds within it. Each has one of the `warnings`. */
+  /** Only in stored reports of earlier releases: runs that violate a property just beyond the bound, with their `warnings`. */
   readonly beyondBound?: readonly (Trace & { readonly warning: string })[]
   /** What has become of the counterexamples of the option `fixes`, or of this call before its code was edited. */
   readonly fixes?: readonly Fix[]

@@ -6,8 +6,12 @@ export const isSample = ({ statistics, properties }: CheckReport): boolean =>
   statistics.hunt !== undefined ||
   Object.values(properties).some(({ hints = [] }) => hints.some(({ kind }) => kind === 'walks'))
 
-/** A sample cannot prove a property, so it passes with `unknown`, unless the computer has cut it short. */
+/**
+ * A sample cannot prove a property, so it passes with `unknown`, unless the computer has cut it short. A
+ * vacuous property never does, even if the student expects that.
+ */
 export function leavesTaskOpen(report: CheckReport): boolean {
+  if (Object.values(report.properties).some(({ expected }) => expected === 'vacuous')) return true
   if (report.verdict !== 'unknown') return false
   const isCutShort = report.limits.some(({ limit }) => ['memory', 'disk', 'cancelled'].includes(limit))
   return isCutShort || !isSample(report)

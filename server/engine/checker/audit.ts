@@ -9,8 +9,8 @@ import type { EndedEarly, Search, SearchOptions } from '../search/index.js'
 /** Each check has its own audits. The members are in the order in which it uses them. */
 export interface Audit {
   /**
-   * Reads every search before its verdicts are written, since their traces add steps to its tables. It keeps no state,
-   * because the search may have unreachable states, or be of another protocol.
+   * Reads every search before its verdicts are written, since their traces add steps to its tables. The search may have
+   * unreachable states, or be of another protocol.
    */
   readonly read?: (finished: FinishedSearch) => SearchNotes
   /** Learns from a search whose states are all reachable. Long work is a generator that yields often. */

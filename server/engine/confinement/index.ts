@@ -4,7 +4,7 @@ export { browserStorages, forgetItemsOf, isProvided } from './effects/browserSto
 export { asSimulated } from './effects/effectRules.js'
 export { watchLateEvents } from './effects/lateEvents.js'
 export { inTask } from './effects/microtasks.js'
-export { decidersOf, readBy, startersOf } from './effects/sharedState.js'
+export { consultedBy, decidersOf, readBy, startersOf } from './effects/sharedState.js'
 export { isSkipped } from './effects/skipped.js'
 export { type AnyStateNode, type AnyTransition, actionsOf, stateNodes, transitionsOf } from './effects/stateNodes.js'
 export {

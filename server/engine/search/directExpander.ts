@@ -82,7 +82,12 @@ export class DirectExpander implements Expander, SuccessorSink {
     const { successors } = search
     const state = this.#isReduced ? search.representative() : successors
     const configuration = store.select(state)
-    if (this.#isFiltered && !this.#isWithinLimits(state, configuration)) return false
+    const { outside } = search
+    if (this.#isFiltered && !this.#isWithinLimits(state, configuration)) {
+      if (search.outside > outside && search.judge.judgesSteps)
+        search.judgeStepOut(this.#from, { kind, a, b }, successors)
+      return false
+    }
     if (store.size >= this.#maxStates && !store.hasSelected() && !search.hasRoom()) return false
     const isNew = store.addSelected(this.#from)
     if (search.judge.judgesSteps) {

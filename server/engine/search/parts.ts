@@ -167,6 +167,8 @@ export interface Reduction {
   verifyState?(state: VectorPair, number: number): void
   /** Called before a step is judged. @returns `false` if the answer depends on the messages in flight */
   verifyStep?(before: VectorPair, action: CodedAction, after: VectorPair): boolean
+  /** Called for a step that leaves the bound, if there are properties of steps. */
+  noteStepOut?(before: VectorPair, after: VectorPair): void
   /** Called for a successor that `within` excludes, unless the core has computed it. */
   verifyCut?(state: VectorPair): void
   /** Throws if a loop exists only among the reduced states. Yields often. */
@@ -175,7 +177,7 @@ export interface Reduction {
   verifySlice?(depth: number): void
   /** Called for a state that `within` is asked about. */
   noteBound?(state: VectorPair, configuration: number): void
-  /** Called for a new state that the properties are asked about. */
+  /** Called for a new state that the properties are asked about, even one just beyond the bound. */
   noteProperties?(state: VectorPair): void
   /** Passes the necessary successors of the loaded state to a sink. @returns `false` to leave that to others */
   expand?(state: number, sink: SuccessorSink): boolean

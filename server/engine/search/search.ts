@@ -270,19 +270,36 @@ export class Search<
     if (!this.reducers.some(({ finishesLevels }) => finishesLevels)) this.stopIfDecided()
   }
 
-  /** Are all states with this configuration inside the bound? `undefined` if that depends on the network. */
+  /** Are all states with this configuration inside the bound? `undefined` if each has to be asked about. */
   admitsConfiguration(state: VectorPair, number: number): boolean | undefined {
     const isInside = this.judge.insideWith(number, state.configuration, state.network)
-    if (isInside === false) this.border.judge(state, number)
+    if (isInside !== false) return isInside
+    if (this.border.needsEveryState) return undefined
+    this.#judgeOutside(state, number)
+    return false
+  }
+
+  /** Is a state inside the bound, if its configuration has not settled that? @param number of its configuration */
+  admitsNetwork(state: VectorPair, number: number): boolean {
+    const { judge } = this
+    const known = judge.insideWith(number, state.configuration, state.network)
+    const isInside = known ?? judge.inside(number, state.configuration, state.network)
+    if (known === undefined) this.border.noteRead(state, judge.insideByCount)
+    if (!isInside) this.#judgeOutside(state, number)
     return isInside
   }
 
-  /** Is a state inside the bound, if that depends on its network? @param number of its configuration */
-  admitsNetwork(state: VectorPair, number: number): boolean {
-    const isInside = this.judge.inside(number, state.configuration, state.network)
-    this.border.noteRead(state, this.judge.insideByCount)
-    if (!isInside) this.border.judge(state, number)
-    return isInside
+  /** A reduction has to preserve what the properties read just beyond the bound, too. */
+  #judgeOutside(state: VectorPair, number: number): void {
+    this.border.judge(state, number, this.border.needsEveryState)
+    for (const each of this.reducers) each.noteProperties?.(state)
+  }
+
+  /** Like {@link judgeStepTo}, for a step that leaves the bound. */
+  judgeStepOut(state: number, action: CodedAction, after: VectorPair): boolean {
+    this.readState(state, this.#before.configuration, this.#before.network)
+    for (const each of this.reducers) each.noteStepOut?.(this.#before, after)
+    return this.border.judgeStep(this.#before, action, after)
   }
 
   /** Does the state limit admit a new state? If not, stops the search. */

@@ -135,7 +135,6 @@ class Exploration {
       }),
     })
     this.#checks++
-    for (const { warning } of report.beyondBound ?? []) this.#warnings.add(warning)
     this.#distinct += report.statistics.distinct
     this.#isBounded ||= boundsChildren(report)
     this.#assumed.push(...foundAssumptions(report))

@@ -102,7 +102,7 @@ function judged(box: Box, name: string, known: Known, expected: readonly Budgets
     safe,
     unknown: unknown.map((point) => box.budgets(point)),
     ...(expected && { expected }),
-    asExpected: unknown.length === 0 && met && !isImplied(box.protocol.properties[name]),
+    asExpected: unknown.length === 0 && met && !scope.mayBeVacuous && !isImplied(box.protocol.properties[name]),
   }
 }
 

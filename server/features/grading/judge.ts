@@ -131,7 +131,8 @@ function outcomeOf(
     return { status: unexpected.every((output) => codeOf(output) === 3) ? 'undecided' : 'failed', reason, ...report }
   }
   const open = outputs.find(isOpen)
-  if (open) return { status: 'undecided', reason: 'A verdict is unknown, which is no pass.', report: open.text }
+  if (open)
+    return { status: 'undecided', reason: 'A verdict is unknown or vacuous, which is no pass.', report: open.text }
   const isJudged = outputs.some((output) => codeOf(output) === 0 || isRightBy(output))
   return isJudged ? { status: 'passed' } : { status: 'failed', reason: 'The cell has checked nothing.' }
 }

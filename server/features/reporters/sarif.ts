@@ -107,9 +107,9 @@ function invocationOf({ notebooks, errors = [], exitCode }: Examined, kept: numb
 const descriptions: { readonly [rule: string]: string } = {
   violated: 'A property of a protocol is violated.',
   unexpected: 'A property does not have the verdict that the notebook expects.',
-  unknown: 'A limit stopped the search before it could decide a property.',
+  unknown: 'The check could not decide a property.',
   doubt: 'A check that holds misses a planted mistake, a fault, or a violation beyond its bound.',
-  untested: 'A property holds, but may test nothing, or is violated beyond the bound.',
+  untested: 'A property is vacuous: it holds, but no run puts it to the test.',
   endless: 'A value grows without end, so a check cannot visit all states.',
 }
 

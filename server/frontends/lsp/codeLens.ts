@@ -13,12 +13,14 @@ import {
   playProtocol,
   showStatechart,
 } from '../../common/wire/editor/messages.js'
+import { outcomeOf } from '../../common/wire/outcome.js'
 import { traitsOf } from '../../common/wire/propertyKinds.js'
 import type { CheckReport, LimitReport, PropertyReport } from '../../common/wire/report.js'
 import { scopeNotes } from '../../common/wire/scope.js'
+import { verdictText } from '../../common/wire/text/headline.js'
 import { l10n, type Translations } from '../../common/wire/text/l10n.js'
 import type { CellStanding } from '../../runtime/execution/lookAhead.js'
-import { hasTypeError, withTypeError } from '../../runtime/execution/mistyped.js'
+import { typeErrorIn, withTypeError } from '../../runtime/execution/mistyped.js'
 import type { MachineIndex } from '../../runtime/language/machines/machineIndex.js'
 import { placeKey } from '../../runtime/language/machines/names/occurrences.js'
 import {
@@ -97,7 +99,13 @@ export function register(server: Server, translations: Translations = {}): void 
         .flatMap((property) => {
           const command = unsavedFile
             ? unsavedLens(unsavedFile)
-            : verdictLens(property, index, reports.of(notebook), standings, hasTypeError(property, index, typeErrors))
+            : verdictLens(
+                property,
+                index,
+                reports.of(notebook),
+                standings,
+                Boolean(typeErrorIn(property, index, typeErrors)),
+              )
           return command ? [lens(property.name, command)] : []
         }),
     ])
@@ -305,7 +313,8 @@ function said(
   { protocol, limits }: CheckReport,
   { kind, verdict, trace, expected, text, bounds, notes, mayBeVacuous }: PropertyReport,
 ): Said {
-  const suffix = expected === verdict && verdict !== 'holds' ? l10n.t(', as expected') : ''
+  const outcome = outcomeOf({ verdict, mayBeVacuous })
+  const suffix = expected === outcome && outcome !== 'holds' ? l10n.t(', as expected') : ''
   if (verdict === 'unknown') {
     const found = unknown(
       protocol,
@@ -313,8 +322,8 @@ function said(
     )
     return { ...found, text: found.text + suffix, tooltip: text }
   }
-  const isReached = verdict === 'holds' && traitsOf(kind).isGoal === true
-  const word = verdict === 'violated' ? l10n.t('violated') : isReached ? l10n.t('reached') : l10n.t('holds')
+  const isReached = outcome === 'holds' && traitsOf(kind).isGoal === true
+  const word = isReached ? l10n.t('reached') : verdictText(outcome)
   const hasLength = trace && (verdict === 'violated' || isReached)
   const result = hasLength ? l10n.t('{0} in {1}', word, l10n.count(trace.steps.length, 'step')) : word
   const icon = verdict !== 'holds' ? '$(error)' : mayBeVacuous ? '$(warning)' : '$(pass)'

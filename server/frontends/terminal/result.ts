@@ -183,7 +183,7 @@ function codeOfCheck({ asExpected, properties }: CheckReport): ExitCode {
 function codeOfFrontier({ asExpected, properties }: FrontierReport): ExitCode {
   if (asExpected) return 0
   const unexpected = Object.values<FrontierProperty>(properties).filter((property) => !property.asExpected)
-  return unexpected.some(({ unknown }) => unknown.length === 0) ? 1 : 3
+  return unexpected.some(({ unknown, mayBeVacuous }) => unknown.length === 0 && !mayBeVacuous) ? 1 : 3
 }
 
 /** Exit code of a doubt. It is open if only undecided mutants are missing from `expect`. */

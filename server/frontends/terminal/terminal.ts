@@ -311,7 +311,8 @@ export class Terminal {
     if (typeErrors.length > 0) {
       const found = this.#style.bad(plural(typeErrors.length, 'type error'))
       const fail = typeErrors.length === 1 ? 'it fails' : 'they fail'
-      this.#print(this.#out, `${file}: ${found}; ${fail} the run only with --types fail\n`)
+      const note = errors.length > 0 ? '' : `; ${fail} the run only with --types fail`
+      this.#print(this.#out, `${file}: ${found}${note}\n`)
     }
     const found = (Object.keys(documented) as OutputKind[]).flatMap((kind) => {
       const list: readonly Reports[OutputKind][] = result[documented[kind]?.list as keyof ReportLists] ?? []

@@ -3,6 +3,7 @@ import { readFileSync, realpathSync, statSync } from 'node:fs'
 import { decodeFile, encodeFile, hasExerciseMark, parseNotebook } from '../../../notebooks/format/index.js'
 import { checksOf, withReports } from '../../common/wire/checkTable.js'
 import type { FrontierProperty } from '../../common/wire/frontier.js'
+import { isOpen } from '../../common/wire/outcome.js'
 import type { Reports } from '../../common/wire/output.js'
 import type { PropertyReport } from '../../common/wire/report.js'
 import type { SimulatedProperty } from '../../common/wire/simulation/simulation.js'
@@ -88,11 +89,11 @@ const unexpectedIn = (report: JudgedReport): Unexpected[] =>
     return value === undefined ? [] : { property, value }
   })
 
-/** Value of `expect` that fits a result; `undefined` if a limit left the result open. */
+/** Value of `expect` that fits a result; `undefined` if it is unknown or vacuous, which only the user may accept. */
 function resultOf(report: JudgedProperty): unknown {
   if ('judgement' in report) return report.judgement === 'not judged' ? undefined : report.judgement
   if ('minimal' in report) return report.unknown.length > 0 ? undefined : report.minimal.map(({ budgets }) => budgets)
-  return report.verdict === 'unknown' ? undefined : report.verdict
+  return isOpen(report) ? undefined : report.verdict
 }
 
 function withExpectations(output: Judging): RanOutput['output'] {

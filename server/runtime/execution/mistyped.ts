@@ -1,4 +1,4 @@
-/** A property with a type error probably reads something that does not exist, so it gets no check mark. */
+/** A property with a type error probably reads something that does not exist, so its `holds` is an error. */
 import { mapValues } from 'es-toolkit'
 import { textOfReport } from '../../common/text/index.js'
 import { untestedFields } from '../../common/wire/caveats.js'
@@ -20,8 +20,8 @@ export interface NotebookTypes {
   index(): MachineIndex
 }
 
-export const hasTypeError = ({ value, parts }: DeclaredProperty, index: MachineIndex, errors: readonly ErrorPlace[]) =>
-  errors.some(({ uri, line, character }) => {
+export const typeErrorIn = ({ value, parts }: DeclaredProperty, index: MachineIndex, errors: readonly ErrorPlace[]) =>
+  errors.find(({ uri, line, character }) => {
     const at = (index.files.get(uri)?.getLineStarts()[line] ?? Number.NaN) + character
     return [value, ...parts].some(({ source, start, end }) => source === uri && start <= at && at < end)
   })
@@ -29,25 +29,44 @@ export const hasTypeError = ({ value, parts }: DeclaredProperty, index: MachineI
 export function withTypeError(found: PropertyReport): PropertyReport {
   // The type error says better why the property cannot fail.
   const others = found.untested?.filter(({ kind }) => kind !== 'typeError' && kind !== 'cannotFail') ?? []
-  return found.verdict === 'holds' ? { ...found, ...untestedFields([...others, { kind: 'typeError' }]) } : found
+  if (found.verdict !== 'holds') return found
+  return { ...found, ...untestedFields([...others, { kind: 'typeError' }]), asExpected: false }
 }
 
 type Checked = ReportOutput<'check' | 'checkTable'>
 
-async function withTypeErrors(output: Checked, cell: string, types: NotebookTypes): Promise<CellOutput> {
+/** @returns the output, followed by an error for each property that holds and has a type error */
+async function withTypeErrors(output: Checked, cell: string, types: NotebookTypes): Promise<CellOutput[]> {
   const errors = await types.errors(cell)
-  if (errors.length === 0) return output
+  if (errors.length === 0) return [output]
   const index = types.index()
-  const marked = (report: CheckReport): CheckReport => ({
-    ...report,
-    properties: mapValues(report.properties, (found, name: string) => {
+  const mistyped = new Map<string, ErrorPlace>()
+  const marked = (report: CheckReport): CheckReport => {
+    const properties = mapValues(report.properties, (found, name: string) => {
       const protocol = reportedProtocol(index, cell, report.protocol, name)
       const declared = protocol?.properties.findLast((each) => each.name.name === name)
-      return declared && hasTypeError(declared, index, errors) ? withTypeError(found) : found
-    }),
-  })
+      const place = found.verdict === 'holds' && declared && typeErrorIn(declared, index, errors)
+      if (place) mistyped.set(name, place)
+      return place ? withTypeError(found) : found
+    })
+    return {
+      ...report,
+      properties,
+      asExpected: report.asExpected && Object.values(properties).every((each) => each.asExpected),
+    }
+  }
   const report = output.type === 'check' ? marked(output.report) : withReports(output.report, marked)
-  return { ...output, report, text: textOfReport(output.type, report) } as Checked
+  const refusals = [...mistyped].map(
+    ([name, { uri, line, character }]): CellOutput => ({
+      type: 'error',
+      error: {
+        name: 'ProtocolError',
+        message: `The property "${name}" has a type error, so it may read something that does not exist. Correct it.`,
+        frames: [{ name: '', position: { uri, line, column: character } }],
+      },
+    }),
+  )
+  return [{ ...output, report, text: textOfReport(output.type, report) } as Checked, ...refusals]
 }
 
 /**
@@ -65,10 +84,12 @@ export function heedingTypes(then: SessionListener, types?: NotebookTypes) {
     waiting = last
   }
   const inOrder = (pass: () => void) => (waiting ? enqueue(pass) : pass())
+  /** The running cells that have got an error here. */
+  const refused = new Set<string>()
   const listener: SessionListener = {
     started: (...event) => inOrder(() => then.started(...event)),
     progress: (...event) => inOrder(() => then.progress(...event)),
-    ended: (...event) => inOrder(() => then.ended(...event)),
+    ended: (cell, success, files) => inOrder(() => then.ended(cell, !refused.delete(cell) && success, files)),
     status: (...event) => inOrder(() => then.status(...event)),
     stale: (...event) => inOrder(() => then.stale(...event)),
     output(cell, output) {
@@ -78,7 +99,11 @@ export function heedingTypes(then: SessionListener, types?: NotebookTypes) {
         checksOf(output.report).some(hasHolding)
       ) {
         // A failure of TypeScript must not lose the report.
-        enqueue(async () => then.output(cell, await withTypeErrors(output, cell, types).catch(() => output)))
+        enqueue(async () => {
+          const outputs = await withTypeErrors(output, cell, types).catch(() => [output])
+          if (outputs.length > 1) refused.add(cell)
+          for (const each of outputs) then.output(cell, each)
+        })
       } else inOrder(() => then.output(cell, output))
     },
   }

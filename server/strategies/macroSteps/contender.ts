@@ -108,8 +108,8 @@ export class MacroSteps implements Contender {
       found,
     )
     if (!isReplaced) return withImpossibleFaults(merged, reduced)
-    const { properties, warnings, beyondBound } = merged
-    const replaced = { ...reduced, limits: [], properties, warnings, beyondBound }
+    const { properties, warnings } = merged
+    const replaced = { ...reduced, limits: [], properties, warnings }
     const fullAbove = full.statistics.distinct
     return noteReductions(mergeVerdicts(withAssumptions(replaced, foundAssumptions(full)), {}), { fullAbove })
   }

@@ -46,6 +46,10 @@ export class MacroSteps extends Round {
     return true
   }
 
+  noteStepOut(before: VectorPair, after: VectorPair): void {
+    this.knowledge.reads.noteStep(before.configuration, after.configuration)
+  }
+
   protected get answers(): number {
     return this.lists.size
   }

@@ -87,7 +87,7 @@ export class PredicateReads {
   }
 
   /**
-   * Notes what the predicates read in a state inside the bound.
+   * Notes what the predicates read in a state inside the bound, or just beyond it.
    * @returns `true` if the projections cover all that is read in it
    */
   noteState(configuration: Int32Array): boolean {

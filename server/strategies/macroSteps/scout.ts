@@ -123,7 +123,7 @@ export class Scout {
     reads.noteBound(configuration)
     const isInside =
       !model.protocol.within || this.#bound.inside(this.#configurations.intern(configuration), configuration, network)
-    if (isInside) reads.noteState(configuration)
+    reads.noteState(configuration)
     reads.renew()
     return isInside
   }

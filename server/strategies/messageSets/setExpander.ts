@@ -153,6 +153,8 @@ export class SetExpander implements Expander {
     if (this.#targets.get(reached) === 0) this.#locate(reached, move)
     if (this.#targets.get(reached) === outside) {
       search.outside++
+      if (search.judge.judgesSteps)
+        search.border.judgeStep(this.#pair(this.#locals), move, this.#pair(move.after), false)
       return
     }
     const source = store.configuration(state)

@@ -4,6 +4,7 @@ import { test } from 'node:test'
 import { traceFormats } from '../../../server/common/wire/trace/traceFormats.js'
 import { english, korean, manifest, read, type Texts } from './manifest.js'
 import { markedTexts, unmarkedTexts } from './marked.js'
+import { storedPhrases } from './storedPhrases.js'
 
 /** Fields of the manifest that people read. */
 const shown = /^(title|shortTitle|category|displayName|label|description|markdownDescription|altText|name)$/
@@ -33,7 +34,7 @@ test('every text of the manifest has a key, and every key is used, with a text i
 const messages: Texts = JSON.parse(read('l10n/bundle.l10n.ko.json'))
 
 test('every text that VS Code shows has a Korean translation, and every translation is used', () => {
-  const used = [...markedTexts(), ...traceFormats.flatMap(({ label, detail }) => [label, detail])]
+  const used = [...markedTexts(), ...storedPhrases, ...traceFormats.flatMap(({ label, detail }) => [label, detail])]
   assert.deepEqual(Object.keys(messages).sort(), [...new Set(used)].sort())
   assert.deepEqual(unmarkedTexts(), [])
 })

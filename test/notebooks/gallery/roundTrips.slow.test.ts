@@ -76,9 +76,7 @@ for (const [name, expressions] of Object.entries(protocols)) {
         ),
       )
       const traces = checked.flatMap((report, index) =>
-        tracesOfReport({ ...report, beyondBound: [] }).flatMap((found) =>
-          formats.map((format) => ({ ...found, format, at: index })),
-        ),
+        tracesOfReport(report).flatMap((found) => formats.map((format) => ({ ...found, format, at: index }))),
       )
       assert.ok(traces.length >= expressions.length * formats.length)
       const again = await reportsOf(

@@ -126,11 +126,12 @@ test('a date that is probed or fixed is recorded', async () => {
   assert.ok((await kindsWith(() => Date.now() % 7)).includes('startDate'))
 })
 
-test('a search for errors that ends at the last witness is recorded', async () => {
+test('a search for errors that a limit ends after the last witness is recorded', async () => {
   const model = entering({}, { count: 2 }).with({
     properties: ({ reachable }) => ({ starts: reachable(({ messages }) => messages.length === 0) }),
   })
-  assert.deepEqual(await addedKinds(model), ['partialErrorSearch'])
+  assert.ok(kindsOf(await check(model, { states: 2 })).includes('partialErrorSearch'))
+  assert.deepEqual(await addedKinds(model), [])
 })
 
 test('a frontier has the records of its checks', async () => {

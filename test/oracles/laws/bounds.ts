@@ -1,4 +1,4 @@
-/** What `within` means: which runs it excuses, what is said of those, and what a `holds` says of more messages. */
+/** What `within` means: where a counterexample may leave it, and what a `holds` says of more messages. */
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { type PropertyKinds, type Protocol, protocol } from '../../../protocols/model/index.js'
@@ -6,6 +6,7 @@ import { traitsOf as traitsOfKind } from '../../../server/common/wire/propertyKi
 import type { CheckReport, PropertyReport } from '../../../server/common/wire/report.js'
 import type { Trace } from '../../../server/common/wire/trace/trace.js'
 import { replay } from '../../../server/tools/replay/index.js'
+import { isAtBorder } from '../reference/beyondBound.js'
 import { hasIgnoredBound } from '../reference/tightBound.js'
 import type { AnyView } from '../reference/view.js'
 import { stepsOf, withTickOf } from './counterexamples.js'
@@ -51,9 +52,18 @@ async function violatedBy(trace: Trace, spec: ProtocolSpec): Promise<string[] | 
 }
 
 async function assertRunsInside({ properties }: CheckReport, spec: ProtocolSpec): Promise<void> {
-  for (const [name, { trace, anyMessages }] of Object.entries(properties)) {
+  for (const [name, property] of Object.entries(properties)) {
+    const { kind, trace, anyMessages } = property
     if (!trace) continue
-    const violated = await violatedBy(trace, spec)
+    const whole = await violatedBy(trace, spec)
+    if (whole && isAtBorder(property)) {
+      assert.ok(whole.includes('inside'), `the trace of "${name}" stays inside the bound, and says otherwise`)
+      assert.ok(kind !== 'always' || whole.includes(name), `the trace of "${name}" does not violate it`)
+      if (trace.steps.length === 0) continue
+    }
+    // The last step of a counterexample to a safety property may leave any bound.
+    const mayLeave = isAtBorder(property) || (anyMessages && trace.loop === undefined && trace.purpose === 'violation')
+    const violated = mayLeave ? await violatedBy({ ...trace, steps: trace.steps.slice(0, -1) }, spec) : whole
     if (!violated) continue
     assert.ok(!violated.includes('binding'), `the trace of "${name}" leaves the bound`)
     assert.ok(
@@ -63,36 +73,10 @@ async function assertRunsInside({ properties }: CheckReport, spec: ProtocolSpec)
   }
 }
 
-async function assertWarnings(report: CheckReport, spec: ProtocolSpec): Promise<void> {
-  const { properties, beyondBound = [], warnings = [] } = report
-  for (const trace of beyondBound) {
-    const name = trace.property
-    // The implied property is reported only if it is violated.
-    const { verdict = 'holds', kind } = properties[name] ?? {}
-    assert.equal(verdict, 'holds', `"${name}" has a warning`)
-    assert.ok(
-      warnings.some((text) => text.includes(name)),
-      `no warning names "${name}"`,
-    )
-    const violated = await violatedBy(trace, spec)
-    if (!violated) continue
-    assert.ok(violated.includes('inside'), `the warning about "${name}" has a run inside the bound`)
-    assert.ok(
-      kind !== 'always' || violated.includes(name),
-      `the warning about "${name}" has a run that does not violate it`,
-    )
-  }
-}
-
 /** If a run leaves the bound, its first state beyond it violates `inside`. */
-function assertBorderJudged(report: CheckReport, free: CheckReport, within: WithinSpec): void {
-  if (report.properties.inside!.verdict !== 'holds' || free.properties.inside!.verdict !== 'violated') return
-  if (report.assumed!.some(({ kind }) => kind === 'partlyJudgedBorder')) return
-  assert.ok(within.nodes || readsContents(within), 'a bound on the number of messages excuses a run')
-  assert.ok(
-    report.beyondBound?.some(({ property }) => property === 'inside'),
-    'the first state beyond the bound is not judged',
-  )
+function assertBorderJudged(report: CheckReport, free: CheckReport): void {
+  if (free.properties.inside!.verdict !== 'violated') return
+  assert.notEqual(report.properties.inside!.verdict, 'holds', 'the first state beyond the bound is not judged')
 }
 
 /** A `holds` names the bounds that have cut its search, and none of them is a number of messages that is too small. */
@@ -137,14 +121,13 @@ export const bounds: Law = {
     const report = await checked(withInvariants(spec, within))
     if (!report) return undefined
     await assertRunsInside(report, spec)
-    await assertWarnings(report, spec)
     await assertEarned(report, withInvariants(spec, within))
     for (const [name, { verdict, trace, anyMessages = false }] of Object.entries(report.properties)) {
       if (verdict === 'holds' && !trace && boundsMessages(within) && !within.whenQuiet)
         assert.notEqual(anyMessages, isBoundedHolds(report, name), `what "${name}" says of any number of messages`)
     }
     const free = await checked(withInvariants({ ...spec, within: undefined }, within))
-    if (free) assertBorderJudged(report, free, within)
+    if (free) assertBorderJudged(report, free)
     // If all runs reach the goal inside the bound, it does not matter how they go on.
     if (free)
       assertNothingHidden(free, report, 'in the bound', (name) => report.properties[name]!.kind === 'eventually')
@@ -155,6 +138,7 @@ export const bounds: Law = {
       if (wider) assertSameVerdicts(wider, report, 'a bound that is ignored')
       return 'a bound that is ignored'
     }
-    return report.beyondBound ? 'a warning' : report.statistics.outside > 0 ? 'a bound that cuts' : undefined
+    if (Object.values(report.properties).some(isAtBorder)) return 'a violation beyond the bound'
+    return report.statistics.outside > 0 ? 'a bound that cuts' : undefined
   },
 }

@@ -1,9 +1,10 @@
 /** Compares the checker with the reference on one protocol: sizes, verdicts, lengths and traces. */
 import assert from 'node:assert/strict'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import type { CheckReport } from '../../../server/common/wire/report.js'
+import type { CheckReport, PropertyReport } from '../../../server/common/wire/report.js'
 import type { Trace } from '../../../server/common/wire/trace/trace.js'
 import { check } from '../../../server/engine/checker/index.js'
+import { runBeyondOf } from './beyondBound.js'
 import { withoutUnseenLosses } from './losses.js'
 import { replay } from './replay.js'
 import { type Answer, type Limits, search, searchLevels } from './search.js'
@@ -71,9 +72,17 @@ export async function agree(protocol: Protocol, inFlight: number, states: number
       { name, verdict, length },
     )
     if (found.trace) replay(protocol, found.trace)
+    if (isWhole(answer) && verdict !== 'violated') assertSameBorder(name, found, answer)
   }
   await stopsEarly(protocol, limits, answer)
   return { answer, ordered, limits }
+}
+
+/** With any number of messages, a check also finds runs that go on beyond the bound. */
+function assertSameBorder(name: string, found: PropertyReport, { atBorder }: Answer): void {
+  const run = runBeyondOf(found)
+  if (run && found.anyMessages) return
+  assert.equal(lengthOf(run), atBorder.get(name), `the violation of "${name}" in the first state beyond the bound`)
 }
 
 const isWhole = ({ cut }: Answer): boolean => Object.values(cut).every((count) => count === 0)

@@ -11,6 +11,7 @@ import {
   type Protocol,
   ProtocolError,
 } from '../../../protocols/model/index.js'
+import { unlessThrown } from '../../../server/common/wire/errors.js'
 import { isOverdrawn, isProgress, successors } from './actions.js'
 import { type GlobalState, keyOfState } from './globalState.js'
 import { initialStates } from './initialStates.js'
@@ -47,7 +48,10 @@ export interface Answer {
   readonly outside: number
   /** Number of states or successors that each limit cut. */
   readonly cut: Readonly<Record<keyof Limits, number>>
+  /** The findings inside the bound. */
   readonly properties: Readonly<Record<string, Finding>>
+  /** By property: the length of the shortest run that violates it in its first state beyond the bound, or the step there. */
+  readonly atBorder: ReadonlyMap<string, number>
   /** Types of the actions that were possible in some state. */
   readonly happened: ReadonlySet<Action['type']>
   /** Has a property, `within` or the condition of an input read `messages`? */
@@ -83,6 +87,23 @@ export function search<R extends Machines, P extends string>(
   let generated = starts.length
   let outside = starts.length - first.length
   let depth = 0
+  const atBorder = new Map<string, number>()
+  const judgeBorder = (state: GlobalState, step?: { before: AnyView; action: Action }) => {
+    // What is read out here does not tell a lost message from a late one inside.
+    const { ofMessages } = reads
+    const view = viewOf(protocol, state)
+    for (const [name, property] of properties) {
+      if (property.kind === 'reachable' || atBorder.has(name)) continue
+      const isViolated = () =>
+        isObserverViolated(protocol, name, state) ||
+        decides(property, view, false) ||
+        (step !== undefined && breaks(property, step.before, view, step.action))
+      // A property may rely on the bound.
+      if (unlessThrown(isViolated)) atBorder.set(name, depth)
+    }
+    reads.ofMessages = ofMessages
+  }
+  for (const state of starts) if (!first.includes(state)) judgeBorder(state)
   for (const [name, property] of properties) {
     if (property.kind === 'refines' && first.some((state) => !startsRight(property, viewOf(protocol, state)))) {
       note(name, 0)
@@ -107,10 +128,7 @@ export function search<R extends Machines, P extends string>(
       distances.set(state, depth - 1)
       const stuck = !enabled.some((next) => isProgress(next) && !next.isIdle)
       for (const [name, property] of properties) {
-        const violating =
-          (property.kind === 'monitor' && isViolating(state.monitors[name]!)) ||
-          isUnexplained(protocol, name, state.histories)
-        if (violating || decides(property, view, stuck)) note(name, depth - 1)
+        if (isObserverViolated(protocol, name, state) || decides(property, view, stuck)) note(name, depth - 1)
       }
       const followed = enabled.filter((next) => !isOverdrawn(next))
       if (depth === maxDepth) {
@@ -122,8 +140,10 @@ export function search<R extends Machines, P extends string>(
         happened.add(action.type)
         const viewAfter = viewOf(protocol, after)
         const key = keyOfState(protocol, after)
-        if (!inside(viewAfter)) outside++
-        else if (after.network.length > inFlight) cut.inFlight++
+        if (!inside(viewAfter)) {
+          outside++
+          judgeBorder(after, { before: view, action })
+        } else if (after.network.length > inFlight) cut.inFlight++
         else if (!seen.has(key) && seen.size === states) cut.states++
         else {
           if (!seen.has(key)) {
@@ -150,8 +170,22 @@ export function search<R extends Machines, P extends string>(
   }
   const findings = findingsOf(protocol, { explored, after, lengths, outside, cut })
   const readsMessages = reads.ofMessages > readsBefore
-  return { distinct: seen.size, generated, depth, outside, cut, properties: findings, happened, readsMessages }
+  return {
+    distinct: seen.size,
+    generated,
+    depth,
+    outside,
+    cut,
+    properties: findings,
+    atBorder,
+    happened,
+    readsMessages,
+  }
 }
+
+const isObserverViolated = (protocol: Protocol, name: string, { monitors, histories }: GlobalState): boolean =>
+  (protocol.properties[name]!.kind === 'monitor' && isViolating(monitors[name]!)) ||
+  isUnexplained(protocol, name, histories)
 
 interface Searched extends Pick<Answer, 'outside' | 'cut'> {
   readonly explored: readonly GlobalState[]

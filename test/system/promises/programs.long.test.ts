@@ -123,20 +123,11 @@ test('`oneOf` with one list', async () => {
   const starting = (input: () => unknown, holds: (given: Any) => boolean) =>
     alone({ context: ({ input }: Any) => ({ given: input }), on: { go: {} } }, { input }, ({ given }) => holds(given))
   const votes = [{ isYes: true }, { isYes: false }]
-  await assertHolds(
-    starting(
-      () => oneOf(votes),
-      ({ length }) => length === 2,
-    ),
-    'listAsInput',
+  const refused = starting(
+    () => oneOf(votes),
+    ({ isYes }) => isYes !== false,
   )
-  await assertHolds(
-    starting(
-      () => oneOf(votes),
-      ({ isYes }) => isYes !== false,
-    ),
-    'listAsInput',
-  )
+  await assert.rejects(check(refused), /`oneOf` has got one list/)
   await assertHolds(
     starting(
       () => votes,

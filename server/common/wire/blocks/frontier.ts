@@ -21,7 +21,12 @@ export function frontierBlocks(report: FrontierReport): { heading: Heading; tabl
       tone: toneOf({ verdict: isOpen ? 'unknown' : isBroken ? 'violated' : 'holds', asExpected, mayBeVacuous }),
       asExpected,
       text: l10n.t('Fault budgets up to {0}', budgetText(upTo)),
-      notes: [isWrong && l10n.t('not as expected'), isOpen && l10n.t('some results are unknown'), protocol],
+      notes: [
+        mayBeVacuous && l10n.t('vacuous'),
+        isWrong && l10n.t('not as expected'),
+        isOpen && l10n.t('some results are unknown'),
+        protocol,
+      ],
     }),
     table: {
       type: 'table',
@@ -58,9 +63,9 @@ function groupOf(name: string, property: FrontierProperty, budgets: readonly str
   }
 }
 
-function expectation({ expected, asExpected, unknown }: FrontierProperty): string {
+function expectation({ expected, asExpected, unknown, mayBeVacuous }: FrontierProperty): string {
   if (!expected) return ''
   if (asExpected) return l10n.t('As expected.')
   const wanted = expected.length > 0 ? expected.map(budgetText).join(l10n.t(', or ')) : l10n.t('nothing')
-  return unknown.length > 0 ? '' : l10n.t('Expected: {0}.', wanted)
+  return unknown.length > 0 || mayBeVacuous ? '' : l10n.t('Expected: {0}.', wanted)
 }

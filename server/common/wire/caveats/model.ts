@@ -74,10 +74,6 @@ export const modelCaveats: Rows<ModelAssumption, ModelUntested> = {
     text: ({ properties, notTried }) =>
       `no more messages in flight than \`within\` allows, for ${quoted(properties)} (a proof for any number ${attemptText(notTried)})`,
   },
-  partlyJudgedBorder: {
-    text: ({ properties }) =>
-      `${quoted(properties)} may be violated just beyond the bound (only some of the steps that leave it were tested)`,
-  },
   initially: { text: () => 'only initial states that `initially` allows', brief: () => 'only some starts' },
   links: { text: linksText, brief: () => 'only the declared links' },
   messageFault: {

@@ -2,6 +2,7 @@
 
 import { quoted } from '../assumptions/phrases.js'
 import { plural } from '../text/amounts.js'
+import { keyText } from '../text/source.js'
 import type { PropertyAssumption, PropertyUntested } from './kinds/properties.js'
 import { found, l10n, type Rows } from './row.js'
 
@@ -12,33 +13,12 @@ export const propertyCaveats: Rows<PropertyAssumption, PropertyUntested> = {
     replacedSender: {
       text: ({ role, names }) =>
         `${role} does not need the field \`from\` of ${quoted(names)}, where it gets the id of the emitting node (give the field another name)`,
-      note: ({ name }) => l10n.t('“{0}” loses its field “from”', name),
-      warning: ({ name }, property) =>
-        `\`${name}\` has a field \`from\`, but the monitor of ${property} gets the id of the emitting node there. If it needs that field, give it another name.`,
-      outcome: 'vacuous',
     },
   }),
   partialErrorSearch: {
     text: ({ states }) =>
       `no machine throws in the states that were not visited (the search ended after ${plural(states, 'state')}; declare \`noUnhandledError()\` to search all)`,
-  },
-  unknownState: {
-    note: ({ name }) => l10n.t('the machine has no state “{0}”', name),
-    warning: ({ name }) =>
-      `\`matches\` was asked for \`${name}\`, which is no state of that node's machine. Correct the name; that of a nested state is \`parent.child\`.`,
-    outcome: 'vacuous',
-  },
-  unknownTag: {
-    note: ({ name }) => l10n.t('the machine has no tag “{0}”', name),
-    warning: ({ name }) =>
-      `\`hasTag\` was asked for \`${name}\`, which is no tag of that node's machine. Correct the name, or use \`matches\` for a state.`,
-    outcome: 'vacuous',
-  },
-  noResult: {
-    note: ({ method }) => l10n.t('the callback of “{0}” returns nothing', method),
-    warning: ({ method }, property) =>
-      `In ${property}, the callback of \`${method}\` has no \`return\`, so its result is always \`undefined\`. Add one, or remove the braces.`,
-    outcome: 'vacuous',
+    note: () => l10n.t('later states not searched for errors'),
   },
   constant: {
     note: () => l10n.t('reads nothing of the state'),
@@ -64,10 +44,14 @@ export const propertyCaveats: Rows<PropertyAssumption, PropertyUntested> = {
     note: ({ of }) =>
       of === 'timelock' ? l10n.t('not decided whether time stops') : l10n.t('not decided whether runs come to rest'),
     warning: ({ of }, property) =>
-      `${property} says nothing of runs ${of === 'timelock' ? 'after time has stopped in them' : 'that never come to rest'}. The states are too many to rule those out. Check a smaller model too.`,
+      `${property} says nothing of runs ${of === 'timelock' ? 'after time has stopped in them' : 'that never come to rest'}. To rule those out among so many states, set \`states\` above their number without reductions, or check a smaller model.`,
     outcome: 'unknown',
   },
-  interrupted: { note: () => l10n.t('interrupted before it was known what this tests'), outcome: 'unknown' },
+  interrupted: {
+    note: () => l10n.t('interrupted before it was known what this tests'),
+    warning: () => 'Run the check again, and let it finish.',
+    outcome: 'unknown',
+  },
   noStaleRead: {
     note: () => l10n.t('no stale read could violate it'),
     warning: (_, property) =>
@@ -81,12 +65,6 @@ export const propertyCaveats: Rows<PropertyAssumption, PropertyUntested> = {
     outcome: 'vacuous',
   },
   unansweredOperation: { note: ({ name }) => l10n.t('“{0}” never has a result', name) },
-  noViolation: {
-    note: () => l10n.t('the monitor cannot fail'),
-    warning: (_, property) =>
-      `The monitor of ${property} has no state with the tag \`violation\`. Add \`tags: 'violation'\` to its bad state.`,
-    outcome: 'vacuous',
-  },
   noQuiescence: {
     note: () => l10n.t('no state is quiescent'),
     warning: (_, property) =>
@@ -115,8 +93,7 @@ export const propertyCaveats: Rows<PropertyAssumption, PropertyUntested> = {
   unknownKey: { note: ({ name }) => l10n.t('no context has “{0}”', name), outcome: 'vacuous' },
   unknownField: {
     note: ({ name }) => l10n.t('there is no field “{0}”', name),
-    warning: ({ name }) =>
-      `\`${name}\` is always \`undefined\`. ${name.startsWith('event.') ? 'No message or input has it.' : 'A node has its data in `context`, and its state in `value` and `matches`.'}`,
+    warning: ({ name }) => `\`${name}\` is always \`undefined\`, because no message, input or child has it.`,
     outcome: 'vacuous',
   },
   unknownValue: { note: ({ name }) => l10n.t('nothing has the value “{0}”', name), outcome: 'vacuous' },
@@ -145,22 +122,16 @@ export const propertyCaveats: Rows<PropertyAssumption, PropertyUntested> = {
   orderedStarts: {
     note: () => l10n.t('the nodes start at once, in one order'),
     warning: () =>
-      'Several nodes emit as they start. All starts are in the initial state, so no other order is tried. Begin with a state that waits, as in `after: { 0: ... }`.',
-    outcome: 'vacuous',
+      'The monitor can tell the orders in which nodes emit as they start. To try them all, let the nodes begin with a state that waits, as in `after: { 0: ... }`.',
+    outcome: 'unknown',
   },
   idleObserver: { note: () => l10n.t('its machine never changes'), outcome: 'vacuous' },
   repeatedOperation: { note: () => l10n.t('a retry counts as a new operation') },
-  unknownTimer: { note: ({ name }) => l10n.t('no timer has the name “{0}”', name) },
+  unknownTimer: { note: ({ name }) => l10n.t('no timer has the name “{0}”', name), outcome: 'vacuous' },
   noDuplicateStep: {
     note: () => l10n.t('every copy is a “deliver”'),
     warning: (_, property) =>
       `${property} asks for the action \`duplicate\`. With \`duplication: 'unbounded'\`, every arrival is a \`deliver\`. Give \`duplication\` a \`max\`.`,
-    outcome: 'vacuous',
-  },
-  remembers: {
-    note: () => l10n.t('changes a variable that all runs share'),
-    warning: (_, property) =>
-      `${property} changes something outside of itself. A check calls it for the states of all runs, in no order. Keep the history in a node's context, or in a monitor.`,
     outcome: 'vacuous',
   },
   acceptedEnds: { note: ({ states }) => l10n.t('may stay for ever in {0}', cited(states)) },
@@ -170,6 +141,12 @@ export const propertyCaveats: Rows<PropertyAssumption, PropertyUntested> = {
   acceptedErrors: { note: ({ messages }) => l10n.t('may fail with {0}', cited(messages)) },
   loneRole: { note: ({ role }) => l10n.t('no message to or from {0}', role), outcome: 'vacuous' },
   lostMessage: { note: ({ name }) => l10n.t('“{0}” never reaches a machine that takes it', name) },
+  unmatchedMessage: {
+    note: ({ name, awaited }) => l10n.t('“{0}” is never handled, and “{1}” is never sent', name, awaited),
+    warning: ({ name, awaited }) =>
+      `If \`${name}\` stands for \`${awaited}\`, correct the name. If its receiver is meant to ignore it, write \`on: { ${keyText(name)}: {} }\`.`,
+    outcome: 'unknown',
+  },
   idleNode: { note: ({ name }) => l10n.t('{0} never runs its machine', name) },
   typeError: { note: () => l10n.t('the property has a type error'), outcome: 'vacuous' },
   idleInput: { note: ({ name }) => l10n.t('the input “{0}” never happens', name), outcome: 'vacuous' },
@@ -184,17 +161,4 @@ export const propertyCaveats: Rows<PropertyAssumption, PropertyUntested> = {
     outcome: 'vacuous',
   },
   hiddenError: { note: ({ role }) => l10n.t('{0} stops with an error in some runs', role) },
-  listAsInput: {
-    note: ({ role }) => l10n.t('the only input of {0} is a list', role),
-    warning: ({ role }) =>
-      `\`oneOf\` has got one list, which is the only input of ${role}. To start with any of its items, write \`oneOf(...list)\`. If the list is the input, leave out \`oneOf\`.`,
-    outcome: 'vacuous',
-  },
-  noMessage: { note: () => l10n.t('no message is ever sent') },
-  unenteredStates: { note: ({ roles }) => l10n.t('most states of {0} never entered', roles.join(', ')) },
-  overlappingStarts: { note: () => l10n.t('the first operations always overlap') },
-  looserCondition: { note: () => l10n.t('a condition was true only in a looser model') },
-  noObservation: { note: () => l10n.t('nothing was observed') },
-  noRead: { note: () => l10n.t('no operation reads') },
-  noReadingWriter: { note: () => l10n.t('no process both writes and reads'), outcome: 'vacuous' },
 }

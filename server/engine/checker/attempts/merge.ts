@@ -24,18 +24,7 @@ export function mergeVerdicts(
   const all = Object.values(properties)
   const verdicts = all.map(({ verdict }) => verdict)
   const asExpected = all.length > 0 ? all.every((each) => each.asExpected) : complete
-  return dropStaleWarnings({ ...report, properties, verdict: overall(verdicts, complete), asExpected })
-}
-
-/** A property that no longer holds cannot be said to hold only within the bound. */
-function dropStaleWarnings(report: CheckReport): CheckReport {
-  const { beyondBound = [], warnings = [], ...rest } = report
-  // The implied property is left out while it holds.
-  const stale = beyondBound.filter(({ property }) => (report.properties[property!]?.verdict ?? 'holds') !== 'holds')
-  if (stale.length === 0) return report
-  const traces = beyondBound.filter((trace) => !stale.includes(trace))
-  const texts = warnings.filter((text) => !stale.some(({ warning }) => warning === text))
-  return { ...rest, ...(traces.length > 0 && { beyondBound: traces }), ...(texts.length > 0 && { warnings: texts }) }
+  return { ...report, properties, verdict: overall(verdicts, complete), asExpected }
 }
 
 /** What another search has done must not be listed as never done, right above its counterexample. */

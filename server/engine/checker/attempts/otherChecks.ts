@@ -2,7 +2,7 @@
 import { type Assumption, foundAssumptions, withAssumptions } from '../../../common/wire/assumptions.js'
 import type { CheckReport, PropertyReport, Restriction } from '../../../common/wire/report.js'
 import { withWarnings } from '../report.js'
-import { looserModelText, withoutText } from '../sentences.js'
+import { looserModelText } from '../sentences.js'
 import { mergeVerdicts } from './merge.js'
 
 export interface Variant {
@@ -31,10 +31,9 @@ export function verdictsOf({ without, report, names }: Checked): Record<string, 
 
 /** Has the search of the protocol nothing to add? It may have a shorter run, or one that leaves the bound. */
 export function isFinal(checked: Checked, name: string): boolean {
-  const { beyondBound = [], assumed = [] } = checked.report
+  const { assumed = [] } = checked.report
   const isBounded = assumed.some((each) => each.kind === 'messageBound' && each.properties.includes(name))
-  const failsOutside = beyondBound.some(({ property }) => property === name)
-  return verdictsOf(checked)[name]?.verdict === 'holds' && !isBounded && !failsOutside
+  return verdictsOf(checked)[name]?.verdict === 'holds' && !isBounded
 }
 
 /** @param isUnknown may a variant decide a property of the report? */
@@ -49,7 +48,7 @@ export function withVerdictsOf(
     const names = verdicts.map(([name]) => name)
     taken.push(...names)
     if (names.length === 0) return merged
-    const noted = withAssumptions(withWarningsOf(merged, checked, names), assumedBy(checked, names, merged))
+    const noted = withAssumptions(withWarningsOf(merged, checked), assumedBy(checked, names, merged))
     return mergeVerdicts(noted, Object.fromEntries(verdicts))
   }, report)
 }
@@ -66,25 +65,14 @@ export function inPlaceOfSearch(report: CheckReport, all: readonly Checked[]): C
   return { ...rest, limits: [], statistics, vacuity, exercised: last.without.length === 0 ? exercised : undefined }
 }
 
-function withWarningsOf(report: CheckReport, { without, report: own }: Checked, names: readonly string[]): CheckReport {
-  const { beyondBound = [], warnings = [] } = own
-  const runs = beyondBound.filter(({ property }) => names.includes(property!))
-  if (without.length > 0) {
-    // The run may be none of the protocol's, so it is not shown.
-    const textOf = (name: string) =>
-      `“${name}” may hold only within the bound: ${withoutText(without)}, a run leaves the bound and violates it.`
-    return withWarnings(report, new Set(runs.map(({ property }) => textOf(property!))))
-  }
-  const isStale = (text: string) => beyondBound.some((run) => run.warning === text && !runs.includes(run))
-  const added = warnings.filter((text) => !isStale(text) && !report.warnings?.includes(text))
-  const all = [...(report.beyondBound ?? []), ...runs]
-  return withWarnings({ ...report, ...(all.length > 0 && { beyondBound: all }) }, new Set(added))
+function withWarningsOf(report: CheckReport, { without, report: { warnings = [] } }: Checked): CheckReport {
+  const added = without.length > 0 ? [] : warnings.filter((text) => !report.warnings?.includes(text))
+  return withWarnings(report, new Set(added))
 }
 
 function assumedBy({ report: own }: Checked, names: readonly string[], { assumed = [] }: CheckReport): Assumption[] {
   const ofBounds = (own.assumed ?? []).flatMap((each): Assumption[] => {
-    if (each.kind !== 'messageBound' && each.kind !== 'partlyJudgedBorder')
-      return each.kind === 'childBound' ? [each] : []
+    if (each.kind !== 'messageBound') return each.kind === 'childBound' ? [each] : []
     const properties = each.properties.filter((name) => names.includes(name))
     return properties.length > 0 ? [{ ...each, properties }] : []
   })

@@ -107,15 +107,13 @@ export const readMethod = (method: AnyFunction, holder: object, owner: Path, sys
 export const readClientCall = (method: AnyFunction, client: object, isUsed: boolean, system: unknown): Reading =>
   read(system, 'nobody', (reader) => reader.clientCall(method, client, isUsed))
 
-const writers = sinceLastCheck(() => new Map<AnyFunction, boolean>())
+const writers = sinceLastCheck(() => new Map<AnyFunction, Reading['written']>())
 
-/** Does a predicate of states assign a variable, or change an object, that outlives its call? */
-export const writesOutside = (predicate: AnyFunction): boolean =>
-  getOrMake(
-    writers(),
-    predicate,
-    () => read(undefined, 'notebook', (reader) => reader.predicate(predicate)).written.size > 0,
-  )
+/** The variables that a predicate of states assigns, and the objects that it changes, which outlive its call. */
+export const outsideWritesOf = (predicate: AnyFunction): Reading['written'] =>
+  getOrMake(writers(), predicate, () => read(undefined, 'notebook', (reader) => reader.predicate(predicate)).written)
+
+export const writesOutside = (predicate: AnyFunction): boolean => outsideWritesOf(predicate).size > 0
 
 /** What guards, assigners or predicates read outside of themselves. */
 export function readsOf(functions: readonly AnyFunction[]): Reads {

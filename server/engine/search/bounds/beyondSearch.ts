@@ -9,6 +9,7 @@ import {
   type StateVectors,
   Successors,
   stepsFrom,
+  type VectorPair,
   Views,
 } from '../../semantics/index.js'
 import { PropertyTest } from '../contentRuns/propertyTest.js'
@@ -26,12 +27,12 @@ const maxWiderSteps = 40
 /** A real run that leaves the bound of a check, and violates a property. */
 export interface RunBeyond {
   readonly shown: ShownRun
-  /** What it exceeds: only the default number of children, the number of messages, or another declared bound. */
+  /** What it exceeds: only the default number of children, the number of messages, or in its last step another bound. */
   readonly exceeds: 'children' | 'messages' | 'declared'
 }
 
 export interface BeyondTask {
-  /** Safety properties that hold within the bound. */
+  /** Safety properties that no run inside the bound is known to violate. */
   readonly names: readonly string[]
   /** Those for which every step out of the bound is to be judged. */
   readonly sought: readonly string[]
@@ -53,7 +54,7 @@ export class BeyondSearch {
   readonly isSpeculative = true
   /** Were all steps out of the bound judged? */
   isComplete = false
-  readonly #runs = new Map<string, RunBeyond>()
+  readonly #runs = new Map<string, RunBeyond & { readonly leavesEarly: boolean }>()
   readonly #store: TableStore
   readonly #judge: Judge
   readonly #order: ContentOrder
@@ -64,7 +65,6 @@ export class BeyondSearch {
   /** States inside the bound that have a step past a bound that excuses no run. */
   readonly #exits = new Set<number>()
   #isWider = false
-  #hasFailed = false
 
   constructor(
     readonly model: Model,
@@ -96,9 +96,10 @@ export class BeyondSearch {
 
   get runs(): RunBeyond[] {
     // `within` may read a message for the first time after a run was found.
-    return [...this.#runs.values()].map((run) =>
-      run.exceeds === 'messages' && this.#bound.hasReadContents ? { ...run, exceeds: 'declared' } : run,
-    )
+    return [...this.#runs.values()].flatMap((run): RunBeyond | [] => {
+      if (run.exceeds !== 'messages' || !this.#bound.hasReadContents) return run
+      return run.leavesEarly ? [] : { ...run, exceeds: 'declared' }
+    })
   }
 
   get bytes(): number {
@@ -109,11 +110,11 @@ export class BeyondSearch {
   *run(): Generator<void, void> {
     const store = this.#store
     const { sought, maxInsideStates, maxWiderStates } = this.task
-    const isNeeded = () => this.#exits.size < maxWiderStates || sought.some((name) => !this.#isSettled(name))
+    const isNeeded = () => this.#exits.size < maxWiderStates || sought.some((name) => !this.#runs.has(name))
     this.#start()
     let state = 0
     for (; state < Math.min(store.size, maxInsideStates) && isNeeded(); state++) yield this.#expand(state)
-    this.isComplete = state === store.size && !this.#hasFailed
+    this.isComplete = state === store.size
 
     this.#isWider = true
     const first = store.size
@@ -122,15 +123,9 @@ export class BeyondSearch {
     let [steps, levelEnd] = [1, store.size]
     for (state = first; state < Math.min(store.size, first + maxWiderStates); state++) {
       if (state === levelEnd) [steps, levelEnd] = [steps + 1, store.size]
-      if (steps === maxWiderSteps || this.task.names.every((name) => this.#isSettled(name))) return
+      if (steps === maxWiderSteps || this.task.names.every((name) => this.#runs.has(name))) return
       yield this.#expand(state)
     }
-  }
-
-  /** A run that a declared bound excuses is not the last word while another run may violate the property. */
-  #isSettled(name: string): boolean {
-    const run = this.#runs.get(name)
-    return run !== undefined && (run.exceeds !== 'declared' || this.task.maxWiderStates === 0)
   }
 
   #start(): void {
@@ -168,24 +163,25 @@ export class BeyondSearch {
       this.#add(from, state)
       return
     }
-    const isExcused = this.#hasDeclaredExcess(locals) || !this.#admits('lifted', state)
-    this.#record(from, state, isExcused, violates, action)
-    if (isExcused) return
+    // A run ends where it exceeds anything but the number of messages, or the default number of children.
+    const isLast = this.#hasDeclaredExcess(locals) || !this.#admits('lifted', state)
+    this.#record(from, state, isLast, violates, action)
+    if (isLast) return
     if (this.#isWider) this.#add(from, state)
     else if (from >= 0 && this.#exits.size < this.task.maxWiderStates) this.#exits.add(from)
   }
 
-  /** Keeps the run to a state, for each property that it is the first to violate in this way. */
+  /** Keeps the run to a state, for each property that it is the first to violate. */
   #record(
     from: number,
     state: StateVectors,
-    isExcused: boolean,
+    isLast: boolean,
     violates: (test: PropertyTest) => boolean,
     action?: CodedAction,
   ): void {
     for (const test of this.#tests) {
       const { name: property } = test
-      if (this.#isSettled(property) || (isExcused && this.#runs.has(property))) continue
+      if (this.#runs.has(property)) continue
       if (!this.#unlessFailing(() => violates(test))) continue
       const earlier = pathTo(this.#store, from).map((each) => pairOf(this.#store, each))
       const path = [...earlier, { configuration: state.locals, network: state.network }]
@@ -194,8 +190,10 @@ export class BeyondSearch {
         test.property.decidedBy === 'step'
           ? runOf(searched, earlier, { property, last: action })
           : runOf(searched, path, { property })
-      const staysWithin = path.every((each) => this.#admits('declared', this.#store.numbered(each)))
-      this.#runs.set(property, { shown, exceeds: isExcused ? 'declared' : staysWithin ? 'children' : 'messages' })
+      const isWithin = (each: VectorPair) => this.#admits('declared', this.#store.numbered(each))
+      const leavesEarly = !earlier.every(isWithin)
+      const exceeds = isLast && !leavesEarly ? 'declared' : path.every(isWithin) ? 'children' : 'messages'
+      this.#runs.set(property, { shown, exceeds, leavesEarly })
     }
   }
 
@@ -221,7 +219,6 @@ export class BeyondSearch {
       return work()
     } catch (error) {
       if (!(error instanceof ProtocolError || restartFor(error, 'order'))) throw error
-      this.#hasFailed = true
       return undefined
     }
   }

@@ -1,22 +1,39 @@
 import type { BoundReport } from '../../../common/wire/bounds.js'
 import { isPure, pure, Speculation, TimedOut, unlessFailing } from '../../confinement/index.js'
-import { propertiesOf, StatePredicate } from '../../properties/index.js'
-import { copyOf, type Model, RoleViews, type VectorPair, Views } from '../../semantics/index.js'
+import { Judge, propertiesOf, StatePredicate } from '../../properties/index.js'
+import {
+  type CodedAction,
+  copyOf,
+  type Model,
+  membersReadBy,
+  RoleViews,
+  type VectorPair,
+  Views,
+} from '../../semantics/index.js'
+import { PropertyTest } from '../contentRuns/propertyTest.js'
 import { apartBound, Cuts } from './cuts.js'
 import { MessageBound } from './messageBound.js'
 import { Survey, type SurveyedSearch, type SurveyFacts } from './survey.js'
 
-interface Invariant {
-  readonly name: string
-  readonly predicate: StatePredicate
-  /** The value that violates it. */
-  readonly decisive: boolean
-}
-
 /** A state beyond the bound, and the number of its configuration. */
-interface Beyond {
+interface StateOut {
   readonly state: VectorPair
   readonly number: number
+}
+
+interface StepOut {
+  readonly before: VectorPair
+  readonly action: CodedAction
+  readonly after: VectorPair
+}
+
+/** Judges one property. `undefined`: the value depends on the messages in flight, and is no violation with these. */
+interface Test<Out> {
+  readonly name: string
+  isViolatedBy(out: Out): boolean | undefined
+  /** Is the value for this configuration cached? */
+  knows?(configuration: number): boolean
+  forget?(): void
 }
 
 const batchSize = 256
@@ -27,7 +44,7 @@ export interface BorderFacts {
   read?: 'count' | 'contents'
   /** Properties that a state beyond the bound violates. */
   readonly violated: string[]
-  /** Invariants whose value beyond the bound does not follow from the configuration. */
+  /** Properties that the search could not judge in all first states beyond the bound. */
   readonly unjudged: string[]
 }
 
@@ -38,17 +55,68 @@ export interface CutFacts {
   readonly survey: SurveyFacts
 }
 
+/** Each time limit costs as much as many predicates, so states and steps are judged in batches. */
+class Batches<Out> {
+  readonly #speculation = new Speculation()
+  /** `isEvery`: is this one shown for every network, so that it need not stand for others? */
+  #batch: { readonly out: Out; readonly isEvery: boolean }[] = []
+  /** Does the code of some property name `messages`? */
+  readonly readsMessages: boolean
+
+  /** @param tests of the properties that nothing beyond the bound has violated yet */
+  constructor(
+    public tests: readonly Test<Out>[],
+    { protocol }: Model,
+    readonly facts: BorderFacts,
+  ) {
+    const declared = tests.flatMap(({ name }) => protocol.properties[name] ?? [])
+    this.readsMessages = declared.length > 0 && membersReadBy(declared).has('messages')
+  }
+
+  add(out: Out, isEvery: boolean): void {
+    if (this.#batch.push({ out, isEvery }) >= batchSize) this.judge()
+  }
+
+  judge(): void {
+    if (this.#batch.length === 0) return
+    const judgeAll = () => this.tests.filter((test) => this.#holdsInBatch(test))
+    // A nested `pure` would forget the effects that were blocked before it.
+    this.tests = isPure() ? judgeAll() : pure(judgeAll)
+    this.#batch = []
+  }
+
+  /** @returns `false` if more states can tell nothing about the property */
+  #holdsInBatch({ name, isViolatedBy }: Test<Out>): boolean {
+    try {
+      const violating = this.#speculation.find(this.#batch, ({ out, isEvery }) => {
+        // A predicate may rely on the bound, so its failure beyond it is no fault.
+        const [isViolated] = unlessFailing(() => [isViolatedBy(out)]) ?? [false]
+        if (isViolated === undefined && !isEvery) addOnce(this.facts.unjudged, name)
+        return isViolated === true
+      })
+      if (violating) addOnce(this.facts.violated, name)
+      return !violating
+    } catch (error) {
+      if (!(error instanceof TimedOut)) throw error
+      addOnce(this.facts.unjudged, name)
+      return false
+    }
+  }
+}
+
+function addOnce(names: string[], name: string): void {
+  if (!names.includes(name)) names.push(name)
+}
+
 /**
- * Judges the first states beyond a bound, while a search drops them. The core shows only one such state for each
- * configuration, and not the step to it. So this only tells `BeyondSearch` what to look for.
+ * Judges the first states beyond a bound, and the steps to them, while a search drops them. It keeps no run, so it only
+ * tells `BeyondSearch` what to look for.
  */
 export class Border {
   readonly #facts: BorderFacts = { violated: [], unjudged: [] }
-  /** Each time limit costs as much as many predicates, so states are judged in batches. */
-  #batch: Beyond[] = []
-  readonly #speculation = new Speculation()
-  /** Invariants that no state beyond the bound has violated yet; `undefined` before the first such state. */
-  #invariants: readonly Invariant[] | undefined
+  /** Made on demand, because most searches meet no bound. */
+  #ofStates: Batches<StateOut> | undefined
+  #ofSteps: Batches<StepOut> | undefined
   #views: Views | undefined
 
   #knownCuts: Cuts | undefined
@@ -59,11 +127,20 @@ export class Border {
   constructor(readonly model: Model) {}
 
   get facts(): BorderFacts {
-    this.#judgeBatch()
+    this.#ofStates?.judge()
+    this.#ofSteps?.judge()
     return this.#facts
   }
 
-  /** Made on demand, because most searches meet no bound. */
+  /** Must {@link judge} see each state beyond the bound, and not only one for each configuration? */
+  get needsEveryState(): boolean {
+    return this.#states.readsMessages
+  }
+
+  get #states(): Batches<StateOut> {
+    return (this.#ofStates ??= new Batches(invariantsOf(this.model), this.model, this.#facts))
+  }
+
   get #cuts(): Cuts {
     this.#knownCuts ??= new Cuts(this.model)
     return this.#knownCuts
@@ -97,69 +174,78 @@ export class Border {
     if (bound.hasReadContents) facts.read = 'contents'
   }
 
-  /** Judges a state beyond the bound. @param number of its configuration */
-  judge(state: VectorPair, number: number): void {
+  /**
+   * Judges a state beyond the bound.
+   *
+   * @param number of its configuration
+   * @param isEvery does the search show every such state, with its real network?
+   */
+  judge(state: VectorPair, number: number, isEvery = false): void {
     const { model } = this
     this.#cuts.note(state)
-    this.#invariants ??= invariantsOf(model)
-    const isNew = this.#invariants.some(({ predicate }) => predicate.knownValue(number) === undefined)
-    if (isNew && this.#batch.push({ state: copyOf(state), number }) >= batchSize) this.#judgeBatch()
+    const states = this.#states
+    if (states.tests.some((test) => !test.knows?.(number))) states.add({ state: copyOf(state), number }, isEvery)
     model.observers.all.forEach(({ property }, observer) => {
-      if (model.observers.violated(observer, state.configuration)) this.#note('violated', property)
+      if (model.observers.violated(observer, state.configuration)) addOnce(this.#facts.violated, property)
     })
   }
 
-  #judgeBatch(): void {
-    const batch = this.#batch
-    if (batch.length === 0) return
-    this.#batch = []
-    const judgeAll = () => this.#invariants!.filter((invariant) => this.#holdsIn(batch, invariant))
-    // A nested `pure` would forget the effects that were blocked before it.
-    this.#invariants = isPure() ? judgeAll() : pure(judgeAll)
-  }
-
-  /** @returns `false` if more states can tell nothing about the invariant */
-  #holdsIn(batch: readonly Beyond[], invariant: Invariant): boolean {
-    try {
-      return !this.#speculation.find(batch, ({ state, number }) => {
-        const fact = factAbout(invariant, state, number)
-        if (fact) this.#note(fact, invariant.name)
-        return fact === 'violated'
-      })
-    } catch (error) {
-      if (!(error instanceof TimedOut)) throw error
-      this.#note('unjudged', invariant.name)
-      return false
-    }
-  }
-
-  #note(fact: 'violated' | 'unjudged', name: string): void {
-    if (!this.#facts[fact].includes(name)) this.#facts[fact].push(name)
+  /**
+   * Judges a step that leaves the bound.
+   *
+   * @param hasNetworks are these the real messages in flight?
+   * @returns `true` if the same action in the same configuration need not be judged again
+   */
+  judgeStep(before: VectorPair, action: CodedAction, after: VectorPair, hasNetworks = true): boolean {
+    const steps = (this.#ofSteps ??= new Batches(stepRulesOf(this.model), this.model, this.#facts))
+    if (steps.tests.length === 0) return true
+    steps.add({ before: copyOf(before), action, after: copyOf(after) }, hasNetworks && steps.readsMessages)
+    return !steps.readsMessages
   }
 
   /** Clears the caches when configurations are renumbered. */
   forget(): void {
-    this.#judgeBatch()
-    for (const { predicate } of this.#invariants ?? []) predicate.forget()
+    this.#ofStates?.judge()
+    for (const test of this.#ofStates?.tests ?? []) test.forget?.()
   }
 }
 
-function invariantsOf(model: Model): Invariant[] {
+function invariantsOf(model: Model): Test<StateOut>[] {
   const views = new RoleViews(model)
-  return propertiesOf(model.protocol).flatMap(([name, property]) =>
-    property.decidedBy === 'state' && !property.isGoal
-      ? { name, predicate: new StatePredicate(name, views, property.predicate), decisive: property.decisive }
-      : [],
-  )
+  return propertiesOf(model.protocol).flatMap(([name, property]): Test<StateOut> | [] => {
+    if (property.decidedBy !== 'state' || property.isGoal) return []
+    const predicate = new StatePredicate(name, views, property.predicate)
+    const knows = (number: number) => predicate.knownValue(number) !== undefined
+    return {
+      name,
+      knows,
+      forget: () => predicate.forget(),
+      isViolatedBy: ({ state, number }) =>
+        predicate.at(number, state.configuration, state.network) === property.decisive ||
+        (knows(number) ? false : undefined),
+    }
+  })
 }
 
-function factAbout(
-  { predicate, decisive }: Invariant,
-  state: VectorPair,
-  number: number,
-): 'violated' | 'unjudged' | undefined {
-  // A predicate may rely on the bound, so its failure beyond it is no fault.
-  const value = unlessFailing(() => predicate.at(number, state.configuration, state.network))
-  if (value === decisive) return 'violated'
-  return value === undefined || predicate.knownValue(number) === undefined ? 'unjudged' : undefined
+function stepRulesOf(model: Model): Test<StepOut>[] {
+  const views = new Views(model)
+  const judge = new Judge(model, views)
+  return propertiesOf(model.protocol).flatMap(([name, { decidedBy }]): Test<StepOut> | [] => {
+    if (decidedBy !== 'step') return []
+    const test = new PropertyTest(name, judge, views)
+    return {
+      name,
+      isViolatedBy({ before, action, after }) {
+        // Searches number their configurations in different ways, so each step gets the same two numbers.
+        judge.refinement(name)?.forget()
+        const [from, to] = [before, after].map(({ configuration: locals, network }, configuration) => ({
+          configuration,
+          locals,
+          network,
+        }))
+        views.forget()
+        return test.isDecidedBy(from, action, to) || (views.networkRead ? undefined : false)
+      },
+    }
+  })
 }

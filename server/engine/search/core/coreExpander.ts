@@ -279,7 +279,9 @@ export class CoreExpander implements Expander {
       search.successors.expand({
         successor: (kind, a, b) => {
           const configuration = search.configurations.intern(locals)
-          if (search.judge.inside(configuration, locals, network) && !exceedsInFlight(search, network))
+          if (!search.judge.inside(configuration, locals, network))
+            search.judgeStepOut(state, { kind, a, b }, search.successors)
+          else if (!exceedsInFlight(search, network))
             search.judgeStepTo(state, { kind, a, b }, { configuration, locals, network })
           return !search.stopped
         },

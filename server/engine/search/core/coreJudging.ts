@@ -163,7 +163,7 @@ export class CoreJudging {
   #isInside(number: number): number {
     const inside = Number(this.search.admitsNetwork(this.#shown(), number))
     for (const each of this.search.reducers) each.noteBound?.(this.#vectors, number)
-    if (this.judge.insideByCount) {
+    if (this.judge.insideByCount && (inside || !this.search.border.needsEveryState)) {
       const { core } = this.memory
       const count = messagesIn(this.search.model, this.#vectors.network)
       const memo = this.memory.get(field.insideByCount)
@@ -237,7 +237,10 @@ export class CoreJudging {
       (isShown
         ? { configuration, locals: this.#shown().configuration, network: this.#vectors.network }
         : vectorsAfter(search, state, action))
-    const isSettled = search.judgeStepTo(state, action, after)
+    const { locals, network } = after
+    const isSettled = this.judge.inside(after.configuration, locals, network)
+      ? search.judgeStepTo(state, action, after)
+      : search.judgeStepOut(state, action, { configuration: locals, network })
     this.updateFlags()
     return isSettled
   }

@@ -9,7 +9,10 @@ import type { Search } from '../search.js'
 import { testOf } from './liveness.js'
 import { findTrap } from './traps.js'
 
-/** The search for traps has one thread, and would take longer than the check. An orbit costs far more than a state. */
+/**
+ * The search for traps has one thread, and would take longer than the check. An orbit costs far more than a state.
+ * The option `states` replaces the first limit.
+ */
 const [maxStates, maxOrbits] = [1_000_000, 100_000]
 
 /**
@@ -43,9 +46,10 @@ export function* blindSpotsOf(search: Search, report: CheckReport): Generator<vo
 }
 
 /** Orbits keep the way from each state to a goal, if no renaming changes the goal. */
-function hasAllSteps({ store, reductions, distributedResult, states }: Search): boolean {
+function hasAllSteps({ store, reductions, distributedResult, states, limits }: Search): boolean {
   const omitsSteps = !guaranteesOf({ reductions }).hasAllSteps
-  return store.isIndexed && !distributedResult && !omitsSteps && states.size <= (reductions ? maxOrbits : maxStates)
+  const max = reductions ? maxOrbits : (limits.states ?? maxStates)
+  return store.isIndexed && !distributedResult && !omitsSteps && states.size <= max
 }
 
 /** Is there a state after which the predicate can never be true? It may rely on quiescence, and throw in other states. */

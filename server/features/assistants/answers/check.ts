@@ -1,6 +1,7 @@
 /** `check_protocol`: can a protocol go wrong, and why? */
 
 import { growthText } from '../../../common/wire/estimate.js'
+import { outcomeOf } from '../../../common/wire/outcome.js'
 import type { PropertyReport } from '../../../common/wire/report.js'
 import { scopeNotes } from '../../../common/wire/scope.js'
 import { plural } from '../../../common/wire/text/amounts.js'
@@ -66,10 +67,10 @@ const violatedIn = (report: CheckResult): [string, PropertyReport][] =>
 /** One-line summary of a check: `Call once: 2 true; violated on purpose: nobody pays twice`. */
 function briefly(report: CheckResult): string {
   const violated = violatedIn(report).map(([property]) => property)
-  const count = (wanted: string) => propertiesOf(report).filter(([, { verdict }]) => verdict === wanted).length
+  const count = (wanted: string) => propertiesOf(report).filter(([, each]) => outcomeOf(each) === wanted).length
   const parts = [
     ...(count('holds') > 0 ? [[`${count('holds')} true`, ...scopeNotes(scopeOfHolding(report))].join(', ')] : []),
-    ...(count('unknown') > 0 ? [`${count('unknown')} unknown`] : []),
+    ...['vacuous', 'unknown'].flatMap((outcome) => (count(outcome) > 0 ? `${count(outcome)} ${outcome}` : [])),
     ...(violated.length > 0 ? [`violated on purpose: ${violated.join(', ')}`] : []),
   ]
   return `${report.protocol}: ${parts.join('; ') || 'no properties'}`
@@ -89,9 +90,14 @@ function detailsOf(report: CheckResult): object {
     }
     return verdict === 'unknown' ? { property, why: text } : []
   })
-  const holds = properties.flatMap(([property, { verdict }]) => (verdict === 'holds' ? [property] : []))
-  const unexpected = properties.flatMap(([property, { verdict, expected, asExpected }]) =>
-    asExpected || !expected ? [] : [`${property}: ${verdict}; the notebook expects: ${expected}`],
+  const holds = properties.flatMap(([property, each]) => (outcomeOf(each) === 'holds' ? [property] : []))
+  const vacuous = properties.flatMap(([property, each]) =>
+    outcomeOf(each) === 'vacuous' ? { property, why: scopeNotes(each).join('; ') } : [],
+  )
+  const unexpected = properties.flatMap(([property, each]) =>
+    each.asExpected || !each.expected
+      ? []
+      : [`${property}: ${outcomeOf(each)}; the notebook expects: ${each.expected}`],
   )
   const proved = provedIn(report).map(([name, property]) => ({
     property: name,
@@ -101,6 +107,7 @@ function detailsOf(report: CheckResult): object {
   return {
     ...(unexpected.length > 0 && { unexpected }),
     ...(unknown.length > 0 && { unknown }),
+    ...(vacuous.length > 0 && { vacuous }),
     ...(holds.length > 0 && { holds }),
     ...(report.bounds && { bounds: report.bounds }),
     ...(proved.length > 0 && { proved }),
@@ -117,8 +124,8 @@ function detailsOf(report: CheckResult): object {
 
 function resultText(checks: readonly CheckResult[], hasErrors: boolean): string {
   const all = checks.flatMap(propertiesOf)
-  const count = (wanted: string) => all.filter(([, { verdict }]) => verdict === wanted).length
-  const verdicts = (['violated', 'unknown', 'holds'] as const).flatMap((verdict) =>
+  const count = (wanted: string) => all.filter(([, each]) => outcomeOf(each) === wanted).length
+  const verdicts = (['violated', 'unknown', 'vacuous', 'holds'] as const).flatMap((verdict) =>
     count(verdict) > 0 ? [`${count(verdict)} ${verdict === 'holds' ? 'true' : verdict}`] : [],
   )
   const errors = hasErrors ? ' There are errors.' : ''

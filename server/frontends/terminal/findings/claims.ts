@@ -4,9 +4,11 @@ import { countIn } from '../../../common/wire/collections.js'
 import { doubtFindings, isFlaw } from '../../../common/wire/doubt.js'
 import { endlessText } from '../../../common/wire/estimate.js'
 import type { FrontierProperty } from '../../../common/wire/frontier.js'
+import { outcomeOf } from '../../../common/wire/outcome.js'
 import type { PropertyReport } from '../../../common/wire/report.js'
 import { scopeNotes } from '../../../common/wire/scope.js'
 import type { SimulatedProperty } from '../../../common/wire/simulation/simulation.js'
+import { capital } from '../../../common/wire/text/amounts.js'
 import { linesOf, unknownSummaries } from '../../../common/wire/text/unknown/summary.js'
 import { verdictText } from '../../../common/wire/trace/reason.js'
 import { type FileCell, placeOf } from '../notebookFile.js'
@@ -29,7 +31,7 @@ export function examined({ result: whole, cells }: FinishedNotebook, parts: stri
       ...result.errors.map((error) => findingOfError(error)),
       ...result.typeErrors.map((error) => findingOfError(error, 'warning')),
     ],
-    notes: [...endlessIn(result, cells), ...untestedIn(result, places), ...doubts.flatMap(({ notes }) => notes)],
+    notes: [...endlessIn(result, cells), ...doubts.flatMap(({ notes }) => notes)],
   }
 }
 
@@ -64,21 +66,6 @@ function numbered(claims: readonly Claim[]): Claim[] {
     return { name: time > 1 ? `${name} (${time})` : name, ...claim }
   })
 }
-
-/** Properties that hold as expected, but may test nothing, or are violated just beyond the bound. */
-const untestedIn = ({ checks }: NotebookResult, places: ReportPlaces): Finding[] =>
-  checks.flatMap(({ line, protocol, properties, beyondBound = [] }) =>
-    Object.entries<PropertyReport>(properties).flatMap(([property, report]): Finding[] => {
-      const beyond = beyondBound.find((trace) => trace.property === property)?.warning
-      const vacuous =
-        report.mayBeVacuous && `“${property}” holds, but may test nothing: ${scopeNotes(report).join('; ')}.`
-      const text = [vacuous, beyond].filter(Boolean).join(' ')
-      if (!text || !report.asExpected) return []
-      const place = places.of({ line, protocol, property }).property
-      const title = `“${property}” of “${protocol}”`
-      return [{ ...place, rule: 'untested', severity: 'warning', title, text, steps: [], endsWrong: false }]
-    }),
-  )
 
 /** Lines where a value grows without end, if this left a verdict open. */
 const endlessIn = ({ file, checks }: NotebookResult, cells: readonly FileCell[]): Finding[] =>
@@ -127,13 +114,15 @@ function claimsOf(result: NotebookResult, places: ReportPlaces): Claim[] {
     })
 }
 
+const rules: { readonly [verdict: string]: string } = { 'is violated': 'violated', 'is vacuous': 'untested' }
+
 function findingOf(judged: Judged, places: ReportPlaces): Finding {
   const { protocol, property, isOpen, verdict, expected, trace } = judged
   const { property: place, steps } = places.of(judged)
   const row = judged.inTable && property !== undefined ? ` of “${protocol}”` : ''
   return {
     ...place,
-    rule: isOpen ? 'unknown' : verdict === 'is violated' ? 'violated' : 'unexpected',
+    rule: isOpen ? 'unknown' : (rules[verdict] ?? 'unexpected'),
     severity: 'error',
     title: `“${property ?? protocol}”${row} ${verdict}${expected ? `; expected: ${expected}` : ''}`,
     text: verdictText(judged),
@@ -156,35 +145,45 @@ const judgedIn = ({ checks, frontiers, simulations, sweeps }: NotebookResult): J
   ...checks.flatMap((check): Judged[] => {
     const { line, protocol, properties, asExpected, inTable } = check
     const summaries = unknownSummaries(check)
-    const judged = Object.entries<PropertyReport>(properties).map(([property, { verdict, ...report }]) => ({
-      line,
-      protocol,
-      property,
-      inTable,
-      ...report,
-      text:
-        summaries
-          .filter(({ names }) => names.includes(property))
-          .flatMap(linesOf)
-          .join(' ') || report.text,
-      isOpen: verdict === 'unknown',
-      verdict: verdict === 'holds' ? 'holds' : `is ${verdict}`,
-    }))
+    const judged = Object.entries<PropertyReport>(properties).map(([property, report]) => {
+      const outcome = outcomeOf(report)
+      const lines =
+        outcome === 'vacuous'
+          ? [`${capital(scopeNotes(report).join('; '))}.`, report.text]
+          : summaries.filter(({ names }) => names.includes(property)).flatMap(linesOf)
+      return {
+        line,
+        protocol,
+        property,
+        inTable,
+        ...report,
+        text: lines.join(' ') || report.text,
+        isOpen: outcome === 'unknown',
+        verdict: outcome === 'holds' ? 'holds' : `is ${outcome}`,
+      }
+    })
     if (judged.length > 0) return judged
     const text = summaries.flatMap(linesOf).join(' ')
     return [{ line, protocol, asExpected, isOpen: !asExpected, verdict: 'is not explored completely', text }]
   }),
   ...frontiers.flatMap(({ line, protocol, properties }) =>
-    Object.entries<FrontierProperty>(properties).map(([property, { asExpected, unknown, text, minimal }]) => ({
-      line,
-      protocol,
-      property,
-      asExpected,
-      text,
-      isOpen: unknown.length > 0,
-      verdict: unknown.length > 0 ? 'is unknown for some budgets' : 'breaks with other budgets than expected',
-      ...(minimal[0] && { trace: minimal[0].trace }),
-    })),
+    Object.entries<FrontierProperty>(properties).map(
+      ([property, { asExpected, unknown, text, minimal, mayBeVacuous }]) => ({
+        line,
+        protocol,
+        property,
+        asExpected,
+        text,
+        isOpen: unknown.length > 0,
+        verdict:
+          unknown.length > 0
+            ? 'is unknown for some budgets'
+            : mayBeVacuous
+              ? 'is vacuous'
+              : 'breaks with other budgets than expected',
+        ...(minimal[0] && { trace: minimal[0].trace }),
+      }),
+    ),
   ),
   ...simulations.flatMap(({ line, protocol, scenario, properties }) =>
     Object.entries<SimulatedProperty>(properties).map(([property, { judgement, causes, ...report }]) => ({

@@ -2,6 +2,7 @@
 import { mapValues } from 'es-toolkit'
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { getOrMake } from '../../../common/wire/collections.js'
+import { outcomeOf } from '../../../common/wire/outcome.js'
 import type { CheckReport } from '../../../common/wire/report.js'
 import type { EarlierBug } from '../../../engine/checker/index.js'
 
@@ -20,9 +21,9 @@ export class Counterexamples {
 /** Notes the counterexamples of a report. @returns the report, in which the properties that an edit has fixed are marked */
 export function remember(last: LastBugs, protocol: Protocol, report: CheckReport): CheckReport {
   const properties = mapValues(report.properties, (property, name: string) => {
-    const { verdict, expected, trace } = property
+    const { expected, trace } = property
     if (trace?.purpose === 'violation') last.set(name, { protocol, trace })
-    const isFixed = verdict === 'holds' && expected === 'violated' && last.has(name)
+    const isFixed = outcomeOf(property) === 'holds' && expected === 'violated' && last.has(name)
     return isFixed ? { ...property, isFixed } : property
   })
   return { ...report, properties }

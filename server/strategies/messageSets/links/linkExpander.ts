@@ -113,6 +113,7 @@ export class LinkExpander implements Expander {
     if (target.isInside === undefined) this.#locate(target)
     if (!target.isInside) {
       search.outside++
+      if (search.judge.judgesSteps) this.#judgeMoveOut(configuration, move)
       return { move, to: undefined, left, sent, flushed }
     }
     if (search.judge.judgesSteps) this.#judgeMove(configuration, move)
@@ -132,6 +133,13 @@ export class LinkExpander implements Expander {
     this.#judge('state', configuration, configuration)
     // This stands for all steps that change no node, such as the losses that are left out.
     if (this.search.judge.judgesSteps) this.#judge('step', configuration, configuration)
+  }
+
+  #judgeMoveOut(from: Configuration, move: Move): void {
+    if (this.#judgedMoves.has(move)) return
+    this.#judgedMoves.add(move)
+    const [before, after] = [from, move.target].map(({ vector }) => ({ configuration: vector, network: this.#empty }))
+    this.search.border.judgeStep(before, move, after, false)
   }
 
   #judgeMove(from: Configuration, move: Move): void {

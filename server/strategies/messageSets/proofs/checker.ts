@@ -132,8 +132,9 @@ export function* checkClosure(recording: Recording): Work {
   }
   for (const message of messages.values()) demand(nodes[message.to].inbox.includes(message), 'a message is in no inbox')
   const after = pairs.rows[0].slice()
-  for (const [node, { states, inbox }] of nodes.entries()) {
+  for (const [node, { states, inbox, outside }] of nodes.entries()) {
     for (const state of states.values()) {
+      if (outside.has(state.local)) continue
       const isComplete = inbox.every(({ atom }, place) => state.isAsked[place] || !pairs.has(state.atom, atom))
       demand(state.visitedAt !== none && (isComplete || state.local === none), 'a step was not recorded')
       for (const step of state.steps) checkStep(recording, node, state, step, after)
@@ -156,7 +157,6 @@ function checkStep(
   after: Int32Array,
 ): void {
   const { pairs, nodes, budgetAtoms, messages } = recording
-  if (nodes[node].outside.has(step.next)) return
   const uses = step.budget === none ? undefined : budgetAtoms[step.budget]
   const causes = uses?.slice(0, -1) ?? [step.cause === none ? state.atom : step.cause]
   for (const [used, cause] of causes.entries()) {

@@ -201,8 +201,6 @@ export class Prover implements Expander, Schedule {
     yield* checkProof(proof, task.meter)
     task.proofs.set(name, proof)
     this.proved.set(name, yield* explain(search, proof))
-    // The tables end at the bound, so they say nothing about the first states beyond it.
-    if (search.outside > 0) search.border.facts.unjudged.push(name)
   }
 
   #addFinding(property: string, run: ShownRun): void {

@@ -1,7 +1,9 @@
 /** The tick tells a check that has tested nothing from one of a right design. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { ProtocolError } from '../../../../protocols/model/index.js'
 import { type CheckOptions, check, type PropertyReport, type Protocol } from '../../../../server/api.js'
+import { outcomeOf } from '../../../../server/common/wire/outcome.js'
 import { scopeNotes } from '../../../../server/common/wire/scope.js'
 import { type Lesson, lessonOf } from '../lessons/lesson.js'
 import { designs } from '../variations/designs.js'
@@ -23,10 +25,13 @@ test('nine in ten slips that hide a bug get no tick', async (context) => {
     const judge = async (each: Lesson) => (await verdictsOf(each, protocol, { only: [property] }))[0]
     for (const [slip, edit] of Object.entries(slips))
       await context.test(`${lesson}: ${slip}`, async (own) => {
-        const judged = await judge(wrong.edit(...edit))
-        assert.equal(judged.verdict, 'holds')
-        own.diagnostic(`${judged.mayBeVacuous ? 'no tick' : 'a tick'}: ${notesOf([judged])}`)
-        if (!judged.mayBeVacuous) ticked.push(own.name)
+        const outcome = await judge(wrong.edit(...edit)).then(outcomeOf, (error) => {
+          if (error instanceof ProtocolError) return 'refused'
+          throw error
+        })
+        assert.notEqual(outcome, 'violated')
+        own.diagnostic(outcome)
+        if (outcome === 'holds') ticked.push(own.name)
         count++
       })
     await context.test(`${lesson}: without a slip, “${property}” is violated`, async () =>
@@ -46,6 +51,10 @@ test('no right design loses its tick, and at most one in ten has a note', async 
     for (const { protocol, only } of rows.filter(({ isRight }) => isRight))
       await context.test(`${lesson}: ${protocol}`, async (own) => {
         const verdicts = await verdictsOf(lessonOf(lesson), protocol, { states: maxStates, ...(only && { only }) })
+        assert.deepEqual(
+          verdicts.flatMap(({ hints = [] }) => hints.filter(({ kind }) => kind === 'untried')),
+          [],
+        )
         if (verdicts.some(({ verdict }) => verdict === 'unknown')) return own.diagnostic('too large')
         assert.equal(notesOf(verdicts.filter(({ mayBeVacuous }) => mayBeVacuous)), '')
         if (notesOf(verdicts)) noted.push(`${own.name}: ${notesOf(verdicts)}`)

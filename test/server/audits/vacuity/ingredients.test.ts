@@ -46,3 +46,29 @@ test('a guard that compares a key that nothing provides takes the tick', async (
   const optional = waiting(({ context }: { context: { isExpress?: true } }) => context.isExpress === true)
   assert.match(await lineOf(isNobodyServed, optional), /^✓ .* states$/)
 })
+
+test('a guard that no run asks, or that tests whether a field exists, leaves the check mark', async () => {
+  const withGuard = (type: string, guard: (given: { event: { sum?: number } }) => boolean) => {
+    const machine = createMachine({ on: { pay: {}, [type]: { guard, actions: [] } } } as never)
+    return lineOf(({ buyer }) => buyer[0].up, { nodes: { buyer: { machine } } })
+  }
+  assert.equal(
+    await withGuard('pay', ({ event }) => event.sum! > 0),
+    `${vacuous}there is no field “event.sum” · a guard always refuses the input “pay”`,
+  )
+  assert.match(await withGuard('refund', ({ event }) => event.sum! > 0), /^✓/)
+  assert.match(await withGuard('pay', ({ event }) => event.sum !== undefined && event.sum > 0), /^✓/)
+})
+
+test('a property of two groups is tested if one of them does something', async () => {
+  const view = (backup: string | null) => ({ primary: 'first', backup })
+  const nodesWith = (backup: string | null) => {
+    const context = { turn: 1, views: { a: view(null), b: view(null) } }
+    const actions = assign({ turn: 2, views: { a: view(backup), b: view(null) } })
+    return { nodes: { buyer: { machine: createMachine({ context, on: { pay: { actions } } } as never) } } }
+  }
+  const isSound = ({ buyer: [{ context }] }: AnyView) =>
+    context.turn > 0 && [context.views.a, context.views.b].every(({ backup, primary }) => backup !== primary)
+  assert.match(await lineOf(isSound, nodesWith('second')), /^✓/)
+  assert.match(await lineOf(isSound, nodesWith(null)), /^\? .* “views.a.backup” never changes/)
+})

@@ -110,15 +110,21 @@ test('a first context that XState would change in place, and that a reset reads,
   assert.match(await lineOf(isUp, { nodes: { buyer: { machine: resetting } } }), /· “initial” never changes$/)
 })
 
-test('a collection that is more than its items, and a predicate that remembers, get no tick', async () => {
+test('a collection that is more than its items, gets no tick, and a predicate that remembers is an error', async () => {
   class Newest extends Map<string, number> {}
   for (const kept of [new Newest(), Object.assign([], { count: 1 })]) {
     const nodes = { buyer: { machine: createMachine({ context: { kept }, on: { pay: {} } }) } }
     assert.equal(await lineOf(isUp, { nodes }), `${vacuous}a collection keeps only its items`)
   }
   const seen = new Set<unknown>()
-  assert.equal(
-    await lineOf(({ buyer }) => seen.add(buyer[0].value).size < 5),
-    `${vacuous}changes a variable that all runs share`,
+  await assert.rejects(
+    lineOf(({ buyer }) => seen.add(buyer[0].value).size < 5),
+    /changes `seen`, which all runs share/,
   )
+  const log: unknown[] = []
+  const logging = await lineOf(({ buyer }) => {
+    log.push(buyer[0].value)
+    return buyer[0].up
+  })
+  assert.match(logging, /^✓/)
 })

@@ -27,8 +27,7 @@ test('an operation that never gets its result is named', async () => {
 
 test('a monitor without a bad state, and agreement on nothing, get no tick', async () => {
   const watcher = createMachine({ initial: 'fine', states: { fine: { on: { paid: 'violation' } }, violation: {} } })
-  const [line] = await linesOf({ properties: ({ monitor }: Kinds) => ({ safe: monitor(watcher) }) })
-  assert.match(line, /^\? .* · the monitor cannot fail/)
+  await assert.rejects(linesOf({ properties: ({ monitor }: Kinds) => ({ safe: monitor(watcher) }) }), /cannot fail/)
   const properties = ({ converges }: Kinds) => ({
     safe: converges(({ buyer }) => buyer.map(({ context }) => context.sum)),
   })
@@ -84,15 +83,16 @@ test('operations that always overlap get no tick, and one that is retried is nam
   assert.match(twice, /^\? .* · no stale read could violate it/)
 })
 
-test('a monitor gets no tick if the nodes emit in one order as they start', async () => {
-  const watcher = createMachine({
-    on: { up: '.seen' },
-    initial: 'fine',
-    states: { fine: {}, seen: {}, bad: { tags: 'violation' } },
-  })
-  const nodes = { buyer: { machine: createMachine({ entry: emit({ type: 'up' }), on: { pay: {} } }), count: 2 } }
-  const lines = await linesOf({ nodes, properties: ({ monitor }: Kinds) => ({ safe: monitor(watcher) }) })
-  assert.deepEqual(lines, [`${vacuous}the nodes start at once, in one order`])
+test('a monitor is unknown if it can tell the orders in which nodes emit as they start', async () => {
+  const linesWith = (up: unknown) => {
+    const states = { fine: { on: { up } }, seen: {}, bad: { tags: 'violation' } }
+    const watcher = createMachine({ initial: 'fine', states } as never)
+    const nodes = { buyer: { machine: createMachine({ entry: emit({ type: 'up' }), on: { pay: {} } }), count: 3 } }
+    return linesOf({ nodes, properties: ({ monitor }: Kinds) => ({ safe: monitor(watcher) }) })
+  }
+  const isLast = ({ event }: { event: { from: string } }) => event.from === 'buyer3'
+  assert.deepEqual(await linesWith([{ guard: isLast, target: 'bad' }, 'seen']), ['? “safe” is unknown · Shop'])
+  assert.deepEqual(await linesWith('seen'), ['✓ “safe” holds · Shop · 1 state'])
 })
 
 test('a monitor that never changes keeps its tick only if it was at risk, and loses no field', async () => {
@@ -107,10 +107,7 @@ test('a monitor that never changes keeps its tick only if it was at risk, and lo
   const fromFrozen = { guard: ({ event }: { event: { from: string } }) => event.from === 'frozen', target: 'bad' }
   assert.match((await watching({}, fromFrozen))[0], /^✓ .* states$/)
   assert.deepEqual(await watching({}, {}), [`${vacuous}its machine never changes`])
-  assert.match(
-    (await watching({ from: 'frozen' }, fromFrozen))[0],
-    /^[^✓].*may test nothing.*“paid” loses its field “from”/,
-  )
+  await assert.rejects(watching({ from: 'frozen' }, fromFrozen), /replaces the field `from` of "paid"/)
 })
 
 test('a map refuses operations that it would judge wrongly', async () => {

@@ -10,7 +10,7 @@ import { longTest, test } from '../../../effort.js'
 import type { AnyView } from '../../../oracles/reference/view.js'
 import { invoking, type Kinds, lineOf, linesOf, machine, pay, vacuous } from './shop.js'
 
-test('a property that reads nothing of the state holds with a warning', async () => {
+test('a property that reads nothing of the state is vacuous', async () => {
   const shop = { sold: 0 }
   const { warnings = [], asExpected } = await check(
     protocol({
@@ -42,20 +42,28 @@ test('a property that reads nothing of the state holds with a warning', async ()
       }),
     }),
   )
-  assert.ok(asExpected)
+  assert.ok(!asExpected)
   const named = warnings.map((warning) => /“(.*)” demands reads nothing of the state/.exec(warning)?.[1])
   assert.deepEqual(named, ['outside', 'consequence'])
 })
 
-test('a state or a tag that no machine has takes the tick from a verdict', async () => {
-  assert.equal(
-    await lineOf(({ buyer }) => !buyer[0].matches('payed')),
-    `${vacuous}the machine has no state “payed” · did you mean “paid”?`,
+test('a state or a tag that no machine has is an error', async () => {
+  await assert.rejects(
+    lineOf(({ buyer }) => !buyer[0].matches('payed')),
+    /"safe" asks for the state "payed", which the machine of buyer does not have. Did you mean "paid"\?/,
   )
-  assert.equal(await lineOf(({ buyer }) => !buyer[0].hasTag('paid')), `${vacuous}the machine has no tag “paid”`)
+  await assert.rejects(
+    lineOf(({ buyer }) => !buyer[0].hasTag('paid')),
+    /asks for the tag "paid"/,
+  )
   const when = ({ buyer }: AnyView) => buyer[0].matches('ready')
-  const line = await lineOf(({ buyer }) => buyer[0].up, { inputs: { buyer: [{ ...pay[0], when }] } })
-  assert.match(line, /^\? .* the machine has no state “ready” · the input “pay” never happens$/)
+  const line = lineOf(({ buyer }) => buyer[0].up, { inputs: { buyer: [{ ...pay[0], when }] } })
+  await assert.rejects(line, /a `when` asks for the state "ready"/)
+})
+
+test('a method of another object that is called `matches` asks for no state', async () => {
+  const pattern = { matches: (text: string) => text.length > 0 }
+  assert.match(await lineOf(({ buyer }) => buyer[0].up && pattern.matches('anything')), /^✓/)
 })
 
 const jobOf = ([till]: AnyView[string]) => (till as never as { children: { job: AnyView[string][0] } }).children.job
@@ -72,28 +80,31 @@ longTest('nested states, those of children and those of other roles are known by
   const right = ({ buyer, till }: AnyView) =>
     ![...buyer, ...till].some(isOut) && !jobOf(till).matches('stuck') && !jobOf(till).hasTag('bad')
   assert.match(await lineOf(right, { nodes }), /^✓ “safe” holds · Shop · 3 states$/)
-  assert.match(await lineOf(({ till }) => !till[0].matches('paid'), { nodes }), /^\? .* no state “paid”$/)
-  assert.match(
-    await lineOf(({ till }) => !till[0].matches('full'), { nodes }),
-    /^\? .* no state “full” · did you mean “open.full”\?$/,
+  await assert.rejects(
+    lineOf(({ till }) => !till[0].matches('paid'), { nodes }),
+    /the state "paid"/,
   )
-  assert.match(await lineOf(({ till }) => !jobOf(till).matches('hung'), { nodes }), /^\? .* no state “hung”$/)
+  await assert.rejects(
+    lineOf(({ till }) => !till[0].matches('full'), { nodes }),
+    /Did you mean "open.full"\?/,
+  )
+  await assert.rejects(
+    lineOf(({ till }) => !jobOf(till).matches('hung'), { nodes }),
+    /the state "hung"/,
+  )
 })
 
-test('only the property that has the slip loses its tick', async () => {
+test('the error names the property that has the slip, even if a helper has it', async () => {
+  const isAnyPaid = ({ buyer }: AnyView) =>
+    // biome-ignore lint/suspicious/useIterableCallbackReturn: the slip
+    buyer.some((node) => {
+      node.matches('paid')
+    })
   const properties = ({ always }: Kinds) => ({
     right: always(({ buyer }: AnyView) => buyer[0].up),
-    safe: always(
-      ({ buyer }: AnyView) =>
-        // biome-ignore lint/suspicious/useIterableCallbackReturn: the slip
-        !buyer.some((node) => {
-          node.matches('paid')
-        }),
-    ),
+    safe: always((state: AnyView) => !isAnyPaid(state)),
   })
-  assert.deepEqual(await linesOf({ properties }), [
-    `${vacuous}1 other property holds · the callback of “some” returns nothing`,
-  ])
+  await assert.rejects(linesOf({ properties }), /"safe" gives `some` a callback that returns nothing/)
 })
 
 test('an implication without a case, and a history without results, get no tick', async () => {
@@ -185,10 +196,11 @@ test('a frontier says what its largest check has not tested', async () => {
     name: 'Shop',
     nodes: { buyer: { machine } },
     inputs: { buyer: pay },
-    properties: ({ always }) => ({ safe: always(({ buyer }) => !buyer[0].hasTag('late')) }),
+    properties: ({ always }) => ({ safe: always(({ buyer }) => !Object(buyer[0].context).isLate) }),
   })
-  const { safe } = (await frontier(shop, { upTo: { crash: 1 } })).properties
-  assert.equal(safe.text, 'Holds with up to 1 crash. But: the machine has no tag “late”.')
+  const { properties, asExpected } = await frontier(shop, { upTo: { crash: 1 } })
+  assert.equal(properties.safe.text, 'Holds with up to 1 crash. But: no context has “isLate”.')
+  assert.ok(!asExpected)
 })
 
 test('a key that never changes takes the tick, unless the property demands just that', async () => {

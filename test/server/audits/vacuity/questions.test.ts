@@ -38,10 +38,6 @@ const books = { nodes: { buyer: { machine: accountant }, shop: { machine: greete
 type Loose = any
 
 const slips: [string, (state: Loose) => boolean][] = [
-  ['there is no field “state”', ({ buyer }) => buyer[0].state !== 1],
-  ['there is no field “hasPaid” · did you mean “context.hasPaid”?', ({ buyer }) => !buyer[0].hasPaid],
-  ['there is no field “buyers” · did you mean “buyer”?', ({ buyers }) => !buyers],
-  ['there is no field “type”', ({ messages }) => !messages.some((each: Loose) => each.type)],
   ['no context has “hasPayed” · did you mean “hasPaid”?', ({ buyer }) => !buyer[0].context.hasPayed],
   ['no context has “payers.length”', ({ buyer }) => !buyer[0].context.payers.length],
   [
@@ -68,6 +64,16 @@ test('whatever a property reads in vain takes its tick, at any depth', async () 
   for (const [note, predicate] of slips) assert.equal(await lineOf(predicate, books), vacuous + note)
 })
 
+test('a field that no view has is an error', async () => {
+  const refused: [RegExp, (state: Loose) => boolean][] = [
+    [/the field "state"/, ({ buyer }) => buyer[0].state !== 1],
+    [/the field "hasPaid".* Did you mean "context.hasPaid"\?/, ({ buyer }) => !buyer[0].hasPaid],
+    [/the field "buyers".* Did you mean "buyer"\?/, ({ buyers }) => !buyers],
+    [/the field "type"/, ({ messages }) => !messages.some((each: Loose) => each.type)],
+  ]
+  for (const [message, predicate] of refused) await assert.rejects(lineOf(predicate, books), message)
+})
+
 const counter = createMachine({
   context: { count: 0 },
   initial: 'counting',
@@ -81,32 +87,28 @@ const counters = {
 }
 const isRare = ({ buyer: [one, other] }: AnyView) => one.context.count === 7 && other.context.count === 5
 
-test('a misspelt state or tag takes the tick wherever it is asked for, and however its name is made', async () => {
+test('a misspelt state or tag is an error wherever it is asked for, and however its name is made', async () => {
   const isCounting = (state: AnyView) => state.buyer[0].matches('countng')
   const helpers = { isCounting }
   const isIn = (state: AnyView, stem: string) => state.buyer[0].matches(`${stem}ng`)
   const has = (state: AnyView, stem: string) => state.buyer[0].hasTag(`${stem}y`)
   const slips: [RegExp, (state: AnyView) => boolean][] = [
-    [/“countng”.*did you mean “counting”/, (state) => !isRare(state) || !isCounting(state)],
-    [/“countng”/, (state) => isUp(state) || !helpers.isCounting(state)],
-    [/“countng”/, (state) => !isRare(state) || !isIn(state, 'count')],
-    [/“buzy”/, (state) => !isRare(state) || !has(state, 'buz')],
+    [/"countng".*Did you mean "counting"/, (state) => !isRare(state) || !isCounting(state)],
+    [/"countng"/, (state) => isUp(state) || !helpers.isCounting(state)],
+    [/"countng"/, (state) => !isRare(state) || !isIn(state, 'count')],
+    [/"buzy"/, (state) => !isRare(state) || !has(state, 'buz')],
   ]
   for (const [note, slip] of slips) {
     const properties = ({ always }: Kinds) => ({
-      slip: always(slip),
       right: always((state) => !isRare(state) || isIn(state, 'counti')),
+      slip: always(slip),
     })
     const shop = protocol({ name: 'Shop', ...counters, properties } as never)
-    for (const options of [{ threads: 1 }, { threads: 2 }, { reductions: { partialOrder: true } }]) {
-      const found: CheckReport['properties'] = (await check(shop, options as never)).properties
-      assert.match(found.slip.untested?.[0].kind ?? '', /^unknown(State|Tag)$/)
-      assert.doesNotMatch(JSON.stringify(found.right), /unknown(State|Tag)/)
-    }
-    assert.match(await lineOf(slip, counters), note)
+    for (const options of [{ threads: 1 }, { threads: 2 }, { reductions: { partialOrder: true } }])
+      await assert.rejects(check(shop, options as never), new RegExp(`"slip" asks for .*${note.source}`))
   }
   const within = (state: AnyView) => !isRare(state) || !isIn(state, 'count')
-  assert.match(await lineOf(isUp, { ...counters, within }), /“countng”/)
+  await assert.rejects(lineOf(isUp, { ...counters, within }), /"countng"/)
 })
 
 test('what `within` reads in vain takes the tick', async () => {
@@ -170,7 +172,7 @@ test('each kind of search answers whether a premise occurs', async () => {
   }
 })
 
-test('a premise that a limit leaves open takes the tick', async () => {
+test('a premise that a limit leaves open makes the verdict unknown', async () => {
   const report = await check(quorums('unordered'), { reductions: { symmetry: true }, states: 12 })
-  assert.deepEqual(kindsIn(report), [['holds'], ['holds', 'openPremise']])
+  assert.deepEqual(kindsIn(report), [['holds'], ['unknown', 'openPremise']])
 })

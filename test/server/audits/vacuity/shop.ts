@@ -20,7 +20,7 @@ export type Kinds = PropertyKinds<AnyView>
 export async function linesOf(definition: object): Promise<string[]> {
   const shop = { name: 'Shop', nodes: { buyer: { machine } }, inputs: { buyer: pay }, ...definition }
   const report = await check(protocol(shop as never))
-  assert.equal(report.verdict, 'holds')
+  assert.notEqual(report.verdict, 'violated')
   return briefReportText(report, { style: plain, width: 300 })
     .split('\n')
     .filter((line) => /^[✓?]/.test(line))
@@ -29,7 +29,7 @@ export async function linesOf(definition: object): Promise<string[]> {
 export const lineOf = async (predicate: (state: AnyView) => boolean, more = {}) =>
   (await linesOf({ properties: ({ always }: Kinds) => ({ safe: always(predicate) }), ...more }))[0]
 
-export const vacuous = '? “safe” holds, but may test nothing · Shop · '
+export const vacuous = '? “safe” is vacuous · Shop · '
 
 export const greeter = createMachine({ entry: send('buyer1', { type: 'pay' }) as never })
 

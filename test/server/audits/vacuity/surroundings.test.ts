@@ -44,8 +44,11 @@ test('a timer that never changes or sends anything takes the check mark', async 
   for (const more of [{}, timed]) {
     for (const retry of ['waiting', { target: 'waiting', actions: count }])
       assert.match(await lineWith({ entry, after: { 10: retry } }, more), /^\? .* “waiting after 10” never retries$/)
-    for (const waiting of [{ entry, after: { 10: { reenter: true } } }, { after: { 10: again } }])
-      assert.match(await lineWith(waiting, more), /^\? .* “waiting after 10” has no effect$/)
+    assert.match(
+      await lineWith({ entry, after: { 10: { reenter: true } } }, more),
+      /^\? .* “waiting after 10” has no effect$/,
+    )
+    assert.match(await lineWith({ after: { 10: again } }, more), /^✓/)
   }
   for (const right of [
     again,
@@ -74,8 +77,9 @@ longTest('a role that takes no part, and a fast clock that `skew` ties to the ot
     after: { 10: { actions: broadcast({ type: 'pay' }) as never } },
     on: { pay: {} },
   })
-  const nodes = { buyer: { machine: talking, count: 2 }, buyers: { machine: talking } }
-  assert.match(await lineOf(isUp, { nodes }), /^\? .* · no message to or from buyers$/)
+  const nodes = { buyer: { machine: talking, count: 2 }, guard: { machine } }
+  assert.match(await lineOf(({ guard }) => guard[0].up, { nodes }), /^\? .* · no message to or from guard$/)
+  assert.match(await lineOf(({ guard, buyer }) => guard[0].up && buyer[0].up, { nodes }), /^✓/)
   const faults = { clockSkew: { drift: 0.5, nodes: ['buyer1'] } }
   const withSkew = (skew: number) =>
     lineOf(isUp, { nodes: { buyer: nodes.buyer }, faults, timing: synchronous({ delta: 10, skew }) })

@@ -65,10 +65,10 @@ test('each kind of search tells whether time stops', async () => {
   }
 })
 
-test('if a limit leaves open whether runs come to rest, the line says so', async () => {
+test('if a limit leaves open whether runs come to rest, the verdict is unknown', async () => {
   const { distinct } = (await check(workers('polling', 10), symmetry as never)).statistics
   const { properties } = await check(workers('polling', 10), { ...symmetry, states: distinct + 1 } as never)
-  const [{ notes, mayBeVacuous }] = Object.values<PropertyReport>(properties)
-  assert.deepEqual(notes, [['not decided whether runs come to rest']])
-  assert.ok(mayBeVacuous)
+  const [{ verdict, text }] = Object.values<PropertyReport>(properties)
+  assert.equal(verdict, 'unknown')
+  assert.match(text, /not decided whether runs come to rest/)
 })

@@ -24,19 +24,3 @@ test('a verdict of another attempt decides the check, and is compared with what 
   assert.deepEqual([merged.verdict, merged.asExpected], ['violated', true])
   assert.equal(mergeVerdicts(cut, { waits: undefined }).verdict, 'unknown')
 })
-
-test('a property that another attempt leaves unknown is not said to hold within the bound', async () => {
-  const machine = createMachine({ initial: 'idle', states: { idle: { after: { 100: 'done' } }, done: {} } })
-  const bounded = await check(
-    protocol({
-      name: 'Timer',
-      nodes: { node: { machine } },
-      within: ({ node }) => node[0].matches('idle'),
-      properties: ({ always }) => ({ waits: always(({ node }) => node[0].matches('idle')) }),
-    }),
-  )
-  assert.match(String(bounded.warnings), /holds only within/)
-  const merged = mergeVerdicts(bounded, { waits: { ...bounded.properties.waits, verdict: 'unknown' } })
-  assert.doesNotMatch(String(merged.warnings), /holds only within/)
-  assert.equal(merged.beyondBound, undefined)
-})

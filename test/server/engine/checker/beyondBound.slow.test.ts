@@ -5,35 +5,59 @@ import { join } from 'node:path'
 import { assign, createMachine, fromPromise, setup, spawnChild } from 'xstate'
 import { type Protocol, protocol, send } from '../../../../protocols/model/index.js'
 import { reportText } from '../../../../server/common/text/report.js'
-import { tracesOfReport } from '../../../../server/common/wire/outputTraces.js'
 import type { CheckReport } from '../../../../server/common/wire/report.js'
 import { check } from '../../../../server/engine/checker/index.js'
 import { longTest, test } from '../../../effort.js'
 import { boundedCharges } from '../../../models/boundedCharges.js'
-import { withinBound } from '../../../oracles/reference/beyondBound.js'
+import { isAtBorder, withinBound } from '../../../oracles/reference/beyondBound.js'
 
 const threads = 1
-const warned = ({ beyondBound = [] }: CheckReport) => beyondBound.map(({ property, steps }) => [property, steps.length])
+const beyond = ({ properties }: CheckReport) =>
+  Object.entries(properties).flatMap(([name, each]) => (isAtBorder(each) ? [[name, each.trace?.steps.length]] : []))
 
-test('a violation in the first state or step beyond the bound is a warning with its trace', async () => {
+test('a violation in the first state or step beyond the bound is one, and says where it lies', async () => {
   const charges = boundedCharges(1, 2)
   for (const order of ['breadth-first', 'depth-first'] as const) {
     const report = await check(charges, { threads, order })
-    assert.equal(report.verdict, 'holds')
-    assert.deepEqual(warned(report), [
+    assert.equal(report.verdict, 'violated')
+    assert.deepEqual(beyond(report), [
       ['limit', 3],
       ['last step', 3],
     ])
     withinBound(charges as unknown as Protocol, report)
-    assert.equal(tracesOfReport(report).length, 2)
-    assert.match(
-      reportText(report),
-      /Warning: “limit” holds only within the bound.*Beyond the bound:\n.*attempts 2 → 3/s,
-    )
+    assert.match(reportText(report), /first\s+state\s+beyond\s+the\s+bound.*attempts 2 → 3/s)
   }
 })
 
-longTest('threads, reductions and a checkpoint give the same warning', async () => {
+test('every step out of the bound is judged, however many states come before it', async () => {
+  const charges = boundedCharges(3, 24)
+  for (const options of [{ threads }, { threads: 2 }, { reductions: { symmetry: true } }]) {
+    const report = await check(charges, { only: ['last step'], ...options })
+    assert.deepEqual(beyond(report), [['last step', 25]])
+  }
+})
+
+test('an invariant that reads messages is judged with each network beyond the bound', async () => {
+  const sender = createMachine({
+    context: { sent: 0 },
+    on: { go: { actions: [assign({ sent: ({ context }) => context.sent + 1 }), send('sink1', { type: 'item' })] } },
+  })
+  const queue = (max: number) =>
+    protocol({
+      name: 'Queue',
+      nodes: { sender: { machine: sender }, sink: { machine: createMachine({ on: { item: {} } }) } },
+      inputs: { sender: [{ event: { type: 'go' }, max: 'unbounded' }] },
+      network: { order: 'fifo' },
+      within: ({ sender }) => sender[0].context.sent <= 3,
+      properties: ({ always }) => ({ short: always(({ messages }) => messages.length < max) }),
+    })
+  for (const options of [{ threads }, { threads: 2 }, { order: 'depth-first' } as const]) {
+    assert.deepEqual(beyond(await check(queue(4), options)), [['short', 4]])
+    assert.equal((await check(queue(5), options)).verdict, 'holds')
+  }
+})
+
+longTest('threads, reductions and a checkpoint find the same violation', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'beyond-'))
   const charges = boundedCharges(3, 44)
   const [only, checkpoint] = [['limit'] as const, join(folder, 'saved')]
@@ -46,15 +70,13 @@ longTest('threads, reductions and a checkpoint give the same warning', async () 
       { reductions: { symmetry: true } },
       { reductions: { partialOrder: true } },
     ])
-      assert.deepEqual(warned(await check(charges, { only, ...options })), [['limit', 45]])
+      assert.deepEqual(beyond(await check(charges, { only, ...options })), [['limit', 45]])
   } finally {
     rmSync(folder, { recursive: true })
   }
-  const { assumed } = await check(charges, { only: ['last step'] })
-  assert.deepEqual(assumed?.at(-1), { kind: 'partlyJudgedBorder', properties: ['last step'] })
 })
 
-test('the default number of children excuses no violation, but a declared one does', async () => {
+test('the default number of children excuses no violation, and a declared one only those after the first step', async () => {
   const machine = setup({
     types: { context: {} as { added: number } },
     actors: { upload: fromPromise(async () => {}) },
@@ -83,7 +105,8 @@ test('the default number of children excuses no violation, but a declared one do
     })
   for (const limit of [3, 4]) assert.equal((await check(uploads(limit), { threads })).verdict, 'violated')
   const declared = await check(uploads(3, 3), { threads })
-  assert.deepEqual([declared.verdict, warned(declared)], ['holds', [['few', 4]]])
+  assert.deepEqual(beyond(declared), [['few', 4]])
+  assert.equal((await check(uploads(4, 3), { threads })).verdict, 'holds')
 })
 
 const leader = createMachine({

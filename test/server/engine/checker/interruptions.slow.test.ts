@@ -176,7 +176,7 @@ test('an interrupted audit is given up, and gives no tick that the finished one 
   const signal = signalWhen(() => calls > callsOfWhole - size / 2, true)
   const { recovers } = (await check(vacuous, { ...plainly, signal })).properties
   assert.ok(calls < callsOfWhole - size / 4, `${calls} of ${callsOfWhole}`)
-  assert.deepEqual([recovers.verdict, hasTick(recovers)], ['holds', false])
+  assert.deepEqual([recovers.verdict, hasTick(recovers)], ['unknown', false])
   assert.ok(recovers.untested?.some(({ kind }) => kind === 'interrupted'))
 })
 
@@ -197,12 +197,10 @@ test('within a bound, an interruption leaves no plain `holds`, and cuts a long r
   assert.deepEqual([properties.low.verdict, limits.map(({ limit }) => limit)], ['unknown', ['cancelled']])
   assert.match(properties.low.text, /whether the bound cuts/)
   let isCut = false
-  for await (const { properties, beyondBound: [run] = [] } of interruptedReports(
-    bounded as unknown as Protocol,
-    plainly,
-  )) {
-    assert.ok(run || !hasTick(properties.low))
-    if (run) assert.match(run.warning, /a run of 3,000 steps/)
+  for await (const { properties } of interruptedReports(bounded as unknown as Protocol, plainly)) {
+    const { verdict, trace: run } = properties.low
+    assert.notEqual(verdict, 'holds')
+    if (run) assert.equal(run.part?.of ?? run.steps.length, size)
     isCut ||= run?.part !== undefined
   }
   assert.ok(isCut)

@@ -41,7 +41,7 @@ test('the text marks what is unexpected, and has only those reports', async () =
 })
 
 test('rows may have different properties, and a caveat gets a footnote', async () => {
-  const bounded = risingEpochs(1).with({ name: 'Bounded', within: ({ node }) => node[0].context.epoch < 2 })
+  const bounded = risingEpochs(1).with({ name: 'Bounded', within: ({ node }) => node[0].context.epoch < 1 })
   const vacuous = one.with({
     name: 'Vacuous',
     properties: ({ always }) => ({
@@ -53,8 +53,8 @@ test('rows may have different properties, and a caveat gets a footnote', async (
   })
   const reports = await check([bounded, vacuous], { only: ['low', 'late'] })
   const text = textOf(reports)
-  assert.match(text, /Bounded.* +✓ holds within bounds \[\d\] +–\n +Vacuous.* +– +\? may test nothing \[\d\]\n/)
-  assert.match(text, /\[\d\] only for epoch < 2/)
+  assert.match(text, /Bounded.* +✓ holds within bounds \[\d\] +–\n +Vacuous.* +– +\? vacuous.* \[\d\]\n/)
+  assert.match(text, /\[\d\] only for epoch < 1/)
   assert.doesNotMatch(text, /^✓/)
   assert.equal(textOf(reports, 30).match(/^ {2}Bounded/gm)?.length, 2, 'columns that do not fit continue below')
 })

@@ -30,16 +30,15 @@ const button = protocol({
   timing: synchronous({ delta: 4, skew: 0, horizon: 8 }),
 })
 
-test('a violation beyond the bound that only a finer tick finds is one warning', async () => {
+test('a violation beyond the bound that only a finer tick finds counts', async () => {
   const model = button.with({
     within: ({ p }) => !p[0].matches('early'),
     properties: ({ always }) => ({ patient: always(({ p }) => !p[0].matches('early')) }),
   })
-  const { verdict, beyondBound, warnings } = await check(model, { states: 2000 })
-  assert.equal(verdict, 'holds')
-  assert.equal(beyondBound?.length, 1)
-  assert.ok(beyondBound[0].tick! < 4)
-  assert.match(warnings!.join(), /“patient” holds only within the bound/)
+  const { verdict, trace, text } = (await check(model, { states: 2000 })).properties.patient
+  assert.equal(verdict, 'violated')
+  assert.ok(trace!.tick! < 4)
+  assert.match(text, /first state beyond the bound/)
 })
 
 test('a node stays present when its times are shifted', async () => {

@@ -193,7 +193,7 @@ test('an invariant is proved beside a monitor, and the report says that no proof
   assert.deepEqual(obstacles![0], { search: 'proofs', reason: 'proofs cover only `always`, `reachable` and `step`' })
 })
 
-test('a verdict of a looser model warns of a violation beyond the bound', async () => {
+test('a looser model gives no `holds` if it has a violation beyond the bound', async () => {
   const counts = { target: 'counting', reenter: true, actions: assign({ n: ({ context }: Any) => context.n + 1 }) }
   const machine = createMachine({
     context: { n: 0 },
@@ -207,9 +207,7 @@ test('a verdict of a looser model warns of a violation beyond the bound', async 
     within: ({ counter }) => counter[0].context.n <= 3,
     properties: ({ always }) => ({ low: always(({ counter }) => counter[0].context.n !== 4) }),
   })
-  const { properties, warnings } = await checked(model)
-  assert.deepEqual(properties.low.without, ['timing'])
-  assert.match(warnings!.join(), /may hold only within the bound/)
+  assert.notEqual((await checked(model)).properties.low.verdict, 'holds')
 })
 
 test('a condition that only a looser model makes true does not earn a tick', async () => {
@@ -220,5 +218,5 @@ test('a condition that only a looser model makes true does not earn a tick', asy
     ),
   }))
   const { verdict, untested } = (await checked(model)).properties.sent
-  assert.deepEqual([verdict, untested!.map(({ kind }) => kind)], ['holds', ['openPremise']])
+  assert.deepEqual([verdict, untested!.map(({ kind }) => kind)], ['unknown', ['openPremise']])
 })

@@ -37,9 +37,12 @@ longTest('two-phase commit has its published size', async (context) => {
   }
 })
 
-test('a violation beyond the bound that a worker meets is a warning with its trace', async (context) => {
-  const { beyondBound } = await agree(context, boundedCharges(2, 2), { only: ['limit'] })
-  assert.equal(beyondBound?.[0].steps.length, 3)
+test('a violation beyond the bound that a worker meets has its trace', async (context) => {
+  const { properties } = await agree(context, boundedCharges(2, 2), { only: ['limit', 'last step'] })
+  assert.deepEqual(
+    Object.values(properties).map(({ trace }) => trace?.steps.length),
+    [3, 3],
+  )
 })
 
 longTest('Paxos is linearizable', async (context) => {
@@ -177,5 +180,5 @@ longTest('a name that only a partition is asked for is reported', async (context
       late: always(({ counter: [one] }) => one.context.count < 2 || !one.hasTag(['fu', 'll'].join(''))),
     }),
   })
-  assert.deepEqual((await agree(context, misspelt)).properties.late.untested, [{ kind: 'unknownTag', name: 'full' }])
+  await assert.rejects(machinesOf(context).check(misspelt, {}), /asks for the tag "full"/)
 })

@@ -110,7 +110,8 @@ test('the output of a check waits for the types, and keeps its place', async (co
   ])
     context.after(() => listening.dispose())
   await run(notebook, 1)
-  const [checked, logged] = outputs.slice(-2)
+  const [checked, refused, logged] = outputs.slice(-3)
+  assert.equal(refused.type, 'error')
   assert.ok(checked.type === 'check' && logged.type === 'stream', JSON.stringify(outputs))
   assert.equal(endedAfter.at(-1), outputs.length)
   assert.deepEqual(

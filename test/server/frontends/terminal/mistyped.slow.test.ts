@@ -21,14 +21,14 @@ const light = createMachine({ initial: 'red', states: { red: { after: { 10: 'gre
   `await check(lights)\nconsole.log('after the check')`,
 ]
 
-test('a property with a type error gets no tick, whatever the cache has', async (context) => {
+test('a property with a type error is an error, whatever the cache has', async (context) => {
   const folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-'))
   context.after(() => rmSync(folder, { recursive: true }))
   const file = join(folder, 'a.protocol.md')
   writeFileSync(file, cells.map((text) => `\`\`\`ts protocol\n${text}\n\`\`\`\n`).join('\n'))
   const run = async (...args: string[]) => {
     const { code, out } = await runWith({ cacheFolder: join(folder, 'cache') }, 'run', ...args, file)
-    assert.equal(code, 0, out)
+    assert.equal(code, args.includes('ignore') ? 0 : 2, out)
     return out
   }
   const withoutTick = async (...args: string[]) => {

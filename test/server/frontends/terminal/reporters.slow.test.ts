@@ -79,17 +79,17 @@ test('the page has all outputs of a cell below it, in their order, and marks a c
   }
 })
 
-test('a property that may test nothing passes, with a warning at its line', (context) => {
+test('a vacuous property fails, with an error at its line', (context) => {
   const folder = folderOf(context)
   const cell = `${pingPong}
-await check(pingPong.with({ properties: ({ always }) => ({ idle: always(({ pinger }) => !pinger[0].hasTag('late')) }) }))`
+await check(pingPong.with({ properties: ({ always }) => ({ idle: always(({ pinger }) => !pinger[0].context.isLate) }) }))`
   writeFileSync(join(folder, 'ping.protocol.md'), `\`\`\`ts protocol\n${cell}\n\`\`\`\n`)
   const command = [cli, 'run', '--types', 'ignore', '--reporter', 'github', 'ping.protocol.md']
   const { status, stdout } = spawnSync(process.execPath, command, { cwd: folder, encoding: 'utf8' })
-  assert.equal(status, 0)
+  assert.equal(status, 3)
   assert.match(
     stdout,
-    new RegExp(`^::warning .*line=${cell.split('\n').length + 1}.* may test nothing: the machine has no tag`, 'm'),
+    new RegExp(`^::error .*line=${cell.split('\n').length + 1}.* is vacuous.*No context has “isLate”`, 'm'),
   )
 })
 

@@ -102,10 +102,9 @@ longTest('a violation beyond the bound is a warning, also if another property ke
     }),
   })
   for (const only of [['low'], ['low', 'rests']]) {
-    const { properties, beyondBound, warnings } = await checkEarly(declared, { states: 300, only })
-    assert.equal(properties.low!.verdict, 'holds')
-    assert.equal(beyondBound!.length, 1)
-    assert.equal(warnings!.filter((text) => text.includes('holds only within the bound')).length, 1)
+    const { verdict, text } = (await checkEarly(declared, { states: 300, only })).properties.low!
+    assert.equal(verdict, 'violated')
+    assert.match(text, /first state beyond the bound/)
   }
 })
 

@@ -58,7 +58,6 @@ export type ModelAssumption =
   | { kind: 'roundedTimes' }
   | { kind: 'probedTick'; tick: number }
   | { kind: 'messageBound'; properties: string[]; notTried?: AnyMessagesObstacle }
-  | { kind: 'partlyJudgedBorder'; properties: string[] }
   | { kind: 'probedDate'; horizon?: number }
   | { kind: 'probedGrowth'; keys: readonly string[]; apart?: number; period?: number }
   | { kind: 'finerTick'; tick: number }

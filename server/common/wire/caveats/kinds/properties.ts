@@ -5,9 +5,7 @@ export type PropertyAssumption =
   | { kind: 'partialErrorSearch'; states: number }
 
 export type PropertyUntested =
-  /** The property, `within` or a `when` asks for a state or a tag that the machine does not have. */
-  | { readonly kind: 'unknownState' | 'unknownTag'; readonly name: string; readonly meant?: string }
-  /** It reads a field that no node, message or child has. `meant` is a similar name that exists. */
+  /** The property or a guard reads a field that no message or child has. `meant` is a similar name that exists. */
   | { readonly kind: 'unknownField'; readonly name: string; readonly meant?: string }
   /** It compares a field with a text that no run has, and no code provides. */
   | { readonly kind: 'unknownValue'; readonly name: string; readonly meant?: string }
@@ -21,8 +19,6 @@ export type PropertyUntested =
   | { readonly kind: 'interrupted' }
   /** With these clients, even a store that forgets every write would satisfy the consistency model. */
   | { readonly kind: 'noStaleRead' }
-  /** The callback of a method such as `filter` has no `return`. */
-  | { readonly kind: 'noResult'; readonly method: string }
   /** Runs that have the probability 0 may violate the property. */
   | { readonly kind: 'almostSure' }
   /** What the property demands reads nothing of the state. */
@@ -35,8 +31,6 @@ export type PropertyUntested =
   | { readonly kind: 'selfComparison'; readonly name: string }
   /** The operations of a type were invoked, and never got a result. */
   | { readonly kind: 'unansweredOperation'; readonly name: string }
-  /** The machine of a monitor has no state with the tag `violation` or `pending`. */
-  | { readonly kind: 'noViolation' }
   /** `quiescent` has met no state in which nothing can happen. */
   | { readonly kind: 'noQuiescence' }
   /** A timer leads back to the same state. While it is set, no state is a deadlock. */
@@ -59,6 +53,8 @@ export type PropertyUntested =
   | { readonly kind: 'unknownKey'; readonly name: string; readonly meant?: string }
   /** The messages of a type are never sent, have no link, or only go to machines that do not know them. */
   | { readonly kind: 'lostMessage'; readonly name: string }
+  /** No machine handles the messages `name`, and their receiver waits for the type `awaited`, which nothing sends. */
+  | { readonly kind: 'unmatchedMessage'; readonly name: string; readonly awaited: string }
   /** The property asks for a state that is always left in the step in which it is entered. */
   | { readonly kind: 'transientState'; readonly name: string }
   /** The predicate of `eventually` is true in every initial state. */
@@ -67,30 +63,24 @@ export type PropertyUntested =
   | { readonly kind: 'trueInPrefix' }
   /** A monitor waits for an observation that no node makes. */
   | { readonly kind: 'unseenObservation'; readonly name: string; readonly meant?: string }
-  /** The monitor reads `from`, and gets the id of the node in place of this observation's own field. */
-  | { readonly kind: 'replacedSender'; readonly name: string }
   /** A violation needs a state that no node ever enters. */
   | { readonly kind: 'unenteredState'; readonly name: string }
   /** A safety property reads only keys of contexts that never change, or one that is never filled. */
   | { readonly kind: 'unchangedKey'; readonly name: string }
   /** A node or a child is absent for ever, or all nodes of a role that the property reads are Byzantine. */
   | { readonly kind: 'idleNode'; readonly name: string }
-  /** Several nodes make observations when they start, and no other order of their starts is tried. */
+  /** Several nodes make observations when they start, and the monitor can tell orders that are not tried. */
   | { readonly kind: 'orderedStarts' }
   /** The machine of a monitor or a refinement stays in its initial state. */
   | { readonly kind: 'idleObserver' }
   /** A process invokes an operation again before its result, so the two count as different operations. */
   | { readonly kind: 'repeatedOperation' }
-  /** `fairness.timers` names a timer that is never set. */
-  | { readonly kind: 'unknownTimer'; readonly name: string }
+  /** `fairness.timers` or a `step` property names a timer that is never set. */
+  | { readonly kind: 'unknownTimer'; readonly name: string; readonly meant?: string }
   /** A `step` property asks for the action `duplicate`, which `duplication: 'unbounded'` does not have. */
   | { readonly kind: 'noDuplicateStep' }
-  /** A function of the property changes a variable outside of it, so one run may excuse another. */
-  | { readonly kind: 'remembers' }
   /** A node stops with an error, and `only` has left out the property that would show it. */
   | { readonly kind: 'hiddenError'; readonly role: string }
-  /** `oneOf` has got a single list, which is the only input of the role. */
-  | { readonly kind: 'listAsInput'; readonly role: string }
   /** The list `except` of the property has these states. */
   | { readonly kind: 'acceptedEnds' | 'acceptedUnreachable'; readonly states: readonly string[] }
   /** The property is about states, and does not look into these child machines. */
@@ -99,15 +89,7 @@ export type PropertyUntested =
   | { readonly kind: 'bypassedInitial'; readonly states: readonly string[] }
   /** The list `except` of `noUnhandledError` has these messages. */
   | { readonly kind: 'acceptedErrors'; readonly messages: readonly string[] }
-  | { readonly kind: 'noMessage' }
-  | {
-      readonly kind: 'unenteredStates'
-      readonly roles: readonly string[]
-      readonly states: readonly string[]
-      readonly of: number
-    }
-  | { readonly kind: 'overlappingStarts' }
-  | { readonly kind: 'looserCondition' }
-  | { readonly kind: 'noObservation' | 'noOperation' }
-  | { readonly kind: 'noRead' }
-  | { readonly kind: 'noReadingWriter' }
+  /** No operation has a result. */
+  | { readonly kind: 'noOperation' }
+  /** The check has ended at its last witness, and a limit has ended the search for unhandled errors after it. */
+  | { readonly kind: 'partialErrorSearch' }

@@ -22,6 +22,12 @@ const untried: Rule = ({ hint, property }) => {
   }
 }
 
+const border: Rule = ({ hint }) =>
+  hint('border') && {
+    cause: l10n.t('A step that leaves the bound may violate it.'),
+    step: l10n.t('Widen that bound.'),
+  }
+
 const zeno: Rule = ({ hint }) =>
   hint('zeno') && {
     cause: l10n.t('It fails only in runs in which time stands still, because steps without a delay repeat for ever.'),
@@ -121,6 +127,7 @@ const askedForFingerprints: Rule = ({ limit, report: { statistics } }) => {
 const ranking: readonly Rule[] = [
   // The method cannot decide the property, however small the model is.
   untried,
+  border,
   zeno,
   betweenTicks,
   endedAtViolation,

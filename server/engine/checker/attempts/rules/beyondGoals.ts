@@ -2,18 +2,16 @@ import { foundAssumptions, withAssumptions } from '../../../../common/wire/assum
 import type { CheckReport } from '../../../../common/wire/report.js'
 import { impliedName, withImpliedProperty } from '../../../properties/index.js'
 import { prepared } from '../../../search/index.js'
-import { knownActors } from '../../actors/knownActors.js'
 import { only, propose, type Rule, unlessTimedOut } from '../attempt.js'
 import { noEvidence } from '../evidence.js'
-import { mergeVerdicts } from '../merge.js'
+import { mergeVerdicts, noteUntested } from '../merge.js'
 
 /** State limit of the extra search for unhandled errors, because the model may be infinite. */
 const maxStates = 20_000
 
 /**
- * A check of `reachable` properties alone ends at its last witness, and a promise that resolves there may also reject.
- * So if such a protocol has actors, a short second search looks for unhandled errors. The report gets the implied
- * property if that search violates it.
+ * A check of `reachable` properties alone ends at its last witness, so a short second search looks for unhandled errors.
+ * The report gets the implied property if that search violates it.
  */
 export const seekErrorsBeyondGoals: Rule = ({ declared, options: { states = maxStates } }) => ({
   *onReport(report) {
@@ -21,7 +19,6 @@ export const seekErrorsBeyondGoals: Rule = ({ declared, options: { states = maxS
     if (name === undefined || report.verdict !== 'holds' || report.statistics.complete) return report
     // Nothing is proved before errors are ruled out.
     if (Object.values(report.properties).some(({ proof }) => proof)) return report
-    if (knownActors(declared).every(({ logics }) => logics.length === 0)) return withPartialSearch(report, report)
     const ofErrors = only(withImpliedProperty(declared), [name])
     const protocol = prepared(ofErrors, ofErrors, [])
     const options = { states: Math.min(states, maxStates), threads: 1 }
@@ -37,4 +34,7 @@ export const seekErrorsBeyondGoals: Rule = ({ declared, options: { states = maxS
 })
 
 const withPartialSearch = (report: CheckReport, searched: CheckReport): CheckReport =>
-  withAssumptions(report, [{ kind: 'partialErrorSearch', states: searched.statistics.distinct }])
+  noteUntested(
+    withAssumptions(report, [{ kind: 'partialErrorSearch', states: searched.statistics.distinct }]),
+    Object.keys(report.properties).map((name) => [name, [{ kind: 'partialErrorSearch' }]]),
+  )

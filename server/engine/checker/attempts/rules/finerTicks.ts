@@ -17,7 +17,6 @@ import { betweenTicksText, finerTickText, foundWithTickText, looseTiesText, prob
 import { type Attempt, catchProtocolError, only, type Proposals, propose, type Rule } from '../attempt.js'
 import { type Evidence, noEvidence } from '../evidence.js'
 import { exhaustive, mergeVerdicts } from '../merge.js'
-import { withFinerRuns } from './beyondBound.js'
 
 /** An optional search with a finer tick is made only if it is expected to have at most this many states. */
 const fewStates = 5000
@@ -116,8 +115,7 @@ class TickRefinement {
         limits = cut?.limits ?? []
       }
     }
-    let merged = mergeVerdicts({ ...report, limits: [...report.limits, ...limits] }, this.#verdicts)
-    for (const [finerTick, finer] of this.#reports) merged = withFinerRuns(merged, finer, finerTick)
+    const merged = mergeVerdicts({ ...report, limits: [...report.limits, ...limits] }, this.#verdicts)
     return withAssumptions(merged, this.#assumed)
   }
 

@@ -11,7 +11,6 @@ import { drawnFinerText, roundedAwayText } from '../../sentences.js'
 import { catchProtocolError, only, propose, type Rule } from '../attempt.js'
 import { noEvidence } from '../evidence.js'
 import { mergeVerdicts, noteUntested } from '../merge.js'
-import { withFinerRuns } from './beyondBound.js'
 import { laterOptions } from './finerTicks.js'
 
 /** Refining stops once the tick is this many times finer, because a real run would survive every refinement. */
@@ -45,7 +44,6 @@ export const roundLess: Rule = (attempt) => ({
           { kind: 'finerTick', tick },
         ])
       }
-      report = withFinerRuns(report, found, tick)
       open = evidence.isRounded ? open.filter((name) => !isRefuted(name)) : []
       if (open.every((name) => found.properties[name].verdict === 'unknown')) break
     }
@@ -102,7 +100,7 @@ export const drawFiner: Rule = (attempt) => ({
       const text = isFinest ? `${found.text} This is with \`tick: ${tick}\`, ${drawnFinerText}.` : found.text
       return [[name, { ...found, text, ...(found.trace && { trace: { tick, ...found.trace } }) }] as const]
     })
-    const merged = withFinerRuns(mergeVerdicts(first, Object.fromEntries(verdicts)), finer, tick)
+    const merged = mergeVerdicts(first, Object.fromEntries(verdicts))
     return withAssumptions(merged, [...foundAssumptions(finer), { kind: 'finerTick', tick }])
   },
 })

@@ -160,13 +160,13 @@ function settleRow(index: u32): void {
     const configuration = load<u32>(at, row_configuration)
     const flags = flagsOfRow(at)
     if (isOutside(flags)) {
-      countOutside(1)
+      dropOutside(at)
       return
     }
     if (flags & flag_depends) {
       const known = remembered(get(field_insideByCount), configuration, messagesIn(at + row_key), 0)
       if (known === byCount_outside) {
-        countOutside(1)
+        dropOutside(at)
         return
       }
       doubtful = known !== byCount_inside
@@ -175,19 +175,19 @@ function settleRow(index: u32): void {
   const most = get(field_maxInFlight)
   if (most !== 0xffffffff && messagesIn(at + row_key) > most) {
     // A state that the user's bound `within` excludes anyway is not cut: a cut would turn `holds` into `unknown`.
-    if (doubtful && !isInsideHere(at)) countOutside(1)
+    if (doubtful && !isInsideHere(at)) dropOutside(at)
     else countCut()
     return
   }
   const hash = load<u32>(at, row_hash)
   if (doubtful && !isVisited(storedKey(at + row_key), hash) && !isInsideHere(at)) {
-    countOutside(1)
+    dropOutside(at)
     return
   }
   if (isSending) {
     send(load<u32>(at, row_parent), at + row_key, hash)
     noteRecent(at + row_key, hash)
-    if (get(field_steps)) judgeTransition(at, unknown)
+    if (get(field_steps)) judgeTransition(at, unknown, 0)
     return
   }
   const maxStates = get(field_maxStates)
@@ -199,7 +199,7 @@ function settleRow(index: u32): void {
   const number = visit(storedKey(at + row_key), hash, load<u32>(at, row_parent))
   noteRecent(at + row_key, hash)
   if (get(field_steps)) {
-    judgeTransition(at, number)
+    judgeTransition(at, number, 0)
     at = rows + index * rowBytes
   }
   if (!isNew || isPlainlySound(at + row_key)) return
@@ -268,14 +268,24 @@ function areObserversSound(key: u32): bool {
   return true
 }
 
-function judgeTransition(at: u32, number: u32): void {
+/** Marks the code of a step that leaves `within`. With other messages in flight, the same step may stay inside. */
+const leaving: u32 = 1 << 31
+
+/** Counts a successor outside `within`. It is not stored, but the step to it is judged. */
+function dropOutside(at: u32): void {
+  countOutside(1)
+  if (get(field_steps)) judgeTransition(at, unknown, leaving)
+}
+
+/** @param mark `leaving`, or 0 */
+function judgeTransition(at: u32, number: u32, mark: u32): void {
   const parent = load<u32>(at, row_parent)
   const kind = load<u32>(at, row_kind)
   const a = load<u32>(at, row_a)
   const b = load<u32>(at, row_b)
   const before = load<u32>(at, row_before)
   // The position of a message in its mailbox (`b`) has no influence on the step, so the code does not contain it.
-  const code = (kind <= 2 ? a : b * get(field_nodes) + a) * 32 + kind + 1
+  const code = ((kind <= 2 ? a : b * get(field_nodes) + a) * 32 + kind + 1) | mark
   const place = placeOfStep(before, code)
   // `code` has no bits for the outcome of a choice, so only transitions with the first outcome are cached.
   const isCached = b >> outcomeShift === 0

@@ -29,13 +29,13 @@ export class LocalBound implements Bound {
   }
 
   *wronglyCut(recording: Recording): Work<number[]> {
-    const locals = localsOf(recording).map((inside, node) => [...inside, ...recording.nodes[node].outside])
+    const locals = localsOf(recording).map((known, node) => [...new Set([...known, ...recording.nodes[node].outside])])
     return yield* this.#within.withClasses(locals, (classes) => this.#findAdmitted(recording, classes))
   }
 
   *#findAdmitted({ nodes }: Recording, classes: readonly LocalClass[][]): Work<number[]> {
     const inside = classes.map((own, node) =>
-      own.filter(({ locals }) => locals.some((each) => nodes[node].states.has(each))),
+      own.filter(({ locals }) => locals.some((each) => !nodes[node].outside.has(each))),
     )
     const admitted: number[][] = []
     for (const each of classes.flat()) {

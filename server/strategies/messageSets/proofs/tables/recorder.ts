@@ -1,9 +1,11 @@
 import { getOrMake } from '../../../../common/wire/collections.js'
-import type { Meter, Work } from '../work.js'
+import { type Meter, NoProof, type Work } from '../work.js'
 import { type Budget, type LocalStep, none, type StepSource } from './localSteps.js'
 import { Pairs } from './pairs.js'
 
 export interface RecordedStep extends LocalStep {
+  /** Empty if it leaves the bound, because a run ends there. */
+  sent: readonly number[]
   /** The atom of the message that it receives, or `none`. */
   readonly cause: number
   /** The atoms of the next local state, if that is another, and of the messages. `undefined` until it is taken. */
@@ -39,7 +41,7 @@ export interface Recording {
     /** By local state. The first is `none`. */
     readonly states: Map<number, RecordedState>
     readonly inbox: RecordedMessage[]
-    /** The local states that `within` excludes, whatever the other nodes do. */
+    /** The local states that `within` excludes, whatever the other nodes do. They are judged, but have no steps. */
     readonly outside: Set<number>
   }[]
 }
@@ -61,6 +63,8 @@ export class Recorder implements Recording {
   readonly nodes: Recording['nodes']
   readonly #readmitted = new Set<number>()
   #stepCount = 0
+  /** Set once the bound is known to cut no state wrongly. */
+  #takesStepsOut = false
 
   constructor(
     readonly source: StepSource,
@@ -83,7 +87,10 @@ export class Recorder implements Recording {
     for (;;) {
       yield* this.#close()
       const wronglyCut = this.bound ? yield* this.bound.wronglyCut(this) : []
-      if (wronglyCut.length === 0) return
+      const hasCut = this.nodes.some(({ outside }) => outside.size > 0)
+      if (wronglyCut.length === 0 && (this.#takesStepsOut || !hasCut)) return
+      if (this.#takesStepsOut) throw new NoProof('The steps that leave the bound have made new ones possible.')
+      this.#takesStepsOut = wronglyCut.length === 0
       for (const local of wronglyCut) {
         this.#readmitted.add(local)
         for (const { outside } of this.nodes) outside.delete(local)
@@ -95,9 +102,9 @@ export class Recorder implements Recording {
     for (let version = none; version !== this.pairs.version; ) {
       version = this.pairs.version
       this.pairs.beginRound()
-      for (const [node, { states }] of this.nodes.entries()) {
+      for (const [node, { states, outside }] of this.nodes.entries()) {
         for (const state of states.values()) {
-          this.#visit(node, state)
+          if (!outside.has(state.local)) this.#visit(node, state)
           yield
         }
       }
@@ -153,15 +160,17 @@ export class Recorder implements Recording {
     }
   }
 
-  /** @returns the atoms that a step makes true; `undefined` if it leaves the bound */
-  #take(node: number, local: number, { next, sent }: LocalStep): number[] | undefined {
+  /** @returns the atoms that a step makes true; `undefined` if it leaves the bound, and has to wait */
+  #take(node: number, local: number, step: RecordedStep): number[] | undefined {
     const { states, outside } = this.nodes[node]
-    const isInside = local === none || states.has(next) || this.#readmitted.has(next)
-    if (!isInside && (outside.has(next) || this.bound?.seemsOutside(node, next))) {
+    const { next } = step
+    const isKept = local === none || states.has(next) || this.#readmitted.has(next)
+    if (outside.has(next) || (!isKept && this.bound?.seemsOutside(node, next))) {
       outside.add(next)
-      return undefined
+      if (!this.#takesStepsOut) return undefined
+      step.sent = []
     }
-    const atoms = sent.map((envelope) => this.#messageOf(node, envelope).atom)
+    const atoms = step.sent.map((envelope) => this.#messageOf(node, envelope).atom)
     return next === local ? atoms : atoms.concat(this.#stateOf(node, next).atom)
   }
 

@@ -60,10 +60,9 @@ for (const way of ways) {
     assert.equal(report.properties.safe.anyMessages, true)
   })
 
-  test(`a property holds although it ${way} beyond the bound`, async () => {
-    const report = await checkTrapped(way, counter)
-    assert.equal(report.verdict, 'holds')
-    assert.ok(assumes(report, 'partlyJudgedBorder'))
+  test(`a property that ${way} beyond the bound is not violated there`, async () => {
+    // After a timeout, the other states beyond the bound are not judged.
+    assert.equal((await checkTrapped(way, counter)).verdict, way === 'loops' ? 'unknown' : 'holds')
   })
 
   test(`a check keeps the dates if a machine ${way} at other ones`, async () => {
