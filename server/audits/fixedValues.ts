@@ -4,15 +4,15 @@
  */
 import type { AnyStateMachine } from 'xstate'
 import type { Machines, Protocol } from '../../protocols/model/index.js'
+import { withActions } from '../../protocols/model/roles/actionNames.js'
 import { withDescendants } from '../../protocols/model/validation/machineNames.js'
 import type { Assumption, AssumptionOf } from '../common/wire/assumptions.js'
 import type { Untested } from '../common/wire/untested.js'
-import { calleeName, decidesBy } from '../engine/code/decisions.js'
+import { calleeName, decidesBy, type Origin } from '../engine/code/decisions.js'
 import { type AnyFunction, isFunction, nodesIn, referencesOf } from '../engine/code/functions.js'
 import { visitReached } from '../engine/code/graph/graph.js'
 import { makerOf } from '../engine/code/graph/makers.js'
 import { kindOf } from '../engine/code/nodeKind.js'
-import { isBuiltIn } from '../engine/code/objects.js'
 import { type AnyNode, type CallExpression, memberOf, nameOf, textOf } from '../engine/code/syntax.js'
 import { spreadOf } from '../engine/code/topLevel.js'
 import { decidersOf, judgesOf, loadedTexts, startersOf } from '../engine/confinement/index.js'
@@ -31,10 +31,13 @@ export function fixedValuesIn(protocol: Protocol, assumed: readonly Assumption[]
     const isId = (node: AnyNode) => (node.type === 'CallExpression' && code.makesId(node)) || undefined
     if (decidesBy(code.functions, { kind: 'unique', isSource: isId })) add('id', 'randomUUID()')
   }
-  if (has('randomBytes') && code.decidesBy((node) => node.type === 'CallExpression' && drawsInt(node) === 'number'))
+  if (
+    has('randomBytes') &&
+    code.decidesBy('number', (node) => node.type === 'CallExpression' && drawsInt(node) === 'number')
+  )
     add('number', 'randomInt()')
   for (const name of new Set(namesOf('blankPage')))
-    if (code.decidesBy((node) => node.type === 'Identifier' && node.name === name)) add('browser', name)
+    if (code.decidesBy('any', (node) => node.type === 'Identifier' && node.name === name)) add('browser', name)
   for (const name of new Set(namesOf('noBrowser'))) {
     const isTest = (node: AnyNode) => testsFor(name, node)
     if (code.functions.some((user) => nodesIn(user).some(isTest)) || code.dependsOnTopLevel(isTest))
@@ -78,19 +81,36 @@ class Code {
   }
 
   get functions(): AnyFunction[] {
-    const skipped = this.assumed.flatMap((each) => (each.kind === 'skippedActions' && !each.ran ? each.names : []))
-    const isRun = (action: AnyFunction) =>
-      isBuiltIn(action) || !skipped.some((name) => name.split('.').at(-1) === action.name)
-    const ofRoles = () =>
-      this.#roles.flatMap(([, { machine, input }]): unknown[] =>
-        kindOf(machine).isGenerated ? [machine] : [...decidersOf(machine, isRun), ...startersOf(machine, true), input],
-      )
-    return (this.#functions ??= functionsOfAuthor([...ofRoles(), ...judgesOf(this.protocol)]))
+    return (this.#functions ??= functionsOfAuthor([
+      ...this.#roles.flatMap(([role, { machine, input }]): unknown[] => {
+        if (kindOf(machine).isGenerated) return [machine]
+        const skipped = this.#skippedIn(role, machine)
+        return [...decidersOf(machine, (action) => !skipped.has(action)), ...startersOf(machine, true), input]
+      }),
+      ...judgesOf(this.protocol),
+    ]))
   }
 
-  decidesBy(isSource: (node: AnyNode) => boolean): boolean {
+  #skippedIn(role: string, top: AnyStateMachine): Set<unknown> {
+    const names = this.assumed.flatMap((each) =>
+      each.kind === 'skippedActions' && each.role === role && !each.ran ? each.names : [],
+    )
+    const skipped = new Set<unknown>()
+    const note = (action: unknown, name: string): unknown => {
+      // The action of a child has its path in front.
+      if (names.some((each) => `.${each}`.endsWith(`.${name}`))) skipped.add(action)
+      return action
+    }
+    for (const { config, implementations } of withDescendants(top)) {
+      withActions(config, note)
+      for (const [name, action] of Object.entries(implementations.actions)) note(action, name)
+    }
+    return skipped
+  }
+
+  decidesBy(kind: Origin['kind'], isSource: (node: AnyNode) => boolean): boolean {
     const deciders = deciderNamesOf(this.#roles.map(([, { machine }]) => machine))
-    return decidesBy(this.functions, { kind: 'any', isSource: (node) => isSource(node) || undefined, deciders })
+    return decidesBy(this.functions, { kind, isSource: (node) => isSource(node) || undefined, deciders })
   }
 
   dependsOnTopLevel(isSource: (node: AnyNode, parent: AnyNode) => boolean): boolean {

@@ -47,18 +47,14 @@ function withDecisiveErrors(top: AnyStateMachine, logics: readonly Logic[]): Log
     const handlers = parent?.root ? errorHandlersOf(parent, name.slice(dot + 1)) : []
     if (!handlers.some((each) => mayContain(each, (node) => nameOf(node) === 'error'))) return false
     const isSource = (node: AnyNode, user: AnyFunction): boolean | undefined => {
-      const isOfEvent = textOf(node) === 'event.error'
-      if (handlers.includes(user))
-        return isOfEvent || (node.type === 'Property' && isErrorPattern(node, user)) || undefined
-      return isOfEvent ? false : undefined
+      if (!handlers.includes(user)) return textOf(node) === 'event.error' ? false : undefined
+      const isRead = node.type === 'MemberExpression' || parentsIn(user).get(node)?.type === 'ObjectPattern'
+      return (isRead && nameOf(node) === 'error') || undefined
     }
     const functions = functionsOfAuthor([...handlers, ...decidersOf(top, isBuiltIn)])
     return decidesBy(functions, { kind: 'any', isSource, deciders: deciderNamesOf([top]) })
   })
 }
-
-const isErrorPattern = (node: AnyNode, user: AnyFunction): boolean =>
-  nameOf(node) === 'error' && parentsIn(user).get(node)?.type === 'ObjectPattern'
 
 /** The author's functions in the guards and built-in actions of an actor's `onError`. */
 function errorHandlersOf({ root, implementations: { guards, actions } }: AnyStateMachine, name: string): AnyFunction[] {

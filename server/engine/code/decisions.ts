@@ -8,10 +8,10 @@ import { type AnyNode, type CallExpression, memberOf, nameOf, namesOf, stringOf 
 
 export interface Origin {
   /**
-   * `unique`: an id, which may be tested for equality. `any`: every test of the value or of a part counts, except
-   * whether it is there at all.
+   * `unique`: an id, which may be tested for equality. `number`: every test counts. `any`: every test of the value or of
+   * a part counts, except whether it is there at all.
    */
-  readonly kind: 'unique' | 'any'
+  readonly kind: 'unique' | 'number' | 'any'
   /** `false` for an expression that is known not to have the value; `undefined` to follow the names. */
   isSource(node: AnyNode, user: AnyFunction): boolean | undefined
   /** The names of functions whose result decides by itself, such as guards. */
@@ -42,11 +42,16 @@ class Flow {
   decides(): boolean {
     while (this.#hasGrown) {
       this.#hasGrown = false
-      for (const user of this.functions)
+      for (const user of this.functions) {
+        // XState passes the result of `params` to a guard.
+        const inParams = this.#holders.get('params')
+        if (inParams !== undefined && this.origin.deciders?.includes(user.name))
+          this.#assign(Object(syntaxOf(user)).params?.[1], user, inParams)
         for (const node of nodesIn(user)) {
           const isDerived = this.#valueIn(node, user)
           if (isDerived !== undefined && this.#follow(node, user, isDerived)) return true
         }
+      }
     }
     return this.origin.deciders?.some((name) => this.#holders.get(name)) ?? false
   }
@@ -54,7 +59,7 @@ class Flow {
   /** @returns `undefined` unless the node has the value; otherwise whether it is derived */
   #valueIn(node: AnyNode, user: AnyFunction): boolean | undefined {
     const isSource = this.origin.isSource(node, user)
-    if (isSource !== undefined) return isSource ? false : undefined
+    if (isSource !== undefined) return isSource ? this.origin.kind === 'number' : undefined
     const parent = parentsIn(user).get(node)
     if (node.type === 'Property') return parent?.type === 'ObjectPattern' ? this.#holders.get(nameOf(node)) : undefined
     if (node.type === 'CallExpression' && memberOf(node.callee) === 'keys')
