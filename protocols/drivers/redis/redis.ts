@@ -1,6 +1,7 @@
 /** `redis`: a Redis server, for applications that import ioredis or node-redis. */
 import { type Stubs, service } from '../../library/async/service.js'
 import { type ExpiryOptions, initialLifetimes, keysHeld } from '../../library/stores/expiry.js'
+import { losingWrites, nothingUnsaved } from '../../library/stores/persistence.js'
 import { failIn, markAsStore, type Store } from '../../library/stores/store.js'
 import type { ShownStatement } from '../../model/roles/asyncRoles.js'
 import { byName, that } from '../../model/validation/shape.js'
@@ -61,9 +62,11 @@ export async function redis<Values extends Record<string, RedisValue> = Record<n
     sessions: [],
     scripts: new Map(),
     address: '',
+    ...nothingUnsaved,
   }
+  const lossy = losingWrites<State, typeof methods>(methods, ['values', 'fields', 'lifetimesMs', 'deadlines'])
   const machine = markAsStore(
-    service<State, typeof methods, Link>({ values, ...internal }, methods, { client }),
+    service<State, typeof methods, Link>({ values, ...internal }, lossy, { client }),
     Object.keys(internal),
     { holds: keysHeld, hasLifetimes: true, statement: describeStatement },
   )

@@ -1,6 +1,7 @@
 /** The methods of the service: transactions and scripts, around the commands on data. */
 import type { ServiceCall, ServiceMethods } from '../../library/async/service.js'
 import { restartLifetimes } from '../../library/stores/expiry.js'
+import type { Persisting } from '../../library/stores/persistence.js'
 import type { Internal } from '../../library/stores/store.js'
 import { refuse } from '../driver.js'
 import { type Command, dataCommands, planOf } from './commands.js'
@@ -17,7 +18,7 @@ interface Session {
   queued?: Command[]
 }
 
-export interface State extends Contents {
+export interface State extends Contents, Persisting {
   sessions: Session[]
   /** By their SHA-1. */
   scripts: Map<string, string>

@@ -55,6 +55,7 @@ export function fromAsync<Used extends Services, Result, Event extends EventObje
       if (handler.maxFailures === 'unbounded' || max <= handler.maxFailures) return undefined
       return fromAsync(services, run, { ...options, failures: { ...failures, max } })
     },
+    ...(!failures && !handler.timesOut && { leavesFailuresOpen: true }),
   }
   const context: HandlerContext = {
     result: undefined,

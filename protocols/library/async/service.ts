@@ -96,9 +96,10 @@ export function service<State extends object, Methods extends ServiceMethods<Sta
       const before = state
       if (!traits.store) {
         const [name, result] = [request.type, Object(done.end).value]
-        asyncRuntime().inspectState({ name, method: methods[name], initial, before, after: done.state, result })
+        asyncRuntime().inspectState({ name, method: methods[name], before, after: done.state, result })
       }
-      state = done.state
+      // A method may have stored a module's object, which the model would take for a constant.
+      state = traits.store ? done.state : asyncRuntime().copyState(done.state)
       for (const action of done.timerActions) enqueue(action as never)
       // A ready-made store wakes its calls with timers of its own.
       if (!done.end) return traits.store || asyncRuntime().equalsStored(state, before) ? 'none' : 'changed'
@@ -205,9 +206,9 @@ function runMethod<State extends object>(
   store: StoreTraits<State> | undefined,
 ): { readonly state: State; readonly timerActions: readonly unknown[]; readonly end?: Settlement } | undefined {
   const { type, args = [], from = 'outside', $call } = request
-  const { assume, attempt, blame, clockReads, copy } = asyncRuntime()
+  const { assume, attempt, blame, clockReads, copy, copyState } = asyncRuntime()
   if (methods[type].length > 1 && hasFieldsForArgs(request)) assume({ kind: 'missingGlobals', names: [`${type}.args`] })
-  const state = (store?.copy ?? copy)(before)
+  const state = (store ? (store.copy ?? copy) : copyState)(before)
   let waits = false
   let isUndone = false
   const waitUntil: ServiceCall['waitUntil'] = (condition, options) => {

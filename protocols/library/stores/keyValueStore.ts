@@ -9,6 +9,7 @@ import {
   restartLifetimes,
   setLifetime,
 } from './expiry.js'
+import { losingWrites, nothingUnsaved, type Persisting } from './persistence.js'
 import { failIn, markAsStore, type Store } from './store.js'
 import { optional, type Signature, strict, validateArguments, withoutIndex } from './strict.js'
 
@@ -57,7 +58,7 @@ export interface KeyValueStoreClient extends KeyValueClient {
   del(key: string): Promise<number>
 }
 
-interface State extends Expiring {
+interface State extends Expiring, Persisting {
   values: Record<string, string>
 }
 
@@ -183,9 +184,10 @@ export function keyValueStore(
   options: ExpiryOptions = {},
 ): Store<{ readonly values: Readonly<Record<string, string | undefined>> }, KeyValueStoreClient> {
   byName({ known: undefined, lack: '' }, text)(values, 'values', failIn('keyValueStore'))
-  const internal = initialLifetimes(options, failIn('keyValueStore'))
+  const internal = { ...initialLifetimes(options, failIn('keyValueStore')), ...nothingUnsaved }
   const initial: State = { values, ...internal }
-  return markAsStore(service(initial, methods, { client }), Object.keys(internal), {
+  const lossy = losingWrites<State, typeof methods>(methods, ['values', 'lifetimesMs'])
+  return markAsStore(service(initial, lossy, { client }), Object.keys(internal), {
     holds: keysHeld,
     hasLifetimes: true,
   }) as never

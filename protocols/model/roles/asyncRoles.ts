@@ -26,6 +26,8 @@ export interface AsyncTraits {
    * @returns `undefined` if the budgets suffice
    */
   readonly withFaults?: (countOf: (...outcomes: string[]) => number) => AnyStateMachine | undefined
+  /** Set for a handler that has neither `failures` nor `timeoutMs`. */
+  readonly leavesFailuresOpen?: true
   /** Only a `rowStore` has it: makes the same store, which runs the transactions of one level at the next weaker one. */
   readonly weaken?: (level: 'serializable' | 'repeatable read') => AnyStateMachine
 }
@@ -95,13 +97,21 @@ type Roles = { readonly [role: string]: Role }
 const hasHandlers = (roles: Roles): boolean =>
   Object.values(roles).some(({ machine }) => asyncTraitsOf(machine)?.handler)
 
+/** Where Redis keeps the data on disk. If this key survives a crash, the store goes back to it, and loses later writes. */
+export const savedDataKey = 'savedData'
+
+/** What such a store chooses for a write that a crash would lose. */
+export const unsavedWrite = 'only in memory'
+
 export function withDurableDefaults<R extends object>(roles: R): R {
   let completed = roles
   for (const [name, role] of Object.entries(roles as Roles)) {
     const { durable, store } = asyncTraitsOf(role.machine) ?? {}
     // A store keeps all or nothing: keys without their expiry, or rows without their sequence, would be wrong.
     const keepsAll = !role.durable || (store && role.durable.some((key) => durable?.includes(key)))
-    if (durable?.length && keepsAll) completed = { ...completed, [name]: { ...role, durable } }
+    // Whoever writes `durable` means that no write is lost.
+    const kept = role.durable ? durable?.filter((key) => key !== savedDataKey) : durable
+    if (kept?.length && keepsAll) completed = { ...completed, [name]: { ...role, durable: kept } }
   }
   return completed
 }

@@ -189,8 +189,6 @@ export interface ColumnUse {
 export interface MethodCall {
   readonly name: string
   readonly method: (...args: never) => unknown
-  /** The state as the service was declared with it. */
-  readonly initial: object
   readonly before: object
   readonly after: object
   readonly result: unknown
@@ -213,6 +211,8 @@ export interface AsyncRuntime {
   isInUserCode(): boolean
   /** Set while the function of a handler is running. */
   execution(): Execution | undefined
+  /** May the running node crash, and does this key of its context survive that? */
+  survivesCrash(key: string): boolean
   /** The nodes to which the running node has a connection. */
   connected(): readonly string[]
   /**
@@ -233,6 +233,8 @@ export interface AsyncRuntime {
   noteColumns(use: ColumnUse): void
   /** A deep copy that may be changed. */
   copy<T>(value: T): T
+  /** Like {@link copy}, but an object that the value holds twice stays one object. */
+  copyState<T>(value: T): T
   /** The items of a Set, for library code that does the same in any order. A check then tries no other order. */
   unordered<T>(set: Set<T>): T[]
   /** Is a copy still equal to the value from which it was made? */

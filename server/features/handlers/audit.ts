@@ -3,27 +3,41 @@
 import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
 import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import type { Untested } from '../../common/wire/untested.js'
+import { forReader, type SearchingAudit } from '../../engine/checker/attempts/attempt.js'
 import { type Audit, type FinishedSearch, hasProbedSteps, type SearchNotes } from '../../engine/checker/audit.js'
+import type { Search } from '../../engine/search/index.js'
 import { placeIn } from '../../engine/traces/index.js'
 import type { RunAudit } from '../../tools/simulator/campaign/runAudit.js'
+import { judgeFailedCalls } from './failedCalls.js'
 import { withLoopHint } from './loops.js'
 import { FunctionRuns } from './ran/functionRuns.js'
 import { columnFaults, columnUsesOf, keyOfUse, type PlacedUse } from './replay/columns.js'
-import { furthest, judgeReach, type Reach, reachOf } from './replay/reach.js'
+import { furthest, judgeReach, type Reach, reachOf, rejectedIn } from './replay/reach.js'
 
-export function handlerAudit(protocol: Protocol): Audit | undefined {
+export function handlerAudit(protocol: Protocol): SearchingAudit | undefined {
   if (!Object.values(protocol.nodes).some(({ machine }) => asyncTraitsOf(machine))) return undefined
   const runs = new FunctionRuns()
+  const rejected = new Set<string>()
+  const coverage = (role: string): Audit => ({
+    examine(search, { statistics }) {
+      if (hasOnlyRealSteps(search)) runs.addFailing(role, search.model, statistics.complete)
+      return []
+    },
+  })
   return {
     read,
     examine(search, { statistics }) {
-      // Macro steps also try steps that no run takes.
-      if (!search.reductions?.macroSteps && !hasProbedSteps(search)) runs.add(search.model, statistics.complete)
+      for (const role of rejectedIn(search.model.nodes)) rejected.add(role)
+      if (hasOnlyRealSteps(search)) runs.add(search.model, statistics.complete)
       return []
     },
+    rule: forReader((attempt) => ({ onReport: (report) => judgeFailedCalls(attempt, report, rejected, coverage) })),
     conclude: (report) => runs.noteIn(report, protocol),
   }
 }
+
+/** Macro steps also try steps that no run takes. */
+const hasOnlyRealSteps = (search: Search): boolean => !search.reductions?.macroSteps && !hasProbedSteps(search)
 
 function read({ search: { model, schedule }, options, isComplete }: FinishedSearch): SearchNotes {
   // A mutant may lack the very statement that sets a column.
@@ -53,7 +67,8 @@ export function untestedByDeclaration({ nodes, network, faults }: Protocol, role
   for (const [name, { client }] of Object.entries(handler?.services ?? {})) {
     const node = nodesOf({ nodes }).find((each) => each.id === name || each.role === name)
     const traits = node && asyncTraitsOf(nodes[node.role].machine)
-    if (!traits?.store && traits?.service?.client && traits.service.client !== client)
+    // A function that makes variants of a service gives each its own closure.
+    if (!traits?.store && traits?.service?.client && String(traits.service.client) !== String(client))
       found.push({ kind: 'otherClient', name })
   }
   return found

@@ -82,7 +82,7 @@ test('a connection that a run does not release is lost until a crash', async () 
     inputs: { api: [] },
     faults: { crash: { nodes: ['api'], max: 1, restart: true } },
   })
-  assert.equal(await verdictsOf(restarting), 'holds holds')
+  assert.equal(await verdictsOf(restarting), 'unknown unknown', 'the run after the crash does not hang, but leaks')
 })
 
 test('a leak takes the tick, even if the pool is large enough for all runs', async () => {
@@ -91,7 +91,7 @@ test('a leak takes the tick, even if the pool is large enough for all runs', asy
     const { verdict, untested = [], mayBeVacuous } = (await check(requests(run))).properties.ends
     return [verdict, untested.some(({ kind }) => kind === 'leakedConnection'), Boolean(mayBeVacuous)]
   }
-  assert.deepEqual(await notesOf(() => pool.connect().then(() => client.query())), ['holds', true, true])
+  assert.deepEqual(await notesOf(() => pool.connect().then(() => client.query())), ['unknown', true, false])
   assert.deepEqual(await notesOf(pool.query), ['holds', false, false])
 })
 
@@ -109,7 +109,8 @@ test('a pool that the first run makes is shared through memory', async () => {
   }
   assert.equal(await verdictsOf(lazily(2)), 'violated holds')
   assert.equal(await verdictsOf(lazily(3)), 'holds holds')
-  const { assumed } = await check(lazily(2, { ignore: ['pool'] }))
+  const { assumed, verdict } = await check(lazily(2, { ignore: ['pool'] }))
+  assert.equal(verdict, 'unknown')
   assert.ok(assumed?.some(({ kind }) => kind === 'separatePools'))
 })
 

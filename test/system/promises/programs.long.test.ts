@@ -36,11 +36,21 @@ async function assertHolds(model: Any, kind: string | undefined): Promise<void> 
   if (kind) assert.ok(untested.some((each) => each.kind === kind) && warnings.length > 0, kind)
 }
 
+/** @param kind what the check has not tried */
+async function assertUnknown(model: Any, kind: string): Promise<void> {
+  const { verdict, untested = [] } = (await check(model)).properties.safe
+  assert.equal(verdict, 'unknown')
+  assert.ok(
+    untested.some((each) => each.kind === kind),
+    kind,
+  )
+}
+
 test('a column that is only read', async () => {
   const jobs = rowStore({ jobs: [{ id: 1, rate: 1 }] })
   const isUp = ({ api }: Any) => api[0].up
   for (const where of [{ owner: 'me' }, { date: { lt: 5 } }])
-    await assertHolds(
+    await assertUnknown(
       serving(jobs, (db) => db.jobs.select(where), isUp),
       'unknownColumn',
     )
@@ -89,7 +99,7 @@ test('a collection with a class or a property in a call', async () => {
     returning(() => {}),
     (db) => db.go(1, Rows.of(1)),
   )
-  for (const model of [right, wrong, passing]) await assertHolds(model, 'plainCollections')
+  for (const model of [right, wrong, passing]) await assertUnknown(model, 'plainCollections')
 })
 
 test('a promise in a method of a service', async () => {
@@ -105,7 +115,7 @@ test('a promise in a method of a service', async () => {
     (state: Any) => Promise.resolve().then(() => state.n++),
     (state: Any) => process.nextTick(() => state.n++),
   ])
-    await assertHolds(counting(more), 'lateChanges')
+    await assertUnknown(counting(more), 'lateChanges')
   const { world } = await simulate(
     counting((state) => later(() => state.n++)),
     { runs: 1, duration: 100 },

@@ -35,8 +35,11 @@ export function postgresClient(
   let connections = 0
   function connect(address: string, own: readonly Parameter[], shared = 0): Connection {
     const parameters = [...statements.database.parameters, ...own]
-    for (const [name] of parameters.filter((each) => !settingOf(each, path)))
-      if (isInRun()) asyncRuntime().assume({ kind: 'ignoredSettings', names: [name] })
+    for (const [name] of parameters.filter((each) => !settingOf(each, path))) {
+      // A timeout only makes a call fail, and the handler declares whether calls do.
+      const kind = /_timeout\b/.test(name) ? 'ormTimeouts' : 'ignoredSettings'
+      if (isInRun()) asyncRuntime().assume({ kind, names: [name] })
+    }
     const settings = Object.assign({}, ...parameters.map((each) => settingOf(each, path)))
     return new Connection(statements, server, {
       id: shared ? `0.${shared}` : `${run}.${++connections}`,

@@ -21,6 +21,9 @@ function deliver<T>(promise: Promise<T>, callback: unknown): Promise<T> | undefi
   return undefined
 }
 
+/** A listener that does not take the client cannot change its session. */
+const takesArguments = (listener: object): boolean => !/^(async)?\s*\(\s*\)\s*=>/.test(String(listener))
+
 /** An object that outlives the runs drops the listeners that a run adds. */
 class Emitter extends EventEmitter {
   protected readonly isShared = !isInRun()
@@ -142,7 +145,7 @@ export function pg(connector: () => Connector, real: Tree): object {
       const client = new Client(pool.options)
       client.#turns.ensure({ unconnected: 'open' })
       for (const event of ['connect', 'acquire', 'release'])
-        if (pool.listenerCount(event) > 0) client.#parameters.push([`on('${event}')`])
+        if (pool.listeners(event).some(takesArguments)) client.#parameters.push([`on('${event}')`])
       client.release = (error) => {
         const own = client.#own()
         if (own.isReleased) throw new Error('Release called on client which has already been released to the pool.')
@@ -178,7 +181,7 @@ export function pg(connector: () => Connector, real: Tree): object {
     query(config: Tree, values?: unknown, callback?: Callback): Promise<unknown> | undefined {
       if (config?.submit || config?.rows || config?.binary)
         refuse('cursors, streams and binary results of pg are not modelled. Use query(text, values).')
-      if (config?.query_timeout) asyncRuntime()?.assume({ kind: 'ignoredSettings', names: ['query_timeout'] })
+      if (config?.query_timeout) asyncRuntime()?.assume({ kind: 'ormTimeouts', names: ['query_timeout'] })
       const query = new real.Query(typeof config === 'string' ? config : copyOf(config), values, callback)
       return deliver(this.#perform(query), query.callback)
     }

@@ -20,6 +20,7 @@ import {
   matches,
   type Query,
   type Row,
+  takesAnyRows,
   withChanges,
 } from './query.js'
 import type { Schema } from './schema.js'
@@ -68,7 +69,7 @@ function partOf(kind: Kind, { key: table, indexes }: Table, query: Query): Part 
     candidates: task('find', table),
     single: task('recheck'),
     limits: query.limit === undefined ? undefined : task('limit'),
-    isOrdered: kind === 'select',
+    isOrdered: kind === 'select' && !takesAnyRows(query),
     assigned,
     isPinned: indexes.some(({ columns }) => columns.every(isFixed)),
   }
@@ -86,7 +87,7 @@ function evaluate(
     case 'read':
       return {
         rows: found()
-          .slice(0, limit)
+          .slice(0, takesAnyRows(query) ? undefined : limit)
           .map(({ text }) => [text]),
       }
     case 'find':

@@ -1,6 +1,6 @@
 /** The methods of a row store's service. */
 import type { ServiceMethods } from '../../async/service.js'
-import type { Internal } from '../store.js'
+import { chooseAmong, type Internal } from '../store.js'
 import type { Evaluator } from '../transactions/evaluator.js'
 import { Execution } from '../transactions/execution.js'
 import type { StatementError } from '../transactions/plan.js'
@@ -10,7 +10,16 @@ import { latestIn, type Result, type Session, type State, type TransactionIsolat
 import { endTransaction, newTransaction } from '../transactions/transactions.js'
 import { type Name, named } from '../transactions/waiting.js'
 import { textOf } from './evaluator.js'
-import { type Columns, compareRows, databaseError, type ErrorCode, type Kind, type Query, type Row } from './query.js'
+import {
+  type Columns,
+  compareRows,
+  databaseError,
+  type ErrorCode,
+  type Kind,
+  type Query,
+  type Row,
+  takesAnyRows,
+} from './query.js'
 import type { Schema } from './schema.js'
 
 /** `BEGIN` does nothing that others could see, so it travels with the first statement. */
@@ -32,6 +41,14 @@ function takeOutcome(state: State, session: Session): Row[] {
   if (!('code' in outcome)) return (outcome.rows ?? []).map(([row]) => row as Row)
   endTransaction(state, session)
   throw databaseError(outcome.code as ErrorCode)
+}
+
+/** Chooses so many of the rows. Each subset has one sequence of choices. */
+function anyOf(rows: readonly Row[], count: number): Row[] {
+  if (count === 0 || rows.length <= count) return rows.slice(0, count)
+  const ids = rows.slice(0, rows.length - count + 1).map(({ id }) => id)
+  const at = ids.indexOf(chooseAmong(ids))
+  return [rows[at], ...anyOf(rows.slice(at + 1), count - 1)]
 }
 
 /** @param weakened the level whose transactions run at the next weaker one */
@@ -63,6 +80,8 @@ export function methodsWith(
       }
       this.waitUntil(session.outcome, { keepChanges: true })
       const rows = takeOutcome(state, session)
+      const asked = queryOf(...args)
+      if (takesAnyRows(asked)) return anyOf(rows, asked.limit as number).sort(compareRows)
       return kind === 'select' ? rows : rows.sort(compareRows)
     })
   return {

@@ -24,7 +24,7 @@ export interface SelectOptions<Row> {
   readonly orderBy?: keyof Row & string
   /** Reverses the order. */
   readonly descending?: boolean
-  /** Returns at most so many rows. Default: all. */
+  /** Returns at most so many rows. Without `orderBy` or `descending`, they may be any that match. Default: all. */
   readonly limit?: number
   /** Locks the rows until the transaction ends. With `'skip locked'`, it leaves out those that it would wait for. */
   readonly forUpdate?: boolean | 'skip locked'
@@ -41,6 +41,10 @@ export interface Query extends SelectOptions<Row> {
   readonly row?: Columns
   readonly onConflict?: 'ignore'
 }
+
+/** Has the query a limit, but no order that says which rows it takes? */
+export const takesAnyRows = ({ limit, orderBy, descending }: Query): boolean =>
+  limit !== undefined && orderBy === undefined && descending === undefined
 
 export const isNull = (value: unknown): boolean => value === null || value === undefined
 

@@ -115,8 +115,6 @@ export class Schema {
     for (const row of initialRows) this.#note('initial', Object.entries(row))
     for (const column of indexes.flat()) this.#note('names', [[column, null]])
     if (!this.table.declared) this.#noteGuesses(query, known)
-    if (query.limit && !query.orderBy && rows.length > query.limit)
-      asyncRuntime().assume({ kind: 'sortedRows', names: [this.table.name] })
     const { where, row, set } = query
     const written = { ...query, ...(row && { row: this.#written(row) }), ...(set && { set: this.#written(set) }) }
     if (!where) return written

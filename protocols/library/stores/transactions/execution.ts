@@ -77,7 +77,7 @@ export class Execution {
     const step = this.#step
     const { parts, main, command, fields } = this.evaluator.planOf(run)
     for (const part of parts.slice(run.results.length)) {
-      if (part.kind === 'select') step.note({ output: step.evaluate(part.query) })
+      if (part.kind === 'select') step.note({ output: step.evaluate(part.query, { isOnce: true }) })
       else if (part.kind === 'insert') runInsert(step, part)
       else runScan(step, part)
       Object.assign(run, { results: [...run.results, run.progress.output], progress: noProgress })

@@ -34,6 +34,8 @@ export interface Request<Q = Query, Text = Content> {
   readonly values: readonly (Text | null)[]
   /** The rows of each table that the query reads. */
   readonly snapshot: readonly (readonly Row<Text>[])[]
+  /** Set if they are not in the order of their ids. */
+  readonly isReordered?: true
   /** The row that a write changes. */
   readonly target?: Text
   /** To the questions that the query has asked so far. */

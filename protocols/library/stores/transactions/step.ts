@@ -1,12 +1,11 @@
 /** One step of a statement. It does at most one thing that depends on others, so that they can come in between. */
 
-import { asyncRuntime } from '../../../model/roles/asyncRuntime.js'
 import { chooseAmong, distinct, isEqual } from '../store.js'
 import { type Evaluator, Failure, type Resources } from './evaluator.js'
+import { inAnyOrder, noteOrder } from './orders.js'
 import {
   type Cell,
   type Content,
-  type Evaluation,
   modes,
   type Query,
   type Request,
@@ -53,6 +52,8 @@ interface Given {
   readonly as?: keyof Progress['answers']
   /** The number of its rows that a scan needs, unless it skips some. */
   readonly limit?: number
+  /** Set if the statement evaluates the query only once, so that it may get the rows in any order. */
+  readonly isOnce?: true
 }
 
 export class Step implements Resources {
@@ -124,7 +125,7 @@ export class Step implements Resources {
   /** The rows of a query, or at least the first `enough` of them. */
   evaluate(
     query: Query,
-    { sources = [], target, as = 'all', limit }: Given = {},
+    { sources = [], target, as = 'all', limit, isOnce }: Given = {},
     enough = Number.POSITIVE_INFINITY,
   ): Rows {
     const { now } = this.statement
@@ -140,8 +141,7 @@ export class Step implements Resources {
         times: now === undefined ? undefined : [this.transaction.startedAt ?? now, now],
         ...(custom.length > 0 && { settings: Object.fromEntries(custom) }),
       }
-      const evaluation = this.evaluator.evaluate(request)
-      const { rows, question, error } = evaluation
+      const { rows, question, error } = this.evaluator.evaluate(request)
       // Others may come between two rows of an INSERT.
       if (rows.length > 0 && rows.length === enough - 1 && (question || error)) this.#pauseIfActed()
       if (rows.length < enough && question) {
@@ -149,10 +149,12 @@ export class Step implements Resources {
         this.note({ answers: { ...this.run.progress.answers, [as]: [...answers, answer] } })
         continue
       }
-      this.#noteRead(request, limit)
-      this.#noteOrder(request, evaluation)
+      if (!isOnce) noteOrder(this.evaluator, request, rows)
+      const chosen = isOnce && !error ? inAnyOrder(this.evaluator, request, rows) : { snapshot: request.snapshot, rows }
+      const isReordered = chosen.snapshot !== request.snapshot
+      this.#noteRead(isReordered ? { ...request, snapshot: chosen.snapshot, isReordered } : request, limit)
       if (rows.length < enough && error) throw new Failure(error)
-      return rows
+      return chosen.rows
     }
   }
 
@@ -171,16 +173,6 @@ export class Step implements Resources {
   readOn(): void {
     const { limit, ...request } = this.transaction.reads.at(-1) ?? {}
     if (limit !== undefined) this.#noteRead(request as Request, limit + 1)
-  }
-
-  #noteOrder(request: Request, { rows }: Evaluation): void {
-    const { query, snapshot } = request
-    const names = query.reads.filter((_, at) => snapshot[at].length > 1)
-    if (names.length === 0 || !(query.picksByOrder || (rows.length > 1 && !query.isSet))) return
-    const reversed = this.evaluator.evaluate({ ...request, snapshot: snapshot.map((each) => [...each].reverse()) }).rows
-    // The order of locks is chosen anyway, unless ORDER BY asks for one.
-    const inOrder = (each: Rows): unknown => (query.isSet ? each.map(String).sort() : each)
-    if (!isEqual(inOrder(rows), inOrder(reversed))) asyncRuntime().assume({ kind: 'sortedRows', names })
   }
 
   set(settings: Settings): void {

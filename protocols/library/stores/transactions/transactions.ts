@@ -4,7 +4,7 @@ import { asyncRuntime } from '../../../model/roles/asyncRuntime.js'
 import { distinct, has, isEqual } from '../store.js'
 import { addCommit, forget } from './dependencies.js'
 import type { Evaluator } from './evaluator.js'
-import type { StatementError } from './plan.js'
+import type { Row, StatementError } from './plan.js'
 import { setRows } from './rows.js'
 import { commitNumber } from './sequences.js'
 import {
@@ -114,7 +114,11 @@ function certify(state: State, { name, transaction }: Session, changes: Version[
   const traces = undone.flatMap((table) => Array(2).fill({ table, id: JSON.stringify([]), text: undefined }))
   const own = { reads, versions: [...changes, ...traces], hiddenFrom: new Set(concurrent.map((each) => each.name)) }
   const resultWith = ({ limit, ...request }: Read, versions: readonly Version[]): unknown => {
-    const snapshot = request.query.reads.map((table, at) => withVersions(request.snapshot[at], table, versions))
+    const snapshot = request.query.reads.map((table, at) => {
+      const rows = withVersions(request.snapshot[at], table, versions)
+      const placeOf = ({ id }: Row) => request.snapshot[at].findIndex((each) => isEqual(each.id, id))
+      return request.isReordered ? [...rows].sort((a, b) => placeOf(a) - placeOf(b)) : rows
+    })
     const evaluation = evaluator.evaluate({ ...request, snapshot })
     return { ...evaluation, rows: evaluation.rows.slice(0, limit) }
   }

@@ -14,7 +14,7 @@ export const handlerCaveats: Rows<HandlerAssumption, HandlerUntested> = {
       note: () => l10n.t('a collection keeps only its items'),
       warning: ({ role }) =>
         `In a call of ${role}, an array, a Set or a Map loses its class and its own properties. Use an object for both, or pass only the items.`,
-      outcome: 'vacuous',
+      outcome: 'unknown',
     },
     lateChanges: {
       text: ({ role }) =>
@@ -23,55 +23,57 @@ export const handlerCaveats: Rows<HandlerAssumption, HandlerUntested> = {
       note: ({ role }) => l10n.t('what a method of {0} changes later is lost', role),
       warning: ({ role }) =>
         `A method of ${role} leaves work to a promise or a tick, but it is one atomic step, so later changes of the state are lost. Remove \`async\` from what it calls, or move that code into the option \`client\`.`,
-      outcome: 'vacuous',
+      outcome: 'unknown',
     },
   }),
   ...found({
     reliableCalls: {
       text: ({ role }) =>
         `a call of ${role} rejects only if its method throws or a connection breaks (it has no \`failures\` or \`timeoutMs\`)`,
-      implies: ({ role }, { all }) =>
-        all.some((each) => each.kind === 'messageFault' && each.fault === 'loss')
-          ? [{ kind: 'endlessCall', role }]
-          : [],
-    },
-    separatedObjects: {
-      text: ({ role, names }) =>
-        `an object that ${role} stores twice in ${quoted(names)} is two objects in the next call (store it once, and refer to it by an id)`,
-      implies: perRole,
-      note: ({ role }) => l10n.t('an object that {0} stores twice becomes two', role),
+      note: ({ role }) => l10n.t('no call of {0} fails', role),
+      warning: ({ role }, property) =>
+        `${role} catches errors, and ${property} was not shown to hold if one of its calls fails. Give it \`failures: { max: 1 }\`, or \`failures: { max: 0 }\` to assume that none does.`,
+      outcome: 'unknown',
     },
     returnedState: {
       text: ({ role, names }) =>
         `what ${quoted(names)} of ${role} returns is only a result, and not its new state (change the state in place)`,
       implies: perName,
       note: ({ name }) => l10n.t('the state that “{0}” returns is not kept', name),
-    },
-    sharedInstances: {
-      text: ({ role, names }) =>
-        `${role} does not compare by identity the instances of ${quoted(names)} that a service gives it (a network would copy them)`,
-      implies: perName,
-      note: ({ name }) => l10n.t('a call does not copy “{0}”', name),
+      warning: ({ name }) =>
+        `The method “${name}” returns a changed copy of the state, which the service does not keep. Change the state in place. If it is only a result, wrap it, as in \`{ result }\`.`,
+      outcome: 'unknown',
     },
     timedWaits: {
       text: ({ role, names }) =>
         `a call of ${quoted(names)} that waits at ${role} is tried again after other calls, and not when time passes (wake it with \`setTimer\`)`,
       implies: perName,
       note: ({ name }) => l10n.t('time does not wake “{0}”', name),
+      warning: ({ name }) => `The method “${name}” reads the clock and waits. Wake it with \`this.setTimer\`.`,
+      outcome: 'unknown',
     },
     missingGlobals: {
       text: ({ role, names }) => `${role} would do the same if ${quoted(names)} were defined (add what is missing)`,
       implies: perName,
       note: ({ name }) => l10n.t('“{0}” is not defined', name),
+      warning: ({ name }) => `The code has read “${name}”, and has gone on without it. Define, import or add it.`,
+      outcome: 'unknown',
     },
     overlappingRounds: {
       text: ({ role }) =>
         `while two rounds of ${role} have left calls or sleeps open, \`repeatMs\` waits for the later one`,
       implies: perRole,
       note: ({ role }) => l10n.t('at most two rounds of {0} overlap', role),
+      warning: ({ role }) => `Let each round of ${role} await its calls, and clear its timers.`,
+      outcome: 'unknown',
     },
     ignoredSettings: {
       text: ({ role, names }) => `the database connections of ${role} work as they would without ${quoted(names)}`,
+      implies: perName,
+      note: ({ name }) => l10n.t('“{0}” has no effect', name),
+      warning: ({ name }) =>
+        `postgres() does not model “${name}”. Leave it out of the schema or the client that the check gets.`,
+      outcome: 'unknown',
     },
     leakedConnection: {
       text: ({ role }) => `no further run of ${role} needs the connections that ended runs have not released`,
@@ -79,22 +81,34 @@ export const handlerCaveats: Rows<HandlerAssumption, HandlerUntested> = {
       note: ({ role }) => l10n.t('a run of {0} never releases its connection', role),
       warning: ({ role }) =>
         `A run of ${role} ends without releasing its connection, so more runs would exhaust the pool. Release it in a \`finally\`.`,
-      outcome: 'vacuous',
+      outcome: 'unknown',
     },
     separatePools: {
       text: ({ role }) =>
         `no run of ${role} waits for another one's connection, or finds a client closed by it (make pools and clients before the check, or keep them in a watched variable)`,
+      implies: perRole,
+      note: ({ role }) => l10n.t('the runs of {0} do not share their pool', role),
+      warning: () => 'Make pools and clients before the check, or keep them in a variable that is not in `ignore`.',
+      outcome: 'unknown',
     },
     separateSubqueries: {
       text: ({ role }) => `in ${role}, a subquery that locks or writes runs once and in full, whatever the query plan`,
+      brief: () => 'subqueries run once',
     },
     sortedRows: {
       text: ({ role, names }) =>
-        `where no order is asked for, the rows of ${quoted(names)} of ${role} come in the order of their ids`,
+        `where no order is asked for, the rows of ${quoted(names)} of ${role} come in only some of their orders`,
+      implies: perName,
+      note: ({ name }) => l10n.t('only some orders of “{0}”', name),
+      warning: ({ name }) => `A result depends on the order of “${name}”. Order by a unique key, or use fewer rows.`,
+      outcome: 'unknown',
     },
-    unwatchedState: { text: ({ role, names }) => `no state that is kept in ${quoted(names)} affects ${role}` },
+    unwatchedState: {
+      text: ({ role, names }) => `no state that is kept in ${quoted(names)} affects ${role}`,
+      brief: ({ names }) => `no state in ${listed(names)} matters`,
+    },
     ormTimeouts: {
-      text: ({ role, names }) => `no timeout of ${quoted(names)} expires in ${role} (it has no \`timeoutMs\`)`,
+      text: ({ role, names }) => `no timeout of ${quoted(names)} expires in ${role}`,
     },
     summarizedResults: {
       text: ({ role, names }) =>
@@ -115,28 +129,49 @@ export const handlerCaveats: Rows<HandlerAssumption, HandlerUntested> = {
     queueDuplicates: {
       text: ({ role, max }) =>
         `${role} ${max ? `at most ${timesText(max)}` : 'never'} delivers a message that is hidden or deleted (raise its option \`duplicates\`)`,
+      brief: ({ role, max }) => max > 0 && `${upTo(max, 'duplicate')} in ${role}`,
     },
     emptyPolls: {
       text: ({ role, max }) =>
         `a poll of ${role} ${max ? `at most ${timesText(max)} in a row` : 'never'} misses a visible message (raise its option \`emptyPolls\`)`,
+      brief: ({ max }) => max > 0 && `${upTo(max, 'empty poll')} in a row`,
     },
     orderedCalls: {
       text: ({ role, names }) =>
         `overlapping calls of ${role} reach ${listed(names)} in order (one connection, no pool)`,
     },
-    restartedTimeouts: { text: ({ role }) => `after a restart of ${role}, a timeout ends at once or starts over` },
-    sampledLifetimes: { text: ({ role }) => `a key of ${role} whose TTL is read has all of its time left, or none` },
+    restartedTimeouts: {
+      text: ({ role }) => `after a restart of ${role}, a timeout ends at once or starts over`,
+      implies: perRole,
+      note: ({ role }) => l10n.t('after a restart of {0}, a timeout ends at once or starts over', role),
+      warning: () => 'Check the crash of the store without a `timing`, so that a timeout may end at any moment.',
+      outcome: 'unknown',
+    },
+    sampledLifetimes: {
+      text: ({ role }) => `a key of ${role} whose TTL is read has all of its time left, or none`,
+      implies: perRole,
+      note: ({ role }) => l10n.t('a TTL of {0} is full or 0', role),
+      warning: () => 'Add a `timing` with `skew`, or give the store `expires: false` to assume that no time passes.',
+      outcome: 'unknown',
+    },
     noExpiry: { text: ({ role }) => `no key of ${role} expires`, brief: () => 'no key expires' },
     replyOrder: {
-      text: ({ role, names }) =>
-        `${role} answers ${quoted(names)} in one page, and the order of the items does not matter`,
+      text: ({ role, names }) => `${role} answers ${quoted(names)} in only two orders of the items`,
+      implies: perName,
+      note: ({ name }) => l10n.t('only some orders of “{0}”', name),
+      warning: ({ name }) => `A reply to ${name} has too many orders. Check with at most four items.`,
+      outcome: 'unknown',
     },
     expiredReceipts: {
       text: ({ role }) => `if a node receives a message of ${role} again, its delayed \`ack\` has no effect`,
+      brief: () => 'a stale ack deletes nothing',
     },
     extraAborts: { text: ({ role }) => `serializable transactions of ${role} may fail more often than in PostgreSQL` },
   }),
-  durableStore: { text: ({ role }) => `a crash of ${role} loses no write that it has acknowledged` },
+  durableStore: {
+    text: ({ role }) => `a crash of ${role} loses no write that it has acknowledged`,
+    brief: ({ role }) => `${role} loses no writes`,
+  },
   failedCalls: {
     text: ({ role, max, isSlow }) =>
       `${atMost(max, 'failed call')} per ${role}${isSlow ? ', each only after its timeout' : ''}`,
@@ -151,9 +186,14 @@ export const handlerCaveats: Rows<HandlerAssumption, HandlerUntested> = {
     note: () => l10n.t('judged only after the keys have expired'),
     warning: (_, property) =>
       `${property} may hold only because keys expire, whatever they hold when the runs end. To judge their values, give the store \`expires: false\`. To say that a key is gone, write \`!('key' in values)\`.`,
-    outcome: 'vacuous',
+    outcome: 'unknown',
   },
-  atomicEffects: { note: () => l10n.t('no crash between a write and a side effect') },
+  atomicEffects: {
+    note: () => l10n.t('no crash between a write and a side effect'),
+    warning: () =>
+      'Move the side effect into a step of its own, and model it as a message. To assume that no crash splits a step, write `midStep: false`.',
+    outcome: 'unknown',
+  },
   excusedRun: {
     note({ threw, returned }) {
       if (threw) return l10n.t('when runs overlap, one throws “{0}”', threw)
@@ -161,16 +201,16 @@ export const handlerCaveats: Rows<HandlerAssumption, HandlerUntested> = {
     },
   },
   unrunCode: {
-    note: ({ place, isOpen }) => (isOpen ? l10n.t('{0} was not seen to run', place) : l10n.t('{0} never ran', place)),
+    note: ({ place }) => l10n.t('{0} never ran', place),
     warning: ({ place, returned }, property) =>
-      `${returned ? `Every run returned \`${returned}\`. ` : ''}${place} may write what ${property} reads, and did not run. Is a row, an input or a failure missing, or does the code throw before it?`,
+      `${returned ? `Every run returned \`${returned}\`. ` : ''}${place} writes what ${property} reads, and did not run. Is a row, an input or a failure missing, or does the code throw before it?`,
     outcome: 'vacuous',
   },
   idleRetry: {
     note: ({ place }) => l10n.t('no retry after {0}', place),
     warning: ({ place }) =>
-      `The \`catch\` at ${place} gets errors, but none leads to a retry. A failed call has the \`code\` \`'ETIMEDOUT'\`, and no \`status\`. Retry that too, or translate it in the service's \`client\`.`,
-    outcome: 'vacuous',
+      `No failed call leads to the retry at ${place}. A failed call has the \`code\` \`'ETIMEDOUT'\`, and no \`status\`. Retry that too, or translate it in the service's \`client\`.`,
+    outcome: 'unknown',
   },
   idleHandler: {
     note: ({ roles }) => l10n.t('{0} never made a call', roles.join(', ')),
@@ -183,14 +223,22 @@ export const handlerCaveats: Rows<HandlerAssumption, HandlerUntested> = {
   unknownColumn: {
     note: ({ name, isMisused }) =>
       isMisused ? l10n.t('a statement may misuse the column “{0}”', name) : l10n.t('no row has the column “{0}”', name),
-    outcome: 'vacuous',
+    outcome: 'unknown',
   },
-  endlessCall: { note: ({ role }) => l10n.t('after a loss, a call of {0} waits for ever', role) },
-  unconnectedService: { note: ({ role }) => l10n.t('{0} notices no crash without connections', role) },
-  ignoredInput: { note: ({ role }) => l10n.t('{0} ignores its input', role) },
-  otherClient: { note: ({ name }) => l10n.t('a handler keeps the client of another “{0}”', name) },
-  slowFailures: { note: ({ role }) => l10n.t('no call of {0} fails at once', role) },
-  earlyStart: { note: ({ role, name }) => l10n.t('{0} never starts after a restart of {1}', role, name) },
-  undeclaredColumn: { note: ({ name }) => l10n.t('the column “{0}” is not declared', name) },
-  throwingInput: { note: ({ name }) => l10n.t('an input “{0}” always throws before its first call', name) },
+  unconnectedService: {
+    note: ({ role }) => l10n.t('{0} notices no crash without connections', role),
+    warning: ({ role }) =>
+      `The method \`disconnected\` of ${role} never runs. Add \`network: { order: 'fifo', connections: {} }\`.`,
+    outcome: 'unknown',
+  },
+  ignoredInput: {
+    note: ({ role }) => l10n.t('{0} ignores its input', role),
+    warning: ({ role }) => `${role} cannot read \`input\`. Use \`choose\` in its code, or check each case by itself.`,
+    outcome: 'unknown',
+  },
+  otherClient: {
+    note: ({ name }) => l10n.t('a handler keeps the client of another “{0}”', name),
+    warning: ({ name }) => `Pass the same service to fromAsync() that the role “${name}” has.`,
+    outcome: 'unknown',
+  },
 }

@@ -11,14 +11,14 @@ import { noEvidence } from './evidence.js'
  * @returns `undefined` if the user's code throws or does not end
  */
 export function* checkVariant(
-  { declared, options: { signal, memory } }: Attempt,
+  { declared, audits, options: { signal, memory } }: Attempt,
   variant: Protocol,
   states: number,
   more: Pick<SearchOptions, 'reductions' | 'order' | 'threads'> = {},
 ): Proposals<CheckReport | undefined> {
   const protocol = prepared(variant, declared, [])
   const options = { signal, memory, states, only: undefined, reductions: undefined, storage: 'exact', ...more } as const
-  const proposal = { purpose: 'variant', protocol, options, evidence: noEvidence(protocol) } as const
+  const proposal = { purpose: 'variant', protocol, options, evidence: noEvidence(protocol), audits } as const
   const found = yield* catchProtocolError(unlessTimedOut(propose(proposal)))
   return found instanceof ProtocolError ? undefined : found
 }

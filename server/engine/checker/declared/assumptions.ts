@@ -1,7 +1,7 @@
 /** What a protocol assumes by its declaration, before any search. */
 
 import { type Budget, choicesOf, idsByRole, nodesOf, type Protocol } from '../../../../protocols/model/index.js'
-import { maxFailuresOf, mayCommunicate } from '../../../../protocols/model/roles/asyncRoles.js'
+import { maxFailuresOf, mayCommunicate, savedDataKey } from '../../../../protocols/model/roles/asyncRoles.js'
 import type {
   ActorBehaviour,
   ActorOutcome,
@@ -155,7 +155,7 @@ function* ofCrashes({ faults: { crash }, nodes }: Protocol, can: Can): Iterable<
   if (crash.midStep === false) yield { kind: 'wholeSteps' }
   for (const [role, { durable, machine }] of Object.entries(nodes)) {
     const mayCrash = nodesOf({ nodes }).some((node) => node.role === role && mayHit(crash.nodes, node))
-    if (!durable?.length || !mayCrash) continue
+    if (!durable?.length || !mayCrash || durable.includes(savedDataKey)) continue
     yield kindOf(machine).isReadyMade ? { kind: 'durableStore', role } : { kind: 'durable', role, keys: durable }
   }
 }

@@ -188,7 +188,8 @@ function namesReadBy(node: AnyNode): string[] {
   return isOfGlobalClass(node) ? [] : [memberOf(node)]
 }
 
-function searched(roots: readonly unknown[]): AnyFunction[] {
+/** The functions that the roots lead to, up to the first one of each package. */
+export function codeReachedBy(roots: readonly unknown[]): AnyFunction[] {
   const search = new ClientSearch()
   search.find(roots)
   return [...search.functions]
@@ -196,13 +197,13 @@ function searched(roots: readonly unknown[]): AnyFunction[] {
 
 /** The functions of the user that the roots lead to. */
 export const functionsReachedBy = (roots: readonly unknown[]): AnyFunction[] =>
-  searched(roots).filter((each) => makerOf(each).kind === 'user')
+  codeReachedBy(roots).filter((each) => makerOf(each).kind === 'user')
 
 /**
  * Finds the members that some code reads, as in `row.owner` or `const { owner } = row`.
  * A function that reads only its arguments counts whoever has made it, which is slow to ask.
  */
 export function membersReadBy(roots: readonly unknown[]): Set<string> {
-  const own = searched(roots).filter((each) => referencesOf(each).length === 0 || makerOf(each).kind === 'user')
+  const own = codeReachedBy(roots).filter((each) => referencesOf(each).length === 0 || makerOf(each).kind === 'user')
   return new Set(own.flatMap((user) => nodesIn(user).flatMap(namesReadBy)))
 }

@@ -19,19 +19,17 @@ export function lossOf(collection: object): string | undefined {
   return `has the property "${key}" beside its items, and would lose it; use an object for both, or copy only the items`
 }
 
-/** Calls `visit` for each object in a value, with its path. It looks inside an object only the first time. */
-function visitObjects(root: object, visit: (object: object, path: string, earlier?: string) => void): void {
-  const paths = new Map<object, string>()
-  const enter = (value: unknown, path: string): void => {
-    if (!isObject(value) || isActor(value)) return
-    const earlier = paths.get(value)
-    visit(value, path, earlier)
-    if (earlier !== undefined) return
-    paths.set(value, path)
-    if (hasItems(value)) for (const item of partsOf(value)) enter(item, `${path}[]`)
-    else for (const key of keysIn(value)) enter(Object.getOwnPropertyDescriptor(value, key)?.value, `${path}.${key}`)
+/** Calls `visit` once for each object in a value. */
+function visitObjects(root: object, visit: (object: object) => void): void {
+  const seen = new Set<object>()
+  const enter = (value: unknown): void => {
+    if (!isObject(value) || isActor(value) || seen.has(value)) return
+    seen.add(value)
+    visit(value)
+    if (hasItems(value)) for (const item of partsOf(value)) enter(item)
+    else for (const key of keysIn(value)) enter(Object.getOwnPropertyDescriptor(value, key)?.value)
   }
-  enter(root, '')
+  enter(root)
 }
 
 /** Like {@link lossOf}, for the collections in a machine's own `context`, which is copied before a state has it. */
@@ -43,20 +41,12 @@ export function lossIn(context: object): string | undefined {
   return loss
 }
 
-/** The parts of a value that behave otherwise in a copy, once that is changed in place. */
-export interface Entanglements {
-  /** The key of a getter of a plain object, which a copy turns into a constant. */
-  getter?: string
-  /** The paths of the objects that are also at another place. */
-  readonly aliases: string[]
-}
-
-export function entanglementsOf(value: object): Entanglements {
-  const found: Entanglements = { aliases: [] }
-  visitObjects(value, (object, path, earlier) => {
-    if (earlier !== undefined) found.aliases.push(earlier, path)
-    else if (isPlainObject(object))
-      found.getter ??= keysIn(object).find((key) => Object.getOwnPropertyDescriptor(object, key)?.get)
+/** The key of a getter of a plain object in a value, which a copy turns into a constant. */
+export function getterIn(value: object): string | undefined {
+  let getter: string | undefined
+  visitObjects(value, (object) => {
+    if (isPlainObject(object))
+      getter ??= keysIn(object).find((key) => Object.getOwnPropertyDescriptor(object, key)?.get)
   })
-  return found
+  return getter
 }

@@ -125,6 +125,8 @@ export interface SourceOptions extends Pick<Role, 'now' | 'random' | 'runs'> {
   readonly keepsAnsweredNumbers?: boolean
   /** The nodes to which the node has a connection. */
   readonly connected?: readonly string[]
+  /** The keys that the node keeps in a crash. Empty if the protocol declares none that can hit it. */
+  readonly survivingKeys?: readonly string[]
   /** True if the protocol's timing bounds how late a timer fires. */
   readonly isTimed?: boolean
   /** As in its `NodeKind`. */

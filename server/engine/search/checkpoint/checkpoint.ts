@@ -75,7 +75,7 @@ interface Header {
 const defaultIntervalSeconds = 60
 
 /** Raise it in a release whose ready-made stores take other steps, so that older files lead to a restart, not an error. */
-const storesVersion = 1
+const storesVersion = 2
 
 export class Checkpoint {
   readonly file: string

@@ -108,8 +108,9 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
   coverage.machines(machines)
   const aliases = mapRoles(() => new Aliases())
   const inPlace = mapRoles(({ machine, input, actors }, role) => {
-    // Handlers and services make their own copies.
-    const isWriter = !kindOf(machine).isGenerated && changesInPlace(machine, input)
+    const { isGenerated, isReadyMade, methods } = kindOf(machine)
+    // Of the library's machines, only a service lets the user's code change its context.
+    const isWriter = isGenerated ? methods !== undefined && !isReadyMade : changesInPlace(machine, input)
     return new InPlace(machine, constantsOf(machine), isWriter, [protocol.inputs[role], actors])
   })
   const logics = mapRoles(({ actors = {}, parent, system }, role) => {
@@ -137,6 +138,7 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
       keepsAnsweredNumbers: protocol.network.duplication === undefined && !callCarriersOf(protocol),
       syncedKeys: isSynced ? durable : undefined,
       connected: [...connected[index]].map((peer) => ids[peer]),
+      survivingKeys: crash?.max && mayHit(crash.nodes, node) ? durable : [],
       isTimed: protocol.timing.kind !== 'asynchronous',
       isGenerated: kinds[index].isGenerated,
       protocol,

@@ -1,6 +1,6 @@
 /** Error handling may stay unused. A retry may not, because it repeats a write. */
 import { type AnyFunction, nodesIn } from '../../../engine/code/functions.js'
-import { type AnyNode, memberOf } from '../../../engine/code/syntax.js'
+import { type AnyNode, descendantsOf, memberOf } from '../../../engine/code/syntax.js'
 import type { Statement } from './statements.js'
 
 /** Each `catch`, as a clause or as a method, with the code that it guards. */
@@ -10,6 +10,18 @@ export const catchesIn = (owner: AnyFunction): { guarded: AnyNode; handler: AnyN
     const isCatch = node.type === 'CallExpression' && memberOf(node.callee) === 'catch' && node.arguments[0]
     return isCatch ? { guarded: node.callee, handler: node.arguments[0] } : []
   })
+
+/** Can the function go on after a promise has been rejected? */
+export const catchesRejections = (owner: AnyFunction): boolean =>
+  nodesIn(owner).some((node) => {
+    if (node.type === 'TryStatement') return Boolean(node.handler) && descendantsOf(node.block).some(isWaiting)
+    if (node.type !== 'CallExpression') return false
+    const method = memberOf(node.callee)
+    return /^(catch|allSettled|any)$/.test(method) || (method === 'then' && node.arguments.length > 1)
+  })
+
+/** A compiler may have turned `await` into `yield`. */
+const isWaiting = (node: AnyNode): boolean => /^(Await|Yield)Expression$/.test(node.type) || Object(node).await === true
 
 export const isInside = (node: AnyNode, outer: AnyNode): boolean => outer.start <= node.start && node.end <= outer.end
 

@@ -28,16 +28,19 @@ export class FunctionRuns {
   readonly #steps: Taken[] = []
   #model: Model | undefined
   #isComplete = false
+  /** By role: the steps of a complete search in which one of its calls fails, although the protocol declares none. */
+  readonly #failing = new Map<string, readonly Taken[]>()
 
   /** @param model that of a search which takes only steps of real runs */
   add(model: Model, isComplete: boolean): void {
-    const { asyncSteps, all } = model.localStates
-    if (asyncSteps.length === 0) return
+    if (model.localStates.asyncSteps.length === 0) return
     this.#model = model
     this.#isComplete ||= isComplete
-    for (const each of asyncSteps)
-      for (const step of each.step.outcomes?.steps ?? [each.step])
-        if (step.taken) this.#steps.push({ ...each, step, role: model.nodes[each.node].role, after: all[step.next] })
+    for (const step of takenIn(model)) this.#steps.push(step)
+  }
+
+  addFailing(role: string, model: Model, isComplete: boolean): void {
+    if (isComplete) this.#failing.set(role, [...takenIn(model)])
   }
 
   /** @param protocol has all properties of the report, unlike the model of a search for some of them */
@@ -45,15 +48,16 @@ export class FunctionRuns {
     const model = this.#model
     const holding = exhaustive(report).filter((name) => report.properties[name].verdict === 'holds')
     if (!model || holding.length === 0) return report
-    const { code, isNeededFor } = writesIn(model.protocol)
-    const statements = await statementsOf(new Set([...code.values()].flat()), distinctRepeats(this.#steps))
+    const { code, writes, repeatsWrite } = writesIn(model.protocol)
+    const steps = [this.#steps, ...this.#failing.values()].flat()
+    const statements = await statementsOf(new Set([...code.values()].flat()), distinctRepeats(steps))
     const handlers = Object.values(protocol.nodes).map(({ machine }) => asyncTraitsOf(machine)?.handler?.run)
     // Nobody needs every method, and a helper that is never called shows where it would be.
     const called = new Set([...handlers, ...statements.flatMap(({ unit, hasRun }) => (hasRun ? unit : []))])
     const gaps = gapsIn(statements.filter((each) => called.has(each.unit) && !isLoopUpdate(each)))
     // Without failures, a `catch` gets only errors that no retry would mend.
     const failing = report.assumed?.flatMap((each) => (each.kind === 'failedCalls' && each.max ? each.role : [])) ?? []
-    const retrying = new Set(failing.flatMap((role) => code.get(role) ?? []))
+    const retrying = new Set([...failing, ...this.#failing.keys()].flatMap((role) => code.get(role) ?? []))
     const retries = [...retrying].flatMap((owner) => idleRetriesIn(owner, statements))
     const gapsOf = (role: string) => gaps.filter(([{ owner }]) => code.get(role)!.includes(owner))
     const functions = [...code.keys()].map((role): FunctionReport => {
@@ -64,23 +68,38 @@ export class FunctionRuns {
       return { role, returned: this.#results(role, 'returned'), threw: this.#results(role, 'threw'), neverRan }
     })
     const ofHandlers = functions.flatMap((each) => this.#ofHandler(each, protocol))
+    const idle = ofHandlers.filter(({ kind }) => kind === 'idleHandler')
+    const areAllIdle = idle.length > 0 && idle.length === Object.values(protocol.nodes).filter(hasServices).length
     const found = holding.map((name): [string, Untested[]] => {
+      if (areAllIdle) return [name, idle]
       const property = propertyOf(protocol, name)
       const keys = property ? keysReadBy(property, model).keys : []
-      const matters = (each: Statement) => keys.some((key) => isNeededFor(each, key) && !isAlarm(key, property!, model))
-      const notes = functions.flatMap(({ role, returned, threw }): Untested[] => {
+      const isAbout = (test: typeof writes) => (each: Statement) =>
+        keys.some((key) => test(each, key, property!) && !isAlarm(key, property!, model))
+      const [isWrite, isRetry] = [isAbout(writes), isAbout(repeatsWrite)]
+      // That code never runs is a fact only after a complete search.
+      const notes = (this.#isComplete ? functions : []).flatMap(({ role, returned, threw }): Untested[] => {
         const isConstant = returned.length === 1 && returned[0] !== 'undefined' && threw.length === 0
-        const extent = this.#isComplete ? isConstant && { returned: returned[0] } : { isOpen: true as const }
         const unrun = gapsOf(role).filter((gap) =>
-          gap.some((each) => matters(each) && !isVariantOfRunCall(each, statements)),
+          gap.some((each) => isWrite(each) && !isVariantOfRunCall(each, statements)),
         )
-        return unrun.map((gap) => ({ kind: 'unrunCode', place: linesOf(gap).place, ...extent }))
+        const cause = idle.filter((each) => 'roles' in each && each.roles.includes(role))
+        if (unrun.length > 0 && cause.length > 0) return cause
+        return unrun.map((gap) => ({
+          kind: 'unrunCode',
+          place: linesOf(gap).place,
+          ...(isConstant && { returned: returned[0] }),
+        }))
       })
-      // A helper that retries gets the work from its callers.
-      for (const retry of retries)
-        if ([retry, ...statements.filter((each) => mentions(each, retry.owner.name))].some(matters))
-          notes.push({ kind: 'idleRetry', place: linesOf([retry]).place })
-      return [name, ofHandlers.some(({ kind }) => kind === 'idleHandler') ? ofHandlers : [...notes, ...ofHandlers]]
+      const unusedRetries = [
+        ...gaps.filter((gap) => retrying.has(gap[0].owner) && gap.some(isRetry)),
+        // A helper that retries gets the work from its callers.
+        ...retries
+          .filter((retry) => [retry, ...statements.filter((each) => mentions(each, retry.owner.name))].some(isWrite))
+          .map((retry) => [retry]),
+      ]
+      for (const retry of unusedRetries) notes.push({ kind: 'idleRetry', place: linesOf(retry).place })
+      return [name, [...notes, ...ofHandlers.filter((each) => !idle.includes(each))]]
     })
     const shown = functions.filter(({ returned, threw, neverRan }) => returned[0] || threw[0] || neverRan[0])
     return noteUntested({ ...report, ...(shown.length > 0 && { functions: shown }) }, found)
@@ -93,16 +112,25 @@ export class FunctionRuns {
     return sorted.length > maxResults ? [...sorted.slice(0, maxResults), '…'] : sorted
   }
 
-  /** A handler without services may stand for a system that always fails. */
   #ofHandler({ role, returned, threw }: FunctionReport, { nodes }: Protocol): Untested[] {
     const { machine } = nodes[role]
-    if (Object.keys(asyncTraitsOf(machine)?.handler?.services ?? {}).length === 0) return []
+    if (!hasServices(nodes[role])) return []
     if (!this.#steps.some((each) => nodes[each.role].machine === machine && runsIn(each.after).length > 0)) {
       const ends = [...returned.map((text) => `returned \`${text}\``), ...threw.map((text) => `threw \`${text}\``)]
       return [{ kind: 'idleHandler', roles: [role], ...(ends.length > 0 && { text: ends.join(' or ') }) }]
     }
     return threw.length > 0 && returned.length === 0 ? [{ kind: 'throwingHandler', role }] : []
   }
+}
+
+/** A handler without services may stand for a system that always fails. */
+const hasServices = ({ machine }: Protocol['nodes'][string]): boolean =>
+  Object.keys(asyncTraitsOf(machine)?.handler?.services ?? {}).length > 0
+
+function* takenIn({ nodes, localStates: { asyncSteps, all } }: Model): Iterable<Taken> {
+  for (const each of asyncSteps)
+    for (const step of each.step.outcomes?.steps ?? [each.step])
+      if (step.taken) yield { ...each, step, role: nodes[each.node].role, after: all[step.next] }
 }
 
 const runsIn = (local: AsyncStep['before']): readonly object[] => Object(local?.context).runs ?? []

@@ -20,7 +20,6 @@ import type { Differences, OutsideState } from '../../../engine/confinement/outs
 import { ImpureError } from '../../../engine/confinement/values/purity.js'
 import { type Sources, sourcesOfNode } from '../../../engine/confinement/values/running.js'
 import { ClientState } from './clientState.js'
-import { constantsIn } from './data.js'
 import { stacksIn, stacksOf } from './inspection.js'
 import { KnownReplays } from './knownReplays.js'
 import { idOf, type Log, logOfNode, logOfRun, stepsOf, untouched, withStep } from './logs.js'
@@ -86,8 +85,6 @@ class Step {
       const advanced = watching(handler, (watched) => this.#replay(watched))
       if (advanced.isBlocked && !advanced.memory) throw this.#stalled()
       this.#refuseLoops(advanced)
-      const names = constantsIn(Object(run.history.at(-1)).value)
-      if (names.length > 0) substitutions?.note({ kind: 'sharedInstances', names })
       // A handler without services may stand for a system that always fails.
       if (Object.keys(handler.services).length > 0)
         substitutions?.record(noteOfReach(advanced, this.#process!.runs.get(idOf(run))!.thrown))

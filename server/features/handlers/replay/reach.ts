@@ -1,4 +1,4 @@
-/** Notices handlers whose runs all throw or hang before their first call. A verdict about them would say nothing. */
+/** How far the runs of handlers get: whether all throw or hang before their first call, and whether any call rejects. */
 import type { Advanced } from '../../../../protocols/model/roles/asyncRuntime.js'
 import { errorMessage } from '../../../common/wire/errors.js'
 import type { Note, Substitutions } from '../../../engine/confinement/substitutions.js'
@@ -22,19 +22,26 @@ type Nodes = readonly { readonly role: string; readonly stepper: { readonly subs
 
 /** By the records of a node, which last as long as its model. */
 const reaches = new WeakMap<Substitutions, true | EarlyThrow>()
+const rejected = new WeakSet<Substitutions>()
 
 /** @param thrown the error with which the run has ended, before it was copied */
 export function noteOfReach({ history, open, end }: Advanced, thrown: unknown): Note {
   const isReached = (end !== undefined && 'value' in end) || history.some((entry) => 'method' in entry)
   const waits = open.flatMap((at) => Object(history[at]).waitsFor ?? [])
   const hangs = !end && waits.length > 0 && waits.length === open.length
+  const isRejected = history.some((entry) => 'error' in entry)
   return (node) => {
+    if (isRejected) rejected.add(node)
     if (isReached) reaches.set(node, true)
     else if (hangs && !reaches.has(node)) reaches.set(node, { message: `it waits for ${waits[0]}.`, stack: '', hangs })
     else if (end && !reaches.has(node))
       reaches.set(node, { message: errorMessage(thrown), stack: thrown instanceof Error ? (thrown.stack ?? '') : '' })
   }
 }
+
+/** The roles of which a call has been rejected. */
+export const rejectedIn = (nodes: Nodes): string[] =>
+  nodes.flatMap(({ role, stepper }) => (rejected.has(stepper.substitutions) ? role : []))
 
 export function furthest(one: Reach, other: Reach): Reach {
   const further = Object.entries(other).filter(([role, reach]) => reach === true || !Object.hasOwn(one, role))

@@ -17,7 +17,7 @@ import { ImpureError } from '../../../engine/confinement/values/purity.js'
 import { sourcesOfNode } from '../../../engine/confinement/values/running.js'
 import { Bookkeeping, ormCalling } from './bookkeeping.js'
 import { type ClientState, statefulClient } from './clientState.js'
-import { copy, copyEqualsStored, holdsFunction, isMistake } from './data.js'
+import { copy, copyEqualsStored, holdsFunction, isMistake, withoutConstants } from './data.js'
 import { viewOf, withKnownMembers } from './knownMembers.js'
 import type { Lines } from './lines.js'
 import { isResponse, readResponse, summarize } from './results.js'
@@ -212,7 +212,9 @@ export class Replay implements Execution {
         const run = this.#end ? this.process.execution : this
         const at = run.#record({ service, method, args })
         return new Promise((resolve, reject) => {
-          run.#open.set(at, (end) => ('error' in end ? reject(copy(end.error)) : resolve(copy(end.value))))
+          run.#open.set(at, (end) =>
+            'error' in end ? reject(copy(end.error)) : resolve(withoutConstants(copy(end.value))),
+          )
         })
       } catch (error) {
         this.abort(error)

@@ -11,7 +11,7 @@ import { sourcesOfNode } from '../../../engine/confinement/values/running.js'
 import { advance } from './advance.js'
 import { isCallback } from './callSites.js'
 import { noteColumns } from './columns.js'
-import { copy, equalsStored, isMistake } from './data.js'
+import { copy, copyState, equalsStored, isMistake } from './data.js'
 import { currentExecution, isReplaying } from './host.js'
 import { missingMember } from './knownMembers.js'
 import { atOnce, inspectState, isInMethod } from './serviceState.js'
@@ -46,6 +46,7 @@ const runtime: AsyncRuntime = {
   isCallback,
   blame: (error, culprit) => Object.assign(error, { stack: error + stackAt(positionIn(culprit)) }),
   copy,
+  copyState,
   unordered: (set) => [...itemsIn(set)] as never,
   equalsStored,
   assume: (approximation) => sourcesOfNode()?.substitutions.note(approximation),
@@ -54,6 +55,7 @@ const runtime: AsyncRuntime = {
     if (sources) noteColumns(sources.substitutions, use, isReplaying())
   },
   takeCallNumber: () => sourcesOfNode()?.names.takeCallNumber() ?? ++callsOutsideModels,
+  survivesCrash: (key) => sourcesOfNode()?.options.survivingKeys?.includes(key) ?? false,
   connected: () => sourcesOfNode()?.options.connected ?? [],
   keepsAnsweredNumbers: () => sourcesOfNode()?.options.keepsAnsweredNumbers ?? false,
 }

@@ -7,10 +7,9 @@ import type { MethodCall, UserCode } from '../../../../protocols/model/roles/asy
 import { type AnyFunction, sourceOf } from '../../../engine/code/functions.js'
 import { makerOf } from '../../../engine/code/graph/makers.js'
 import { isPlainObject } from '../../../engine/code/objects.js'
-import { memoize } from '../../../engine/code/syntax.js'
 import { swap } from '../../../engine/confinement/patches.js'
 import { isObject } from '../../../engine/confinement/values/identity/parts.js'
-import { entanglementsOf } from '../../../engine/confinement/values/losses.js'
+import { getterIn } from '../../../engine/confinement/values/losses.js'
 import { keysIn } from '../../../engine/confinement/values/orders.js'
 import { guard } from '../../../engine/confinement/values/purity.js'
 import { sourcesOfNode } from '../../../engine/confinement/values/running.js'
@@ -39,16 +38,10 @@ export function atOnce({ functions }: UserCode, method: () => unknown): unknown 
   })
 }
 
-const ofInitial = memoize(entanglementsOf)
-
 export function inspectState(call: MethodCall): void {
   const node = sourcesOfNode()?.substitutions
-  for (const { getter, aliases } of [ofInitial(call.initial), entanglementsOf(call.after)]) {
-    if (getter) node?.note({ kind: 'fixedGetters', names: [getter] })
-    // Without the keys of tables, which may be ids.
-    const names = [...new Set(aliases.map((path) => path.split(/[.[]/)[1]))].sort()
-    if (names.length > 0) node?.note({ kind: 'separatedObjects', names })
-  }
+  const getter = getterIn(call.after)
+  if (getter) node?.note({ kind: 'fixedGetters', names: [getter] })
   if (returnsNewState(call)) node?.note({ kind: 'returnedState', names: [call.name] })
 }
 
@@ -56,5 +49,7 @@ export function inspectState(call: MethodCall): void {
 function returnsNewState({ method, before, after, result }: MethodCall): boolean {
   if (!isObject(result) || !isPlainObject(result)) return false
   if (!isDeepStrictEqual(keysIn(result).sort(), keysIn(after).sort())) return false
-  return /\{\s*\.\.\./.test(sourceOf(method)) && equalsStored(after, before) && !equalsStored(result, before)
+  // A result with one field may have the name of the state's only key by chance.
+  const isLikeState = keysIn(after).length > 1 || /\{\s*\.\.\./.test(sourceOf(method))
+  return isLikeState && equalsStored(after, before) && !equalsStored(result, before)
 }

@@ -4,18 +4,17 @@ import { withCleanup } from '../../../../protocols/model/cleanups.js'
 import type { UserCode } from '../../../../protocols/model/roles/asyncRuntime.js'
 import { standInsByPackage } from '../../../../protocols/model/roles/clientPackages.js'
 import { getOrMake } from '../../../common/wire/collections.js'
-import { type AnyFunction, nodesIn } from '../../../engine/code/functions.js'
+import type { AnyFunction } from '../../../engine/code/functions.js'
 import { Closures } from '../../../engine/code/graph/closures.js'
-import { CodeGraph, graphOfCheck } from '../../../engine/code/graph/graph.js'
-import { makerOf } from '../../../engine/code/graph/makers.js'
+import { CodeGraph } from '../../../engine/code/graph/graph.js'
 import { pointingTo } from '../../../engine/code/graph/summary.js'
-import { type AnyNode, nameOf } from '../../../engine/code/syntax.js'
 import { type Differences, OutsideState } from '../../../engine/confinement/outside/outsideState.js'
 import { ClientSearch, realClientError } from '../../../engine/confinement/outside/realClients.js'
 import { ImpureError } from '../../../engine/confinement/values/purity.js'
 import { sourcesOfNode } from '../../../engine/confinement/values/running.js'
 import { findLoggers } from './loggers.js'
 import { Memory } from './memory.js'
+import { missingGlobalsOf, noticingReads } from './missingGlobals.js'
 import { nativeImportsOf } from './nativeImports.js'
 import { findSender } from './senders.js'
 
@@ -142,38 +141,9 @@ export function watching<T>(code: UserCode, work: (watched?: WatchedCode) => T):
   const watched = getOrMake(ofRole, code, () => new WatchedCode(code))
   latest.set(code, watched)
   try {
-    return work(watched)
+    return noticingReads(watched.missingGlobals, () => work(watched))
   } finally {
     const names = [...code.ignore, ...watched.state.unwatched]
     if (names.length > 0) sources.substitutions.note({ kind: 'unwatchedState', names })
-    if (watched.missingGlobals.length > 0)
-      sources.substitutions.note({ kind: 'missingGlobals', names: watched.missingGlobals })
   }
-}
-
-// Finds the globals that only the application has, such as a logger or a constant of its bundler.
-
-/** What a class extends has been read already, so no scope keeps that variable. */
-function isInBase({ start, end }: AnyNode, user: AnyFunction): boolean {
-  const made = Object.getPrototypeOf(user) !== Function.prototype && nodesIn(user).find((node) => 'superClass' in node)
-  const base: AnyNode | undefined = Object(made).superClass
-  return Boolean(base && base.start <= start && end <= base.end)
-}
-
-/** Code that tests for a global with `typeof` is prepared to do without it. */
-function missingGlobalsOf(functions: readonly AnyFunction[]): string[] {
-  const own = functions.filter((each) => makerOf(each).kind === 'user')
-  const tested = own
-    .flatMap((user) => nodesIn(user))
-    .flatMap((node) => (node.type === 'UnaryExpression' && node.operator === 'typeof' ? nameOf(node.argument) : []))
-  const named = own
-    .flatMap((user) =>
-      graphOfCheck()
-        .at(user)
-        .code.globals.filter(({ node }) => node && !isInBase(node, user)),
-    )
-    .map(({ name }) => name)
-  return [...new Set(named)]
-    .filter((name) => !(name in globalThis || tested.includes(name) || name === 'arguments'))
-    .sort()
 }

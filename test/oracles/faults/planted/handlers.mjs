@@ -46,8 +46,8 @@ export const handlers = {
   },
   untakenStepsCount: {
     file: 'server/features/handlers/ran/functionRuns.ts',
-    replace: 'if (step.taken) this.#steps.push',
-    by: 'this.#steps.push',
+    replace: 'if (step.taken) yield',
+    by: 'yield',
     trap: 'test/server/audits/vacuity/ran.slow.test.ts',
     test: 'a step that is computed, and that no run takes, has not run',
   },
@@ -193,8 +193,8 @@ export const handlers = {
   },
   deleteLocksInOrder: {
     file: 'protocols/library/stores/rows/evaluator.ts',
-    replace: "isOrdered: kind === 'select',",
-    by: "isOrdered: kind !== 'update',",
+    replace: "isOrdered: kind === 'select' &&",
+    by: "isOrdered: kind !== 'update' &&",
     trap: 'test/protocols/library/stores/traps.slow.test.ts',
     test: 'a delete locks its rows in any order',
   },

@@ -170,7 +170,7 @@ test('another row may come between the search for a conflict and the entry into 
 })
 
 test('a connection starts with the settings of its options, or the report names them', async () => {
-  const { pg, postgresJs, once, twice } = await clientsOf()
+  const { pg, postgresJs, twice } = await clientsOf()
   const cases: [object, string][] = [
     [{ options: '-c default_transaction_isolation=repeatable\\ read' }, '40001 ok'],
     [{ connectionString: 'postgres:///shop?lock_timeout=5' }, '55P03 ok'],
@@ -185,11 +185,17 @@ test('a connection starts with the settings of its options, or the report names 
   assert.deepEqual(await twice(() => sql.begin(adding)), ['40001 ok', 'ok ok'])
   assert.deepEqual(await twice(() => sql.begin('isolation level read committed', adding)), ['ok ok'])
 
+  const properties = ({ eventually }: Client) => ({
+    ends: eventually(({ api }: Client) => api[0].context.result === 'ok'),
+  })
   const ignores = async (pool: Client) =>
-    (await once(() => pool.query('select 1').then(() => 'ok'))).assumed.includes('ignoredSettings')
+    (await check(running(db, () => pool.query('select 1').then(() => 'ok')).with({ properties } as never))).verdict ===
+    'unknown'
   assert.equal(await ignores(new pg.Pool({ options: '-c timezone=UTC' })), false)
-  assert.equal(await ignores(new pg.Pool().on('connect', () => {})), true)
-  for (const options of [{ query_timeout: 5 }, { onConnect() {} }, { options: '--search-path=shop' }])
+  assert.equal(await ignores(new pg.Pool().on('connect', () => {})), false)
+  assert.equal(await ignores(new pg.Pool().on('connect', (client: Client) => client.query('select 1'))), true)
+  assert.equal(await ignores(new pg.Pool({ query_timeout: 5 })), false)
+  for (const options of [{ onConnect() {} }, { options: '--search-path=shop' }])
     assert.equal(await ignores(new pg.Pool(options)), true)
 })
 
@@ -203,7 +209,9 @@ test('a connection starts with the settings of the schema, or the report names t
   const pool = new pg.Pool()
   assert.deepEqual(await twice(() => pool.query(increment)), ['40001 ok', 'ok ok'])
   const { assumed = [] } = await check(running(db, () => pool.query('select 1').then(() => 'ok')))
-  const names = assumed.flatMap((each) => (each.kind === 'ignoredSettings' ? each.names : []))
+  const names = assumed.flatMap((each) =>
+    each.kind === 'ignoredSettings' || each.kind === 'ormTimeouts' ? each.names : [],
+  )
   assert.deepEqual(names.sort(), ['lock_timeout of the role anon', 'timezone'])
 })
 

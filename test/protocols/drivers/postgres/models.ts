@@ -23,7 +23,11 @@ export function running(
   run: (node: string) => Promise<unknown>,
   { count = 1, now, ...options }: Options = {},
 ) {
-  const machine = fromAsync({ db }, (_clients, _event, node) => run(node), { atStart: true, ...options })
+  const machine = fromAsync({ db }, (_clients, _event, node) => run(node), {
+    atStart: true,
+    failures: { max: 0 },
+    ...options,
+  })
   return protocol({
     name: 'PostgreSQL',
     network: { order: 'fifo' },

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { postgres, standIn } from '../../../../protocols/drivers/index.js'
-import { simulate, synchronous } from '../../../../server/api.js'
+import { check, simulate, synchronous } from '../../../../server/api.js'
 import { longTest, test } from '../../../effort.js'
 import { projectWith } from '../clients.js'
 import { type Client, endsOf, running, useTestClients } from './models.js'
@@ -188,10 +188,19 @@ longTest("times, ids and random numbers are the check's", async () => {
   assert.deepEqual((await endsOf(timed)).ends, ['true'])
 })
 
-longTest('the order of rows is an assumption only where it matters', async () => {
-  const assumes = async (text: string) => (await endsOf(running(db, () => one(text)))).assumed.includes('sortedRows')
-  assert.equal(await assumes('select id from job order by claims limit 1'), true)
-  assert.equal(await assumes('select id from job where id = 2 limit 1'), false)
+test('a query gets its rows in every order that ORDER BY allows', async () => {
+  const idsOf = async (text: string) => (await endsOf(running(db, () => one(text)))).ends
+  assert.deepEqual(await idsOf('select id from job'), ['1', '2'])
+  assert.deepEqual(await idsOf('select id from job order by claims limit 1'), ['1', '2'])
+  assert.deepEqual(await idsOf('select id from job order by claims limit 1 for update'), ['1', '2'])
+  assert.deepEqual(await idsOf('select id from job order by claims, id limit 1'), ['1'])
+  assert.deepEqual(await idsOf('update job set claims = 1 where id = (select id from job limit 1) returning id'), [
+    '1',
+    '2',
+  ])
+  const inserting = running(db, () => one('insert into job (claims) select id from job limit 1 returning id'))
+  const properties = ({ always }: Client) => ({ few: always(({ db }: Client) => db[0].context.tables.job.length < 4) })
+  assert.equal((await check(inserting.with({ properties } as never))).verdict, 'unknown')
 })
 
 longTest('names keep their case in all parts of a statement', async () => {

@@ -29,7 +29,11 @@ export function running(
   run: (node: string) => Promise<unknown>,
   { count = 1, store = cache, ...options }: Options = {},
 ) {
-  const machine = fromAsync({ cache: store }, (_clients, _event, node) => run(node), { atStart: true, ...options })
+  const machine = fromAsync({ cache: store }, (_clients, _event, node) => run(node), {
+    atStart: true,
+    failures: { max: 0 },
+    ...options,
+  })
   return protocol({ name: 'Redis', nodes: { cache: { machine: store }, api: { machine, count } } })
 }
 
@@ -47,6 +51,12 @@ export async function endsOf(model: ReturnType<typeof running>): Promise<string[
       }),
     }),
   )
-  assert.equal(report.verdict, 'holds', JSON.stringify(Object.values(report.properties).map(({ text }) => text)))
+  // A TTL that is only sampled leaves the verdict open.
+  const isSampled = report.statistics.complete && report.assumed?.some(({ kind }) => kind === 'sampledLifetimes')
+  assert.equal(
+    report.verdict,
+    isSampled ? 'unknown' : 'holds',
+    JSON.stringify(Object.values(report.properties).map(({ text }) => text)),
+  )
   return [...ends].sort()
 }

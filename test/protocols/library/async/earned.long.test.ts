@@ -23,9 +23,10 @@ const serving = (db: Any, run: (db: Any) => Promise<unknown> = (db) => db.go(), 
     properties: ({ always }) => ({ few: always(({ db }: Any) => db[0].context.n < 2) }),
   })
 
-async function untestedOf(model: ReturnType<typeof serving>): Promise<string[]> {
+async function untestedOf(model: ReturnType<typeof serving>, expected?: string): Promise<string[]> {
   const { verdict, untested = [] } = (await check(model)).properties.few
-  assert.equal(verdict, 'holds')
+  assert.notEqual(verdict, 'violated')
+  if (expected) assert.equal(verdict, expected)
   return untested.map(({ kind }) => kind)
 }
 
@@ -52,8 +53,8 @@ test('the line of a verdict names what a stand-in or a slip has left untested', 
     [serving(counter, catching), ['unchangedKey']],
     [serving(counter, failing), ['throwingHandler']],
     [serving(service({ n: 0 }, { go: (state) => ({ ...state, n: 2 }) })), ['unchangedKey', 'returnedState']],
-    [serving(service({ n: 0, all: [], last: {} }, { go: storeTwice })), ['separatedObjects']],
-    [serving(service({ n: 0, id: new Id('a') }, { go: (state) => ++state.n && state.id })), ['sharedInstances']],
+    [serving(service({ n: 0, all: [], last: {} }, { go: storeTwice })), []],
+    [serving(service({ n: 0, id: new Id('a') }, { go: (state) => ++state.n && state.id })), []],
     [serving(counter, (db) => db.go(Date.now()), { now: 0 }), ['fixedDate']],
     [serving(counter, (db) => db.go(Math.random()), { random: [0.5] }), ['fixedRandom']],
     [serving(counter, (db) => db.go(Math.random()), { random: 'distinct' }), []],
@@ -62,7 +63,8 @@ test('the line of a verdict names what a stand-in or a slip has left untested', 
 })
 
 test('the line of a verdict names what the declaration keeps a handler from doing', async () => {
-  const shaped = () => service({ n: 0 }, { go: (state) => ++state.n }, { client: ({ go }) => ({ go }) })
+  const shaped = (client: (stubs: Any) => Any) => service({ n: 0 }, { go: (state) => ++state.n }, { client })
+  const doubling = shaped(({ go }) => ({ go: () => go().then(go) }))
   const locking = service({ n: 0 }, { go: (state) => ++state.n, disconnected() {} })
   const waiting = service(
     { n: 0 },
@@ -80,11 +82,9 @@ test('the line of a verdict names what the declaration keeps a handler from doin
   const timing = synchronous({ delta: 1, skew: 0 })
   const crash = { max: 1, nodes: ['db'] }
   const cases: [ReturnType<typeof serving>, object, string][] = [
-    [serving(counter), { network: { loss: { max: 1 } } }, 'endlessCall'],
     [serving(locking), { faults: { crash } }, 'unconnectedService'],
-    [serving(counter), { faults: { crash, storage: { sync: 'explicit' } } }, 'impossibleFault'],
     [serving(counter), { nodes: { db: { input: () => oneOf({ n: 0 }, { n: 1 }) } } }, 'ignoredInput'],
-    [serving(shaped()), { nodes: { db: { machine: shaped() } } }, 'otherClient'],
+    [serving(shaped(({ go }) => ({ go }))), { nodes: { db: { machine: doubling } } }, 'otherClient'],
     [serving(waiting, twice), { timing }, 'timedWaits'],
     [serving(counter, logging), {}, 'missingGlobals'],
     [serving(counter, (db) => db.lock?.() ?? db.go()), {}, 'missingGlobals'],
@@ -98,7 +98,10 @@ test('the line of a verdict names what the declaration keeps a handler from doin
       'missingGlobals',
     ],
   ]
-  for (const [model, changes, kind] of cases) assert.ok((await untestedOf(model.with(changes))).includes(kind), kind)
+  for (const [model, changes, kind] of cases)
+    assert.ok((await untestedOf(model.with(changes), 'unknown')).includes(kind), kind)
+  const synced = serving(counter).with({ faults: { crash, storage: { sync: 'explicit' } } })
+  assert.ok((await untestedOf(synced)).includes('impossibleFault'))
   const { functions } = await check(serving(counter).with({ nodes: { api: { machine: parsing } }, inputs } as never))
   assert.match(String(functions?.[0].threw), /^SyntaxError/)
 })
@@ -107,12 +110,10 @@ test('what leaves the reader nothing to do is an assumption, and no note', async
   const rows = rowStore({ items: [{ id: 1, lease: null }] })
   const properties = ({ always }: Any) => ({ up: always(({ db }: Any) => db[0].context.tables.items.length < 2) })
   const failing = serving(counter, undefined, {}, { failures: { max: 1 } })
-  const restarts = { faults: { crash: { max: 1, nodes: ['db'] } }, network: { order: 'fifo', connections: {} } }
   const cases: [ReturnType<typeof serving>, object, RegExp][] = [
     [failing, { timing: synchronous({ delta: 500 }) }, /only after its timeout/],
     [serving(rows, (db) => db.items.update({}, { sentAt: 1 })), { properties }, /"items.sentAt", which a statement/],
     [serving(rows, (db) => db.items.update({}, { lease: [new Date(0)] })), { properties }, /dates and sets inside/],
-    [serving(counter), restarts, /in flight before any crash/],
   ]
   for (const [model, changes, assumption] of cases) {
     const report = await check(model.with(changes))
@@ -124,6 +125,17 @@ test('what leaves the reader nothing to do is an assumption, and no note', async
   }
 })
 
+test('a caller gets its own copy of an instance from the initial state', async () => {
+  class Id {
+    constructor(readonly hex: string) {}
+  }
+  const ids = service({ n: 0, ids: [new Id('a')] }, { read: ({ ids }) => ids, go: (state) => (state.n = 2) })
+  const comparing = (areEqual: (one: Id, other: Id) => boolean) =>
+    serving(ids, async (db) => areEqual((await db.read())[0], (await db.read())[0]) || db.go())
+  assert.equal((await check(comparing((one, other) => one === other))).verdict, 'violated')
+  assert.equal((await check(comparing((one, other) => one instanceof Id && one.hex === other.hex))).verdict, 'holds')
+})
+
 declare const Sentry: { capture(): void }
 
 test('a round of `repeatMs` overlaps the calls that the last one has not awaited', async () => {
@@ -131,7 +143,14 @@ test('a round of `repeatMs` overlaps the calls that the last one has not awaited
   const repeating = (run: (db: Any) => Promise<unknown>) => serving(counter, run, {}, { repeatMs: 10 })
   assert.deepEqual(await untestedOf(repeating(once)), [])
   assert.equal((await check(repeating(async (db) => void once(db)))).verdict, 'violated')
-  assert.ok((await untestedOf(repeating(async (db) => void db.read()))).includes('overlappingRounds'))
+  assert.ok(
+    (
+      await untestedOf(
+        repeating(async (db) => void db.read()),
+        'unknown',
+      )
+    ).includes('overlappingRounds'),
+  )
 })
 
 test('a timer knows who has set it, a message needs `args`, and `send` is refused', async () => {

@@ -23,7 +23,7 @@ const db = service(
 )
 
 const machineOf = (run: RandomFunction) =>
-  fromAsync({ db }, ({ db }) => run(db, { setTimeout, clearTimeout }), { atStart: true })
+  fromAsync({ db }, ({ db }) => run(db, { setTimeout, clearTimeout }), { atStart: true, failures: { max: 0 } })
 
 /** The history of one order, with the function's end at the place where it came. */
 interface Story {
@@ -174,7 +174,9 @@ scaledTest('runs that share memory have exactly the results and the hangs of pla
         name: 'Sharing',
         nodes: {
           db: { machine: db },
-          node: { machine: fromAsync({ db }, ({ db }) => run(db, { setTimeout, clearTimeout })) },
+          node: {
+            machine: fromAsync({ db }, ({ db }) => run(db, { setTimeout, clearTimeout }), { failures: { max: 0 } }),
+          },
         },
         inputs: { node: [{ event: { type: 'request' }, max: requests }] },
         properties: ({ always }) => ({

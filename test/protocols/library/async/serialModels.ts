@@ -24,7 +24,9 @@ export async function serialVerdictsOf<Db extends Service>(
   const verdicts = new Set<string>()
   for (const each of [inOne, inTwo]) {
     const { verdict, trace, mayBeVacuous, untested } = (await check(each)).properties.serial
-    verdicts.add(trace?.reason ?? (mayBeVacuous ? JSON.stringify(untested) : verdict))
+    verdicts.add(
+      trace?.reason ?? (mayBeVacuous || (verdict === 'unknown' && untested) ? JSON.stringify(untested) : verdict),
+    )
   }
   return [...verdicts]
 }

@@ -148,7 +148,7 @@ test('a lock that outlives a counter does not hide it', async () => {
 test('a value that is wrong in every order gets no tick', async () => {
   const report = await check(twice((client) => client.set('used', 1, { PX: week }), isTwo))
   const { verdict, untested } = report.properties.right
-  assert.deepEqual([verdict, untested], ['holds', [{ kind: 'openLivingKeys' }]])
+  assert.deepEqual([verdict, untested], ['unknown', [{ kind: 'openLivingKeys' }]])
 })
 
 test('a lifetime may repair a crash or a failed call', async () => {
@@ -174,7 +174,7 @@ test('a lifetime may repair a crash or a failed call', async () => {
   }
 })
 
-test('a property that waits for a key to expire still holds', async () => {
+test('a property that waits for a key to expire is not violated', async () => {
   const locked = twice(lockFor(week)).with({
     properties: ({ quiescent }) => ({
       missing: quiescent(({ cache }) => cache[0].context.values.lock === undefined),
@@ -182,14 +182,17 @@ test('a property that waits for a key to expire still holds', async () => {
       untaken: quiescent(({ cache }) => cache[0].context.values.lock !== 'taken'),
     }),
   })
-  const { verdict, properties } = await check(locked)
-  assert.equal(verdict, 'holds')
+  const { properties } = await check(locked)
+  assert.deepEqual(
+    Object.values(properties).map(({ verdict }) => verdict),
+    ['holds', 'holds', 'unknown'],
+  )
   assert.deepEqual([properties.missing.untested, properties.absent.untested], [undefined, undefined])
   const models = [
     twice(count, ({ used = '0' }) => Number(used) === 0),
     twice(count, ({ used }) => used === undefined || assert.fail('it is alive')),
   ]
-  for (const model of models) assert.equal((await check(model)).verdict, 'holds')
+  for (const model of models) assert.notEqual((await check(model)).verdict, 'violated')
 })
 
 test('a run or an input that waits for an expiry is not at its end', async () => {

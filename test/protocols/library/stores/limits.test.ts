@@ -13,7 +13,12 @@ const step = (client: number, operation: Operation, result: Result = []): Step =
 })
 const begin = (client: number) => step(client, { kind: 'begin', isolation: 'serializable' })
 const commit = (client: number, result?: Result) => step(client, { kind: 'commit' }, result)
-const takeOne = { kind: 'select', table, where: {}, options: { limit: 1, forUpdate: 'skip locked' } } as const
+const takeOne = {
+  kind: 'select',
+  table,
+  where: {},
+  options: { orderBy: 'id', limit: 1, forUpdate: 'skip locked' },
+} as const
 
 /** Client 1 does not see the write of client 0, so it comes first, unless client 0 has read what it changes. */
 const skew = (change: Step): Step[] => [

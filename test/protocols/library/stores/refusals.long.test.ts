@@ -80,7 +80,7 @@ test('a column that no row ever has takes the tick from a verdict', async () => 
     const { properties, warnings } = await check(
       catching(store, use).with({ properties: ({ always }) => ({ up: always(({ api }) => api[0].up) }) }),
     )
-    assert.ok(properties.up.mayBeVacuous, name)
+    assert.equal(properties.up.verdict, 'unknown', name)
     assert.deepEqual(
       properties.up.untested?.filter(({ kind }) => kind === 'unknownColumn'),
       [{ kind: 'unknownColumn', name }],
@@ -115,7 +115,7 @@ test('a likely slip in a column is a warning, and takes the tick if a statement 
       catching(shop, use).with({ properties: ({ always }) => ({ up: always(({ api }) => api[0].up) }) }),
     )
     const hasTick = withNote.some(([each]) => each === use)
-    assert.equal(!properties.up.mayBeVacuous, hasTick, String(use))
+    assert.equal(properties.up.verdict, hasTick ? 'holds' : 'unknown', String(use))
     assert.equal(properties.up.untested?.some(({ kind }) => kind === 'unknownColumn') ?? false, !hasTick)
     assert.match(String(warnings), warning)
   }

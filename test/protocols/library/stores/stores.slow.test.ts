@@ -230,11 +230,11 @@ longTest('after a lost rollback, a later run does not commit the abandoned write
 })
 
 longTest('a report names an approximation only if the check relies on it', async () => {
-  const kinds = ['durableStore', 'orderedCalls', 'restartedTimeouts', 'expiredReceipts', 'extraAborts', 'heldMessages']
+  const kinds = ['durableStore', 'orderedCalls', 'restartedTimeouts', 'expiredReceipts', 'extraAborts']
   const crashOf = (role: 'store' | 'api') => ({ faults: { crash: { max: 1, nodes: [role] } } })
   const overlapping = using(db, ({ rows }) => Promise.all([rows.get(1), rows.get(2)]))
   const receiving = using(messageQueue({ messages: ['job'] }), async (queue) => (await queue.receive()).body)
-  const restarting = readAfter(10).with(crashOf('store'))
+  const restarting = readAfter(10).with({ ...crashOf('store'), nodes: { store: { durable: ['values'] } } })
   const cases = [
     [using(db, increment(), 2).with({ network: connected, ...crashOf('api') }), ''],
     [using(db, increment('serializable')), ''],
@@ -245,10 +245,10 @@ longTest('a report names an approximation only if the check relies on it', async
       using(keyValueStore(), (kv) => kv.get('a'), 1, { failures: { max: 1 } }).with({ network: connected }),
       'orderedCalls',
     ],
-    [restarting, 'durableStore heldMessages'],
-    [restarting.with({ nodes: { store: { durable: [] } } }), 'heldMessages'],
-    [restarting.with({ timing: synchronous({ delta: 10, tick: 10 }) }), 'durableStore restartedTimeouts heldMessages'],
-    [receiving.with(crashOf('api')), 'expiredReceipts heldMessages'],
+    [restarting, 'durableStore'],
+    [restarting.with({ nodes: { store: { durable: [] } } }), ''],
+    [restarting.with({ timing: synchronous({ delta: 10, tick: 10 }) }), 'durableStore restartedTimeouts'],
+    [receiving.with(crashOf('api')), 'expiredReceipts'],
     [receiving.with({ network: connected, ...crashOf('api') }), ''],
   ] as const
   for (const [model, expected] of cases) {

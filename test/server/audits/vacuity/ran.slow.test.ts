@@ -67,7 +67,7 @@ test('a `catch` that swallows a TypeError in every run takes the tick', async ()
   )
   assert.deepEqual(kindsOf(properties.once), ['unrunCode'])
   assert.deepEqual(functions?.at(-1)?.returned, ['500'])
-  assert.match(String(warnings), /^Every run returned `500`\. .*ran\.slow\.test\.js:\d+ may write what “once” reads/)
+  assert.match(String(warnings), /^Every run returned `500`\. .*ran\.slow\.test\.js:\d+ writes what “once” reads/)
 })
 
 test('a step that is computed, and that no run takes, has not run', async () => {
@@ -153,28 +153,32 @@ test('a loop that gets errors and never tries again takes the tick, also in a he
     }
     return check(charging(async (bank) => await retry(() => bank.charge().then(finish)), { failures: { max } }))
   }
-  const { properties, warnings } = await retrying(({ status }) => status === 503)
-  assert.ok(kindsOf(properties.once).includes('idleRetry') && properties.once.mayBeVacuous)
-  assert.match(String(warnings), /^The `catch` at .*ran\.slow\.test\.js:\d+ gets errors, but none leads to a retry/)
+  const { properties } = await retrying(({ status }) => status === 503)
+  assert.deepEqual([properties.once.verdict, kindsOf(properties.once)], ['unknown', ['idleRetry']])
+  assert.match(JSON.stringify(properties.once.hints), /No failed call leads to the retry at .*ran\.slow\.test\.js:\d+/)
   assert.equal((await retrying(({ code }) => code === 'ETIMEDOUT')).properties.once.verdict, 'violated')
   const decline = () => {
     throw new Error('declined')
   }
   const declined = await retrying(() => false, 0, decline)
-  assert.ok(!declined.properties.once.mayBeVacuous, 'no failure is declared')
+  assert.deepEqual(kindsOf(declined.properties.once), ['throwingHandler'], 'no failure is declared')
 })
 
-test('an unused `catch` keeps the tick although the property reads what it writes, unless it retries', async () => {
-  const handling = async (run: (bank: Any) => Promise<unknown>) => {
+test('an unused `catch` keeps the tick unless a failed call would let it break the property', async () => {
+  const handling = async (run: (bank: Any) => Promise<unknown>, options = {}) => {
     const isCovered = ({ bank: [{ context }] }: Any) => context.charges + context.notes <= 1
-    const model = charging(run).with({ properties: ({ always }: Any) => ({ once: always(isCovered) }) } as never)
+    const model = charging(run, options).with({
+      properties: ({ always }: Any) => ({ once: always(isCovered) }),
+    } as never)
     const { properties, warnings = [] } = await check(model)
     assert.doesNotMatch(String(warnings), /Every run returned/)
     return kindsOf(properties.once)
   }
-  assert.deepEqual(await handling((bank) => bank.charge().catch(() => bank.note())), [])
-  const retried = await handling(async (bank) => void (await bank.charge().catch(() => bank.charge(2))))
-  assert.ok(retried.includes('unrunCode'))
+  const noting = (bank: Any) => bank.charge().catch(() => bank.note())
+  assert.deepEqual(await handling(noting), ['reliableCalls'])
+  assert.deepEqual(await handling(noting, { failures: { max: 0 } }), [])
+  const halfNoted = async (bank: Any) => bank.charge().catch((error: Any) => error.status === 402 && bank.note())
+  assert.deepEqual(await handling(halfNoted), [])
 })
 
 test('a line has run in part if only one arm of its conditional has not', async () => {

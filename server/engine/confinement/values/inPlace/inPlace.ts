@@ -13,7 +13,7 @@ import { objectsIn } from '../../outside/constants.js'
 import type { Constants } from '../identity/constants.js'
 import { isObject, partsOf } from '../identity/parts.js'
 import { isActor, isOnlyData, uniquesIn } from '../instances/opaque.js'
-import { entanglementsOf } from '../losses.js'
+import { getterIn } from '../losses.js'
 import { running } from '../running.js'
 import { type Aliasing, aliasedCopyOf, aliasingOf, type Treatment } from './aliasing.js'
 import { addDeeply, faithfulCopyOf } from './copies.js'
@@ -87,7 +87,7 @@ export class InPlace {
   /** The initial context for one start, copied if necessary: nodes are separate processes and share no objects. */
   ownedContext(fresh: object): object {
     if (!this.isOn && !this.#isUntried) return fresh
-    if (this.isOn) this.getter ??= entanglementsOf(fresh).getter
+    if (this.isOn) this.getter ??= getterIn(fresh)
     const uniques = [...uniquesIn(fresh)].filter((unique) => !isActor(unique) && !isOnlyData(unique))
     const held = objectsIn([...uniques, ...this.#frozen])
     for (const object of held) this.#runs.set(object, lasting)
@@ -125,7 +125,7 @@ export class InPlace {
 
   /** The aliases in a node's data after a step. */
   aliasingOf(data: object, treatmentOf: Treatment): Aliasing | undefined {
-    this.getter ??= entanglementsOf(data).getter
+    this.getter ??= getterIn(data)
     return this.recordsAliases ? aliasingOf(data, treatmentOf) : undefined
   }
 
