@@ -13,7 +13,7 @@ import { refineTick } from '../engine/checker/attempts/rules/finerTicks.js'
 import { drawFiner, roundLess } from '../engine/checker/attempts/rules/lessRounding.js'
 import { reuseIds } from '../engine/checker/attempts/rules/reuseIds.js'
 import type { ExtensionLoader } from '../engine/search/index.js'
-import { drawStarts, hunt, mishaps, sample } from './hunts/strategy.js'
+import { drawStarts, hunt, mishaps, sample, sampleBeforeHunt } from './hunts/strategy.js'
 import { ladder } from './ladder/strategy.js'
 import { deadMessages, macroSteps } from './macroSteps/strategy.js'
 import { ignoreMessageBound } from './messageSets/ignoreMessageBound.js'
@@ -76,6 +76,7 @@ const ofCheck: Purpose['rules'] = [
   'variants', // Their verdicts come from whole checks, so no finer tick has to confirm them.
   'counters', // So do these.
   'sample', // No verdict: how often the random runs have met the bug of an earlier version.
+  sampleBeforeHunt, // The same for `order: 'hunt'`.
   'rungs', // Checks under ever wider bounds, which may include that bug.
   forReader(sayWhy), // No search: say what has ruled out each stronger one.
   forReader(showEveryFailure), // `everyFailure`: probe for the other places that throw, hang or break an invariant.

@@ -15,9 +15,12 @@ export interface Rung {
   readonly anyMessages?: true
   /** The largest sizes in the counterexample of an earlier version, and in its steps after the fix. */
   readonly needed?: { readonly [name: string]: number }
-  /** Are all those sizes inside the bound? `undefined` without `needed`. */
+  /** Are all those sizes known to lie inside the bound? `undefined` if there is no earlier version. */
   readonly includesBug?: boolean
 }
+
+/** Something that nodes of a role do: they enter a state, or change a key of their context. */
+export type Work = { readonly role: string } & ({ readonly state: string } | { readonly key: string })
 
 /** A cause of an `unknown`, or a change that may lead to a verdict. */
 export type Hint =
@@ -62,9 +65,18 @@ export type Hint =
     }
   /**
    * So many of the random runs of a faulty version have violated the property. `of` is its name, if the option `fixes`
-   * has given it. `Established.sample` counts the same runs of the checked version.
+   * has given it. `Established.sample` counts the same runs of the checked version. `lost` is what the faulty version
+   * does in harmless runs, and the checked one never does.
    */
-  | { readonly kind: 'sampled'; readonly runs: number; readonly violating: number; readonly of?: string }
+  | {
+      readonly kind: 'sampled'
+      readonly runs: number
+      readonly violating: number
+      readonly of?: string
+      readonly lost?: readonly Work[]
+    }
+  /** The option `fixes` has named a faulty version, but nothing would have shown its bug. `expect` cannot accept this. */
+  | { readonly kind: 'noEvidence'; readonly isComparable: boolean }
   /** Timers set themselves again. `code` gives each a budget. Only stored reports of earlier releases have it. */
   | { readonly kind: 'timers'; readonly code: string }
   /** A run that raises counters for ever violates the property, so it leaves every `within` that bounds them. */

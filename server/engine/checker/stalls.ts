@@ -13,8 +13,9 @@ import { traceWriter } from '../traces/index.js'
 import { withWarnings } from './report.js'
 
 export function* withStalls(report: CheckReport, search: Search): Hurriable<CheckReport> {
-  const { stuck, work } = search.schedule
-  const established = search.sampled && work !== undefined ? establishedBy(search) : establishedByDraws(search)
+  const { stuck, work, scope } = search.schedule
+  const established =
+    search.sampled && (work !== undefined || scope?.sample) ? establishedBy(search) : establishedByDraws(search)
   const told = established ? { ...report, established } : report
   if (!stuck) return told
   const assumed = [...stuck.violations.values()].flatMap(({ recurrence: { rising } }): Assumption[] =>

@@ -17,7 +17,7 @@ export function validated(protocol: Protocol, options: CheckOptions): CheckOptio
   const other = options.fixes && optionsWithoutSample.find((name) => isSet(options, name))
   if (other)
     throw new ProtocolError(
-      `${subject}: \`fixes\` needs the random runs of a default check. Remove it, or \`${other}\`.`,
+      `${subject}: \`fixes\` needs the random runs of a default check or a hunt. Remove it, or \`${other}\`.`,
     )
   return options
 }
@@ -46,4 +46,4 @@ const optionsWithoutSample = [
 const isSet = (options: CheckOptions, name: keyof CheckOptions): boolean =>
   name === 'reductions'
     ? options.reductions === 'none' || options.reductions === 'verify'
-    : Boolean(options[name]) && options[name] !== 'breadth-first'
+    : Boolean(options[name]) && options[name] !== 'breadth-first' && options[name] !== 'hunt'

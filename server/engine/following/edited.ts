@@ -1,6 +1,7 @@
 /** Takes the steps of a counterexample in a protocol that has been edited since, as far as they are still possible. */
 import { isDeepStrictEqual } from 'node:util'
 import type { Protocol } from '../../../protocols/model/index.js'
+import { runToEnd } from '../../common/wire/collections.js'
 import { messagesOf, writtenStep } from '../../common/wire/trace/actions.js'
 import { unordered } from '../../common/wire/trace/parting.js'
 import type { Trace, TraceMessage, TraceStep } from '../../common/wire/trace/trace.js'
@@ -8,8 +9,9 @@ import { StateSpace, withImpliedProperty } from '../properties/index.js'
 import { type CodedAction, Model, withNumbersOf, withTick } from '../semantics/index.js'
 import { lanesOf } from '../traces/index.js'
 import { Replay, withStepConditions } from '../traces/writer.js'
-import { candidatesFor } from './alongTrace.js'
+import { candidatesFor, type GivenRun } from './alongTrace.js'
 import { narrowStartsToTraces, startsOf } from './likeTrace.js'
+import { asRunStep, nearestRun, told } from './nearest.js'
 
 export interface EditedRun {
   /** The steps that were possible. Those that were not are left out. */
@@ -19,6 +21,9 @@ export interface EditedRun {
   /** Do the steps violate the property? They alone violate no liveness property. */
   readonly isViolation: boolean
 }
+
+/** A search follows, which finds a bug that is further from the old one. */
+const maxWorkBeforeCheck = 500
 
 type Messages = ReadonlyMap<string, TraceMessage>
 
@@ -32,10 +37,7 @@ interface Candidate {
 /** A bound is no fix, so the run may leave `within`. @throws ProtocolError if the edited code fails in the run */
 export function followInEdited(edited: Protocol, before: Trace): EditedRun {
   const { property } = before
-  const all = withImpliedProperty(withNumbersOf(withTick(edited, before.tick), before))
-  const properties = property in all.properties ? { [property]: all.properties[property] } : {}
-  const protocol = { ...all, within: undefined, properties }
-  const model = new Model(protocol, undefined, undefined, true)
+  const model = modelFor(edited, before)
   narrowStartsToTraces(model, [before])
   const space = new StateSpace(model)
   const [start] = startsOf(before, space, property)
@@ -59,17 +61,33 @@ export function followInEdited(edited: Protocol, before: Trace): EditedRun {
   const steps = taken.map(({ coded }, index) => ({ from: taken[index - 1]?.to ?? start, action: coded }))
   const ends = taken.map(({ to }) => to)
   space.judgeRun(start, steps, ends)
-  const { matters, tick } = before
-  const trace: Trace = {
-    ...{ purpose: 'witness', property, text: 'The steps of the counterexample, after the edit.', shortest: false },
-    ...lanesOf(protocol),
-    initial,
-    steps: taken.map(({ step }) => step),
-    ...(tick && { tick }),
-  }
+  const { matters } = before
+  const trace = traceIn(model, before, { initial, steps: taken.map(({ step }) => step) })
   const after = { ...withStepConditions(trace, taken.at(-1)?.replay ?? first), ...(matters && { matters }) }
   return { after, same, isViolation: space.findings.length > 0 }
 }
+
+/** The nearest equivalent of a counterexample, if it violates the property. */
+export function nearestViolation(edited: Protocol, before: Trace): Trace | undefined {
+  const model = modelFor(edited, before)
+  const written = before.steps.map((step) => asRunStep(step, before, true))
+  const run = runToEnd(nearestRun(model, written, maxWorkBeforeCheck))
+  return run.isViolation ? traceIn(model, before, told(run)) : undefined
+}
+
+function modelFor(edited: Protocol, before: Trace): Model {
+  const { property } = before
+  const all = withImpliedProperty(withNumbersOf(withTick(edited, before.tick), before))
+  const properties = property in all.properties ? { [property]: all.properties[property] } : {}
+  return new Model({ ...all, within: undefined, properties }, undefined, undefined, true)
+}
+
+const traceIn = ({ protocol }: Model, { property, tick }: Trace, run: GivenRun): Trace => ({
+  ...{ purpose: 'witness', property, text: 'The steps of the counterexample, after the edit.', shortest: false },
+  ...lanesOf(protocol),
+  ...run,
+  ...(tick && { tick }),
+})
 
 /** The same step, or else one that differs only in its choices, or in the fields of its event. */
 function mostLike(

@@ -1,6 +1,6 @@
 /** Follows given steps through a model: those that an author has written, those of a log, and those of a trace. */
 
-export { type EditedRun, followInEdited } from './edited.js'
+export { type EditedRun, followInEdited, nearestViolation } from './edited.js'
 export { EntriesAbout } from './entriesAbout.js'
 export { EntryPaths, type PathStep, type WrittenInput } from './entryPaths.js'
 export { fitsAction, fitsChoices, fitsEvent, fitsState, messageOf, nodeKeys } from './fits.js'
@@ -8,6 +8,6 @@ export { Followed, type FollowedRun, type Following, type Middle, type TakenStep
 export { type FirstSteps, firstStepsOf, startingFrom } from './from.js'
 export { type HiddenSteps, hiddenStepsOf, unnoticed } from './hiddenSteps.js'
 export { keyOf, keyOfStep, narrowStartsToSteps, narrowStartsToTraces, startsOf } from './likeTrace.js'
-export { type NearestRun, nearestRun } from './nearest.js'
+export { asRunStep, type NearestRun, nearestRun, told } from './nearest.js'
 export { Surplus, type Unneeded } from './surplus.js'
 export { faultOf, fromFields, refuseFaults, runStep, writtenStepText } from './writtenSteps.js'

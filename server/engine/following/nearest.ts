@@ -6,8 +6,13 @@
 import { ProtocolError, type RunStep } from '../../../protocols/model/index.js'
 import { chainTo } from '../../common/wire/collections.js'
 import { unlessThrown } from '../../common/wire/errors.js'
+import { fromJson } from '../../common/wire/text/json.js'
+import { messagesOf, writtenStep } from '../../common/wire/trace/actions.js'
+import type { TraceStep } from '../../common/wire/trace/trace.js'
 import { StateSpace } from '../properties/index.js'
 import type { Model } from '../semantics/index.js'
+import { Replay } from '../traces/writer.js'
+import type { GivenRun } from './alongTrace.js'
 import { narrowStartsToSteps } from './likeTrace.js'
 import { type Move, SimilarSteps, type Way } from './similarSteps.js'
 
@@ -30,21 +35,19 @@ interface Branch {
   readonly skipped: number
 }
 
-/** The expansions of states that each search may spend on other runs than its first. */
-const maxWork = 10_000
-
 /**
  * Yields often.
+ * @param maxWork the expansions of states that a search may spend on other runs than its first
  * @returns a run that violates one of the model's properties, or else the one that leaves out the fewest steps
  */
-export function* nearestRun(model: Model, written: readonly RunStep[]): Generator<void, NearestRun> {
+export function* nearestRun(model: Model, written: readonly RunStep[], maxWork: number): Generator<void, NearestRun> {
   narrowStartsToSteps(model, written)
   const space = new StateSpace(model)
   const steps = written.filter((step) => !('seen' in step))
   const similar = new SimilarSteps(space)
   const seen = written.slice(0, steps.length > 0 ? written.indexOf(steps[0]) : undefined)
   const fitting = space.initial.filter((state) => seen.every((step) => similar.paths.all(state, step).length > 0))
-  const search = () => searchFrom(fitting.length > 0 ? fitting : space.initial, steps, similar)
+  const search = () => searchFrom(fitting.length > 0 ? fitting : space.initial, steps, similar, maxWork)
   let end = yield* search()
   // The first search has inserted steps as late as possible, but a race may need them sooner.
   if (space.findings.length === 0 && similar.hasten(chainTo(end).flatMap(({ moves }) => moves))) {
@@ -57,11 +60,24 @@ export function* nearestRun(model: Model, written: readonly RunStep[]): Generato
   return { space, start: chain[0].state, seen: fitting.length > 0 ? seen : [], moves, isViolation }
 }
 
+/** The run as a trace tells it. */
+export function told({ space, start, moves }: NearestRun): GivenRun {
+  const replay = new Replay(space, '')
+  return { initial: replay.initial(start), steps: moves.map(({ from, action, end }) => replay.step(from, action, end)) }
+}
+
+export const asRunStep = (step: TraceStep, run: GivenRun, withChoices: boolean): RunStep =>
+  fromJson({
+    ...writtenStep(step, messagesOf(run)),
+    ...(withChoices && step.chosen && { chosen: step.chosen }),
+  }) as RunStep
+
 /** A limited discrepancy search (Harvey, Ginsberg 1995): runs that depart from the likeliest way least often come first. */
 function* searchFrom(
   starts: readonly number[],
   steps: readonly RunStep[],
   similar: SimilarSteps,
+  maxWork: number,
 ): Generator<void, Branch> {
   const { space } = similar
   const workLimit = similar.work + maxWork

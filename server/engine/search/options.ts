@@ -171,8 +171,9 @@ export interface CheckOptions<P extends string = string, State = unknown> extend
    * The faulty variant that this protocol corrects, with the same nodes, faults and inputs. If the check does not end at
    * once, the variant gets the same random runs, and the report says how often they violated it, where its counterexample
    * parts from the fix, and whether a bound that the check has tried includes it. The editor does so by itself after an edit.
+   * An expected `unknown` then passes only if that is evidence for the fix.
    *
-   * Throws a `ProtocolError` with options that rule out random runs, such as `order`, `from` and `complete`.
+   * Throws a `ProtocolError` with options that rule out random runs, such as `from` and `complete`.
    */
   readonly fixes?: { readonly name: string; readonly nodes: object }
   /** Expected verdict of each property, or `vacuous` for one that holds without testing anything. Default: `holds`. */

@@ -17,6 +17,7 @@ import { incidentsOf, prepared } from '../../engine/search/index.js'
 import { type Proposal, type Runs, stepWork } from '../../engine/search/runs/runs.js'
 import { runsWith } from './hunt/randomRuns.js'
 import { Leg } from './leg.js'
+import { LostWork } from './lostWork.js'
 import { sampledIn } from './shared.js'
 
 /**
@@ -46,8 +47,12 @@ export class Sample implements Contender {
   /** The runs of each leg. Like those of the hunt, they begin anew with the next seed. */
   readonly #legs: { work: number }[] = []
   #runs: Runs | undefined
-  /** The first run that seems to violate a property. */
-  #claim: Proposal | undefined
+  readonly #lostWork: LostWork
+  /** The runs of the fix in which {@link LostWork} looks. The hunt's own may be taken by other threads. */
+  #runsOfFix: Runs | undefined
+  #fixed: Protocol
+  /** The first runs that seem to violate properties. */
+  readonly #claims: Proposal[] = []
   #hasFailed = false
 
   constructor(readonly attempt: Attempt) {
@@ -57,6 +62,8 @@ export class Sample implements Contender {
     const own = names.filter((name) => earlier.versionOf(name) === this.#faulty)
     for (const name of own) this.#tallies.set(name, { runs: 0, violating: 0, isConfirmed: false, unconfirmed: 0 })
     this.#protocol = prepared(only(this.#faulty, own), this.#faulty, incidentsOf(attempt.protocol))
+    this.#fixed = prepared(only(attempt.declared, own), attempt.declared, incidentsOf(attempt.protocol))
+    this.#lostWork = new LostWork(attempt.declared)
   }
 
   get ownWork(): number {
@@ -64,16 +71,21 @@ export class Sample implements Contender {
   }
 
   get stage(): Stage | undefined {
-    return this.#claim && 'confirming'
+    return this.#claims.length > 0 ? 'confirming' : undefined
   }
 
   scopeIn(): readonly string[] {
+    const isOver = this.#hasFailed || (this.ownWork >= enough.most * this.attempt.thresholds.portion && !this.stage)
+    return isOver ? [] : this.#lostWork.isOpen ? [...this.#tallies.keys()] : this.#uncounted
+  }
+
+  /** The properties that need more runs of the faulty version. */
+  get #uncounted(): string[] {
     const portions = this.ownWork / this.attempt.thresholds.portion
     const isDone = ({ violating, isConfirmed, unconfirmed }: Tally) =>
       unconfirmed >= maxUnconfirmed ||
       (isConfirmed && violating >= (portions < enough.portions ? enough.many : enough.few))
-    const isOver = this.#hasFailed || (portions >= enough.most && !this.#claim)
-    return isOver ? [] : [...this.#tallies].flatMap(([name, tally]) => (isDone(tally) ? [] : name))
+    return [...this.#tallies].flatMap(([name, tally]) => (isDone(tally) ? [] : name))
   }
 
   hintsOn(name: string): Hint[] {
@@ -82,32 +94,39 @@ export class Sample implements Contender {
     const hasTriedSome = this.ownWork >= enough.portions * this.attempt.thresholds.portion
     if (!isReal || !(hasTriedSome || tally.violating >= enough.few)) return []
     const of = this.#earlier.isNamed && { of: this.#faulty.name }
-    return [{ kind: 'sampled', runs: tally.runs, violating: tally.violating, ...of }]
+    const { lost } = this.#lostWork
+    return [{ kind: 'sampled', runs: tally.runs, violating: tally.violating, ...of, ...(lost.length > 0 && { lost }) }]
   }
 
-  *takeTurn({ isOpen }: Known): Proposals<void> {
-    if (this.#claim) return yield* this.#confirm(this.#claim)
+  *takeTurn({ isOpen }: Pick<Known, 'isOpen'>): Proposals<void> {
+    if (this.#claims.length > 0) return yield* this.#confirm(this.#claims[0])
     try {
-      yield { probe: { bytes: 0, isSpeculative: true, run: () => this.#take(this.scopeIn().filter(isOpen)) } }
+      yield { probe: { bytes: 0, isSpeculative: true, run: () => this.#take(this.#uncounted.filter(isOpen)) } }
     } catch (error) {
       const incidents = restartFor(error, 'incident')?.incidents
       if (!incidents && !isHarmless(error)) throw error
       this.#hasFailed = !incidents
       // These runs need not be finite.
-      if (incidents)
-        this.#protocol = prepared(only(this.#faulty, [...this.#tallies.keys()]), this.#faulty, [
-          ...incidents,
-          'freshIds',
-        ])
-      this.#runs = undefined
+      const preparedFor = (version: Protocol) =>
+        prepared(only(version, [...this.#tallies.keys()]), version, [...(incidents ?? []), 'freshIds'])
+      this.#protocol = preparedFor(this.#faulty)
+      this.#fixed = preparedFor(this.attempt.declared)
+      this.#runs = this.#runsOfFix = undefined
     }
   }
 
   lastTurns({ properties, limits }: CheckReport): LastTurns | undefined {
     if (!limits.some(({ limit }) => limit === 'states' || limit === 'memory')) return undefined
     const isOpen = (name: string) => properties[name]?.verdict === 'unknown'
-    const share = (this.#claim ? enough.most : enough.afterLimit) * this.attempt.thresholds.portion
+    const share = (this.stage ? enough.most : enough.afterLimit) * this.attempt.thresholds.portion
     return { share, isOpen, hasRun: () => false, isWanted: () => this.scopeIn().some(isOpen) }
+  }
+
+  /** Takes its turns before a search that gives it none. @param mayGoOn is there time left? */
+  *takeAllTurns(mayGoOn: () => boolean): Proposals<void> {
+    const isOwed = () => this.stage || this.ownWork < enough.afterLimit * this.attempt.thresholds.portion
+    while (mayGoOn() && isOwed() && this.scopeIn().length > 0) yield* this.takeTurn({ isOpen: () => true })
+    for (const leg of this.turns) yield* leg.stop()
   }
 
   merge(report: CheckReport): CheckReport {
@@ -123,16 +142,36 @@ export class Sample implements Contender {
     }
     const [runs, leg] = [this.#runs, this.#legs.at(-1)!]
     runs.watch.ignored = Object.keys(this.#protocol.properties).filter((name) => !names.includes(name))
-    for (const end = leg.work + thresholds.portion; leg.work < end && !this.#claim; ) {
-      const { work } = runs.world
-      const run = yield* runs.next()
-      assertPrepared(runs.model)
-      for (const name of names) this.#tallies.get(name)!.runs++
-      const tally = run.property === undefined ? undefined : this.#tallies.get(run.property)
-      if (tally) tally.violating++
-      if (tally && !tally.isConfirmed) this.#claim = yield* runs.shrink(run)
-      leg.work += Math.max(1, stepWork * (runs.world.work - work))
+    for (const end = leg.work + thresholds.portion; leg.work < end && !this.stage; ) {
+      const work = names.length > 0 ? yield* this.#count(runs, names) : 0
+      const workOfFix = this.#lostWork.isOpen ? yield* this.#seekLostWork() : 0
+      if (work + workOfFix === 0) return
+      leg.work += work + workOfFix
     }
+  }
+
+  /** Takes one run of the faulty version. Yields often. @returns its work */
+  *#count(runs: Runs, names: readonly string[]): Generator<void, number> {
+    const { work } = runs.world
+    const claims = yield* this.#lostWork.inFaulty(runs, runs.nextForAll())
+    assertPrepared(runs.model)
+    for (const name of names) this.#tallies.get(name)!.runs++
+    for (const claim of claims) {
+      const tally = this.#tallies.get(claim.property!)
+      if (tally) tally.violating++
+      if (tally && !tally.isConfirmed) this.#claims.push(yield* runs.shrink(claim))
+    }
+    return Math.max(1, stepWork * (runs.world.work - work))
+  }
+
+  /** Takes one run of the fix. Yields often. @returns its work */
+  *#seekLostWork(): Generator<void, number> {
+    const { options } = this.attempt
+    const runs = (this.#runsOfFix ??= runsWith(this.#fixed, options.seed ?? 1, options))
+    const { work } = runs.world
+    yield* this.#lostWork.inFixed(runs)
+    assertPrepared(runs.model)
+    return Math.max(1, stepWork * (runs.world.work - work))
   }
 
   /** A hunt that begins with the run lets the semantics take it, and writes its trace. */
@@ -147,7 +186,7 @@ export class Sample implements Contender {
     if (leg.isConcluding) return
     yield* leg.stop()
     const [tally, trace] = [this.#tallies.get(name)!, leg.report?.properties[name].trace]
-    this.#claim = undefined
+    this.#claims.shift()
     if (!trace) Object.assign(tally, { violating: 0, unconfirmed: tally.unconfirmed + 1 })
     tally.isConfirmed = trace !== undefined
     if (trace && this.#earlier.isNamed) this.#earlier.replay(trace)

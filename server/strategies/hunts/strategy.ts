@@ -4,6 +4,7 @@ import { dropPremise } from '../../engine/checker/attempts/rules/beginAgain.js'
 import type { Strategy } from '../../engine/checker/attempts/scheduler/strategy.js'
 import { prepared, unprepared } from '../../engine/search/index.js'
 import { TooManyStarts } from '../../engine/semantics/index.js'
+import type { Sample } from './sample.js'
 import { inheritedOptions, sampledIn } from './shared.js'
 
 function isHuntRuledOut({ options, turns }: Attempt): boolean {
@@ -53,6 +54,23 @@ export const sample: Strategy = {
   gives: 'runs',
   begin: async (attempt) => new (await import('./sample.js')).Sample(attempt),
   joins: 'sample',
+}
+
+/** A hunt that the author has asked for takes no turns, so the sample comes first, in at most a third of the time. */
+export const sampleBeforeHunt: Rule = (attempt, secondsLeft) => {
+  const { order, from, seconds = 0, signal } = attempt.options
+  if (order !== 'hunt' || from || attempt.turns || sampledIn(attempt).length === 0) return undefined
+  let taken: Sample | undefined
+  const load = async () => {
+    taken = new (await import('./sample.js')).Sample(attempt)
+  }
+  return {
+    *prepare() {
+      yield { load }
+      yield* taken!.takeAllTurns(() => !signal?.aborted && (secondsLeft() ?? 0) >= (2 / 3) * seconds)
+    },
+    amend: (report) => taken!.merge(report),
+  }
 }
 
 /** No search of all states can begin if the initial ones are too many to list. A hunt draws some of them. */

@@ -76,7 +76,9 @@ export class Ladder implements Contender {
     if (!rung || this.#violations.has(name)) return []
     const { rises, bounds, code, turns } = rung
     const hint = triedHint(turns.report!, name, code)!
-    const needed = bounds.neededBy(this.attempt.earlier?.runsOf(name) ?? [], rises)
+    const { earlier } = this.attempt
+    const isOfFix = earlier?.isNamed || earlier?.versionOf(name)
+    const needed = bounds.neededBy(earlier?.runsOf(name) ?? [], rises) ?? (isOfFix ? { includesBug: false } : {})
     const { anyMessages } = turns.report!.properties[name]
     const facts = { limits: bounds.limitsAt(rises), ...(anyMessages && { anyMessages }), ...needed }
     return [hint.verdict === 'holds' ? { ...hint, rung: facts } : hint]

@@ -1,12 +1,12 @@
 /** Writes the nearest equivalent of a regression test's steps as steps, so that the same replay judges both. */
 import type { Protocol, RunStep } from '../../../protocols/model/index.js'
-import { fromJson } from '../../common/wire/text/json.js'
-import { messagesOf, writtenStep } from '../../common/wire/trace/actions.js'
-import { type NearestRun, nearestRun } from '../../engine/following/index.js'
+import { asRunStep, type NearestRun, nearestRun, told } from '../../engine/following/index.js'
 import { withImpliedProperty } from '../../engine/properties/index.js'
 import { type Fitted, Model, TickTooLong, vectorsOf } from '../../engine/semantics/index.js'
-import { Replay } from '../../engine/traces/writer.js'
 import { inSlices } from './slices.js'
+
+/** In expansions of states: about a second. */
+const maxWork = 10_000
 
 interface Equivalent {
   readonly steps: readonly RunStep[]
@@ -24,19 +24,14 @@ export async function equivalentSteps(protocol: Fitted, steps: readonly RunStep[
 }
 
 function* search(protocol: Protocol, written: readonly RunStep[]): Generator<void, Equivalent> {
-  const run = yield* nearestRun(new Model(withImpliedProperty(protocol)), written)
-  const { space, start, seen, isViolation } = run
+  const run = yield* nearestRun(new Model(withImpliedProperty(protocol)), written, maxWork)
+  const { seen, isViolation } = run
   const moves = isViolation ? run.moves : movesInside(run)
-  const replay = new Replay(space, '')
-  const initial = replay.initial(start)
-  const taken = moves.map(({ from, action, end }) => replay.step(from, action, end))
-  const messages = messagesOf({ initial, steps: taken })
-  const steps = taken.map((step, at) => {
-    if (moves[at].isExact) return moves[at].written!
-    // A search after the steps tries every choice that they leave open.
-    const chosen = isViolation && step.chosen && { chosen: step.chosen }
-    return fromJson({ ...writtenStep(step, messages), ...chosen }) as RunStep
-  })
+  const trace = told({ ...run, moves })
+  // Without a violation, a search after the steps tries every choice that they leave open.
+  const steps = moves.map(({ isExact, written }, at) =>
+    isExact ? written! : asRunStep(trace.steps[at], trace, isViolation),
+  )
   return { steps: [...seen, ...steps], isViolation }
 }
 

@@ -11,8 +11,11 @@ import { isGone, taken } from './claims.js'
 import { equivalentSteps } from './equivalentSteps.js'
 import { widened } from './widened.js'
 
-/** Limit on the states of the search that judges a liveness property after the steps. */
-const maxStatesAfterSteps = 200_000
+/** Limits on the states of the searches that judge a liveness property after the steps. */
+const maxStates = { first: 10_000, last: 200_000 }
+
+/** In a timed protocol, a backlog grows with every level of the search, and makes each state cost more than the last. */
+const maxInFlightIfTimed = 64
 
 /** Replays steps in a protocol. `hidden` are the kinds of steps that may come between them. */
 export type Judge = (
@@ -46,9 +49,10 @@ export async function testRegression(regression: Regression, steps: readonly Run
   const equivalent = await equivalentSteps(searched, steps)
   const isOther = equivalent.isViolation || (run.verdict === 'violated' && mayBeLiveness(regression))
   const nearest = isOther ? await replayed(regression, equivalent.steps) : written
-  const after = hasFailed(nearest, property) ? undefined : await afterSteps(nearest, regression)
+  const continued = hasFailed(nearest, property) ? undefined : await afterSteps(nearest, regression)
+  const after = continued?.properties[property]
   if (!hasFailed(nearest, property) && after?.verdict !== 'violated')
-    return withVerdicts(written.report, property, { [isGone]: goneVerdict(run, property, after) })
+    return withVerdicts(written.report, property, { [isGone]: goneVerdict(run, property, continued) })
   const verdicts = { ...nearest.report.properties }
   if (after) {
     const expected = verdicts[property]?.expected
@@ -136,23 +140,32 @@ function mayBeLiveness({ declared, property, simulated }: Regression): boolean {
 async function afterSteps(
   { protocol, steps, report }: Replayed,
   regression: Regression,
-): Promise<PropertyReport | undefined> {
+): Promise<CheckReport | undefined> {
   const { property, tick } = regression
   const isTaken = report.properties[taken].verdict === 'holds'
   if (!isTaken || !mayBeLiveness(regression) || !isOfPathsIn(new Model(protocol), property)) return undefined
-  const options = { from: steps, only: [property], states: maxStatesAfterSteps, ...(tick && { tick }) }
-  return (await check(protocol, options)).properties[property]
+  const options = { from: steps, only: [property], ...(tick && { tick }) }
+  const isOpen = ({ properties }: CheckReport) => properties[property].verdict === 'unknown'
+  // A limit on messages rules out the searches that close a backlog, so these have the first try.
+  const first = await check(protocol, { ...options, states: maxStates.first })
+  if (!isOpen(first) || first.limits.length === 0) return first
+  const inFlight = protocol.timing.kind !== 'asynchronous' && { inFlight: maxInFlightIfTimed }
+  const last = await check(protocol, { ...options, states: maxStates.last, ...inFlight })
+  return isOpen(last) ? first : last
 }
 
-/** @param after verdict on a liveness property after the steps, or after their nearest equivalent */
-function goneVerdict(run: PropertyReport, property: string, after: PropertyReport | undefined): PropertyReport {
+/** @param continued the check of a liveness property after the steps, or after their nearest equivalent */
+function goneVerdict(run: PropertyReport, property: string, continued: CheckReport | undefined): PropertyReport {
+  const after = continued?.properties[property]
   const open = { kind: 'run', verdict: 'unknown', asExpected: false } as const
   if (run.verdict === 'unknown') return { ...open, text: run.text }
   const isStuck = run.verdict === 'violated'
-  if (after?.verdict === 'unknown' && !isStuck) {
-    const search = `a search of at most ${plural(maxStatesAfterSteps, 'state')} after them leaves “${property}” open`
+  // The old loop is impossible, and its nearest equivalent is to go on without a fault.
+  const hasNoLoop = isStuck && continued?.established !== undefined && !continued.suspicions
+  if (after?.verdict === 'unknown' && !hasNoLoop) {
+    const search = `a search of at most ${plural(maxStates.last, 'state')} after them leaves “${property}” open`
     const advice = 'To learn why, pass the steps to `check` as `from`.'
-    return { ...open, text: `The steps can still be taken, and ${search}. ${advice}` }
+    return { ...open, text: `${isStuck ? 'Similar' : 'The'} steps can still be taken, and ${search}. ${advice}` }
   }
   const outcome = isStuck
     ? `The steps before it do not violate “${property}”, nor was their nearest equivalent found to; other runs may.`

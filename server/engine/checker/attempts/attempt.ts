@@ -121,6 +121,8 @@ export type Proposals<Result = CheckReport> = Generator<Request, Result, CheckRe
 
 /** How a rule follows up one attempt. The members are in the order in which the loop uses them. */
 export interface FollowUp {
+  /** Comes before the search, and uses some of its time. */
+  prepare?(): Proposals<void>
   /** See {@link Search.pauseAbove}. @param searched the attempt, or its latest retry */
   pauseAbove?(searched: Attempt): number
   /** The search has paused, for this rule or another. @returns `true` if it need not go on */

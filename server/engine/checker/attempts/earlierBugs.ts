@@ -1,15 +1,20 @@
 /** What a check knows about a version of its protocol that was violated. It measures the evidence for the fix. */
+
+import { mapValues } from 'es-toolkit'
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { getOrMake } from '../../../common/wire/collections.js'
 import { unlessThrown } from '../../../common/wire/errors.js'
 import { traitsOf } from '../../../common/wire/propertyKinds.js'
-import type { CheckReport, Fix } from '../../../common/wire/report.js'
+import type { CheckReport, Fix, PropertyReport } from '../../../common/wire/report.js'
+import { hasEvidence } from '../../../common/wire/text/unknown/evidence.js'
+import { situationOf } from '../../../common/wire/text/unknown/situation.js'
 import { partingOf } from '../../../common/wire/trace/parting.js'
 import type { Trace } from '../../../common/wire/trace/trace.js'
 import { briefTimeoutMs, pure, withTimeout } from '../../confinement/index.js'
-import type { EditedRun, followInEdited } from '../../following/index.js'
+import type { EditedRun, followInEdited, nearestViolation } from '../../following/index.js'
 import { declaredNames } from '../../properties/index.js'
 import type { SearchOptions } from '../../search/index.js'
+import { differenceBetween } from './versions.js'
 
 /** A version that violates a property. A variant that the author has named has no trace until the check finds one. */
 export interface EarlierBug {
@@ -36,15 +41,14 @@ export async function earlierBugsOf(
     name in protocol.properties || !(name in edited!.get(name)!.protocol.properties)
   const bugs = new Map(named ? names.map((name) => [name, { protocol: named }]) : [...(edited ?? [])].filter(isChecked))
   if (bugs.size === 0) return undefined
-  const earlier = new EarlierBugs(
-    declared,
-    bugs,
-    named !== undefined,
-    (await import('../../following/index.js')).followInEdited,
-  )
-  if (named && !names.some((name) => earlier.versionOf(name))) {
-    const part = differenceBetween(named, declared, names[0])
-    warnings.add(`The check ignores \`fixes\`: “${named.name}” differs in \`${part}\`, so its runs are no measure.`)
+  const earlier = new EarlierBugs(declared, bugs, named !== undefined, await import('../../following/index.js'))
+  const other = named && names.find((name) => !earlier.versionOf(name))
+  if (other) {
+    const part = differenceBetween(named, declared, other)
+    const subject = names.some((name) => earlier.versionOf(name)) ? ` for “${other}”` : ''
+    warnings.add(
+      `The check ignores \`fixes\`${subject}: “${named.name}” differs in \`${part}\`, so its runs are no measure.`,
+    )
   }
   return earlier
 }
@@ -64,7 +68,7 @@ export class EarlierBugs {
     readonly declared: Protocol,
     readonly bugs: ReadonlyMap<string, EarlierBug>,
     readonly isNamed: boolean,
-    readonly follow: typeof followInEdited,
+    readonly following: { followInEdited: typeof followInEdited; nearestViolation: typeof nearestViolation },
   ) {}
 
   /** @returns `undefined` unless the two versions differ only in their code, so that their runs can be compared */
@@ -84,18 +88,22 @@ export class EarlierBugs {
   replay(before: Trace): void {
     const { property, steps, part, loop, trap } = before
     if (steps.length > maxSteps || part) return
-    const run = unlessThrown(() =>
-      withTimeout(3 * briefTimeoutMs, () => pure(() => this.follow(this.declared, before))),
-    )
+    const tried = <T>(follow: (edited: Protocol, before: Trace) => T) =>
+      unlessThrown(() => withTimeout(3 * briefTimeoutMs, () => pure(() => follow(this.declared, before))))
+    const run = tried(this.following.followInEdited)
     if (!run) return
     this.#runs.set(property, { ...run, before })
     const { after, same, isViolation } = run
     const kind = this.declared.properties[property]?.kind
     const isOfPaths = loop !== undefined || trap || traitsOf(kind).decidedBy === 'path'
     if (isViolation || isOfPaths) this.suspects.push(after)
-    const parting = isViolation ? undefined : partingOf(before, after, same)
+    const nearest = isViolation || isOfPaths ? undefined : tried(this.following.nearestViolation)
+    if (nearest) this.suspects.push(nearest)
+    const parting = isViolation || nearest ? undefined : partingOf(before, after, same)
+    // In another environment, the same bug may just need other steps.
+    const isGone = !isOfPaths && this.versionOf(property) !== undefined
     const of = this.isNamed && { of: this.bugs.get(property)!.protocol.name }
-    if (parting) this.#fixes.push({ property, ...parting, before, after, ...(!isOfPaths && { isGone: true }), ...of })
+    if (parting) this.#fixes.push({ property, ...parting, before, after, ...(isGone && { isGone }), ...of })
   }
 
   /** The report, with what has become of the old counterexamples. */
@@ -105,28 +113,21 @@ export class EarlierBugs {
       if (verdict === 'holds') return report.properties[fix.property].bounds ? fix : { ...fix, isGone: true }
       return verdict === 'unknown' || (verdict && fix.isGone) ? fix : []
     })
-    return fixes.length > 0 ? { ...report, fixes } : report
+    const judged = this.isNamed ? this.#needingEvidence(report) : report
+    return fixes.length > 0 ? { ...judged, fixes } : judged
+  }
+
+  /** Voids each expectation of an `unknown` that the faulty version might have met too. */
+  #needingEvidence(report: CheckReport): CheckReport {
+    const properties = mapValues(report.properties, (property, name): PropertyReport => {
+      const { expected, hints = [], ...rest } = property
+      if (property.verdict !== 'unknown' || !this.bugs.has(name)) return property
+      const isComparable = this.versionOf(name) !== undefined
+      if (isComparable && hasEvidence(situationOf(report, name))) return property
+      const kept = expected && expected !== 'unknown' && { expected }
+      return { ...rest, ...kept, asExpected: false, hints: [...hints, { kind: 'noEvidence', isComparable }] }
+    })
+    const asExpected = report.asExpected && Object.values(properties).every((each) => each.asExpected)
+    return { ...report, properties, asExpected }
   }
 }
-
-const settings = ['network', 'timing', 'faults', 'membership', 'capacity', 'inputs', 'timers', 'within'] as const
-
-/** @returns the name of a part that keeps the runs of two versions from being compared */
-function differenceBetween(one: Protocol, other: Protocol, name: string): string | undefined {
-  const partsOf = (protocol: Protocol) => ({
-    nodes: Object.entries(protocol.nodes).map(([role, { count = 1 }]) => [role, count]),
-    ...Object.fromEntries(settings.map((setting) => [setting, protocol[setting]])),
-    fairness: protocol.fairness,
-    properties: { ...protocol.properties[name], declaredAt: undefined },
-  })
-  const [ofOne, ofOther] = [one, other].map((protocol) => Object.entries(partsOf(protocol)))
-  return ofOne.find(([, part], index) => textOf(part) !== textOf(ofOther[index][1]))?.[0]
-}
-
-/** Functions count by their source text, because a cell that runs again makes new ones. */
-const textOf = (value: unknown): string | undefined =>
-  unlessThrown(() =>
-    JSON.stringify(value, (_, part) =>
-      typeof part === 'function' ? Function.prototype.toString.call(part) : typeof part === 'bigint' ? `${part}` : part,
-    ),
-  )

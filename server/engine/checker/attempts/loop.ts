@@ -96,13 +96,13 @@ class OpenAttempt {
     this.followUps = [...[takeTurns, retryTimeout, ...purposes[attempt.purpose].rules].flatMap(follow), scheduler]
   }
 
-  get #spentSeconds(): number {
+  get spentSeconds(): number {
     return (this.attempt.options.spentSeconds ?? 0) + (now() - this.started) / 1000 - this.resumingSeconds
   }
 
   get secondsLeft(): number | undefined {
     const { seconds } = this.attempt.options
-    return seconds && Math.max(0, seconds - this.#spentSeconds)
+    return seconds && Math.max(0, seconds - this.spentSeconds)
   }
 
   /** Is this the attempt that was asked for, or one with which that has begun again? */
@@ -129,7 +129,7 @@ class OpenAttempt {
     const inherited: SearchOptions = inherits ? Object.fromEntries(inherits.map((name) => [name, own[name]])) : own
     // All attempts share the time of the check, unless they have a limit of their own.
     const sharesTime = inherited.seconds !== undefined && proposal.options?.seconds === undefined
-    const spentSeconds = sharesTime ? this.#spentSeconds : 0
+    const spentSeconds = sharesTime ? this.spentSeconds : 0
     const options = { ...inherited, spentSeconds, ...proposal.options }
     return { ...this.attempt, isSpeculative, ...proposal, options }
   }
@@ -150,7 +150,7 @@ class OpenAttempt {
       }
     }
     await new Slices(() => {
-      isOver = signal?.aborted || this.isOverdue || this.#spentSeconds >= maxSeconds || probe.bytes > memory
+      isOver = signal?.aborted || this.isOverdue || this.spentSeconds >= maxSeconds || probe.bytes > memory
     }, this.runnerFor(probe.isSpeculative)).run(untilOver())
   }
 }
@@ -224,7 +224,13 @@ export class AttemptLoop {
   /** Searches until no rule asks for a retry, then passes the result through the rules. */
   async *#settle(open: OpenAttempt): Work {
     let result: Result<CheckReport> | undefined
-    for (let searched = open.attempt; !result; ) {
+    let searched = open.attempt
+    for (const { prepare } of open.followUps) {
+      if (!prepare) continue
+      yield* inTasks(prepare())
+      searched = { ...searched, options: { ...searched.options, spentSeconds: open.spentSeconds } }
+    }
+    while (!result) {
       try {
         const report = yield* this.#search(open, searched)
         this.#earned.add(report, searched.declared)

@@ -10,6 +10,7 @@ export interface Cause {
   /** Those among which a run draws its weight. */
   readonly weights: readonly number[]
   readonly isFault?: true
+  readonly isRecovery?: true
   /** The slot of its budget, if it has one. */
   readonly budget?: number
   /** A quick test. If it is `false`, so is {@link take}. */
@@ -37,6 +38,7 @@ export function causesIn(world: World, random: Random): Cause[] {
   })
   const recovery = (isPossible: () => boolean, take: Cause['take']): Cause => ({
     weights: weights.recovery,
+    isRecovery: true,
     isPossible,
     take,
   })

@@ -62,6 +62,9 @@ const lengths = {
 /** The share of the runs that go on from a rare step. */
 const fromRareSteps = 0.5
 
+/** The share of the storms in which nothing recovers, if a liveness property has to hold without a restart or a heal. */
+const withoutRecovery = 0.25
+
 /** The work of a step on an owned context. See `workOf`. */
 export const stepWork = 8
 
@@ -84,6 +87,8 @@ export class Runs {
   readonly #rareSteps: RareSteps<Place>
   readonly #causes: readonly Cause[]
   readonly #lucks: readonly Luck[]
+  /** May a node stay down, or a partition last, in a fair run? */
+  readonly #mayNotRecover: boolean
   /** For each milestone that has been passed, a short run that ends there. */
   readonly #stages: Script[] = []
   #workOfLongCalms = 0
@@ -102,6 +107,12 @@ export class Runs {
     this.#causes = causesIn(this.world, random)
     const { goals } = this.watch
     const isFair = goals.length > 0 && goals.every(({ fairness }) => fairness.chance === 'fair')
+    const { crash, partition } = model.protocol.faults
+    this.#mayNotRecover = goals.some(
+      ({ labels }) =>
+        (crash?.max && crash.restart !== false && labels.declaredFor('restarts') === 'none') ||
+        (partition?.max && labels.declaredFor('heals') === 'none'),
+    )
     const even = evenLuck(model)
     this.#lucks = isFair ? [randomLuck(random)] : [even, even, tiedLuck, randomLuck(random)]
   }
@@ -119,7 +130,8 @@ export class Runs {
     )
     try {
       yield* this.replay(from)
-      const storm = this.stormOf(length)
+      const storm =
+        this.#mayNotRecover && random.draw(withoutRecovery) ? this.#lastingStorm(length) : this.stormOf(length)
       const placeNow = () => ({ setting: world.setting, moves: world.moves.slice(), cut: storm.cut })
       if (place) storm.resume(place.cut)
       this.#rareSteps.begin()
@@ -138,6 +150,31 @@ export class Runs {
     }
   }
 
+  /** Takes one run, which counts for every property that it violates. Yields often. */
+  *nextForAll(): Generator<void, Proposal[]> {
+    const { world, watch } = this
+    const found = (watch.allFound = new Map<string, number>())
+    const run = yield* this.next()
+    watch.allFound = undefined
+    const decided = [...found].map(
+      ([property, length]): Proposal => ({
+        setting: run.setting,
+        moves: world.moves.slice(0, length),
+        claim: 'decides',
+        property,
+      }),
+    )
+    // The calm names only the first goal that it has missed.
+    const isMissed = (goal: number) =>
+      run.claim === 'stuck' && watch.since[goal] >= 0 && watch.since[goal] <= run.moves.length
+    const missed = watch.goals.flatMap(({ property }, goal) => (isMissed(goal) ? property : []))
+    const stuck = new Set(run.claim === 'stuck' ? [run.property!, ...missed] : [])
+    return [
+      ...decided,
+      ...[...stuck].filter((property) => !found.has(property)).map((property) => ({ ...run, property })),
+    ]
+  }
+
   drawSetting(): Setting {
     const { random, model, world } = this
     const drifts = model.clock?.drifts && random.draw(0.5) ? model.nodes.map(() => random.oneOf([-1, 0, 1])) : []
@@ -148,6 +185,12 @@ export class Runs {
   stormOf(length: number, rates?: Partial<Rates>, hasFaults = true): Storm {
     const causes = hasFaults ? this.#causes : this.#causes.filter(({ isFault }) => !isFault)
     return new Storm(this.world, this.random, causes, { ...drawRates(this.random), ...rates }, length)
+  }
+
+  /** A usual storm ends nearly every outage, because it has many chances to. */
+  #lastingStorm(length: number): Storm {
+    const causes = this.#causes.filter(({ isRecovery }) => !isRecovery)
+    return new Storm(this.world, this.random, causes, { ...drawRates(this.random), reboot: 0 }, length)
   }
 
   /** Begins a run, and takes those moves of a script that are possible. Yields often. */

@@ -11,6 +11,8 @@ export class Watch implements Onlooker {
   readonly since: number[]
   /** The property that the run has decided. It ends the run. */
   found: string | undefined
+  /** If set, a run goes on until it has decided all properties, and notes after how many moves it has decided each. */
+  allFound: Map<string, number> | undefined
   /** The properties that are not judged. */
   ignored: readonly string[] = []
   /** The number of milestones that the run has passed, and how many moves that has taken. */
@@ -118,7 +120,11 @@ export class Watch implements Onlooker {
 
   #find(names: readonly string[]): void {
     if (names.length === 0) return
+    const { world, allFound, ignored } = this
+    for (const name of names) if (allFound && !allFound.has(name)) allFound.set(name, world.moves.length)
+    const isOpen = (name: string) => !allFound!.has(name) && !ignored.includes(name)
+    if (allFound && Object.keys(world.model.protocol.properties).some(isOpen)) return
     this.found ??= names[0]
-    this.world.isEnded = true
+    world.isEnded = true
   }
 }

@@ -71,6 +71,8 @@ export class Hunt implements Schedule {
   readonly #maxSteps: number
   /** The crashes and timeouts of all members but the random runs. */
   readonly #events = { crashes: 0, timeouts: 0 }
+  /** Has an earlier version had a bug, which measures the random runs? */
+  readonly #isOfFix: boolean
   #steps = 0
   #looks = 0
   #stepsWithoutNew = 0
@@ -81,10 +83,11 @@ export class Hunt implements Schedule {
   constructor(
     readonly search: Search,
     readonly expander: DirectExpander,
-    { seed = 1, milestones, takesTurns, firstRuns = [] }: SearchOptions,
+    { seed = 1, milestones, takesTurns, firstRuns }: SearchOptions,
   ) {
     this.seed = seed
     this.takesTurns = takesTurns === true
+    this.#isOfFix = firstRuns !== undefined
     const { model, limits } = search
     model.localStates.runs.twice = doubleRunSteps
     this.#discoveries = new Discoveries(model)
@@ -112,7 +115,7 @@ export class Hunt implements Schedule {
       this.#discoveries.meet(this.search.successors.configuration, undefined)
     }
     const stuck = search.reducers.length === 0 ? new StuckRuns(new Moments(hunt)) : undefined
-    const runs = stuck ? [(this.#runs = new RandomRuns(hunt, stuck, seed, milestones, firstRuns))] : []
+    const runs = stuck ? [(this.#runs = new RandomRuns(hunt, stuck, seed, milestones, firstRuns ?? []))] : []
     const needsOnlyRuns =
       takesTurns && stuck?.hasGoals && propertiesOf(model.protocol).every(([, { decidedBy }]) => decidedBy === 'path')
     // A reduction would rename or shift the states between the steps of a plan.
@@ -150,7 +153,7 @@ export class Hunt implements Schedule {
     return {
       randomRuns: runs,
       inRandomRuns: inRuns!,
-      ...(this.takesTurns && this.#runs && { sample: this.#runs.sample }),
+      ...((this.takesTurns || this.#isOfFix) && this.#runs && { sample: this.#runs.sample }),
     }
   }
 

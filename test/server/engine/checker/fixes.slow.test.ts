@@ -1,13 +1,14 @@
 /** The evidence for a fix whose states have no end. The law `fixes` tries it on random protocols. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { assign, createMachine } from 'xstate'
-import { type Protocol, protocol, reply, send } from '../../../../protocols/model/index.js'
+import { assign, createMachine, setup } from 'xstate'
+import { type Protocol, protocol, reply, send, synchronous } from '../../../../protocols/model/index.js'
 import { textOfReport } from '../../../../server/common/text/index.js'
 import { fixLead } from '../../../../server/common/wire/fixes.js'
 import type { CheckProgress, CheckReport } from '../../../../server/common/wire/report.js'
 import { linesOf, unknownSummaries } from '../../../../server/common/wire/text/unknown/summary.js'
 import { thresholds } from '../../../../server/engine/checker/attempts/scheduler/thresholds.js'
+import { differenceBetween } from '../../../../server/engine/checker/attempts/versions.js'
 import { type CheckOptions, check, checkWith } from '../../../../server/engine/checker/index.js'
 import { fencedLock } from '../../../models/fencedLock.js'
 import { withAdvice } from '../../audits/advice/withAdvice.js'
@@ -56,8 +57,48 @@ test('versions with other faults are not compared, and `fixes` is refused where 
   assert.doesNotMatch(linesIn(await checkAfter(faulty, lossy, { states: 2000 })).join(), /Before your edit|needed/)
   const { warnings } = await check(lossy, { ...safety, states: 200, fixes: faulty })
   assert.match(warnings!.join(), /ignores `fixes`: “A fenced lock” differs in `network`/)
-  await assert.rejects(check(fixed, { order: 'hunt', fixes: faulty }), /Remove it, or `order`/)
+  await assert.rejects(check(fixed, { order: 'depth-first', fixes: faulty }), /Remove it, or `order`/)
   await assert.rejects(check(fixed, { fixes: {} as never }), /fixes.* a protocol/)
+})
+
+test('versions are compared only if nothing but their code differs', () => {
+  const partIn = (changes: object, base = faulty) => differenceBetween(base, fixed.with(changes as never), 'safe')
+  const [role] = Object.keys(fixed.nodes)
+  const bounded = (most: number) => ({ within: () => most > 0 })
+  const crashing = (losesMessages?: boolean) => ({ faults: { crash: { max: 1, losesMessages } } })
+  assert.equal(partIn({ name: 'Another', nodes: { [role]: { durable: [] } } }), undefined)
+  assert.equal(partIn(bounded(1), faulty.with(bounded(1))), undefined)
+  assert.equal(partIn(bounded(2), faulty.with(bounded(1))), 'within')
+  assert.equal(partIn(crashing(false), faulty.with(crashing())), 'faults')
+  assert.equal(partIn({ initially: () => true }), 'initially')
+  assert.equal(partIn({ nodes: { [role]: { input: () => ({}) } } }), 'nodes')
+  assert.equal(partIn({ nodes: { [role]: { random: [0] } } }), 'nodes')
+})
+
+const retrying = (timeoutMs: number, more: object = {}, retry?: 'retry') =>
+  protocol({
+    name: 'Retrying',
+    nodes: {
+      node: {
+        machine: setup({ delays: { timeout: timeoutMs, retry: 50 } }).createMachine({
+          initial: 'waiting',
+          states: { waiting: { after: { timeout: 'failed', ...(retry && { retry: {} }) } }, failed: {} },
+        }),
+      },
+    },
+    timing: synchronous({ delta: 10, tick: 10 }),
+    properties: ({ always }) => ({ safe: always(({ node }) => !node[0].matches('failed')) }),
+    ...more,
+  }) as object as Protocol
+
+test('a delay of an old timer is part of the environment, and that of a new one is not', () => {
+  assert.equal(differenceBetween(retrying(100), retrying(100, { delays: { timeout: 500 } }), 'safe'), 'delays')
+  assert.equal(differenceBetween(retrying(100), retrying(100, { delays: { retry: 20 } }, 'retry'), 'safe'), undefined)
+})
+
+test('after a longer timeout, the old counterexample is not called gone', async () => {
+  const { verdict, fixes } = await checkAfter(retrying(30), retrying(500), { states: 5 })
+  assert.deepEqual([verdict, fixes], ['violated', undefined])
 })
 
 test('a running check has the report that stopping it gives', async () => {

@@ -18,8 +18,8 @@ import { cellOf, runCell } from '../../../oracles/laws/support/cells.js'
 /** Tests the cell of the first version's counterexample on each edit, with and without the fix. */
 function testEdits<Options extends object>(
   make: (options: Options, isFixed: boolean) => object,
-  first: Options,
-  edits: Readonly<Record<string, Partial<Options>>>,
+  first: NoInfer<Options>,
+  edits: Readonly<Record<string, Partial<NoInfer<Options>>>>,
 ): void {
   let cell: Promise<string> | undefined
   for (const [title, edit] of Object.entries(edits))
@@ -265,6 +265,7 @@ function asking(
     nodes: { client: { machine: client }, server: { machine: server } },
     network,
     faults,
+    fairness: { restarts: 'weak', heals: 'weak' },
     properties: ({ eventually }) => ({ sound: eventually(({ client }) => client[0].matches('done')) }),
   })
 }
@@ -273,6 +274,17 @@ testEdits(
   asking,
   { payload: { key: 1 }, network: { loss: { max: 1 } } },
   { 'for liveness, a renamed field': { payload: { id: 1 } }, 'for liveness, a network without loss': { network: {} } },
+)
+
+const crash = { max: 1, nodes: ['server'] }
+const [restarting, partition] = [{ payload: {}, faults: { crash } }, { max: 1 }]
+testEdits(asking, restarting, {
+  'a crash that loses nothing': { faults: { crash: { ...crash, losesMessages: false } } },
+})
+testEdits(
+  asking,
+  { payload: {}, faults: { partition } },
+  { 'a partition that loses nothing': { faults: { partition: { ...partition, losesMessages: false } } } },
 )
 
 test('a cell with an invalid date fails on the code that it was written from', async () => {

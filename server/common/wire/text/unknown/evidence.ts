@@ -1,5 +1,5 @@
 /** The evidence for a property that stays unknown: a bound that was searched, and random runs that an old bug measures. */
-import type { Rung } from '../../hints.js'
+import type { Rung, Work } from '../../hints.js'
 import { listed, number } from '../amounts.js'
 import { l10n } from '../l10n.js'
 import { keyText } from '../source.js'
@@ -12,7 +12,7 @@ export interface Evidence {
 }
 
 /** Random runs are strong evidence once they should have met the old bug so often. */
-const enoughMeetings = 10
+export const enoughMeetings = 10
 /** Below this share of violating runs, more of them are unlikely to help soon. */
 const rarely = 0.01
 
@@ -29,11 +29,12 @@ export function rungEvidence({ hint }: Situation): Evidence | undefined {
     limits,
   )
   const gap = untaken.length > 0 && l10n.t('That leaves out {0}.', l10n.count(untaken.length, 'transition'))
-  return { text: [scope, neededText(rung) ?? gap].filter(Boolean).join(' '), isStrong: rung.includesBug !== false }
+  const isStrong = rung.includesBug !== false && !hint('sampled')?.lost
+  return { text: [scope, neededText(rung), gap].filter(Boolean).join(' '), isStrong }
 }
 
 function neededText({ needed, includesBug }: Rung): string | undefined {
-  if (!needed) return undefined
+  if (!needed) return includesBug === false ? l10n.t('The old bug may lie beyond that bound.') : undefined
   const all = Object.entries(needed)
   const sizes = listed(all.map(([name, size]) => (all.length > 1 ? `\`${name}\` ${number(size)}` : number(size))))
   return l10n.t(includesBug ? 'The counterexample needed {0}.' : 'But the counterexample needed {0}.', sizes)
@@ -43,7 +44,8 @@ function neededText({ needed, includesBug }: Rung): string | undefined {
 export function sampleEvidence({ hint, name, report: { established } }: Situation): Evidence | undefined {
   const [then, now] = [hint('sampled'), established?.properties.includes(name!) ? established.sample : undefined]
   if (!then || !now) return undefined
-  const { of, violating } = then
+  const { of, violating, lost } = then
+  if (lost) return { text: lostText(lost[0]), isStrong: false }
   const runs = l10n.count(then.runs, 'random run')
   if (violating === 0)
     return {
@@ -67,6 +69,36 @@ export function sampleEvidence({ hint, name, report: { established } }: Situatio
     !isStrong && !unconfirmed && why,
   ]
   return { text: sentences.filter(Boolean).join(' '), isStrong }
+}
+
+const lostText = (work: Work): string =>
+  'key' in work
+    ? l10n.t(
+        'The fix may just refuse the work: unlike before, no transition of {0} changes `{1}`.',
+        work.role,
+        work.key,
+      )
+    : l10n.t(
+        'The fix may just refuse the work: unlike before, no transition of {0} enters `{1}`.',
+        work.role,
+        work.state,
+      )
+
+/** Would the check have shown the old bug, if it were still there? */
+export function hasEvidence(situation: Situation): boolean {
+  const tried = situation.hint('tried')
+  // Another smaller model is advised only if the faulty version is violated in it.
+  const holdsInSmaller = tried?.verdict === 'holds' && !tried.rung && !situation.hint('sampled')?.lost
+  return holdsInSmaller || [rungEvidence(situation), sampleEvidence(situation)].some((each) => each?.isStrong)
+}
+
+export function noEvidenceText({ hint }: Situation): string {
+  const step = !hint('noEvidence')?.isComparable
+    ? l10n.t('Change only the machines')
+    : hint('sampled')?.lost
+      ? l10n.t('Make the fix do that work')
+      : l10n.t('Raise the limit')
+  return l10n.t('{0}, or remove `fixes`: it accepts no `unknown` without evidence.', step)
 }
 
 /** What to do if the evidence is all that can be had. */

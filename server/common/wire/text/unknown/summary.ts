@@ -8,7 +8,7 @@ import { establishedAbout } from '../established.js'
 import { byUrgency } from '../headline.js'
 import { l10n } from '../l10n.js'
 import { limitName } from '../smallPrint.js'
-import { rungEvidence, sampleEvidence } from './evidence.js'
+import { noEvidenceText, rungEvidence, sampleEvidence } from './evidence.js'
 import { diagnose } from './ranking.js'
 import { type Diagnosis, type Situation, situationOf } from './situation.js'
 
@@ -51,8 +51,11 @@ export function unknownSummaries(report: CheckReport): UnknownSummary[] {
 
 function summaryOf(situation: Situation): UnknownSummary | undefined {
   const { report, name, names } = situation
-  const diagnosis = diagnose(situation)
-  if (!diagnosis) return undefined
+  const found = diagnose(situation)
+  if (!found) return undefined
+  const diagnosis: Diagnosis = situation.hint('noEvidence')
+    ? { cause: found.cause, ...(found.link && { link: found.link }), step: noEvidenceText(situation) }
+    : found
   const [rung, sample] = [rungEvidence(situation), sampleEvidence(situation)]
   const established = name && establishedAbout(report, name, sample !== undefined)
   const extent = extentText(report, names)
