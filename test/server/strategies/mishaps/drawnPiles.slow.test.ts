@@ -15,7 +15,9 @@ test('a loop in which messages pile up repeats fairly in the reference', async (
     // The reference knows no `midStep`.
     if (spec.faults.crash?.midStep) continue
     const fairness = { ...spec.fairness, ...(seed % 2 === 0 && { deliveries: 'weak' as const }) }
-    const declared = await unlessRefused(async () => retryingProtocol({ ...spec, fairness }))
+    // Messages pile up at a crashed node only if they are not lost.
+    const faults = { ...spec.faults, crash: spec.faults.crash && { ...spec.faults.crash, losesMessages: false } }
+    const declared = await unlessRefused(async () => retryingProtocol({ ...spec, fairness, faults }))
     const protocol = declared && only(declared, [`returns s${seed % 3} s${(seed >> 2) % 3}`])
     const report = protocol && (await searchAlone(protocol, searchesForBugs.mishaps, 1000))
     for (const { trace } of Object.values(report?.properties ?? {})) {

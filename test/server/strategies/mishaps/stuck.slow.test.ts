@@ -143,12 +143,16 @@ const pinging = {
 }
 const finish = { event: { type: 'finish' }, max: 1, fairness: 'weak' } as const
 const triesIn = ({ a: [a] }: State): number => a.context.tries
-const crash = { max: 1, nodes: ['b'] }
+/** Messages pile up only if they are not lost. */
+const crash = { max: 1, nodes: ['b'], losesMessages: false }
 
 const endlessLoops = {
   'a counter rises': modelOf({ nodes: { a: retriesForEver } }, finishes),
   'messages pile up before a node that stays down': modelOf({ nodes: pinging, faults: { crash } }, finishes),
-  'messages pile up before a partition': modelOf({ nodes: pinging, faults: { partition: { max: 1 } } }, finishes),
+  'messages pile up before a partition': modelOf(
+    { nodes: pinging, faults: { partition: { max: 1, losesMessages: false } } },
+    finishes,
+  ),
 }
 
 const passingStalls = {
@@ -215,6 +219,15 @@ for (const [name, options] of Object.entries(searchesForBugs))
       assert.ok(trace.raised ?? trace.deadLetters)
       await assertReplays(trace, model)
       assertRepeats(model, trace, ['tries'])
+    })
+
+for (const [name, options] of Object.entries(searchesForBugs))
+  for (const [fault, declared] of Object.entries({ crash: { max: 1, nodes: ['b'] }, partition: { max: 1 } }))
+    test(`${name} find a loop in which a ${fault} keeps out every retry, and it replays`, async () => {
+      const model = modelOf({ nodes: pinging, faults: { [fault]: declared } }, finishes)
+      const trace = violationIn(await searchAlone(model, options, 300_000))
+      assert.ok(trace.loop! < trace.steps.length)
+      await assertReplays(trace, model)
     })
 
 for (const [what, model] of Object.entries(passingStalls))
