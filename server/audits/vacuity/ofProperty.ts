@@ -105,8 +105,11 @@ function ofMonitor(name: string, monitor: AnyStateMachine, search: Search): Unte
   const { model } = search
   const awaited = eventsOf(monitor)
   const found: Untested[] = isOrderOfStartsSeen(name, search) ? [{ kind: 'orderedStarts' }] : []
-  if (model.protocol.faults.crash?.max && awaited?.some((type) => type.startsWith('effect.')))
-    found.push({ kind: 'atomicEffects' })
+  const { faults, nodes } = model.protocol
+  // Without durable keys, a crash leaves no write behind that the effect could lack.
+  const maySplit =
+    faults.crash?.max && faults.crash.midStep !== false && Object.values(nodes).some(({ durable }) => durable?.length)
+  if (maySplit && awaited?.some((type) => type.startsWith('effect.'))) found.push({ kind: 'atomicEffects' })
   return found
 }
 

@@ -1,6 +1,6 @@
 /**
- * Right programs that an earlier release has checked. Each has a wrong twin that a check cannot tell from it, so both
- * keep their verdict, and neither gets a tick.
+ * Right programs that an earlier release has checked. Each has a wrong twin that a check cannot tell from it, so
+ * neither is refused, and neither gets a check mark.
  */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
@@ -31,7 +31,7 @@ const alone = (config: object, role: object, holds: (context: Any) => boolean) =
 async function assertHolds(model: Any, kind: string | undefined): Promise<void> {
   const { properties, asExpected, warnings = [] } = await check(model)
   const { verdict, untested = [], mayBeVacuous = false } = properties.safe
-  assert.deepEqual([verdict, asExpected], ['holds', true])
+  assert.deepEqual([verdict, asExpected], ['holds', kind === undefined])
   assert.equal(mayBeVacuous, kind !== undefined)
   if (kind) assert.ok(untested.some((each) => each.kind === kind) && warnings.length > 0, kind)
 }
@@ -68,14 +68,14 @@ test('a getter in data that changes in place', async () => {
   const right = (state: Any) => (state.n = add(state))
   const wrong = (state: Any) => add(state) + add(state) + (state.n = state.cart.total)
   for (const go of [right, wrong])
-    await assertHolds(serving(service({ n: 0, cart: cartOf([]) }, { go })), 'fixedGetters')
+    await assertUnknown(serving(service({ n: 0, cart: cartOf([]) }, { go })), 'fixedGetters')
   const storing = (state: Any) => void (state.cart = cartOf([]))
-  await assertHolds(serving(service({ n: 0, cart: {} }, { go: storing })), 'fixedGetters')
+  await assertUnknown(serving(service({ n: 0, cart: {} }, { go: storing })), 'fixedGetters')
 
   const adding = (actions: unknown, most: number) =>
     alone({ context: () => ({ cart: cartOf([]) }), on: { go: { actions } } }, {}, ({ cart }) => cart.total <= most)
   for (const most of [2, 1])
-    await assertHolds(
+    await assertUnknown(
       adding(({ context }: Any) => add(context), most),
       'fixedGetters',
     )

@@ -251,3 +251,33 @@ test('`converges` refuses values that it cannot compare', async () => {
   await assert.rejects(check(viewing((n) => new Cart(n))), /Cart has private fields/)
   await assert.rejects(check(viewing((n) => n.toFixed)), /is a function/)
 })
+
+test('a monitor of side effects is undecided if a crash could come between a write and the effect', async () => {
+  const paying = createMachine(
+    {
+      context: { isPaid: false },
+      on: { pay: { guard: ({ context }) => !context.isPaid, actions: ['charge', assign({ isPaid: true })] } },
+    },
+    { actions: { charge: () => void fs.appendFileSync(path.join(os.tmpdir(), `charges-${process.pid}`), '') } },
+  )
+  const once = createMachine({
+    initial: 'none',
+    states: {
+      none: { on: { 'effect.charge': 'one' } },
+      one: { on: { 'effect.charge': 'two' } },
+      two: { tags: 'violation' },
+    },
+  })
+  const verdictWith = async (crash: object) => {
+    const model = protocol({
+      name: 'Paying',
+      nodes: { shop: { machine: paying, durable: ['isPaid'] } },
+      inputs: { shop: [{ event: { type: 'pay' }, max: 2 }] },
+      faults: { crash: { max: 1, ...crash } },
+      properties: ({ monitor }) => ({ once: monitor(once) }),
+    })
+    return (await check(model)).verdict
+  }
+  assert.equal(await verdictWith({}), 'unknown')
+  assert.equal(await verdictWith({ midStep: false }), 'holds')
+})
