@@ -15,4 +15,6 @@ export const storedPhrases: readonly string[] = [
   'no process both writes and reads',
   '“{0}” loses its field “from”',
   'no {0} fails before its first messages',
+  'no crash resets “{0}”',
+  'holes in arrays count as items',
 ]

@@ -209,12 +209,10 @@ export const machineCaveats: Rows<MachineAssumption, MachineUntested> = {
     outcome: 'unknown',
   },
   fixedRandom: { note: ({ role }) => l10n.t('all random numbers of {0} are equal', role) },
-  lastingCounter: { note: ({ name }) => l10n.t('no crash resets “{0}”', name) },
   sharedVariable: {
     note: ({ name }) => l10n.t('all runs share one “{0}”', name),
     warning: ({ name }) =>
       `Steps change \`${name}\`, and a step or a property reads it. It is no part of a state, so each run sees what the search wrote in other runs. Keep it in a context, or in a node of its own.`,
     outcome: 'unknown',
   },
-  filledHoles: { note: () => l10n.t('holes in arrays count as items') },
 }

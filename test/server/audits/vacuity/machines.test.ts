@@ -9,7 +9,7 @@ import { protocol, synchronous } from '../../../../protocols/model/index.js'
 import { warningsOf } from '../../../../server/common/wire/text/smallPrint.js'
 import { check } from '../../../../server/engine/checker/index.js'
 import { longTest, test } from '../../../effort.js'
-import { invoking, isUp, lineOf, machine, pay, vacuous } from './shop.js'
+import { invoking, isUp, lineOf, machine, pay, untriedIn } from './shop.js'
 
 test('a machine that nothing starts gets a warning', async () => {
   const idle = protocol({ name: 'Idle', nodes: { buyer: { machine }, guest: { machine } } })
@@ -42,61 +42,56 @@ test('a handler that nothing starts gets a warning', async () => {
   assert.deepEqual(await warningsWith(true), [])
 })
 
-longTest('a variable that steps change and read is named, but not a counter or the cache of a package', async () => {
+longTest('a variable that steps share is no obstacle if it only counts, or caches a pure function', async () => {
   const lineWith = (guard: () => unknown) =>
     lineOf(({ buyer }) => buyer[0].up, {
       nodes: { buyer: { machine: createMachine({ on: { pay: { guard: () => Boolean(guard()), actions: [] } } }) } },
     })
-  const disk = new Set<string>()
-  assert.match(await lineWith(() => disk.add('x').has('y')), /· all runs share one “disk”$/)
   let leader: string | undefined
-  assert.match(await lineWith(() => (leader ??= 'a')), /· all runs share one “leader”$/)
-  for (const mayPay of [memoize(() => true), once(() => true)])
-    assert.match(await lineWith(() => mayPay()), /· all runs share one “mayPay”$/)
+  for (const mayPay of [memoize(() => true), once(() => true), () => (leader ??= 'a')])
+    assert.match(await lineWith(() => mayPay()), /^✓/)
   const metrics = { calls: 0 }
   const schema = z.object({ sum: z.number() })
   const harmless = await lineWith(() => {
     metrics.calls++
     return schema.safeParse({ sum: 1 }).success
   })
-  assert.doesNotMatch(harmless, /share/)
+  assert.match(harmless, /^✓/)
 })
 
 longTest('what the model of an actor leaves out is named', async () => {
   const src = fromPromise(async () => {})
   const onError = (guard: object) => [{ guard, actions: [] }, { actions: [] }]
   const isBusy = ({ event }) => event.error.status === 503
-  assert.match(await lineOf(isUp, invoking({ src, onError: onError(isBusy) })), /· “job” has only a made-up error$/)
-  assert.doesNotMatch(await lineOf(isUp, invoking({ src, onError: onError(() => true) })), /made-up/)
+  assert.match(await untriedIn(invoking({ src, onError: onError(isBusy) })), /“job” has only a made-up error/)
+  assert.equal(await untriedIn(invoking({ src, onError: onError(() => true) })), '')
   const renamed = {
     nodes: { buyer: { ...invoking({ src, onError: {} }).nodes.buyer, actors: { charge: { hangs: true } } } },
   }
-  assert.match(await lineOf(isUp, renamed), /· no actor is named “charge”$/)
+  assert.match(await untriedIn(renamed), /no actor is named “charge”/)
   const transition = (snapshot, event, scope) => {
     scope.self?._parent.send({ type: 'pay' })
     return src.transition(snapshot, event, scope)
   }
   const wrapped = invoking({ src: { ...src, transition }, onError: {} })
-  assert.match(await lineOf(isUp, wrapped), /· “job” never sends anything$/)
+  assert.match(await untriedIn(wrapped), /“job” never sends anything/)
   const counting = (context: { acks: number } | (() => { acks: number })) =>
     invoking({ src: createMachine({ context, after: { 1: { actions: ({ context }) => void context.acks++ } } }) })
-  assert.match(await lineOf(isUp, counting({ acks: 0 })), /· each “job” starts with a fresh context$/)
-  assert.doesNotMatch(
-    await lineOf(
-      isUp,
-      counting(() => ({ acks: 0 })),
-    ),
-    /fresh/,
-  )
+  assert.match(await untriedIn(counting({ acks: 0 })), /each “job” starts with a fresh context/)
+  assert.equal(await untriedIn(counting(() => ({ acks: 0 }))), '')
 })
 
 longTest('an event that only an input stands for, and a delay that overflows, are named', async () => {
-  const lineWith = (config: object, more = {}) =>
-    lineOf(isUp, { nodes: { buyer: { machine: createMachine({ on: { pay: {} }, ...config }) } }, ...more })
+  const lineWith = (config: object) =>
+    lineOf(isUp, { nodes: { buyer: { machine: createMachine({ on: { pay: {} }, ...config }) } } })
   const entry = ({ self }) => void setTimeout(() => self.send({ type: 'pay', isRetry: true }))
   assert.match(await lineWith({ entry }), /· a later “pay” comes only as an input$/)
-  const waiting = (ms: number) => lineWith({ after: { [ms]: {} } }, { timing: synchronous({ delta: ms }) })
-  assert.match(await waiting(2 ** 31), /· the delay “.*” overflows in setTimeout/)
+  const waiting = (ms: number) =>
+    untriedIn({
+      nodes: { buyer: { machine: createMachine({ on: { pay: {} }, after: { [ms]: {} } }) } },
+      timing: synchronous({ delta: ms }),
+    })
+  assert.match(await waiting(2 ** 31), /the delay “.*” overflows in setTimeout/)
   assert.doesNotMatch(await waiting(2 ** 30), /overflows/)
 })
 
@@ -114,7 +109,7 @@ test('a collection that is more than its items, gets no tick, and a predicate th
   class Newest extends Map<string, number> {}
   for (const kept of [new Newest(), Object.assign([], { count: 1 })]) {
     const nodes = { buyer: { machine: createMachine({ context: { kept }, on: { pay: {} } }) } }
-    assert.equal(await lineOf(isUp, { nodes }), `${vacuous}a collection keeps only its items`)
+    assert.match(await untriedIn({ nodes }), /a collection keeps only its items/)
   }
   const seen = new Set<unknown>()
   await assert.rejects(

@@ -29,6 +29,13 @@ export async function linesOf(definition: object): Promise<string[]> {
 export const lineOf = async (predicate: (state: AnyView) => boolean, more = {}) =>
   (await linesOf({ properties: ({ always }: Kinds) => ({ safe: always(predicate) }), ...more }))[0]
 
+/** Why the verdict is `unknown`; empty if it is not. */
+export async function untriedIn(more: object): Promise<string> {
+  const properties = ({ always }: Kinds) => ({ safe: always(isUp) })
+  const report = await check(protocol({ name: 'Shop', inputs: { buyer: pay }, properties, ...more } as never))
+  return report.verdict === 'unknown' ? Object.values<{ text: string }>(report.properties)[0].text : ''
+}
+
 export const vacuous = '? “safe” is vacuous · Shop · '
 
 export const greeter = createMachine({ entry: send('buyer1', { type: 'pay' }) as never })

@@ -11,7 +11,7 @@ import {
   synchronous,
 } from '../../../../protocols/model/index.js'
 import { longTest, test } from '../../../effort.js'
-import { greeter, isUp, type Kinds, lineOf, linesOf, machine, pay, vacuous } from './shop.js'
+import { greeter, isUp, type Kinds, lineOf, linesOf, machine, pay, untriedIn, vacuous } from './shop.js'
 
 test('a fault that cannot happen, or that meets no message, is named in the line', async () => {
   assert.match(await lineOf(isUp, { network: { loss: { max: 1 } } }), /^✓ .* · the fault “loss” never happens$/)
@@ -107,9 +107,9 @@ longTest('nodes and actors that do nothing are named', async () => {
   assert.match(liar, /· shop never runs its machine/)
   const retrying = createMachine(
     { invoke: { src: 'ticker' }, on: { pay: {}, retry: {} } },
-    { actors: { ticker: fromCallback(() => {}) } },
+    { actors: { ticker: fromCallback(({ sendBack }) => sendBack({ type: 'retry' })) } },
   )
-  assert.match(await lineOf(isUp, { nodes: { buyer: { machine: retrying } } }), /· “ticker” never sends anything$/)
+  assert.match(await untriedIn({ nodes: { buyer: { machine: retrying } } }), /“ticker” never sends anything/)
 })
 
 test('a write that its own step syncs tears only with `midStep`', async () => {

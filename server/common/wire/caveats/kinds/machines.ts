@@ -21,6 +21,7 @@ export type MachineAssumption =
   | { kind: 'browserStorage'; role: string }
   | { kind: 'blankPage'; role: string; names: string[] }
   | { kind: 'loadedInBlankPage'; names: string[] }
+  /** Only in stored reports of earlier releases. */
   | { kind: 'drawnAtLoad'; names: string[] }
   | { kind: 'noBrowser'; names: string[] }
   | { kind: 'missingModules'; names: string[] }
@@ -62,14 +63,10 @@ export type MachineUntested =
   | { readonly kind: 'lostParts'; readonly text: string }
   /** A handler gets one time, or one random number, whenever it asks. */
   | { readonly kind: 'fixedDate' | 'fixedRandom'; readonly role: string }
-  /** A node restarts, and a counter in a module keeps its value. */
-  | { readonly kind: 'lastingCounter'; readonly name: string }
   /** Steps change and read a variable outside of their machines. */
   | { readonly kind: 'sharedVariable'; readonly name: string }
   /** Data that changes in place has a getter, which keeps its first value. */
   | { readonly kind: 'fixedGetters'; readonly name: string }
-  /** Only in the stored reports of releases that filled the holes of arrays. */
-  | { readonly kind: 'filledHoles' }
 
 /** What stands in for the body of an actor. `timed`: its `takes` applies. */
 export type ActorBehaviour = { timed: boolean } & (
