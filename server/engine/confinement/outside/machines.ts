@@ -166,6 +166,7 @@ export function takeWritesBack(protocol: Protocol): void {
       code: [...roles.flatMap((role) => [...codeOf(role), role.input, role.actors]), ...judgesOf(protocol)],
       constants: [...roles.flatMap(constantsOf), ['event', [...uniquesIn(events)]]],
       declaredAt: protocol.declaredAt,
+      judges: judgesOf(protocol),
     }
   })
 }

@@ -8,6 +8,8 @@ import { type AnyFunction, isFunction } from '../../code/functions.js'
 import { Closures } from '../../code/graph/closures.js'
 import { areSame } from '../../code/graph/contents.js'
 import { CodeGraph, graphOfCheck } from '../../code/graph/graph.js'
+import { makerOf } from '../../code/graph/makers.js'
+import { pathOfScript } from '../../code/scripts.js'
 import { type Origin, writesIn } from '../../code/graph/summary.js'
 import { closureOf, scopeWith } from '../../code/inspector.js'
 import { isModule, isObject, refusesWrite } from '../../code/objects.js'
@@ -23,6 +25,7 @@ export interface Reach {
   readonly constants?: readonly (readonly [name: string, values: readonly unknown[]])[]
   /** The stack at which the protocol was declared. */
   readonly declaredAt: string
+  readonly judges?: readonly AnyFunction[]
 }
 
 /** The model's contents of a cell stop growing at about 5,000 items, because each stretch copies them. */
@@ -75,7 +78,7 @@ class TakenBack {
     for (const [cell, reach] of this.#cells) {
       const contents = cell.get()
       if (areSame(contents, this.#real.get(cell)!)) this.#ofModel.delete(cell)
-      else if (!this.#ofModel.has(cell) && (isFrozen(cell) || isTally(cell.origin, reach.declaredAt)))
+      else if (!this.#ofModel.has(cell) && (isFrozen(cell) || isTally(cell.origin, (url) => declaresIn(url, reach))))
         this.#cells.delete(cell)
       else changed.set(cell, contents)
     }
@@ -106,6 +109,10 @@ class TakenBack {
 
 const newState = (graph = graphOfCheck()): OutsideState =>
   new OutsideState({ packageDepth: Number.POSITIVE_INFINITY, hasCells: true }, graph)
+
+/** Does a file declare the protocol, or one of its properties? */
+const declaresIn = (url: string, { declaredAt, judges = [] }: Reach): boolean =>
+  [url, pathOfScript(url)].some((file) => declaredAt.includes(file)) || judges.some((each) => makerOf(each).name === url)
 
 const isFrozen = ({ name, owner }: Cell): boolean => name === '' && refusesWrite(owner)
 

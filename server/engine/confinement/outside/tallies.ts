@@ -11,7 +11,7 @@ import { graphOfCheck } from '../../code/graph/graph.js'
 import type { Origin } from '../../code/graph/summary.js'
 import { sourceOfScript } from '../../code/inspector.js'
 import { isModule, isObject } from '../../code/objects.js'
-import { authorsCode, cellModules, cellScripts, pathOfScript } from '../../code/scripts.js'
+import { authorsCode, cellModules, cellScripts } from '../../code/scripts.js'
 import { type AnyNode, descendantsOf, nameOf } from '../../code/syntax.js'
 import { namedFunction } from '../../code/topLevel.js'
 
@@ -19,18 +19,15 @@ import { namedFunction } from '../../code/topLevel.js'
 const texts = new Map<string, string>()
 
 /**
- * Is it a variable of the notebook, or of the file that declares the protocol, that no other code can send?
+ * Is it a variable of the notebook that no other code can send?
+ * @param isOwn does a file of a Node program, given by its URL, take the place of the notebook?
  */
-export function isTally({ variable, user }: Origin, declaredAt: string): boolean {
+export function isTally({ variable, user }: Origin, isOwn: (url: string) => boolean): boolean {
   const { uses = [], maker, closure } = user ? graphOfCheck().at(user).code : {}
   const use = uses.find((each) => each.variable === variable)
   if (!user || !use?.scope || maker?.kind !== 'user' || isFunction(use.value)) return false
   const isInCell = cellScripts.has(maker.name)
-  if (
-    !isInCell &&
-    (cellScripts.size > 0 || ![maker.name, pathOfScript(maker.name)].some((at) => declaredAt.includes(at)))
-  )
-    return false
+  if (!isInCell && (cellScripts.size > 0 || !isOwn(maker.name))) return false
   const holder = use.node?.type === 'MemberExpression' && use.scope[nameOf(use.node.object)]
   if (isModule('', holder) && !cellModules.has(holder)) return false
   const script = closure?.script ?? ''

@@ -40,7 +40,9 @@ async function sentDuring(work: () => Promise<unknown>, send = flush): Promise<u
 for (const [name, track] of Object.entries(queues)) {
   test(`a check and a simulation leave nothing in ${name}, and keep what the application has put there`, async () => {
     const code = () => track('model')
-    const model = () => shop({ guard: code, start: code, delay: code, property: code })
+    // A property is refused if it may read what it writes, as a method of a client may.
+    const property = name === 'private fields' ? nothing : code
+    const model = () => shop({ guard: code, start: code, delay: code, property })
     const expected = await sentDuring(async () => track('real'))
     const work = async () => {
       track('real')
