@@ -99,6 +99,15 @@ export const listOf =
     for (const [index, each] of value.entries()) checkPart(shape, each, `${path}[${index}]`, fail)
   }
 
+/** Shape of a choice among names. A list that was computed may be empty, and then a run would pass without a verdict. */
+export const someOf =
+  (names: Names): Shape<readonly string[]> =>
+  (value, path, fail) => {
+    listOf(nameOf(names))(value, path, fail)
+    if (value.length === 0 && names.known?.length)
+      fail(`${path} is empty, so nothing would be judged. Name a property, or leave the option out.`)
+  }
+
 /** Shape of a text that is one of the given words. */
 export const oneOf = <const Word extends string>(...words: readonly Word[]): Shape<Word> =>
   that(`${words.slice(0, -1).join(', ')} or ${words.at(-1)}`, (value) => words.includes(value))

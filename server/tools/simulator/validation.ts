@@ -23,6 +23,7 @@ import {
   oneOf,
   type Shape,
   signal,
+  someOf,
   that,
   whole,
 } from '../../../protocols/model/validation/shape.js'
@@ -92,7 +93,7 @@ const simulationFields = (protocol: Protocol, options: Options): Fields<AllOptio
   guided: flag,
   shrink: most('steps'),
   shortest: most('states'),
-  only: listOf(nameOf(claimsOf(protocol, options))),
+  only: someOf(claimsOf(protocol, options)),
   expect: byName(
     expectableIn(protocol, options),
     oneOf<Judgement>('violated', 'not violated', 'reached', 'not reached', 'not judged'),

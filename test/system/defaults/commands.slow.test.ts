@@ -20,6 +20,27 @@ testCases({
     twin: [["raise({ type: 'xstate.stop' })", "raise({ type: 'pause' })"]],
     variants: { 'the event of the start': { edits: raising('xstate.init'), code: 1, output: /is violated/ } },
   },
+  'only-nothing': {
+    code: 2,
+    output: /only is empty/,
+    twin: [['{ only: [] }', "{ only: ['small'], expect: { Bad: { small: 'violated' } } }"]],
+    variants: {
+      'a single check': { edits: [['[good, bad], {', 'bad, {']], code: 2, output: /only is empty/ },
+      'a simulation': {
+        edits: [
+          ['{ check,', '{ simulate,'],
+          ['check([good, bad], {', 'simulate(bad, { duration: 100,'],
+        ],
+        code: 2,
+        output: /only is empty/,
+      },
+    },
+  },
+  'service-with-runs': {
+    code: 0,
+    output: /✓ “once” holds/,
+    variants: { 'a trace is told': { edits: [['runs <= 1', 'runs < 1']], code: 1, output: /“once” is violated/ } },
+  },
   'constant-map': {
     code: 0,
     output: /✓ “twice” holds/,

@@ -1,6 +1,6 @@
 /** Turns the arguments of a check of several protocols into those of a single check for each row. */
 import { isProtocol, type Protocol, ProtocolError, type View } from '../../../../protocols/model/index.js'
-import { anything, byName, listOf, type Names, nameOf } from '../../../../protocols/model/validation/shape.js'
+import { anything, byName, type Names, someOf } from '../../../../protocols/model/validation/shape.js'
 import { validateOptions } from '../../../../protocols/model/validation/validation.js'
 import type { CheckReport, PropertyOutcome } from '../../../common/wire/report.js'
 import type { CheckOptions } from '../../search/index.js'
@@ -85,7 +85,7 @@ function validateNames(protocols: readonly Protocol[], options: Pick<TableOption
       `${subject}: \`expect\` names the protocol first, as in { '${protocols.at(-1)?.name}': { '${misplaced}': 'violated' } }.`,
     )
   validateOptions(subject, options, {
-    only: listOf(nameOf({ known, lack: 'is not a property of any of them' })),
+    only: someOf({ known, lack: 'is not a property of any of them' }),
     expect: byName(rows, anything),
   })
 }

@@ -222,7 +222,7 @@ test('a loop that retries after a refusal ends', async () => {
     [counter, () => process.hrtime.bigint(), /hrtime/],
   ]
   for (const [db, work, message] of cases)
-    await assert.rejects(check(serving(db, retrying(work)).with({ properties: () => ({}) }), { only: [] }), message)
+    await assert.rejects(check(serving(db, retrying(work)).with({ properties: () => ({}) })), message)
   assert.ok(!fs.existsSync(lock))
 })
 

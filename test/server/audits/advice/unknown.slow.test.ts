@@ -191,7 +191,7 @@ const cases: Record<string, Case> = {
     says: [/time stands still.*\nGive one of these steps a delay/],
   },
   'a limit without properties': {
-    report: () => checked(wheels, { only: [], states: 40 }),
+    report: () => checked(wheels.with({ properties: () => ({}) }), { states: 40 }),
     says: [/^Searched 40 states/],
   },
 }

@@ -130,10 +130,12 @@ test('states that differ in a monitor only are different, and a monitor left out
     },
   })
   const watched = locked(true, remembering)
-  const distinct = async (only?: 'one at a time'[]) =>
-    (await check(watched, { complete: true, ...(only && { only }) })).statistics.distinct
-  assert.ok((await distinct()) > (await distinct([])))
-  assert.equal(await distinct([]), (await check(locked(true), { complete: true, only: [] })).statistics.distinct)
+  const both = watched.with({ properties: ({ always }) => ({ ...watched.properties, other: always(() => true) }) })
+  const distinct = async (only?: 'other'[]) =>
+    (await check(both, { complete: true, ...(only && { only }) })).statistics.distinct
+  assert.ok((await distinct()) > (await distinct(['other'])))
+  const unwatched = await check(watched.with({ properties: () => ({}) }), { complete: true })
+  assert.equal(await distinct(['other']), unwatched.statistics.distinct)
 })
 
 test('a decided property keeps moving its monitor, so the counts are the same whenever it was decided', async () => {

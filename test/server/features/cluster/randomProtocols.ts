@@ -33,9 +33,10 @@ export async function compareOn(
   try {
     const random = protocolOf({ ...spec, condition: undefined, capacity: undefined })
     if (pure(() => new Model(random)).relative) return undefined
-    const protocol = changed(random, { inFlight, states, depth: 25 })
-    const model = pure(() => new Model(protocol))
-    const options = await limited(protocol, { inFlight, complete, only: withoutPaths(model), threads: 1 }, states)
+    const whole = changed(random, { inFlight, states, depth: 25 })
+    const only = withoutPaths(pure(() => new Model(whole)))
+    const protocol = only.length > 0 ? whole : { ...whole, properties: {} }
+    const options = await limited(protocol, { inFlight, complete, only, threads: 1 }, states)
     const together = () => machines.check(protocol, { ...options, cluster: { partitions } }, { chaos: seed })
     const alone = await check(protocol, options).catch(async (error) => {
       await assert.rejects(together, ProtocolError)

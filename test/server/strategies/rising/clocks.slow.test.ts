@@ -55,7 +55,7 @@ test('a remembered time grows old, up to the horizon', async () => {
 
 test('a machine whose clock is nowhere promised gets a clear message', async () => {
   for (const timing of [asynchronous, synchronous({ delta: 10 })]) {
-    await assert.rejects(check(reading.with({ timing }), { only: [] }), {
+    await assert.rejects(check(reading.with({ timing, properties: () => ({}) })), {
       message:
         /^node1 in state "waiting" when timer "rest" fires: a clock needs a timing .*synchronous\(\{ delta: 10, skew: 20 \}\)/,
     })

@@ -17,7 +17,8 @@ const terms = protocol({
   inputs: { server: [{ event: { type: 'elect' }, max: 'unbounded' }] },
   properties: ({ always }) => ({ natural: always(({ server }) => server[0].context.term >= 0) }),
 })`
-const checks = 'await check(terms, { depth: 2, only: [] })\nawait check(terms, { states: 2000, only: ["natural"] })'
+const checks =
+  'await check(terms.with({ properties: () => ({}) }), { depth: 2 })\nawait check(terms, { states: 2000, only: ["natural"] })'
 
 scene('the advised bound is inserted', async (code, page) => {
   await code.open(

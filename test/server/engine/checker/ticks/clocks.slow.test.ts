@@ -174,7 +174,9 @@ longTest('three strict comparisons in a row are found, although half a tick show
     }),
   })
   assert.equal((await check(declared)).properties.slow.trace?.tick, 2)
-  const halved = await check(declared.with({ timing: synchronous({ delta: 10, skew: 0, tick: 5 }) }), { only: [] })
+  const halved = await check(
+    declared.with({ timing: synchronous({ delta: 10, skew: 0, tick: 5 }), properties: () => ({}) }),
+  )
   const cut = (await check(declared, { states: halved.statistics.distinct })).properties.slow
   assert.match(cut.text, /^No violation was found in ticks of 5 ms.* Try `tick: 2`/)
 })
