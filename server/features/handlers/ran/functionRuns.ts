@@ -21,6 +21,8 @@ const maxResults = 8
 
 interface Taken extends AsyncStep {
   readonly role: string
+  /** False for a service, whose context is the user's state, and may have a key `runs` of its own. */
+  readonly isHandler: boolean
   readonly after: Model['localStates']['all'][number]
 }
 
@@ -127,10 +129,13 @@ export class FunctionRuns {
 const hasServices = ({ machine }: Protocol['nodes'][string]): boolean =>
   Object.keys(asyncTraitsOf(machine)?.handler?.services ?? {}).length > 0
 
-function* takenIn({ nodes, localStates: { asyncSteps, all } }: Model): Iterable<Taken> {
-  for (const each of asyncSteps)
+function* takenIn({ nodes, protocol, localStates: { asyncSteps, all } }: Model): Iterable<Taken> {
+  for (const each of asyncSteps) {
+    const { role } = nodes[each.node]
+    const isHandler = asyncTraitsOf(protocol.nodes[role].machine)?.handler !== undefined
     for (const step of each.step.outcomes?.steps ?? [each.step])
-      if (step.taken) yield { ...each, step, role: nodes[each.node].role, after: all[step.next] }
+      if (step.taken) yield { ...each, step, role, isHandler, after: all[step.next] }
+  }
 }
 
 const runsIn = (local: AsyncStep['before']): readonly object[] => Object(local?.context).runs ?? []
@@ -138,8 +143,8 @@ const runsIn = (local: AsyncStep['before']): readonly object[] => Object(local?.
 /** A local state of a handler combines all its runs, so many steps advance one run in the same way. */
 function* distinctRepeats(steps: readonly Taken[]): Iterable<() => void> {
   const [numbers, seen] = [new Map<unknown, number>(), new Set<string>()]
-  for (const { node, before, after, cause, step, repeat } of steps) {
-    const [was, is] = [runsIn(before), runsIn(after)]
+  for (const { node, isHandler, before, after, cause, step, repeat } of steps) {
+    const [was, is] = [before, after].map((local) => (isHandler ? runsIn(local) : []))
     const changed = [...was, ...is].filter((run) => was.includes(run) !== is.includes(run))
     const parts = [node, cause, ...step.observed, ...(changed.length > 0 ? changed : [before, step])]
     const key = parts.map((part) => numberIn(numbers, part)).join()

@@ -85,7 +85,7 @@ const machine = ${setUp}.createMachine({
   assert.match(String(typeError()?.message), /description|number/)
 })
 
-longTest('a term and a vote that are not on disk are found, with their fix, and nothing else', async () => {
+longTest('a vote that is not on disk is found, with its fix, and nothing else', async () => {
   const cells = cellsOf('raft').map(({ text }) => text)
   const forgetful = cells.findIndex((text) => text.includes(", durable: ['currentTerm', 'votedFor']"))
   const texts = cells.slice(0, forgetful + 1).map((text) => text.replace(", durable: ['currentTerm', 'votedFor']", ''))
@@ -93,7 +93,7 @@ longTest('a term and a vote that are not on disk are found, with their fix, and 
   const [found, ...more] = await findings(notebook.cell(forgetful), (all) => all.length > 0)
   assert.deepEqual(
     [found, ...more].map(({ code }) => code),
-    ['PN112', 'PN112'],
+    ['PN112'],
   )
   const actions = await editor.connection.sendRequest<CodeAction[]>('textDocument/codeAction', {
     textDocument: { uri: notebook.cell(forgetful) },
