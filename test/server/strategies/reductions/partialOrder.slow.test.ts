@@ -28,6 +28,7 @@ import { changRoberts } from '../../../models/changRoberts.js'
 import { dolevKlaweRodeh } from '../../../models/dolevKlaweRodeh.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'
 import { isSet } from '../../../oracles/reference/globalState.js'
+import { withoutLosses } from '../../../oracles/reference/losses.js'
 import { protocolOf, protocolSpec } from '../../../oracles/reference/random/randomProtocol.js'
 import { reorderable } from '../../../oracles/reference/reducible.js'
 import { replay } from '../../../oracles/reference/replay.js'
@@ -71,7 +72,8 @@ scaledTest('random protocols: the same verdicts and the same stuck states, real 
       if (trace) replay(declared, trace)
     }
     if (!reduced.statistics.reductions?.partialOrder) return
-    const stuck = (create: SearchKind) => [...stuckStates(declared, create)].sort()
+    // The check has used partial order, so it has left out the losses, which stuck states could tell.
+    const stuck = (create: SearchKind) => [...stuckStates(withoutLosses(declared), create)].sort()
     assert.deepEqual(stuck(reducedBy(coreSearch, { partialOrder: true })), stuck(directSearch))
   })
   await counts.draw(property, { seed, verbose: fc.VerbosityLevel.None })
