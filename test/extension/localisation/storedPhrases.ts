@@ -17,4 +17,12 @@ export const storedPhrases: readonly string[] = [
   'no {0} fails before its first messages',
   'no crash resets “{0}”',
   'holes in arrays count as items',
+  'an object that {0} stores twice becomes two',
+  'a call does not copy “{0}”',
+  '{0} was not seen to run',
+  'after a loss, a call of {0} waits for ever',
+  'no call of {0} fails at once',
+  '{0} never starts after a restart of {1}',
+  'the column “{0}” is not declared',
+  'an input “{0}” always throws before its first call',
 ]

@@ -12,6 +12,7 @@ export function calling<Client>(
 ): Pick<Trap, 'nodes'> {
   const machine = fromAsync({ store }, ({ store }, _event, id) => runs[Number(id.at(-1)) - 1](store), {
     atStart: true,
+    failures: { max: 0 },
     ...options,
   })
   return { nodes: { store: { machine: store }, api: { machine, count: runs.length } } }
