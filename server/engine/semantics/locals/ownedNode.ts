@@ -35,8 +35,8 @@ import { type Effects, failureOf, nothingElse, Step } from './steps.js'
 import { TrackedData } from './trackedData.js'
 
 /** Which writes a step holds back depends on the exact versions that tearing leaves, and a journal does not know them. */
-export const mayOwnData = ({ stepper, byzantine, storage, breaksOff }: Node): boolean =>
-  !byzantine && !(storage?.torn && breaksOff) && stepper.generatedIds?.mode === 'fresh'
+export const mayOwnData = ({ stepper, byzantine, storage, breaksOff, durable }: Node): boolean =>
+  !byzantine && !(storage?.torn && breaksOff && durable.length > 1) && stepper.generatedIds?.mode === 'fresh'
 
 export class OwnedNode {
   /** False once it has been interned. Its data is then no longer in use. */

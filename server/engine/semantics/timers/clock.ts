@@ -93,10 +93,10 @@ export class Clock {
    *
    * @param timer name of the timer, for the error
    * @param delay delay from XState: milliseconds, or a number that stands for a range
-   * @param isOutcome true for the outcome of an actor, which has no turn among the timers
+   * @param hasNoTurn true if it has no turn among the timers, like the outcome of an actor
    * @throws ProtocolError if the delay is negative, or no whole number of ticks
    */
-  left(node: NodeOfRole, timer: string, delay: number, isOutcome = false): Left {
+  left(node: NodeOfRole, timer: string, delay: number, hasNoTurn = false): Left {
     if (delay === anyTime) return { earliest: 0, latest: anyTime }
     const declared = computedRange(delay) ?? (delay >= firstRange ? this.#delays[delay - firstRange] : delay)
     const { min, max } = typeof declared === 'number' ? { min: declared, max: declared } : declared
@@ -107,7 +107,7 @@ export class Clock {
     const earliest = Math.floor(exact[0] / this.tick + tolerance)
     const latest = Math.ceil(exact[1] / this.tick - tolerance)
     this.#round({ delay: [min, max], exact, rounded: [earliest * this.tick, latest * this.tick] })
-    return { earliest, latest, ...(earliest === latest && !isOutcome && { turn: lastTurn }) }
+    return { earliest, latest, ...(earliest === latest && !hasNoTurn && { turn: lastTurn }) }
   }
 
   #round(rounding: Rounding): void {

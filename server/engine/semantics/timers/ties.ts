@@ -92,9 +92,10 @@ export class Ties {
 
   /** @param set a new timer, with the time that it has left @param pending timers after its step; new ones have no `left` */
   note(role: string, set: Timer, pending: readonly { readonly timer: Timer }[]): void {
+    if (set.held !== undefined) return
     const { turn, latest } = set.left as Left
     this.hasInexact ||= turn === undefined
-    if (turn === undefined || set.held !== undefined) return
+    if (turn === undefined) return
     const own = this.#kindOf(role, set)
     own.longest = Math.max(own.longest, latest)
     for (const { timer } of pending) {

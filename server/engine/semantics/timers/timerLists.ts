@@ -168,7 +168,9 @@ export class TimerLists {
         event: event.value as EventObject,
         name: timer.name ?? timerName(timer, node.stepper.machine),
       })
-    const left = timer.left ?? this.clock?.left(node, always.timer.name, timer.delay, timer.outcome !== undefined)
+    // Turns would tell apart the messages that leave together after a write.
+    const hasNoTurn = timer.outcome !== undefined || (held >= 0 && node.onlyAtSyncs)
+    const left = timer.left ?? this.clock?.left(node, always.timer.name, timer.delay, hasNoTurn)
     return left ? this.#timed(always, this.#areTiesLoose && !timer.left ? loosened(left) : left) : always
   }
 

@@ -8,6 +8,7 @@ import type { CheckReport } from '../../../../server/common/wire/report.js'
 import { ForgottenOrders, now, restartFor } from '../../../../server/engine/confinement/index.js'
 import type { CheckOptions } from '../../../../server/engine/search/options.js'
 import { SearchRunner } from '../../../../server/engine/search/runner.js'
+import type { Lossy } from '../../../../server/engine/semantics/index.js'
 import { searches } from '../../../../server/strategies/index.js'
 import { checked, limits, unlessRefused } from './law.js'
 
@@ -35,7 +36,9 @@ export async function resumed(
 /** The options of `check` stop a search only by the clock, which no small search waits for. */
 export async function saved(protocol: Protocol, above: number, options: CheckOptions): Promise<boolean> {
   const forgotten = new ForgottenOrders(nodesOf(protocol).map(({ id }) => id))
-  const runner = await SearchRunner.begin(searches, protocol, options, forgotten, false, now())
+  // A check begins without the losses that no property can tell from delays, and resumes only such a search.
+  const first: Lossy = { hidesMessages: true, ...protocol }
+  const runner = await SearchRunner.begin(searches, first, options, forgotten, false, now())
   try {
     if ((await runner.run(above)) === 'paused') {
       await runner.supersede()

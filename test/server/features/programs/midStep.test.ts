@@ -22,7 +22,7 @@ const halves = protocol({
   name: 'An answer in two parts',
   nodes: { client: { machine: client }, server: { machine: server } },
   network: { order: 'fifo' },
-  faults: { crash: { max: 1, midStep: true } },
+  faults: { crash: { max: 1, midStep: true, losesMessages: false } },
   properties: ({ always }) => ({ whole: always(({ client }) => !client[0].matches('torn')) }),
 })
 const program = { server: timeless("send(src, { type: 'head' }); send(src, { type: 'tail' })") }

@@ -101,6 +101,7 @@ function randomCase(seed: number): [Protocol, SimulationOptions] {
   const random = new Random(seed, 'features')
   const has = () => random.below(2) === 0
   const [midStep, judgesSteps] = [has(), random.below(3) === 0]
+  const isSplitAtSyncs = seed % 2 === 1
   const model = protocol({
     name: 'Scribblers',
     nodes: {
@@ -108,13 +109,14 @@ function randomCase(seed: number): [Protocol, SimulationOptions] {
     },
     network: { unhandled: has() ? 'keep' : 'consume' },
     faults: {
-      crash: { max: 9, midStep: midStep || undefined },
+      crash: { max: 9, midStep: midStep || (isSplitAtSyncs ? undefined : false) },
       ...(has() && { storage: { sync: 'explicit', torn: has() } }),
     },
     ...(judgesSteps && claiming(({ step }) => step(isAsNoted))),
   } as never) as Protocol
   const event = (index: number) => ({ type: 'work', seed: seed + 37 * index, fuel: 2 })
-  const midCrash = () => (midStep ? { afterSends: random.below(2) } : model.faults.storage && { afterSends: 0 })
+  const midCrash = () =>
+    midStep ? { afterSends: random.below(2) } : isSplitAtSyncs && model.faults.storage && { afterSends: 0 }
   const options = {
     seed,
     duration: 240,
