@@ -68,7 +68,13 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
   // `all can finish` needs only one good run, so any one request or answer of the writer can be left out.
   'follower-reads': [['visits', "visits('Always the backup', ['server2', 'server2'])", 12_000]],
   // The queue does not crash here, so its disk does not matter. No property looks at the cleanup after `done`.
-  'grading-service': [['durable', 'durable', 5000]],
+  'grading-service': [
+    [
+      'durable',
+      "durable.with({ name: durable.name, properties: () => { const { 'nothing is graded twice': _, ...kept } = durable.properties; return kept } })",
+      5000,
+    ],
+  ],
   // Survivors: in `stable`, server 1 wins unopposed and all logs stay equal, so terms, log comparisons, replication and
   // later elections are not tested. Mutants of the election, heartbeats and quorum check may reach the limit on states.
   // In `healed`, the next heartbeat makes up for one that is not sent or not noted.

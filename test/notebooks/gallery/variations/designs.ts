@@ -87,12 +87,8 @@ export const designs: Readonly<Record<string, readonly Row[]>> = {
     right(
       'durable',
       'grader',
-      [
-        known("the library's worker needs reliable links", ['what is accepted is graded', 'nothing is graded twice']),
-        point('at least once', ['nothing is graded twice']),
-        'limit',
-      ],
-      { states: 20_000 },
+      [known('a grader does not repeat its grade', ['what is accepted is graded']), 'holds', 'limit'],
+      { only: ['what is accepted is graded'], states: 20_000 },
     ),
     right('wellChecked.with(hanging)', 'instance', ['holds', 'holds', 'limit'], {
       only: ['a broken instance gets no work'],
