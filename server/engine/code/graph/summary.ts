@@ -47,8 +47,19 @@ export function isOnlyWritten(node: AnyNode | undefined, user: AnyFunction): boo
     const change = mirroredBy(each)
     return node && change && [...assignedBy(change), Object(each).right.expressions?.[1]].includes(node)
   })
-  const statement = parents.get(mirror ?? parents.get(writesIn(user).through.get(node)))
-  return statement?.type === 'ExpressionStatement' || Object(statement).operator === 'void'
+  const write = mirror ?? parents.get(writesIn(user).through.get(node))
+  const statement = parents.get(write)
+  return statement?.type === 'ExpressionStatement' || Object(statement).operator === 'void' || isAlwaysTrue(write, user)
+}
+
+/** Is it an insertion whose result only serves as `true`, as in `seen.add(value).size > 0`? */
+function isAlwaysTrue(write: AnyNode | undefined, user: AnyFunction): boolean {
+  if (write?.type !== 'CallExpression' || !/^(add|set)$/.test(nameOf(write.callee))) return false
+  const parent = parentsIn(user).get(write)!
+  const { operator, right, callee } = Object(parentsIn(user).get(parent))
+  if (parent.type === 'CallExpression') return nameOf(parent.callee) === 'Boolean'
+  if (parent.type === 'ArrowFunctionExpression') return Boolean(callee) && nameOf(callee) === 'every'
+  return nameOf(parent) === 'size' && operator === '>' && right.value === 0
 }
 
 /** Stands for a member whose name is computed. */

@@ -9,11 +9,11 @@ import { Closures } from '../../code/graph/closures.js'
 import { areSame } from '../../code/graph/contents.js'
 import { CodeGraph, graphOfCheck } from '../../code/graph/graph.js'
 import { makerOf } from '../../code/graph/makers.js'
-import { pathOfScript } from '../../code/scripts.js'
 import { type Origin, writesIn } from '../../code/graph/summary.js'
 import { closureOf, scopeWith } from '../../code/inspector.js'
 import { isModule, isObject, refusesWrite } from '../../code/objects.js'
 import { sinceIdle } from '../../code/perCheck.js'
+import { pathOfScript } from '../../code/scripts.js'
 import { type Cell, type Contents, isClosed, openByCalls } from './cells.js'
 import { OutsideState } from './outsideState.js'
 import { isTally } from './tallies.js'
@@ -112,7 +112,8 @@ const newState = (graph = graphOfCheck()): OutsideState =>
 
 /** Does a file declare the protocol, or one of its properties? */
 const declaresIn = (url: string, { declaredAt, judges = [] }: Reach): boolean =>
-  [url, pathOfScript(url)].some((file) => declaredAt.includes(file)) || judges.some((each) => makerOf(each).name === url)
+  [url, pathOfScript(url)].some((file) => declaredAt.includes(file)) ||
+  judges.some((each) => makerOf(each).name === url)
 
 const isFrozen = ({ name, owner }: Cell): boolean => name === '' && refusesWrite(owner)
 
