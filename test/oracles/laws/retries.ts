@@ -11,6 +11,7 @@ import { obstacleToLinks, scopeOfLinks } from '../../../server/strategies/messag
 import { precisions } from '../../../server/strategies/messageSets/task.js'
 import { searchedLinks } from '../../server/strategies/messageSets/searchedLinks.js'
 import { literal } from '../fuzz/source.js'
+import { withLosses } from '../reference/random/withFaults.js'
 import { searchLevels } from '../reference/search.js'
 import { protocolSpec } from './random/drawProtocols.js'
 import { protocolOf } from './random/protocols.js'
@@ -43,12 +44,18 @@ async function compareWithPlain(protocol: Protocol, ruledOut: readonly string[],
   return plain !== undefined
 }
 
-/** @returns what was compared; `undefined` if the links have decided nothing */
+/**
+ * @param hasDefaults do its crashes and partitions lose messages? Most drawn ones do not, because the rules for waiting
+ *   messages need that.
+ * @returns what was compared; `undefined` if the links have decided nothing
+ */
 export async function compareRetrying(
   seed: number,
   kind: keyof typeof specs = 'retrying',
+  hasDefaults = false,
 ): Promise<string | undefined> {
-  const [spec] = fc.sample(specs[kind], { seed, numRuns: 1, unbiased: true })
+  const [drawn] = fc.sample(specs[kind], { seed, numRuns: 1, unbiased: true })
+  const spec = hasDefaults ? withLosses(drawn, undefined, undefined) : drawn
   const declared = await unlessRefused(async () => retryingProtocol(spec))
   const links = declared && (await searched(declared, seed))
   if (!links || links.ruledOut.length === 0) return undefined
@@ -64,7 +71,9 @@ export async function compareRetrying(
     await assertCovers(links)
     return isWhole ? 'finite' : 'retrying'
   } catch (error) {
-    throw new Error(`${error}\nin compareRetrying(${seed}, '${kind}'), which is ${literal(spec, '')}`, { cause: error })
+    throw new Error(`${error}\nin compareRetrying(${seed}, '${kind}', ${hasDefaults}), which is ${literal(spec, '')}`, {
+      cause: error,
+    })
   }
 }
 
@@ -87,7 +96,13 @@ export const retries: Law = {
   async verify({ spec, choice }) {
     const kinds: (string | undefined)[] = []
     for (const [index, kind] of ofEachTrial.entries())
-      kinds.push(await compareRetrying(choice * 1024 + ((JSON.stringify(spec).length + index) % 1024), kind))
+      kinds.push(
+        await compareRetrying(
+          choice * 1024 + ((JSON.stringify(spec).length + index) % 1024),
+          kind,
+          (choice + index) % 2 === 0,
+        ),
+      )
     const declared = await unlessRefused(async () => protocolOf(spec))
     const ofFeatures = declared && (await compareFeatures(declared, choice))
     return [ofFeatures, kinds.includes('retrying') && 'retrying'].filter(Boolean).join(' and ') || undefined

@@ -88,8 +88,8 @@ export const reductions = {
   },
   deadAlthoughRead: {
     file: 'server/strategies/macroSteps/singleSteps.ts',
-    replace: 'this.task.refusal ??= ',
-    by: 'void ',
+    replace: 'this.task.refusal ??= Object',
+    by: 'Object',
     trap: 'test/server/strategies/reductions/pathTraps.test.ts',
     test: 'a condition sees a dead message',
   },

@@ -98,8 +98,12 @@ const crash = fc.record({
   nodes: fc.constantFrom(['q'], ['q'], ['p']),
   restart: rarely(75),
 })
-const losesMessages = fc.constantFrom(undefined, undefined, undefined, true, false, false)
-const partition = sometimes(25, fc.record({ max: fc.constantFrom(1, 2), shape: fc.constant('one-way'), losesMessages }))
+const partition = sometimes(
+  25,
+  fc
+    .record({ max: fc.constantFrom(1, 2), shape: fc.constant('one-way') })
+    .map((drawn) => ({ ...drawn, losesMessages: false })),
+)
 const unhandled = sometimes(15, fc.constant('keep'))
 const plainWorld = fc.record({
   network: fc
@@ -113,7 +117,9 @@ const plainWorld = fc.record({
   faults: fc.record({
     crash: sometimes(
       35,
-      fc.tuple(crash, fc.record({ losesMessages, midStep: rarely(20) })).map(([one, other]) => ({ ...one, ...other })),
+      fc
+        .tuple(crash, fc.record({ losesMessages: rarely(30), midStep: rarely(20) }))
+        .map(([one, other]) => ({ ...one, ...other })),
     ),
     partition,
   }),
@@ -145,8 +151,6 @@ const settings: Record<string, Setting> = {
     fairness: { restarts: 'weak' },
   },
   parted: { network: {}, faults: { partition: { max: 1, shape: 'one-way', losesMessages: false } }, fairness: {} },
-  cutOff: { network: { order: 'fifo' }, faults: { partition: { max: 1, shape: 'one-way' } }, fairness: {} },
-  truncated: { network: { order: 'fifo' }, faults: { crash: { max: 1, nodes: ['p'] } }, fairness: {} },
 }
 
 /** A link is open only now and then, which is enough for strongly fair messages, unless they are lost meanwhile. */
@@ -155,8 +159,7 @@ const intermittent = fc
     fc.constantFrom('fifo', 'unordered'),
     fc.constantFrom<Omit<Setting, 'fairness'>>(
       settings.flaps,
-      { network: {}, faults: { crash: { ...settings.flaps.faults.crash!, losesMessages: undefined } } },
-      { network: {}, faults: { crash: { max: 'unbounded' as never, nodes: ['p'] } } },
+      { network: {}, faults: { crash: { ...settings.flaps.faults.crash!, losesMessages: true } } },
       { network: {}, faults: { crash: { ...settings.flaps.faults.crash!, midStep: true } } },
       { network: { unhandled: 'keep' }, faults: {} },
       { network: { unhandled: 'keep', loss: 'unbounded' }, faults: {} },

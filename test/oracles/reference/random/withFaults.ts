@@ -8,7 +8,11 @@ interface Spec {
 }
 
 /** Sets whether the crashes and the partitions of a protocol, if it has any, lose messages. */
-export function withLosses<S extends Spec>(spec: S, ofCrash: boolean | undefined, ofPartition: boolean | undefined): S {
+export function withLosses<S extends Pick<Spec, 'faults'>>(
+  spec: S,
+  ofCrash: boolean | undefined,
+  ofPartition: boolean | undefined,
+): S {
   const { crash, partition } = spec.faults
   const faults = {
     ...spec.faults,
