@@ -9,6 +9,20 @@ export const semantics = {
     trap: 'test/server/engine/semantics/traps/network.test.ts',
     test: 'equal messages both arrive',
   },
+  knownStepsStayWhole: {
+    file: 'server/engine/semantics/machine/localStep.ts',
+    replace: 'this.#savePoints.length > 1',
+    by: 'false',
+    trap: 'test/server/engine/semantics/traps/crashes.test.ts',
+    test: 'a crash may come between two syncs of a step whose code path is known',
+  },
+  messagesOvertakeSyncs: {
+    file: 'server/engine/semantics/environment/midStep.ts',
+    replace: 'onlyAtSyncs ? writes[0].sent : 0',
+    by: 'onlyAtSyncs ? sent.length : 0',
+    trap: 'test/server/engine/semantics/traps/crashes.test.ts',
+    test: 'by default, a crash may come between two syncs of a step, before its messages leave',
+  },
   allKeysAreDurable: {
     file: 'server/engine/semantics/locals/stepMaker.ts',
     replace: 'for (const key of this.nodes[node].durable) durable[key]',
