@@ -19,7 +19,7 @@ export const blame = {
   },
   blamesLossOfCrash: {
     file: 'server/engine/traces/blame/suspects.ts',
-    replace: "if ('byCrash' in action) return undefined",
+    replace: "if ('byCrash' in action || 'byPartition' in action) return undefined",
     by: "if ('byCrash' in action) return { step, at: 0, instead: [], dropped: [0, step] }",
     trap,
     test: 'a loss that follows from a crash is not blamed',

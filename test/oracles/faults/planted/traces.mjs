@@ -7,9 +7,9 @@ const diagramTest =
 /** @type {Record<string, import('../faults.mjs').Fault>} */
 export const traces = {
   spentBudgetIsFix: {
-    file: 'server/tools/replay/replayRun.ts',
-    replace: 'model = widened(declared, steps, false)',
-    by: 'model = declared',
+    file: 'server/tools/replay/regression.ts',
+    replace: 'protocol = widened(declared, steps, simulated)',
+    by: 'protocol = declared',
     trap: 'test/server/tools/replay/widened.slow.test.ts',
     test: 'a crash or a partition that the protocol does not declare is no fix, but still no step of a scenario',
   },

@@ -20,8 +20,11 @@ export function searchedLinks(protocol: Protocol, states: number, precision: Pre
   search.run(() => 0, 1)
   const found = search.findings.map(({ property }) => property)
   const liveness = new Liveness(search)
+  // A check would go on to look for a run to the first states beyond the bound.
+  const { violated, unjudged } = search.border.facts
+  const open = [...found, ...violated, ...unjudged]
   const ruledOut = propertiesOf(protocol).flatMap(([name, { demand }]) => {
-    if (!search.done || task.hasDoubtfulCuts || task.abandoned.has(name) || found.includes(name)) return []
+    if (!search.done || task.hasDoubtfulCuts || task.abandoned.has(name) || open.includes(name)) return []
     return !isOfPathsIn(model, name) || atOnce(pathVerdict(liveness, name, demand!, undefined)).verdict === 'holds'
       ? name
       : []
