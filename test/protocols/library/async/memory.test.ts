@@ -22,7 +22,7 @@ async function resultsOf(model: ReturnType<typeof serving>): Promise<string[]> {
     model.with({
       properties: ({ always, quiescent }) => ({
         results: always(({ api }) => api.every(({ context }) => found.add(String(context.result ?? context.error)))),
-        hangs: quiescent(({ api }) => api.every((node) => !node.matches('running') || found.add('hangs'))),
+        hangs: quiescent(({ api }) => api.every((node) => !node.matches('running') || Boolean(found.add('hangs')))),
       }),
     }),
     { threads: 1 },
