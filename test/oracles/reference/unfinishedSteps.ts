@@ -1,6 +1,6 @@
 /**
- * A crash between two syncs. A step whose syncs may leave what no crash before or after it leaves ends in stages: each
- * completes some writes, and then releases what the step has sent and emitted behind them.
+ * A crash between two syncs. A step ends in stages if its syncs may leave what no crash before or after it leaves, or
+ * follow a message. Each stage completes some writes, and then releases what the step has sent and emitted behind them.
  */
 import type { EventObject } from 'xstate'
 import type { NodeId } from '../../../protocols/model/index.js'
@@ -45,10 +45,11 @@ export function inStages(
     // Until something has left the node, a crash that leaves an old version is a crash before the step.
     return without(all, save.sent + save.observed > 0 ? [] : old)
   })
-  if (!splitsSteps || without(during.flat(), [...old, ...last]).length === 0) return undefined
-
   const leftFrom = (at: number) => without([...last, ...during.slice(at).flat()], [])
   const narrowing = [...saves.keys()].filter((at) => leftFrom(at).length > leftFrom(at + 1).length)
+  const hasNewVersion = without(during.flat(), [...old, ...last]).length > 0
+  if (!splitsSteps || !(hasNewVersion || narrowing.some((at) => saves[at]!.sent > 0))) return undefined
+
   const isTogether = (one: Save, other?: Save) => one.sent === other?.sent && one.observed === other.observed
   const ends = narrowing.filter((at, place) => !isTogether(saves[at]!, saves[narrowing[place + 1]!]))
   const parts = [-1, ...ends].map((at, place) => {

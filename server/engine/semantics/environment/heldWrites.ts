@@ -32,7 +32,7 @@ export const mayTakeBack = ({ savePoints }: LocalStep): boolean =>
 
 /**
  * @param rules `isAutomatic`: each macrostep ends as if with a `sync()`. `onlyAtSyncs`: writes are held back only if a
- *   crash among them may leave a version that no crash before or after the step leaves.
+ *   crash among them may leave a version that no crash before or after the step leaves, or if a message precedes them.
  * @param before the context before the step, and what a crash would have left then
  * @param end the context after the step
  */
@@ -45,7 +45,8 @@ export function writesOf<S extends Survivor>(
 ): Writes<S> {
   const old = before.survivors ?? [storage.of(before.context)]
   const whole = isAutomatic ? undefined : storage.after(old, before.context, synced, end)
-  if (!savePoints || (onlyAtSyncs && savePoints.length < (storage.torn ? 1 : 2)))
+  const followsMessage = ({ sent }: Pick<SavePoint, 'sent'>) => sent > 0
+  if (!savePoints || (onlyAtSyncs && savePoints.length < (storage.torn ? 1 : 2) && !savePoints.some(followsMessage)))
     return { survivors: whole, held: noWrites.held }
   const saves: (SavePoint & { readonly during: readonly S[] })[] = []
   let { context } = before
@@ -71,7 +72,7 @@ export function writesOf<S extends Survivor>(
       held.unshift({ sent, observed, survivors: stored(after) })
     after = united(after, during)
   }
-  if (onlyAtSyncs && after.every((each) => old.includes(each) || last.includes(each)))
+  if (onlyAtSyncs && !held.some(followsMessage) && after.every((each) => old.includes(each) || last.includes(each)))
     return { survivors: whole, held: noWrites.held }
   return { survivors: stored(after), held }
 }

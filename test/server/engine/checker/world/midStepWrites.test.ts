@@ -87,6 +87,20 @@ test('by default, a crash comes between two syncs, and the report names the opti
   assert.match(String(warnings), /write `midStep: false`/)
 })
 
+test('by default, a crash may come between a message and the sync of the next event in its step', async () => {
+  const model = saving({ go: [tell, next], next: [a, sync()] }, explicit, 'default')
+  assert.deepEqual(await outcomesOf(model), ['', '!', 'a', 'a!'])
+})
+
+test('by default, a step is split even if its code has run often without a need for that', async () => {
+  const count = assign({ c: ({ context }: Any) => context.c + 1 } as Any)
+  const copy = (key: string) => assign({ [key]: ({ context }: Any) => Number(context.c > 200) } as Any)
+  const model = saving({ go: [copy('a'), sync(), copy('b'), count, sync()] }, explicit, 'default').with({
+    inputs: { server: [{ event: { type: 'go' }, max: 202 }] },
+  } as Any) as Protocol
+  assert.equal((await check(torn(model), { reductions: 'none' })).verdict, 'violated')
+})
+
 test('by default, a step costs no states unless a crash could leave it half saved', async () => {
   const sizeOf = async (go: unknown[], midStep: false | 'default') =>
     (await check(saving({ go }, explicit, midStep), { complete: true, reductions: 'none' })).statistics.distinct
