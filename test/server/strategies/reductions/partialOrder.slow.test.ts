@@ -282,9 +282,10 @@ test('messages that a property or a bound looks at are not put off', async () =>
   // A mere number of messages excuses no run.
   assert.deepEqual(await verdicts(one), ['unknown', 'violated', 'holds'])
   const noSecond = (({ messages }: State) => messages[1] === undefined) as never
-  assert.deepEqual(await verdicts(noSecond), ['unknown', 'holds', 'holds'])
+  // These bounds are left by the step that violates the invariant.
+  assert.deepEqual(await verdicts(noSecond), ['unknown', 'violated', 'holds'])
   const inTurn = (({ client }: State) => client.filter((node) => node.matches('waiting')).length < 2) as never
-  assert.deepEqual(await verdicts(inTurn), ['unknown', 'holds', 'holds'])
+  assert.deepEqual(await verdicts(inTurn), ['unknown', 'violated', 'holds'])
   // Steps that the bound does not depend on are still postponed.
   const away = { ...declared, properties: { 'all are done': declared.properties['all are done']! } }
   const lax = { ...away, within: (({ client }: State) => !client[0]!.matches('done')) as never } as Protocol
