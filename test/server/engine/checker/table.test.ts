@@ -53,7 +53,10 @@ test('rows may have different properties, and a caveat gets a footnote', async (
   })
   const reports = await check([bounded, vacuous], { only: ['low', 'late'] })
   const text = textOf(reports)
-  assert.match(text, /Bounded.* +✓ holds within bounds \[\d\] +–\n +Vacuous.* +– +\? vacuous.* \[\d\]\n/)
+  assert.match(
+    text,
+    /Bounded.* +✓ holds within bounds \[\d\] +–\n +Vacuous.* +– +\? vacuous \[\d\] ← expected: holds\n/,
+  )
   assert.match(text, /\[\d\] only for epoch < 1/)
   assert.doesNotMatch(text, /^✓/)
   assert.equal(textOf(reports, 30).match(/^ {2}Bounded/gm)?.length, 2, 'columns that do not fit continue below')

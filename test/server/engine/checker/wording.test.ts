@@ -30,7 +30,7 @@ test('what lies behind a bound is unknown, and the bound is named', async () => 
     nodes: { counter: { machine: counter } },
     within: ({ counter: [{ context }] }) => context.count < 3,
     properties: ({ always, reachable, eventually }) => ({
-      small: always(({ counter: [{ context }] }) => context.count < 3),
+      small: always(({ counter: [{ context }] }) => context.count < 4),
       'two is reached': reachable(({ counter: [{ context }] }) => context.count === 2),
       'seven is reached': reachable(({ counter: [{ context }] }) => context.count === 7),
       'seven comes': eventually(({ counter: [{ context }] }) => context.count === 7),

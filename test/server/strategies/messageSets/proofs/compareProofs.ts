@@ -5,7 +5,7 @@ import { only } from '../../../../../server/engine/checker/attempts/attempt.js'
 import { declaredNames } from '../../../../../server/engine/properties/implied.js'
 import { directSearch } from '../../../../../server/engine/search/assemble.js'
 import { pairOf } from '../../../../../server/engine/search/index.js'
-import type { InnerNodeView, Model } from '../../../../../server/engine/semantics/index.js'
+import { type InnerNodeView, type Model, stepsFrom } from '../../../../../server/engine/semantics/index.js'
 import { checkProof } from '../../../../../server/strategies/messageSets/proofs/checker.js'
 import { Guesses } from '../../../../../server/strategies/messageSets/proofs/guesses.js'
 import { no, type Proof } from '../../../../../server/strategies/messageSets/proofs/proof.js'
@@ -101,7 +101,13 @@ export function compareProofs(declared: Protocol, states = max.states): Comparis
     const keyOf = (state: number) => pairOf(all, state).configuration.slice(0, model.nodes.length).join()
     const real = new Set(Array.from({ length: all.states.size }, (_, state) => keyOf(state)))
     for (const key of real) assert.ok(listed.admitted.has(key), 'a configuration is missed')
-    if (isExact && isComplete) assert.equal(listed.admitted.size, real.size, 'a configuration is invented')
+    for (let state = 0; isComplete && all.outside > 0 && state < all.states.size; state++)
+      for (const { configuration } of stepsFrom(all.successors, pairOf(all, state), () => true))
+        assert.ok(listed.admitted.has(configuration.slice(0, model.nodes.length).join()), 'a step out is missed')
+    const { nodes } = prover.tables!.recording
+    const isInside = (key: string) => key.split(',').every((local, node) => !nodes[node].outside.has(Number(local)))
+    const inside = [...listed.admitted].filter(isInside)
+    if (isExact && isComplete) assert.equal(inside.length, real.size, 'a configuration is invented')
     reached.push(isExact && isComplete ? 'same configurations' : 'no configuration missed')
     proofs.push(listed.proof)
   }
