@@ -30,14 +30,16 @@ const perProperty = 4
 
 /** Whether it is extensible, the number of its properties, these in their order, and then its items or its time. */
 export function shapeOf(object: object, keys = ownKeysOf(object)): Contents {
-  const properties = keys.flatMap((key) => {
+  // A loop, because every stretch of a check reads all cells twice, and `flatMap` is slow.
+  const shape: unknown[] = [Object.isExtensible(object), keys.length]
+  for (const key of keys) {
     const own = Object.getOwnPropertyDescriptor(object, key)!
     const kind = 'get' in own ? accessor : writable * Number(own.writable)
     const attributes = kind + enumerable * Number(own.enumerable) + configurable * Number(own.configurable)
-    return [key, attributes, own.get ?? own.value, own.set]
-  })
+    shape.push(key, attributes, own.get ?? own.value, own.set)
+  }
   const items = types.isDate(object) ? [object.getTime()] : itemsHeldBy(object)
-  return [Object.isExtensible(object), keys.length, ...properties, ...items]
+  return items.length > 0 ? shape.concat(items) : shape
 }
 
 /** @param shape result of {@link shapeOf} */
