@@ -170,7 +170,7 @@ test('another row may come between the search for a conflict and the entry into 
 })
 
 test('a connection starts with the settings of its options, or the report names them', async () => {
-  const { pg, postgresJs, twice } = await clientsOf()
+  const { db, pg, postgresJs, twice } = await clientsOf()
   const cases: [object, string][] = [
     [{ options: '-c default_transaction_isolation=repeatable\\ read' }, '40001 ok'],
     [{ connectionString: 'postgres:///shop?lock_timeout=5' }, '55P03 ok'],

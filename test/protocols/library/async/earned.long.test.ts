@@ -80,7 +80,7 @@ test('the line of a verdict names what the declaration keeps a handler from doin
   const twice = (db: Any) => db.go().then(db.go)
   const logging = (db: Any) => db.go().then(() => new Promise(() => Sentry.capture()).catch(() => {}))
   const timing = synchronous({ delta: 1, skew: 0 })
-  const crash = { max: 1, nodes: ['db'] }
+  const crash = { max: 1, nodes: ['db'] } as const
   const cases: [ReturnType<typeof serving>, object, string][] = [
     [serving(locking), { faults: { crash } }, 'unconnectedService'],
     [serving(counter), { nodes: { db: { input: () => oneOf({ n: 0 }, { n: 1 }) } } }, 'ignoredInput'],

@@ -234,7 +234,7 @@ longTest('a report names an approximation only if the check relies on it', async
   const crashOf = (role: 'store' | 'api') => ({ faults: { crash: { max: 1, nodes: [role] } } })
   const overlapping = using(db, ({ rows }) => Promise.all([rows.get(1), rows.get(2)]))
   const receiving = using(messageQueue({ messages: ['job'] }), async (queue) => (await queue.receive()).body)
-  const restarting = readAfter(10).with({ ...crashOf('store'), nodes: { store: { durable: ['values'] } } })
+  const restarting = readAfter(10).with({ ...crashOf('store'), nodes: { store: { durable: ['values' as never] } } })
   const cases = [
     [using(db, increment(), 2).with({ network: connected, ...crashOf('api') }), ''],
     [using(db, increment('serializable')), ''],
