@@ -33,9 +33,10 @@ async function endsOf(model: Counting): Promise<string[]> {
   const report = await check(
     model.with({
       properties: ({ quiescent }) => ({
-        ends: quiescent(({ db, worker: [{ context }] }) =>
-          Boolean(ends.add(`${db[0].context.count} ${context.error ?? context.result}`)),
-        ),
+        ends: quiescent(({ db, worker: [{ context }] }) => {
+          ends.add(`${db[0].context.count} ${context.error ?? context.result}`)
+          return true
+        }),
       }),
     }),
   )

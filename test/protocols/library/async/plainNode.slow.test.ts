@@ -120,7 +120,10 @@ longTest('a check finds exactly the outcomes of plain Node.js', async () => {
         name: 'Random',
         nodes: { db: { machine: db }, node: { machine: machineOf(run) } },
         properties: ({ quiescent }) => ({
-          ends: quiescent(({ node: [{ context }] }) => Boolean(found.add(`${context.result} ${context.error}`))),
+          ends: quiescent(({ node: [{ context }] }) => {
+            found.add(`${context.result} ${context.error}`)
+            return true
+          }),
         }),
       }),
     )
@@ -183,7 +186,8 @@ scaledTest('runs that share memory have exactly the results and the hangs of pla
           views: always(({ node: [{ context }] }) => {
             const { result, runs } = context
             const goesOn = runs.length === 0 || runs.some(({ open }) => open.length > 0)
-            return Boolean(found.add(`${result} ${goesOn || `${runs.length} hang`}`))
+            found.add(`${result} ${goesOn || `${runs.length} hang`}`)
+            return true
           }),
         }),
       }),

@@ -112,7 +112,12 @@ test('a crash may take back an uncommitted number, or skip one, but repeats no c
         nodes: { db: { machine: db }, log: { machine: log }, api: { machine: api } },
         network: connected,
         faults: { crash: { max: 1, nodes: ['db'] } },
-        properties: ({ always }) => ({ any: always(({ log }) => Boolean(seen.add(log[0].context.ids.join('')))) }),
+        properties: ({ always }) => ({
+          any: always(({ log }) => {
+            seen.add(log[0].context.ids.join(''))
+            return true
+          }),
+        }),
       }),
     )
     return [...seen].filter(({ length }) => length === 2).sort()

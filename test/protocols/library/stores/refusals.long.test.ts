@@ -31,7 +31,12 @@ async function outcomeOf(store: AnyStore, use: Use): Promise<{ result: unknown; 
   const results = new Set<unknown>()
   const { assumed = [] } = await check(
     catching(store, use).with({
-      properties: ({ quiescent }) => ({ ends: quiescent(({ api }) => Boolean(results.add(api[0].context.result))) }),
+      properties: ({ quiescent }) => ({
+        ends: quiescent(({ api }) => {
+          results.add(api[0].context.result)
+          return true
+        }),
+      }),
     }),
   )
   assert.equal(results.size, 1)
