@@ -8,7 +8,7 @@ import { propertyError } from '../../../protocols/model/refusal.js'
 import { isOneList } from '../../../protocols/model/roles/oneOf.js'
 import { nearest } from '../../../protocols/model/validation/nearest.js'
 import type { CheckReport } from '../../common/wire/report.js'
-import { outsideWritesOf } from '../../engine/code/effects/reader.js'
+import { outsideWritesOf, readsOf } from '../../engine/code/effects/reader.js'
 import type { AnyFunction } from '../../engine/code/functions.js'
 import { consultedBy, stateNodes } from '../../engine/confinement/index.js'
 import { type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
@@ -92,8 +92,12 @@ const codeOf = (property: KnownProperty): AnyFunction[] =>
 function sharedMemory(property: KnownProperty, protocol: Protocol): string | undefined {
   const writes = codeOf(property).flatMap((each) => [...outsideWritesOf(each)])
   if (writes.length === 0) return undefined
-  const { state } = consultedBy(propertiesOf(protocol).flatMap(([, each]) => codeOf(each)))
-  const variable = writes.map((write) => state.get(write)).find(Boolean)
+  const readers = propertiesOf(protocol).flatMap(([, each]) => codeOf(each))
+  const { state } = consultedBy(readers)
+  // An object may have a counter beside the fields that are read.
+  const { noticed, passed } = readsOf(readers)
+  const isNoticed = writes.some((write) => noticed.has(write) || passed.has(write as object))
+  const variable = isNoticed ? writes.map((write) => state.get(write)).find(Boolean) : undefined
   return (
     variable &&
     `changes \`${variable}\`, which all runs share: a check calls it for their states in no particular order. Keep the history in a node's context, or in a monitor.`

@@ -9,6 +9,7 @@ import { protocol, synchronous } from '../../../../protocols/model/index.js'
 import { warningsOf } from '../../../../server/common/wire/text/smallPrint.js'
 import { check } from '../../../../server/engine/checker/index.js'
 import { longTest, test } from '../../../effort.js'
+import type { AnyView } from '../../../oracles/reference/view.js'
 import { invoking, isUp, lineOf, machine, pay, untriedIn } from './shop.js'
 
 test('a machine that nothing starts gets a warning', async () => {
@@ -122,4 +123,16 @@ test('a collection that is more than its items, gets no tick, and a predicate th
     return buyer[0].up
   })
   assert.match(logging, /^✓/)
+  const meter = { calls: 0, isOn: true }
+  const counting = await lineOf(({ buyer }) => {
+    meter.calls++
+    return buyer[0].up === meter.isOn
+  })
+  assert.match(counting, /^✓/)
+  const first: { value?: unknown } = {}
+  const latching = ({ buyer }: AnyView) => {
+    first.value ??= buyer[0].value
+    return first.value !== 'paid'
+  }
+  await assert.rejects(lineOf(latching), /changes `first`/)
 })

@@ -159,17 +159,25 @@ test('a bound on both sides of the number of messages excuses no run that has mo
   withinBound(busy as unknown as Protocol, report)
 })
 
-test('a `within` that reads a message anywhere, or demands messages, is neither left nor proved needless', async () => {
+test('a `within` that reads a message anywhere is neither left nor proved needless', async () => {
   const bounds: Within[] = [
     ({ messages }) => messages.filter(({ to }) => to === 'follower1').length <= 3,
     ({ messages, follower }) => messages.length <= 3 && (follower[0].context.late !== 2 || messages.every(Boolean)),
-    ({ messages, follower }) => messages.length <= 3 && (follower[0].context.late < 3 || messages.length > 1),
   ]
   for (const within of bounds) {
     const { verdict, anyMessages, text } = (await check(beats.with({ within }))).properties.few
     assert.deepEqual([verdict, anyMessages], ['holds', undefined])
     assert.match(text, /was tried and not decided/)
   }
+})
+
+test('a run with more messages may end in a state that `within` excludes for another reason', async () => {
+  const demanding = beats.with({
+    within: ({ messages, follower }) => messages.length <= 3 && (follower[0].context.late < 3 || messages.length > 1),
+  })
+  const report = await check(demanding)
+  assert.deepEqual([report.verdict, report.properties.few.anyMessages], ['violated', true])
+  withinBound(demanding as unknown as Protocol, report)
 })
 
 test('a verdict says why no proof for any number of messages was tried', async () => {

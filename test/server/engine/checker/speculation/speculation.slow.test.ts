@@ -62,7 +62,9 @@ for (const way of ways) {
 
   test(`a property that ${way} beyond the bound is not violated there`, async () => {
     // After a timeout, the other states beyond the bound are not judged.
-    assert.equal((await checkTrapped(way, counter)).verdict, way === 'loops' ? 'unknown' : 'holds')
+    const { safe, small } = (await checkTrapped(way, counter)).properties
+    assert.equal(safe.verdict, way === 'loops' ? 'unknown' : 'holds')
+    assert.notEqual(small.verdict, 'holds')
   })
 
   test(`a check keeps the dates if a machine ${way} at other ones`, async () => {
