@@ -68,7 +68,7 @@ export type ModelAssumption =
   | { kind: 'setting'; text: string }
 
 /** The default `max` of a spawned actor has truncated runs. */
-interface DefaultChildBound {
+export interface DefaultChildBound {
   readonly kind: 'defaultChildBound'
   readonly role: string
   readonly name: string

@@ -4,6 +4,7 @@ import { assign, createMachine, fromCallback, fromPromise, sendParent, setup } f
 import { type Protocol, protocol } from '../../../../../protocols/model/index.js'
 import { reportText } from '../../../../../server/common/text/index.js'
 import { plainLayout } from '../../../../../server/common/text/style.js'
+import type { CheckReport } from '../../../../../server/common/wire/report.js'
 import { check } from '../../../../../server/engine/checker/index.js'
 import { frontier } from '../../../../../server/features/frontier/frontier.js'
 import { simulate } from '../../../../../server/tools/simulator/index.js'
@@ -58,7 +59,7 @@ longTest('a state with too many children is outside the bound, and the verdicts 
 
 test('the default bound on children gives no holds, and the advised one does', async () => {
   const properties = ({ always }) => ({ few: always(({ pool: [{ context }] }) => context.jobs < 100) })
-  const checked = (actors: object) =>
+  const checked = (actors: object): Promise<CheckReport> =>
     check(
       protocol({
         name: 'pool',
