@@ -21,7 +21,11 @@ export function using<Contents, Client>(
   count = 1,
   options?: HandlerOptions,
 ) {
-  const machine = fromAsync({ store }, ({ store }, _, node) => run(store, node), { atStart: true, ...options })
+  const machine = fromAsync({ store }, ({ store }, _, node) => run(store, node), {
+    atStart: true,
+    failures: { max: 0 },
+    ...options,
+  })
   return protocol({
     name: 'Store',
     nodes: { store: { machine: store as unknown as typeof db }, api: { machine, count } },
