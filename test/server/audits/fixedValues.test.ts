@@ -4,6 +4,8 @@ import { test } from 'node:test'
 import { type AnyStateMachine, assign, createMachine, fromCallback, fromPromise } from 'xstate'
 import { check, protocol } from '../../../server/api.js'
 
+declare const window: unknown
+
 // biome-ignore lint/suspicious/noExplicitAny: the machines of these tests have all kinds of contexts
 type Any = any
 
