@@ -105,8 +105,8 @@ export class Inspector {
     }
     for (const call of nodesIn(tree, 'FuncCall')) this.#call(call, usage, seen)
     usage.picksByOrder ||=
-      ['limitCount', 'limitOffset', 'distinctClause', 'over', 'JsonArrayAgg'].some(
-        (key) => nodesIn(tree, key).length > 0,
+      ['limitCount', 'limitOffset', 'distinctClause', 'over', 'JsonArrayAgg'].some((key) =>
+        nodesIn(tree, key).some(Boolean),
       ) || nodesIn(tree, 'SubLink').some(({ subLinkType }) => subLinkType === 'ARRAY_SUBLINK')
     usage.isTimed ||=
       nodesIn(tree, 'SQLValueFunction').some(({ op }) => /TIME|DATE/.test(op)) ||

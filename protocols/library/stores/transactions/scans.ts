@@ -15,7 +15,9 @@ export function runScan(step: Step, scan: Scan): void {
   if (Number(offset) < 0) raise('2201X', 'OFFSET must not be negative')
   // With an index, PostgreSQL never reads the rows behind the limit.
   const needed = scan.isOrdered && limit ? Number(limit) + Number(offset ?? 0) : undefined
-  if (!run.progress.targets) step.note({ targets: step.evaluate(scan.candidates, { limit: needed, isOnce: true }) })
+  // A subquery that picks rows runs again for each row that it has found, and must then pick the same.
+  const isOnce = !scan.single.picksByOrder
+  if (!run.progress.targets) step.note({ targets: step.evaluate(scan.candidates, { limit: needed, isOnce }) })
   while (run.progress.targets?.length && run.progress.output.length !== Number(limit ?? -1)) {
     step.act()
     const [target, ...targets] =

@@ -53,7 +53,7 @@ interface Given {
   /** The number of its rows that a scan needs, unless it skips some. */
   readonly limit?: number
   /** Set if the statement evaluates the query only once, so that it may get the rows in any order. */
-  readonly isOnce?: true
+  readonly isOnce?: boolean
 }
 
 export class Step implements Resources {

@@ -194,13 +194,16 @@ test('a query gets its rows in every order that ORDER BY allows', async () => {
   assert.deepEqual(await idsOf('select id from job order by claims limit 1'), ['1', '2'])
   assert.deepEqual(await idsOf('select id from job order by claims limit 1 for update'), ['1', '2'])
   assert.deepEqual(await idsOf('select id from job order by claims, id limit 1'), ['1'])
-  assert.deepEqual(await idsOf('update job set claims = 1 where id = (select id from job limit 1) returning id'), [
-    '1',
-    '2',
-  ])
-  const inserting = running(db, () => one('insert into job (claims) select id from job limit 1 returning id'))
+  assert.deepEqual(
+    await idsOf('update job set claims = 1 where id = (select id from job limit 1 for update) returning id'),
+    ['1', '2'],
+  )
   const properties = ({ always }: Client) => ({ few: always(({ db }: Client) => db[0].context.tables.job.length < 4) })
-  assert.equal((await check(inserting.with({ properties } as never))).verdict, 'unknown')
+  for (const text of [
+    'insert into job (claims) select id from job limit 1',
+    'update job set claims = 1 where id = (select id from job limit 1)',
+  ])
+    assert.equal((await check(running(db, () => one(text)).with({ properties } as never))).verdict, 'unknown', text)
 })
 
 longTest('names keep their case in all parts of a statement', async () => {
