@@ -9,7 +9,7 @@ import { protocolSpec } from './random/drawProtocols.js'
 import { kinds, type PropertySpec, readsMessages } from './random/properties.js'
 import { type ProtocolSpec, propertyName, protocolOf } from './random/protocols.js'
 import { boundsMessages } from './random/within.js'
-import { assertNothingHidden, checked, type Law, pick } from './support/law.js'
+import { assertNothingHidden, checked, isOpenQuestion, type Law, pick } from './support/law.js'
 import { aimedAt, loopFinders, watched } from './support/probes.js'
 
 const maxStates = 60
@@ -90,8 +90,10 @@ export const lessBehaviour: Law = {
       .flatMap((each, index) => (isOwed(each) ? propertyName(each, index) : []))
       .filter((name) => first.properties[name]!.verdict === 'holds')
     for (const name of owed) {
-      const { verdict, text } = second.properties[name]!
-      assert.equal(verdict, 'holds', `"${name}" holds, but is ${verdict} with ${change}: ${text}`)
+      const { verdict, text, hints = [], untested = [] } = second.properties[name]!
+      // The proof is there. But a looser model cannot show that a premise occurs, and the limit has left that open.
+      const isProved = hints.some(({ kind }) => kind === 'untried') && untested.some(isOpenQuestion)
+      assert.ok(verdict === 'holds' || isProved, `"${name}" holds, but is ${verdict} with ${change}: ${text}`)
     }
     return owed.length > 0 ? change : undefined
   },

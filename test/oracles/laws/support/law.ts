@@ -107,7 +107,7 @@ export function assertSameVerdicts(first: CheckReport, second: CheckReport, chan
 }
 
 /** Like `unknown`, these say that a limit has left a question open. A stronger search may answer it. */
-const isOpenQuestion = ({ kind }: Untested) => ['openPremise', 'openTrap', 'openLivingKeys'].includes(kind)
+export const isOpenQuestion = ({ kind }: Untested) => ['openPremise', 'openTrap', 'openLivingKeys'].includes(kind)
 
 /**
  * Asserts that a search gives no tick that the plain search withholds. If it has answered an open question, a far larger
