@@ -219,13 +219,23 @@ export const rule = <State extends object, Event extends { type: string }>(
   initial: State,
   next: (state: State, event: Emitted<Event>) => State | string,
 ): AnyStateMachine =>
-  setup({ types: { context: {} as { seen: object | string } } }).createMachine({
+  setup({
+    types: { context: {} as { seen: object | string } },
+    guards: { isKept: ({ context, event }) => typeof next(context.seen as State, event as never) !== 'string' },
+    actions: { see: assign({ seen: ({ context, event }) => next(context.seen as State, event as never) }) },
+  }).createMachine({
     context: { seen: initial },
     initial: 'kept',
     states: {
+      // With a transition straight to `broken`, a search that emits nothing is not vacuous. `reaches` judges that, and
+      // first gives slow machines more timeouts.
       kept: {
-        on: { '*': { actions: assign({ seen: ({ context, event }) => next(context.seen as State, event as never) }) } },
-        always: { guard: ({ context }) => typeof context.seen === 'string', target: 'broken' },
+        on: {
+          '*': [
+            { guard: 'isKept', actions: 'see' },
+            { target: 'broken', actions: 'see' },
+          ],
+        },
       },
       broken: { type: 'final', tags: 'violation' },
     },
