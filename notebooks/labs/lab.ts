@@ -12,13 +12,18 @@ import {
 } from 'protocol-notebook'
 import { type AnyStateMachine, assign, createMachine, setup } from 'xstate'
 
-/** A check or a simulation. It returns true if the machines have passed it. */
-type Trial = () => Promise<boolean>
+/** A check or a simulation. It returns true if the machines have passed it, and `vacuous` if it has tested nothing. */
+type Trial = () => Promise<boolean | 'vacuous'>
 
-/** Runs trials until one fails, so that a stage shows one counterexample at a time. */
+/** Runs trials until one fails, so that a stage shows one counterexample at a time. A vacuous one has none to show. */
 export async function stage(...trials: Trial[]): Promise<string> {
-  for (const trial of trials) if (!(await trial())) return 'Not passed yet.'
-  return 'Passed.'
+  let isVacuous = false
+  for (const trial of trials) {
+    const outcome = await trial()
+    if (!outcome) return 'Not passed yet.'
+    isVacuous ||= outcome === 'vacuous'
+  }
+  return isVacuous ? 'Not passed yet.' : 'Passed.'
 }
 
 // biome-ignore lint/suspicious/noExplicitAny: each lab has roles of its own
@@ -40,15 +45,18 @@ const fewStates = 100
 export const everyOrder =
   (protocol: Lab, { timeouts, reaches }: Search & { timeouts: number }): Trial =>
   async () => {
+    let passed: true | 'vacuous' = true
     for (let max = timeouts; ; max++) {
       const bounded = protocol.with({ name: protocol.name, timers: { '*': { max } } })
       const report = await search(awaiting(bounded, reaches), { states: mostStates })
-      if (!report.asExpected) return false
+      if (report.verdict !== 'holds') return false
+      if (!report.asExpected) passed = 'vacuous'
       const isReached = hasSeen(report, reaches)
-      if (isReached && max === timeouts) return true
+      if (isReached && max === timeouts) return passed
       // If no timer was held back, more timeouts change nothing.
       if (!isReached && !report.bounds) throw nothingHappens(protocol, reaches)
-      if (isReached || report.statistics.distinct > fewStates) return hunt(protocol, { states: 5000, reaches })()
+      if (isReached || report.statistics.distinct > fewStates)
+        return (await hunt(protocol, { states: 5000, reaches })()) && passed
     }
   }
 
