@@ -97,7 +97,7 @@ const bundles = [
   },
   { file: 'renderer.js', entry: 'notebooks/renderer/index.tsx', options: browser, names: 'short' },
   { file: 'whole-renderer.js', entry: 'notebooks/renderer/index.tsx', options: browser, names: 'short' },
-  ...'further checkTable chart plots scenes stage explore explore/map trace/comparison trace/options trace/schedule'
+  ...'further checkTable chart plots scenes stage explore explore/map trace/comparison trace/options trace/schedule trace/steps'
     .split(' ')
     .map((folder) => ({
       file: `${basename(folder)}.js`,

@@ -10,7 +10,7 @@
  * each client the completed operations, each with its result and with the last operation that every other client had
  * completed when it began. The product's `linearizable(spec)` stores less: the set of ways in which the operations may
  * have taken effect, so that histories with the same future are equal. So the models also have `wholeHistory`, a
- * monitor without violations whose state is the tester's. The state of `linearizable` is a function of it, and adds no
+ * monitor whose state is the tester's, and which rejects only a response without an invocation. The state of `linearizable` is a function of it, and adds no
  * states.
  */
 import { assign, setup } from 'xstate'
@@ -103,6 +103,8 @@ const wholeHistory = setup({
   },
 }).createMachine({
   context: { history: {} },
+  initial: 'wellFormed',
+  states: { wellFormed: {}, malformed: { tags: 'violation' } },
   on: {
     invoke: {
       actions: assign({
@@ -113,14 +115,17 @@ const wholeHistory = setup({
         },
       }),
     },
-    respond: {
-      actions: assign({
-        history: ({ context: { history }, event: { from, result } }) => {
-          const { completed, inFlight } = history[from]
-          return { ...history, [from]: { completed: inFlight ? [...completed, { ...inFlight, result }] : completed } }
-        },
-      }),
-    },
+    respond: [
+      { guard: ({ context, event }) => !context.history[event.from]?.inFlight, target: '.malformed' },
+      {
+        actions: assign({
+          history: ({ context: { history }, event: { from, result } }) => {
+            const { completed, inFlight } = history[from]
+            return { ...history, [from]: { completed: inFlight ? [...completed, { ...inFlight, result }] : completed } }
+          },
+        }),
+      },
+    ],
   },
 })
 

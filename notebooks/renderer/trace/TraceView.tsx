@@ -25,7 +25,6 @@ import { clockText } from './reading/causality.js'
 import { Screen } from './Screen.js'
 import { StepPanel } from './step/StepPanel.js'
 import { stepSubjects } from './tables/stepSubjects.js'
-import { TraceTable } from './tables/TraceTable.js'
 import { type Showing, type ShownRun, useShownRun } from './useShownRun.js'
 import { useViewer, type Viewer } from './useViewer.js'
 
@@ -66,6 +65,7 @@ type ViewedProps = Props & { readonly showing: Showing }
 const sideBySide = { widthPx: 1000, gapPx: 20 }
 
 const loadOptions = () => import('./options/entry.js')
+const loadSteps = () => import('./steps/entry.js')
 const loadStage = () => import('../stage/entry.js')
 
 /** If the code for schedules cannot be loaded, the trace is drawn like any other. */
@@ -147,7 +147,7 @@ function Viewed(props: ViewedProps & { readonly scheduleOf?: (trace: Trace) => S
         lead={<TraceButtons {...{ protocol, viewer, isStaged }} toggleStage={staged ? undefined : toggleStage} />}
         subjects={{
           ...(!compared && stepSubjects(viewer, charted)),
-          [l10n.t('Steps')]: <TraceTable trace={trace} />,
+          [l10n.t('Steps')]: <Lazy load={loadSteps} value={trace} />,
           [l10n.t('Options')]: (
             <Lazy load={loadOptions} value={{ protocol, viewer, compared: other, onCompare: setOther }} />
           ),

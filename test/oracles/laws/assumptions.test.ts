@@ -158,7 +158,7 @@ test('a search that ends early records what its trace uses, whichever steps came
 })
 
 test('the skipped actions of a monitor and of an abstract machine are recorded', async () => {
-  const machine = createMachine({ initial: 'on', states: { on: { entry: upload } } })
+  const machine = createMachine({ initial: 'on', states: { on: { entry: upload }, bad: { tags: 'violation' } } })
   const model = protocol({
     name: 'Watched',
     nodes: { p: { machine: createMachine({}) } },

@@ -135,6 +135,7 @@ async function walkByTab() {
       await page.getByRole('tabpanel', { name: title, exact: true }).waitFor()
       assert.equal(await page.locator(':focus').textContent(), title)
       assert.equal(await page.getByRole('tabpanel').count(), 1)
+      if (title === 'Steps') await page.getByRole('tabpanel').getByRole('table').waitFor()
       if (title === 'Statechart') await page.locator('.pn-chartroom').waitFor()
       for (const control of await tabThrough(page, `${name}, ${title}`)) controls.add(control)
     }

@@ -26,7 +26,7 @@ const faults: readonly (readonly [options: unknown, message: string])[] = [
   ],
   [{ checkpoint: { file: 'lamp', evry: 5 } }, 'checkpoint.evry is unknown; did you mean every?'],
   [{ only: ['shine'] }, 'only[0] is "shine", which is not a property; did you mean shines?'],
-  [{ expect: { shines: 'hold' } }, 'expect.shines is "hold"; it must be holds, violated or unknown.'],
+  [{ expect: { shines: 'hold' } }, 'expect.shines is "hold"; it must be holds, violated, unknown or vacuous.'],
   [{ expect: { shine: 'holds' } }, 'expect.shine is not a property; did you mean shines?'],
 ]
 

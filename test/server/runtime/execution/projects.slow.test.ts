@@ -488,14 +488,17 @@ void Promise.reject(new Error('No server.'))`,
   assert.match(printed, /> holds/)
 })
 
-longTest('a verdict that depends on a test for the browser is unknown, until the cell defines the global', async (context) => {
-  const above = "const isBrowser = typeof window !== 'undefined' && typeof process === 'object'"
-  const knock = "knock: { guard: () => isBrowser && !window.localStorage.getItem('lock'), target: 'open' }"
-  const files = { 'door.ts': doorWith(above, knock), 'copy.ts': doorWith(above, knock) }
-  const cured = checking('knock', 'Object.assign(globalThis, { window: globalThis })').replace('./door', './copy')
-  const { printed } = await run(context, files, checking('knock'), cured)
-  assert.match(printed, /> unknown noBrowser:window\n.*> violated$/ms)
-})
+longTest(
+  'a verdict that depends on a test for the browser is unknown, until the cell defines the global',
+  async (context) => {
+    const above = "const isBrowser = typeof window !== 'undefined' && typeof process === 'object'"
+    const knock = "knock: { guard: () => isBrowser && !window.localStorage.getItem('lock'), target: 'open' }"
+    const files = { 'door.ts': doorWith(above, knock), 'copy.ts': doorWith(above, knock) }
+    const cured = checking('knock', 'Object.assign(globalThis, { window: globalThis })').replace('./door', './copy')
+    const { printed } = await run(context, files, checking('knock'), cured)
+    assert.match(printed, /> unknown noBrowser:window\n.*> violated$/ms)
+  },
+)
 
 longTest('a test for the browser is also stated if it is in a package or a cell, or uses an alias', async (context) => {
   const files = {

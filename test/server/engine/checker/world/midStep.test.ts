@@ -50,7 +50,7 @@ test('who tells everybody at once is a reliable broadcast only if nobody crashes
     [whole.properties['all hear it, or none'].verdict, whole.properties['all hear it'].verdict],
     ['holds', 'holds'],
   )
-  assert.ok(whole.assumptions.some((text) => text.includes('a step sends all its messages or none')))
+  assert.ok(whole.assumptions.some((text) => text.includes('a crash comes only between steps')))
   const broken = await check(telling(true), { expect: { 'all hear it, or none': 'violated' } })
   const { verdict, trace } = broken.properties['all hear it, or none']
   assert.equal(verdict, 'violated')
