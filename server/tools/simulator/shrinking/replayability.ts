@@ -17,6 +17,9 @@ export function replayabilityOf(declared: Protocol, trace: Trace, actions: reado
     Object.values(nodesAfter(trace, trace.steps.length)).some(({ up, absent }) => !up && !absent)
   // The checker's shorter run may be a loop, which is fair only because its model lacks the inputs that the run did not get.
   if (trace.part || trace.loop !== undefined || endsWithRestartLeft || !events.every(isPlain)) return 'unreplayable'
+  // Steps without ticks are replayed without a timing, so machines and properties would find no clock.
+  const hasClocks = declared.timing.kind !== 'asynchronous' && declared.timing.skew !== undefined
+  if (hasClocks && !trace.steps.some(({ action }) => action.type === 'tick')) return 'unreplayable'
   const guarded = inputsOf(declared).flatMap(({ when, event }) => (when ? event.type : []))
   const isExact = declared.timing.kind === 'asynchronous' && !events.some(({ type }) => guarded.includes(type))
   return isExact ? 'replayable' : 'approximate'
