@@ -1,6 +1,7 @@
 /** What one property asks for, and never meets in a search. */
 import type { AnyStateMachine } from 'xstate'
 import { otherNames } from '../../../protocols/model/fairness.js'
+import { ProtocolError } from '../../../protocols/model/index.js'
 import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
 import { distinctBy } from '../../common/wire/collections.js'
 import { unlessThrown } from '../../common/wire/errors.js'
@@ -97,8 +98,10 @@ function isOrderOfStartsSeen(name: string, { model: { observers }, successors }:
   }
   const observedAt = (start: number) => successors.initialise(start).flatMap(({ observations }) => observations || [])
   const all = pure(() => distinctBy(successors.starts.map(observedAt)))
-  // The monitor may fail in an order that it does not expect.
-  return all.some((starts) => starts.length > 1 && (unlessThrown(() => pure(() => isSeenIn(starts))) ?? true))
+  // The monitor may fail in an order that it does not expect. Keys that come in a new order restart the search.
+  return all.some(
+    (starts) => starts.length > 1 && (unlessThrown(() => pure(() => isSeenIn(starts)), ProtocolError) ?? true),
+  )
 }
 
 function ofMonitor(name: string, monitor: AnyStateMachine, search: Search): Untested[] {

@@ -61,7 +61,7 @@ function inside(object: object, { path, copies }: Walk, make: () => object): obj
   const made = make()
   path.pop()
   // The model shares a frozen object among all that equal it.
-  if (!Object.isFrozen(object)) copies?.set(object, made)
+  if (copies && !ignoringOrders(() => Object.isFrozen(object))) copies.set(object, made)
   return made
 }
 

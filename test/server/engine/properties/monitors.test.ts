@@ -61,6 +61,9 @@ const oneAtATime = createMachine({
   },
 })
 
+/** For a monitor that only remembers. One without a violating state is refused. */
+const neverViolated = { initial: 'watching', states: { watching: {}, violated: { tags: 'violation' } } }
+
 const locked = (careful: boolean, watcher: AnyStateMachine = oneAtATime) => {
   const { client, server } = lock(careful)
   return protocol({
@@ -121,6 +124,7 @@ test('a monitor in a violating state is not left, though its machine could', asy
 
 test('states that differ in a monitor only are different, and a monitor left out costs none', async () => {
   const remembering = createMachine({
+    ...neverViolated,
     context: { first: '' },
     on: {
       entered: {
@@ -146,6 +150,7 @@ test('a decided property keeps moving its monitor, so the counts are the same wh
     inputs: { client: [{ event: { type: 'go' as const }, max: 2 }] },
   }
   const early = createMachine({
+    ...neverViolated,
     context: { n: 0 },
     on: { entered: { actions: assign({ n: ({ context }) => (context.n as number) + 1 }) } },
   })
@@ -206,7 +211,7 @@ test('what a monitor never saw is told', async () => {
       true,
       createMachine({
         initial: 'a',
-        states: { a: { on: { enterred: 'b', left: 'c' } }, b: { on: { left: 'c' } }, c: {} },
+        states: { a: { on: { enterred: 'b', left: 'c' } }, b: { on: { left: 'c' } }, c: {}, d: { tags: 'violation' } },
       }),
     ),
   )

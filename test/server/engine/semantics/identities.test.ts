@@ -216,6 +216,9 @@ const printing = (guard: (args: Any) => boolean, max: number, jobAt = (_place: n
   })
   const machine = createMachine({
     context: { queue: [], newest: null, isSo: false },
+    // With a violating state, it can also serve as a monitor.
+    initial: 'working',
+    states: { working: {}, jammed: { tags: 'violation' } },
     on: { print: { actions: print }, look: { guard, actions: assign({ isSo: true }) } },
   } as Any)
   const printer = ['print', 'look'].map((type) => ({ event: { type }, max }))

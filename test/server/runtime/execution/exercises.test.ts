@@ -7,7 +7,7 @@ import { Recording } from './recording.js'
 const definitions = `import { createMachine } from 'xstate'
 import { check, protocol, simulate } from 'protocol-notebook'
 const lamp = (isSafe: boolean) =>
-  protocol({ name: 'Lamp', nodes: { lamp: { machine: createMachine({}) } }, properties: ({ always }) => ({ safe: always(() => isSafe) }) })`
+  protocol({ name: 'Lamp', nodes: { lamp: { machine: createMachine({ initial: 'on', states: { on: { after: { 1: isSafe ? 'off' : 'broken' } }, off: {}, broken: {} } }) } }, properties: ({ always }) => ({ safe: always(({ lamp }) => !lamp[0].matches('broken')) }) })`
 
 const exercise = (code: string): string => `// protocol-exercise\n${code}`
 

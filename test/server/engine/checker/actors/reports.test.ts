@@ -100,7 +100,9 @@ const job = createMachine({
 })
 const spare = createMachine({ initial: 'idle', states: { idle: {} } })
 const [price, stock] = [fromPromise(async () => 1), fromPromise(async () => 1)]
-const shop = setup({ actors: { price, stock, job, spare, socket: fromCallback(() => {}) } }).createMachine({
+const shop = setup({
+  actors: { price, stock, job, spare, socket: fromCallback(({ sendBack }) => sendBack({ type: 'closed' })) },
+}).createMachine({
   invoke: { src: 'socket' },
   on: { closed: '.closed', help: {} },
   initial: 'asking',
@@ -139,13 +141,15 @@ test('the report says what it assumes of actors', async () => {
   ])
 })
 
-test('a silent callback and an option without an actor are warned of', async () => {
-  const report = await check(shopWith({ prize: { hangs: true } }))
-  assert.equal(report.warnings?.length, 2)
-  assert.match(report.warnings[0], /options for "prize".* Did you mean "price"\?$/)
-  assert.match(report.warnings[1], /^shop waits for "closed", which.*socket: \{ sends: \[\{ type: 'closed' \}\]/)
+test('a silent callback and an option without an actor are named', async () => {
+  const checked = (actors: Parameters<typeof shopWith>[0]) =>
+    check(shopWith(actors).with({ properties: ({ noUnhandledError }) => ({ safe: noUnhandledError() }) }))
+  const kindsOf = ({ properties }: CheckReport) => properties.safe.untested?.map(({ kind }) => kind).sort()
+  const report = await checked({ prize: { hangs: true } })
+  assert.deepEqual(kindsOf(report), ['silentActor', 'unknownActor'])
+  assert.match(String(report.warnings), /options for "prize".* Did you mean "price"\?/)
   assert.match(reportText(report), /Warning: `actors` of shop/)
-  assert.equal((await check(shopWith({ socket: { sends: [{ type: 'closed' }] } }))).warnings, undefined)
+  assert.equal(kindsOf(await checked({ socket: { sends: [{ type: 'closed' }] } })), undefined)
 })
 
 test('coverage has the states of child machines, and the transitions of an invoke as they are written', async () => {

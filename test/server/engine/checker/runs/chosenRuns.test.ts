@@ -176,7 +176,7 @@ longTest('a check that is interrupted at its finding keeps it', async (context) 
       }),
     }),
   })
-  assertReal(checked, await check(checked, { signal: stop.signal, threads: 1 }))
+  assertReal(checked, await check(checked, { signal: AbortSignal.any([stop.signal]), threads: 1 }))
 })
 
 longTest('a cluster that is interrupted while it chooses keeps its findings', async (context) => {

@@ -66,9 +66,9 @@ const collectors: Record<string, () => [Plain, () => number]> = {
     return [({ context }) => emitter.emit('level', context.level), () => levels.size]
   },
   'an enqueued function': () => {
-    const levels = new Set<number>()
-    const action = enqueueActions(({ context, enqueue }) => enqueue(() => void levels.add(context.level)))
-    return [action as Plain, () => levels.size]
+    const enqueued = new Set<number>()
+    const action = enqueueActions(({ context, enqueue }) => enqueue(() => void enqueued.add(context.level)))
+    return [action as Plain, () => enqueued.size]
   },
 }
 

@@ -94,7 +94,9 @@ test('an interrupted check says how many states it has judged', async () => {
       if (user.every(({ context }) => context.page >= 3)) stop.abort()
       return true
     })
-  const report = await checkJob(slow, { done, interrupts }, { signal: stop.signal, reductions: 'none' })
+  // What a property does to its own controller is undone, so the check gets a signal that only follows it.
+  const signal = AbortSignal.any([stop.signal])
+  const report = await checkJob(slow, { done, interrupts }, { signal, reductions: 'none' })
   const { verdict, text, hints } = report.properties.done
   assert.deepEqual([verdict, hints?.[0].kind], ['unknown', 'partlyJudged'])
   assert.match(text, /^No violation was found in the first [\d,]+ of [\d,]+ states, and the others were not judged\.$/)
