@@ -16,7 +16,7 @@ testCases({
       'the assumption that nothing is lost stands in the verdict': {
         edits: [["nodes: ['server'] }", "nodes: ['server'], losesMessages: false }"]],
         code: 0,
-        output: /✓ “stored” holds.* Assumes .*crashes lose no messages/,
+        output: /✓ “stored” holds.* Assumes .*≤ 1 lossless crash/,
       },
     },
   },
@@ -28,7 +28,7 @@ testCases({
       'the assumption that nothing is lost stands in the verdict': {
         edits: [['{ max: 1 }', '{ max: 1, losesMessages: false }']],
         code: 0,
-        output: /✓ “stored” holds.* Assumes .*partitions lose no messages/,
+        output: /✓ “stored” holds.* Assumes .*≤ 1 lossless partition/,
       },
     },
   },

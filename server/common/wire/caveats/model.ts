@@ -1,6 +1,6 @@
 /** The wording and the effect of caveats about the declared model, and how it was searched. */
 
-import { isFault } from '../assumptions/kinds.js'
+import { type Assumption, isFault } from '../assumptions/kinds.js'
 import {
   atMost,
   attemptText,
@@ -32,6 +32,10 @@ const overlapTexts = {
   all: overlapping,
   'not of services': `${overlapping}, unless one end is a service`,
 }
+
+/** The adjective of a fault that has `losesMessages: false`. */
+const lossless = (all: readonly Assumption[], until: 'restart' | 'heal'): string =>
+  all.some((each) => each.kind === 'heldMessages' && each.until === until) ? 'lossless ' : ''
 
 const probed = '(tested on samples, not proved)'
 
@@ -67,7 +71,6 @@ export const modelCaveats: Rows<ModelAssumption, ModelUntested> = {
       until === 'restart'
         ? 'a crash loses no message: those to a crashed node wait for its restart (`losesMessages: false`)'
         : 'a partition loses no message: those on a cut link wait until it heals (`losesMessages: false`)',
-    brief: ({ until }) => `${until === 'restart' ? 'crashes' : 'partitions'} lose no messages`,
   },
   within: { text: () => 'only states that `within` allows' },
   messageBound: {
@@ -85,9 +88,13 @@ export const modelCaveats: Rows<ModelAssumption, ModelUntested> = {
   },
   crash: {
     text: (crash) => `at most ${crashesText(crash)}`,
-    brief: ({ max, nodes, restart }) => `${upTo(max, restart ? 'crash' : 'permanent crash')}${briefTargets(nodes)}`,
+    brief: ({ max, nodes, restart }, all) =>
+      `${upTo(max, `${lossless(all, 'restart')}${restart ? 'crash' : 'permanent crash'}`)}${briefTargets(nodes)}`,
   },
-  unboundedCrashes: { text: unboundedCrashesText, brief: unboundedCrashesText },
+  unboundedCrashes: {
+    text: unboundedCrashesText,
+    brief: (crashes, all) => unboundedCrashesText(crashes).replace('crashes', `${lossless(all, 'restart')}crashes`),
+  },
   maxDown: { text: ({ max }) => `${atMost(max, 'node')} down at once`, brief: ({ max }) => `≤ ${max} down at once` },
   breaks: { text: ({ max }) => atMost(max, 'broken connection'), brief: ({ max }) => upTo(max, 'broken connection') },
   connections: {
@@ -101,7 +108,7 @@ export const modelCaveats: Rows<ModelAssumption, ModelUntested> = {
   },
   partition: {
     text: (cut) => `at most ${partitionsText(cut)}`,
-    brief: ({ max, nodes }) => `${upTo(max, 'partition')}${briefTargets(nodes)}`,
+    brief: ({ max, nodes }, all) => `${upTo(max, `${lossless(all, 'heal')}partition`)}${briefTargets(nodes)}`,
   },
   byzantine: {
     text: ({ nodes, types, max }) =>
