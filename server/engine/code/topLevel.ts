@@ -1,5 +1,5 @@
 /** Follows a value through top-level code, which has run before any check could replace its source. */
-import { parseExpressionAt } from 'acorn'
+import { parse, parseExpressionAt } from 'acorn'
 import { unlessThrown } from '../../common/wire/errors.js'
 import { calleeName } from './decisions.js'
 import { type AnyNode, descendantsOf, nameOf, namesOf, operandsOf, targetsOf, textOf } from './syntax.js'
@@ -13,9 +13,9 @@ export interface Spread {
 
 /** @param texts of cells and files, as a kernel runs them. Calls of their own functions are followed. */
 export function spreadOf(texts: readonly string[], isSource: (node: AnyNode, parent: AnyNode) => boolean): Spread {
-  const parse = (code: string) => parseExpressionAt(`async function () {${code}\n}`, 0, { ecmaVersion: 'latest' })
+  const parseBody = (code: string) => parseExpressionAt(`async function () {${code}\n}`, 0, { ecmaVersion: 'latest' })
   // Node.js may know newer syntax than the parser.
-  const roots = texts.flatMap((code): AnyNode | [] => unlessThrown(() => Object(parse(code)).body) ?? [])
+  const roots = texts.flatMap((code): AnyNode | [] => unlessThrown(() => Object(parseBody(code)).body) ?? [])
   const functions = new Map(roots.flatMap((root) => descendantsOf(root).flatMap(namedFunction)))
   const names = new Set<string>()
   const depends = (root: AnyNode): boolean =>
@@ -57,3 +57,13 @@ export function namedFunction(node: AnyNode): [string, AnyNode][] {
   if (node.type === 'FunctionDeclaration' && node.id) return [[node.id.name, node]]
   return node.type === 'VariableDeclarator' && node.init && 'params' in node.init ? [[nameOf(node.id), node.init]] : []
 }
+
+/** The syntax tree of a file, or of cells that are joined as blocks. */
+export const programOf = (text: string): AnyNode =>
+  parse(text, {
+    ecmaVersion: 'latest',
+    allowImportExportEverywhere: true,
+    allowAwaitOutsideFunction: true,
+    allowReturnOutsideFunction: true,
+    sourceType: /^(im|ex)port\b/m.test(text) ? 'module' : 'script',
+  })

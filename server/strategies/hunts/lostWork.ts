@@ -8,7 +8,7 @@ import { unlessThrown } from '../../common/wire/errors.js'
 import type { Work } from '../../common/wire/hints.js'
 import { toJson } from '../../common/wire/text/json.js'
 import { enoughMeetings } from '../../common/wire/text/unknown/evidence.js'
-import { stateNodes } from '../../engine/confinement/effects/stateNodes.js'
+import { stateNodes } from '../../engine/confinement/index.js'
 import type { Runs } from '../../engine/search/runs/runs.js'
 
 /** Copying contexts slows a run down, so only the first runs are watched. */

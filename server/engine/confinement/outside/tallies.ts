@@ -2,7 +2,6 @@
  * The variables in which an author collects what a check sees, as in `seen.push(state)`. Their changes are kept. Any
  * doubt only makes a check take the changes back.
  */
-import { parse } from 'acorn'
 import { getOrMake } from '../../../common/wire/collections.js'
 import { unlessThrown } from '../../../common/wire/errors.js'
 import { calleeName } from '../../code/decisions.js'
@@ -13,7 +12,7 @@ import { sourceOfScript } from '../../code/inspector.js'
 import { isModule, isObject } from '../../code/objects.js'
 import { authorsCode, cellModules, cellScripts } from '../../code/scripts.js'
 import { type AnyNode, descendantsOf, nameOf } from '../../code/syntax.js'
-import { namedFunction } from '../../code/topLevel.js'
+import { namedFunction, programOf } from '../../code/topLevel.js'
 
 /** The texts of a Node program, by the id of their script. */
 const texts = new Map<string, string>()
@@ -53,15 +52,7 @@ function sentIn(text: string): ReadonlySet<string> | undefined {
 }
 
 function namesOfSenders(text: string): Set<string> {
-  const nodes = descendantsOf(
-    parse(text, {
-      ecmaVersion: 'latest',
-      allowImportExportEverywhere: true,
-      allowAwaitOutsideFunction: true,
-      allowReturnOutsideFunction: true,
-      sourceType: /^(im|ex)port\b/m.test(text) ? 'module' : 'script',
-    }),
-  )
+  const nodes = descendantsOf(programOf(text))
   const functions = nodes.flatMap(namedFunction)
   const writers = functions.flatMap(([, node]) => (descendantsOf(node).some(writesOut) ? node : []))
   const senders = new Set([...nodes.filter(runsByItself), ...writers])
