@@ -16,6 +16,7 @@ import { unchangedFirstContexts, untestedActors } from './actors.js'
 import { gapsOf } from './exercised.js'
 import { idleTimers } from './idleTimers.js'
 import { meantBy } from './slips.js'
+import { Vocabulary } from './vocabulary.js'
 
 export function untestedAround(
   search: Search,
@@ -123,11 +124,13 @@ function lostMessages(model: Model): Untested[] {
   }
   const lost = [...isTaken.keys()].sort().filter((name) => !isTaken.get(name))
   const unsent = lost.length > 0 ? gapsOf(model).unsentMessages : []
+  const words = new Vocabulary(model)
   return lost.map((name) => {
     const receivers = envelopes.all.filter(({ event }) => event.type === name).map(({ to }) => nodes[to].role)
     const awaited = unsent.filter((type) => receivers.some((role) => known.get(role)?.includes(type)))
-    if (awaited.length === 0) return { kind: 'lostMessage', name }
-    return { kind: 'unmatchedMessage', name, awaited: meantBy(name, awaited) ?? awaited[0] }
+    // A type that some code can send is only missing from these runs.
+    const meant = meantBy(name, awaited) ?? awaited.find((type) => !words.has('texts', type) || words.isOnlyState(type))
+    return meant === undefined ? { kind: 'lostMessage', name } : { kind: 'unmatchedMessage', name, awaited: meant }
   })
 }
 

@@ -36,7 +36,7 @@ testCases({
   'drawn-at-load': {
     code: 3,
     output: /“Math.random\(\)” is fixed/,
-    twin: [['18 + Math.floor(Math.random() * 100)', '21\nconsole.log(Math.random())']],
+    twin: [['Math.random() < 1e-12 ? 18 : 50', '21\nconsole.log(Math.random())']],
   },
   'module-variable': {
     code: 3,
