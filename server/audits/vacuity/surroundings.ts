@@ -11,12 +11,11 @@ import { kindOf } from '../../engine/code/nodeKind.js'
 import { lossIn, stateNodes } from '../../engine/confinement/index.js'
 import { isImplied, type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
 import type { CheckOptions, Search } from '../../engine/search/index.js'
-import { firstRange, type Model, mayHit } from '../../engine/semantics/index.js'
+import { firstRange, type Model, mayHit, prefixOf } from '../../engine/semantics/index.js'
 import { unchangedFirstContexts, untestedActors } from './actors.js'
 import { gapsOf } from './exercised.js'
 import { idleTimers } from './idleTimers.js'
 import { meantBy } from './slips.js'
-import { Vocabulary } from './vocabulary.js'
 
 export function untestedAround(
   search: Search,
@@ -124,12 +123,11 @@ function lostMessages(model: Model): Untested[] {
   }
   const lost = [...isTaken.keys()].sort().filter((name) => !isTaken.get(name))
   const unsent = lost.length > 0 ? gapsOf(model).unsentMessages : []
-  const words = new Vocabulary(model)
   return lost.map((name) => {
     const receivers = envelopes.all.filter(({ event }) => event.type === name).map(({ to }) => nodes[to].role)
     const awaited = unsent.filter((type) => receivers.some((role) => known.get(role)?.includes(type)))
-    // A type that some code can send is only missing from these runs.
-    const meant = meantBy(name, awaited) ?? awaited.find((type) => !words.has('texts', type) || words.isOnlyState(type))
+    // After given steps, the awaited type may be missing only because these have gone another way.
+    const meant = meantBy(name, awaited) ?? (prefixOf(protocol) ? undefined : awaited[0])
     return meant === undefined ? { kind: 'lostMessage', name } : { kind: 'unmatchedMessage', name, awaited: meant }
   })
 }

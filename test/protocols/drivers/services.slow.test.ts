@@ -50,7 +50,15 @@ test('fetch reaches the route of a web service', async () => {
 
 test('a request that has failed or was aborted may have taken effect', async () => {
   const retrying = (init: () => RequestInit) => () => charge(init()).catch(() => charge())
-  assert.deepEqual(await paying(retrying(() => ({}))), ['holds', 'holds'])
+  assert.deepEqual(await paying(retrying(() => ({}))), ['unknown', 'holds'])
+  assert.deepEqual(
+    await paying(
+      retrying(() => ({})),
+      1,
+      { failures: { max: 0 } },
+    ),
+    ['holds', 'holds'],
+  )
   assert.deepEqual(
     await paying(
       retrying(() => ({})),

@@ -1,4 +1,4 @@
-/** Ordinary code that release 0.3.0 could check keeps its verdicts. */
+/** Ordinary code that release 0.3.0 could check keeps its verdicts, unless they rest on something that the model lacks. */
 import assert from 'node:assert/strict'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -26,11 +26,53 @@ const quickTwins = [
   'a role that is always turned away',
 ]
 
+/** By the reason. A check cannot tell these programs from ones whose real client, table or action does more. */
+const undecided: Record<string, string[]> = {
+  missingGlobals: [
+    'an optional method',
+    'an optional part',
+    'a test for a method',
+    'a method behind a condition',
+    'a default for a setting',
+    'a destructured client',
+    'a client that lodash inspects',
+    'a client in a repository',
+    'a path of lodash',
+    'an optional method of a store',
+    'a test for a table',
+    'a test for a transaction',
+    'an optional field of a message',
+    'a test for a command',
+    'a method with an optional hook',
+    'a message with a field that its method does not need',
+  ],
+  unknownColumn: [
+    'a filter with a date as text',
+    'a slug or an id',
+    'columns that differ in an underscore',
+    'an optional column',
+    'settings with the key `push`',
+    'a column `data`',
+    'a column with a dollar sign',
+  ],
+  skippedChanges: ['a counter beside a setting that a property reads'],
+}
+
+const replacesSender = 'a monitor of passed-on events'
+
 const testTwin = (declare: typeof test, name: string): void =>
   declare(`${name}: its twin is violated`, async () => assert.equal(await verdictOf(programs[name](true)), 'violated'))
 
 for (const [name, program] of Object.entries(programs)) {
-  test(`${name} holds`, async () => assert.equal(await verdictOf(program(false)), 'holds'))
+  const doubt = Object.keys(undecided).find((kind) => undecided[kind].includes(name))
+  if (name === replacesSender)
+    test(`${name} is refused`, () => assert.rejects(kit.check(program(false)), /replaces the field `from`/))
+  else if (doubt)
+    test(`${name} is unknown`, async () => {
+      const { verdict, untested } = (await kit.check(program(false))).properties.once
+      assert.deepEqual([verdict, untested?.some(({ kind }) => kind === doubt)], ['unknown', true])
+    })
+  else test(`${name} holds`, async () => assert.equal(await verdictOf(program(false)), 'holds'))
   if (!quickTwins.includes(name)) testTwin(longTest, name)
 }
 for (const name of quickTwins) testTwin(test, name)
