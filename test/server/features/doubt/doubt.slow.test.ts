@@ -94,14 +94,14 @@ test('a bound that hides a mutant, or a real mistake, is named', async () => {
     [mutants[0].name, mutants[0].outcome, mutants[0].raise],
     [withoutRoom, 'narrow', 'inputs.tank[0].max: 3'],
   )
-  const most = 1
+  const most = 0
   const wrong = tankOf(machineOf({ actions: 'increment' })).with({
     within: ({ tank }) => tank[0].context.n - 1 <= most,
   })
   const report = await doubt(wrong, options)
   assert.match(
     textOfReport('doubt', report),
-    /breaks the protocol\n +tank\[0\].context.n - 1 <= 2: "fits" is violated in 3 steps/,
+    /breaks the protocol\n +tank\[0\].context.n - 1 <= 1: "fits" is violated in 3 steps/,
   )
 })
 
@@ -290,7 +290,8 @@ test('mutants leave a cache alone that is nested, passed on, renamed or reached 
     return { n: owner.put(n) + 1 }
   })
   await doubt(tankOf(machineOf({ guard: 'hasRoom', actions })), mutantsOnly)
-  for (const cache of [nested.inner, passed, renamed.inner, owner.inner]) assert.deepEqual(cache, { 0: 0, 1: 1 })
+  // Only a mutant gets to 2. The check's own writes are undone, except in the one variable that counts as a tally.
+  assert.deepEqual([nested.inner, passed, renamed.inner, owner.inner], [{}, {}, {}, { 0: 0, 1: 1 }])
 })
 
 test('a copy that behaves differently is refused', async () => {
@@ -355,11 +356,11 @@ test('a check that ends at its witness calls no guard never false', async () => 
 
 longTest('a bound is widened however it is written', async () => {
   const bounds: Record<string, (n: number) => boolean> = {
-    '5 - n >= 2': (n) => 5 - n >= 3,
-    '5 - n < 2': (n) => !(5 - n < 3),
-    'n > 3': (n) => !(n > 2),
-    '3 >= n': (n) => 2 >= n,
-    '-n >= -3': (n) => -n >= -2,
+    '5 - n >= 3': (n) => 5 - n >= 4,
+    '5 - n < 3': (n) => !(5 - n < 4),
+    'n > 2': (n) => !(n > 1),
+    '2 >= n': (n) => 1 >= n,
+    '-n >= -2': (n) => -n >= -1,
   }
   for (const [name, isInside] of Object.entries(bounds)) {
     const tank = tankOf(machineOf({ actions: 'increment' }), 'unbounded' as never).with({

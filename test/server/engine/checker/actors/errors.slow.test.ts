@@ -95,14 +95,14 @@ test('a state in which an invariant is false is not reported twice', async () =>
   assert.equal((await checked(own, { only: ['open'] })).verdict, 'holds')
 })
 
-test('the search does not wait for the implied property, and an error in its last level does not count', async () => {
+test('an error is found whether it comes before or after the last witness', async () => {
   const upTo = (count: number) =>
     failing.with({
       properties: ({ reachable }) => ({
         far: reachable(({ counter: [one, other] }) => one.context.count + other.context.count === count),
       }),
     })
-  assert.equal((await checked(upTo(3))).verdict, 'holds')
+  assert.equal((await checked(upTo(3))).verdict, 'violated')
   assert.equal((await checked(upTo(4))).verdict, 'violated')
 })
 

@@ -94,7 +94,7 @@ test('a monitor that was changed in a function alone is another check', async ()
       it: monitor(
         createMachine({
           initial: 'waiting',
-          states: { waiting: { on: { added: { guard, target: 'seen' } } }, seen: {} },
+          states: { waiting: { on: { added: { guard, target: 'seen' } } }, seen: {}, bad: { tags: 'violation' } },
         }),
       ),
     })).with({ nodes: { counter: { count: 12 } } })
