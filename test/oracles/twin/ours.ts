@@ -94,7 +94,8 @@ export class Stepped {
   }
 
   #took(take: () => Step): Moment {
-    const step = pure(take)
+    // The real actor runs the same closures between two steps, so no write is undone, as in a real program.
+    const step = pure(take, true)
     this.#local = step.next
     return momentOf(this.model, step)
   }

@@ -36,7 +36,7 @@ class TakenBack {
   readonly #known = new Map<object, Set<string>>()
   readonly #cells = new Map<Cell, Reach>()
   /** The functions that the code can reach, each with a test of whether a variable that it writes through is replaced. */
-  readonly #functions = new Map<AnyFunction, (() => boolean) | undefined>()
+  readonly #functions = new Map<AnyFunction, { reach: Reach; isReplaced: (() => boolean) | undefined }>()
   readonly #ofModel = new Map<Cell, Contents>()
   /** The contents at the start of the latest stretch. */
   readonly #real = new Map<Cell, Contents>()
@@ -49,17 +49,18 @@ class TakenBack {
 
   enter(): void {
     this.isInside = true
-    let isStale = [...this.#functions.values()].some((isReplaced) => isReplaced?.())
-    for (const cell of this.#cells.keys()) {
+    const stale = new Set<Reach>()
+    for (const { reach, isReplaced } of this.#functions.values()) if (isReplaced?.()) stale.add(reach)
+    for (const [cell, reach] of this.#cells) {
       const contents = cell.get()
-      isStale ||= !areSame(contents, this.#real.get(cell)!)
+      if (!areSame(contents, this.#real.get(cell)!)) stale.add(reach)
       this.#real.set(cell, contents)
     }
     // Code that sends a queue often puts a new one in its place.
-    if (isStale) {
+    if (stale.size > 0) {
       this.#state = newState(new CodeGraph(new Closures()))
-      this.#functions.clear()
-      for (const reach of this.#reaches.values()) this.#walk(reach)
+      for (const [user, { reach }] of this.#functions) if (stale.has(reach)) this.#functions.delete(user)
+      for (const reach of stale) this.#walk(reach)
     }
     for (const [cell, contents] of this.#ofModel) cell.set(contents)
   }
@@ -103,7 +104,8 @@ class TakenBack {
       this.#real.set(cell, cell.get())
     }
     for (const user of [...state.reached].filter(isFunction))
-      if (!this.#functions.has(user)) this.#functions.set(user, replacementTest(user, state.graph))
+      if (!this.#functions.has(user))
+        this.#functions.set(user, { reach, isReplaced: replacementTest(user, state.graph) })
   }
 }
 

@@ -1,4 +1,5 @@
 /** The ways in which a timer may run out too early: before a message, or before a shorter timer. */
+import { memoize } from '../../code/syntax.js'
 import { type Dues, durationOf, never } from '../../search/index.js'
 import { actorOf, anyTime, changeTimers, indexIn, type Timer } from '../../semantics/index.js'
 import type { Run, Suspect } from './run.js'
@@ -61,7 +62,7 @@ function* overtaken(run: Run, step: number): Generator<Suspect> {
   if (action.type !== 'timer' || !changes[action.node]?.some(({ path }) => path !== 'timers')) return
   const isRoutine =
     nodes[action.node].timers.includes(action.timer) && changes[action.node].every(({ path }) => path !== 'value')
-  const setIn = stepThatSets(run, step)
+  const setIn = settingSteps(run)[step]
   for (const late of run.inFlight[step]) {
     const isGrant = late.from === action.node && run.sentIn.get(late.id) === setIn
     const sooner = (isGrant || (late.to === action.node && !isRoutine)) && run.arrival(late, step)
@@ -69,26 +70,27 @@ function* overtaken(run: Run, step: number): Generator<Suspect> {
   }
 }
 
-/** @returns the index of the step that sets the timer which runs out in `step`, or -1 for the start */
-function stepThatSets(run: Run, step: number): number {
+/** By each step in which a timer runs out: the index of the step that has set it, or -1 for the start. */
+const settingSteps = memoize((run: Run): readonly number[] => {
   const { moments, replayed } = run.experiments
-  const { a: node, b } = replayed.coded[step]
-  const setIn = run.timersOf(node, 0).map(() => -1)
-  for (const [index, { trail }] of moments.slice(1, step + 1).entries()) {
-    if (trail.step && actorOf(replayed.model, trail.kind, trail.a) === node)
-      changeTimers(setIn, trail.step.timers, () => index)
+  const setIn = replayed.model.nodes.map((_, node) => run.timersOf(node, 0).map(() => -1))
+  return moments.slice(1).map(({ trail }, index) => {
+    const { a, b } = replayed.coded[index]
+    const setting = run.timerOf(index) ? setIn[a][indexIn(b)] : -1
+    const actor = actorOf(replayed.model, trail.kind, trail.a)
+    if (trail.step && actor >= 0) changeTimers(setIn[actor], trail.step.timers, () => index)
     // A crash ends the timers without a step.
-    setIn.length = run.timersOf(node, index + 1).length
-  }
-  return setIn[indexIn(b)]
-}
+    for (const [node, timers] of setIn.entries()) timers.length = run.timersOf(node, index + 1).length
+    return setting
+  })
+})
 
 /** A shorter timer should have run out first, whatever the two have drawn from their ranges. */
 function* beaten(run: Run, step: number): Generator<Suspect> {
   const { replayed, sideSteps } = run.experiments
   const { model } = replayed
   const { agenda } = sideSteps
-  const dues = duesBefore(run, step)
+  const dues = duesByStep(run)[step]
   const spanOf = ({ delay, outcome, held }: Timer, node: number, place: number) => {
     const left = agenda.timesLeft(dues, node)[place]
     if (delay === anyTime || outcome || held !== undefined || left === never) return undefined
@@ -109,21 +111,26 @@ function* beaten(run: Run, step: number): Generator<Suspect> {
   }
 }
 
-/** The times left, given that a timer which runs out shows how much time has passed. A model with ticks knows that. */
-function duesBefore(run: Run, step: number): Dues {
+/**
+ * The times left before each step, given that a timer which runs out shows how much time has passed. A model with ticks
+ * knows that.
+ */
+const duesByStep = memoize((run: Run): readonly Dues[] => {
   const { moments, replayed, sideSteps } = run.experiments
   const { agenda } = sideSteps
-  if (replayed.model.clock) return moments[step].dues
+  if (replayed.model.clock) return moments.map(({ dues }) => dues)
   let { dues } = moments[0]
-  for (const [index, { trail, configuration }] of moments.slice(1, step + 1).entries()) {
+  const all = [dues]
+  for (const [index, { trail, configuration }] of moments.slice(1).entries()) {
     const node = actorOf(replayed.model, trail.kind, trail.a)
     const left = run.timerOf(index) ? agenda.timesLeft(dues, node)[indexIn(trail.b)] : never
     if (left !== never) dues = agenda.later({ dues, now: 0 }, left).dues
     if (trail.step) dues = agenda.duesAfter(dues, node, trail.step)
     if (node >= 0 && !replayed.model.localStates.all[configuration[node]].up) dues = dues.with(node, 0)
+    all.push(dues)
   }
-  return dues
-}
+  return all
+})
 
 /** Fires another timer before a step, and delivers the messages that follow from it. They may stop the step's timer. */
 function firedFirst(

@@ -80,7 +80,7 @@ test('a check that only adds a bound counts as the check of its protocol, and is
   const argumentOf = (title: string) => shown.find((lens) => lens[1] === title)?.[2]
   assert.deepEqual(argumentOf('$(play) Check'), { cells: [notebook.cell(1)], beside: notebook.cell(0) })
   assert.deepEqual(argumentOf('$(beaker) Doubt'), { cell: notebook.cell(1), variable: bounded })
-  assert.match(String(shown.find(([line]) => line === 7)?.[1]), /^\$\(\w+\) holds/)
+  assert.match(String(shown.find(([line]) => line === 7)?.[1]), /^\$\(warning\) vacuous/)
 })
 
 test('a property with a type error gets no tick', async () => {
@@ -91,7 +91,7 @@ test('a property with a type error gets no tick', async () => {
   while (!(await notebook.diagnostics(0, 1, times)).some(({ source }) => source === 'ts')) times++
   await run(notebook, 0)
   assert.deepEqual((await lenses(notebook, 0)).slice(-2), [
-    [7, '$(warning) holds: the property has a type error'],
+    [7, '$(warning) vacuous: the property has a type error'],
     [8, '$(pass) reached in 1 step'],
   ])
 })

@@ -24,7 +24,7 @@ const becomes =
     eventually(isIn(goal))
 
 const chain = {
-  ...graph({ first: { go: 'second' }, second: { go: 'third' }, third: { go: 'beyond' }, beyond: {} }),
+  ...graph({ first: { go: 'second' }, second: { go: 'third' }, third: { go: 'beyond' }, beyond: {}, never: {} }),
   fairness,
   within: not(isIn('beyond')),
 }
