@@ -192,10 +192,9 @@ test('within a bound, an interruption leaves no plain `holds`, and cuts a long r
     within: (state: Counted) => countIn(state) < size,
     properties: ({ always }) => ({ low: always(isLow) }),
   })
-  // The state beyond the bound is judged between the search and the survey.
+  // The interruption comes when the state beyond the bound has been judged, and must not lose that violation.
   const { properties, limits } = await check(bounded, { ...plainly, signal: signalWhen(() => highest === size, true) })
-  assert.deepEqual([properties.low.verdict, limits.map(({ limit }) => limit)], ['unknown', ['cancelled']])
-  assert.match(properties.low.text, /whether the bound cuts/)
+  assert.deepEqual([properties.low.verdict, limits.map(({ limit }) => limit)], ['violated', ['cancelled']])
   let isCut = false
   for await (const { properties } of interruptedReports(bounded as unknown as Protocol, plainly)) {
     const { verdict, trace: run } = properties.low
