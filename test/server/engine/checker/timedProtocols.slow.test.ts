@@ -26,7 +26,7 @@ test('a failure detector is accurate if time is bounded, and only then', async (
   // Beats are at most 20 + 10 ms apart. A timer of 30 ms may fire at the same moment as a beat arrives.
   const expect = { accurate: 'violated' } as const
   assert.ok((await check(heartbeat.with({ timing, delays: { patience: 30 } }), { expect })).asExpected)
-  assert.ok((await check(heartbeat, { expect })).asExpected)
+  assert.equal((await check(heartbeat, { expect })).properties.accurate.verdict, 'violated')
 })
 
 test('under partial synchrony it errs before the network stabilises', async () => {

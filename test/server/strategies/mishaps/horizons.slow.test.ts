@@ -156,7 +156,9 @@ test('a joint scope has each highest count with its own horizon', () => {
 })
 
 test('a hunt counts the crashes and timeouts of its runs', async () => {
-  const model = modelOf({ nodes: { a: beating(100) }, faults: { crash: { max: 1 } } }, neverDone)
+  const model = modelOf({ nodes: { a: beating(100) }, faults: { crash: { max: 1 } } }, ({ always }) =>
+    always(({ a: [a] }) => a.context.count >= 0),
+  )
   const { properties } = await check(model, { order: 'hunt', states: 2000, threads: 1 })
   assert.match(properties.goal.text, /on [\d,]+ runs? \([\d,]+ node crash(es)?, [\d,]+ timeouts\)/)
 })

@@ -16,14 +16,19 @@ export const ways = ['throws', 'loops'] as const
 
 /** Stands for code that relies on an invariant of its protocol. */
 export class Trap {
-  /** Shows that a test has reached the code that it is about. */
-  sprung = 0
+  /** In a buffer, because a check undoes the writes of a machine to other outside data. */
+  readonly count = new Int32Array(1)
 
   constructor(readonly way: (typeof ways)[number] | 'allocates') {}
 
+  /** Shows that a test has reached the code that it is about. */
+  get sprung(): number {
+    return this.count[0]
+  }
+
   readonly unless = (invariant: boolean): true => {
     if (invariant) return true
-    this.sprung++
+    this.count[0]++
     if (this.way === 'throws') throw new Error('unreachable')
     const held: object[] = []
     for (;;) if (this.way === 'allocates') held.push({})
