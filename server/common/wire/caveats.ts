@@ -5,13 +5,13 @@ import { handlerCaveats } from './caveats/handlers.js'
 import { machineCaveats } from './caveats/machines.js'
 import { modelCaveats } from './caveats/model.js'
 import { propertyCaveats } from './caveats/properties.js'
-import { type Assumed, l10n, type Noted, type Rows } from './caveats/row.js'
+import { type Assumed, l10n, type Noted, type Table } from './caveats/row.js'
 import type { Note, Untested } from './untested.js'
 
 const { nodes, from, bounds, childBound, ...restOfModel } = modelCaveats
 
 /** Assumptions are in the order of a report: the nodes, then the most surprising. */
-export const caveats: Rows<Assumption, Untested> = {
+export const caveats: Table = {
   nodes,
   from,
   bounds,
@@ -22,9 +22,12 @@ export const caveats: Rows<Assumption, Untested> = {
   ...restOfModel,
 }
 
-export const rowOf = ({ kind }: Assumption): Assumed<Assumption> => caveats[kind]
+/** A retired kind has no traits. Nothing words it, because its report has the text. */
+const rowAt = <Row>(kind: string): Row => (caveats[kind as keyof Table] ?? {}) as Row
 
-const notedAs = ({ kind }: Untested): Noted<Untested> => caveats[kind]
+export const rowOf = ({ kind }: Assumption): Assumed<Assumption> => rowAt(kind)
+
+const notedAs = ({ kind }: Untested): Noted<Untested> => rowAt(kind)
 
 export const outcomeOfCaveat = (untested: Untested) => notedAs(untested).outcome
 

@@ -4,9 +4,10 @@ import type { HandlerUntested } from './caveats/kinds/handlers.js'
 import type { MachineUntested } from './caveats/kinds/machines.js'
 import type { ModelUntested } from './caveats/kinds/model.js'
 import type { PropertyUntested } from './caveats/kinds/properties.js'
+import type { RetiredUntested } from './caveats/kinds/retired.js'
 
 /** A reason why a verdict says less than it seems to. The `warnings` of the report say what to do. */
-export type Untested = ModelUntested | MachineUntested | HandlerUntested | PropertyUntested
+export type Untested = ModelUntested | MachineUntested | HandlerUntested | PropertyUntested | RetiredUntested
 
 /** A phrase, and the texts that stand for its `{0}`. */
 export type Note = readonly [phrase: string, ...texts: string[]]

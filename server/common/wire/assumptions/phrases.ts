@@ -53,6 +53,7 @@ export const faultNames: Record<ImpossibleFault['fault'], string> = {
   duplication: 'duplication',
   crash: 'a crash',
   midStep: 'a crash in the middle of a step',
+  losesMessages: 'the loss of a message to a crashed node',
   breaks: 'a broken connection',
   partition: 'a partition',
   storage: 'a lost write to storage',

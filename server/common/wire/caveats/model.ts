@@ -158,7 +158,7 @@ export const modelCaveats: Rows<ModelAssumption, ModelUntested> = {
     implies: ({ role }, { roles }) => (roles[role] ? [{ kind: 'ignoredInput', role }] : []),
   },
   losesMessages: {
-    text: ({ fault }) =>
+    text: ({ fault = 'crash' }) =>
       fault === 'crash'
         ? 'a crash may lose what its node has sent, and what is sent to it while it is down'
         : 'a partition may lose the messages on the links that it cuts',

@@ -2,6 +2,7 @@
 
 import type { Assumption } from '../assumptions/kinds.js'
 import type { Note, Untested } from '../untested.js'
+import type { RetiredAssumption, RetiredUntested } from './kinds/retired.js'
 
 /** What else a verdict assumes, and which roles are made of `async` code. */
 interface Setting {
@@ -42,7 +43,7 @@ export type Rows<A extends Assumption, U extends Untested> = {
   readonly [Kind in U['kind']]: Noted<U & { kind: Kind }>
 }
 
-type Table = Rows<Assumption, Untested>
+export type Table = Rows<Exclude<Assumption, RetiredAssumption>, Exclude<Untested, RetiredUntested>>
 
 /** Returns a function that gives these traits to some rows. */
 const having =

@@ -11,7 +11,8 @@ import type { ImpossibleFault } from '../../../common/wire/assumptions.js'
 import { kindOf } from '../../code/nodeKind.js'
 import { connectedPairs, mayHit, maySplitSteps, Topology } from '../../semantics/index.js'
 
-type Fault = ImpossibleFault['fault'] | keyof Faults
+/** Only stored reports have `losesMessages`. */
+type Fault = Exclude<ImpossibleFault['fault'], 'losesMessages'> | keyof Faults
 
 /** Reasons why faults cannot happen. `false` and `undefined` stand for no reason. */
 export type Reasons = { readonly [F in Exclude<Fault, 'partition'>]?: string | false | undefined }

@@ -42,7 +42,7 @@ export type ModelAssumption =
     }
   | { kind: 'breaks'; max: number | 'unbounded' }
   | { kind: 'heldMessages'; until: 'restart' | 'heal' }
-  | { kind: 'losesMessages'; fault: 'crash' | 'partition' }
+  | { kind: 'losesMessages'; fault?: 'crash' | 'partition' }
   | { kind: 'midStep' }
   | { kind: 'wholeSteps' }
   | { kind: 'durable'; role: string; keys: readonly string[] }
@@ -106,6 +106,7 @@ export interface ImpossibleFault {
     | 'duplication'
     | 'crash'
     | 'midStep'
+    | 'losesMessages'
     | 'breaks'
     | 'partition'
     | 'storage'
