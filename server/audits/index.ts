@@ -2,7 +2,7 @@
 
 import type { Protocol } from '../../protocols/model/index.js'
 import type { SearchingAudit } from '../engine/checker/attempts/attempt.js'
-import { livingKeys } from '../engine/checker/attempts/rules/livingKeys.js'
+import { livingKeys } from '../engine/checker/attempts/followUps/livingKeys.js'
 import { hooks } from '../engine/code/hooks.js'
 import type { Advisor } from '../engine/search/index.js'
 import { advice } from './advice/advice.js'
@@ -24,7 +24,7 @@ export const auditsOf = (protocol: Protocol, isRead: boolean): SearchingAudit[] 
   assumptions,
   ...[hooks.auditOf?.(protocol) ?? []].flat(),
   livingKeys(),
-  { rule: seekTraps },
+  { followUp: seekTraps },
   new Vacuity(protocol),
   ...(isRead ? [untestedByCheck(protocol)] : []),
   advice,

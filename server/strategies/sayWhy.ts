@@ -3,29 +3,15 @@
 import { ProtocolError } from '../../protocols/model/index.js'
 import { type StrongerSearch, searchNames } from '../common/wire/obstacles.js'
 import type { CheckReport } from '../common/wire/report.js'
-import type { Attempt, Rule } from '../engine/checker/attempts/attempt.js'
+import type { Attempt } from '../engine/checker/attempts/attempt.js'
 import { isLimitOfSize } from '../engine/checker/limits.js'
-import { restartFor, TimedOut } from '../engine/confinement/index.js'
 import { declaredNames } from '../engine/properties/index.js'
 import { planOf, ReductionRefused, severalOf } from '../engine/search/index.js'
 import { lossesMatter, refusePartialOrder } from './partialOrder/refusal.js'
 import { whyNeeded } from './variants/variants.js'
 
-export const sayWhy: Rule = (attempt) =>
-  attempt.turns ? undefined : { amend: (report) => withObstacles(report, attempt) }
-
-/** For the trials of reductions, whose proposers go on after a refusal. */
-export const noteRefusal: Rule = ({ evidence, options: { reductions } }) => ({
-  retry(error) {
-    if (error instanceof ReductionRefused) evidence.obstacles.note(error.reduction, error.why)
-    if (restartFor(error, 'savesTooLittle')) evidence.obstacles.note('partialOrder', 'it saves too little')
-    if (error instanceof TimedOut && typeof reductions === 'object')
-      evidence.obstacles.note(reductions.symmetry ? 'symmetry' : 'partialOrder', error.message)
-    return undefined
-  },
-})
-
-function withObstacles(report: CheckReport, attempt: Attempt): CheckReport {
+export function sayWhy(report: CheckReport, attempt: Attempt): CheckReport {
+  if (attempt.turns) return report
   const { limits, properties, statistics, growing, large } = report
   const open = declaredNames(attempt.protocol).filter((name) => properties[name].verdict === 'unknown')
   // No other search gets to the end of a context that grows for ever, and a single node has no orders of steps to save.

@@ -20,7 +20,7 @@ export const advice: SearchingAudit = {
       return { ...withAdvice(report, finished), ...(warnings.length > 0 && { warnings }) }
     },
   }),
-  rule: forReader(tryAdvice),
+  followUp: forReader(tryAdvice),
   conclude: withLimitAdvice,
 }
 

@@ -6,15 +6,14 @@ import type { Hint } from '../../common/wire/hints.js'
 import { traitsOf } from '../../common/wire/propertyKinds.js'
 import type { CheckReport } from '../../common/wire/report.js'
 import { withHints } from '../../common/wire/withHints.js'
-import type { Attempt, Proposals, Rule, Scheduling } from '../../engine/checker/attempts/attempt.js'
-import { isHarmless } from '../../engine/checker/attempts/extraSearches.js'
-import { isFound } from '../../engine/checker/attempts/scheduler/survey.js'
-import { Turns } from '../../engine/checker/attempts/scheduler/turns.js'
+import type { Attempt, FollowUp } from '../../engine/checker/attempts/attempt.js'
+import type { Evidence } from '../../engine/checker/attempts/evidence.js'
+import { type Status, Strategy } from '../../engine/checker/attempts/portfolio/strategy.js'
 import { acceptsRuns, trialOf, triedHint, withRunsOf } from '../../engine/checker/attempts/trialRuns.js'
 import { isLimitOfSize } from '../../engine/checker/limits.js'
-import { now } from '../../engine/confinement/index.js'
+import { inTask, now } from '../../engine/confinement/index.js'
 import { baselineOf, declaredNames } from '../../engine/properties/index.js'
-import { graceAfter, type Search, withoutCopies, workOf } from '../../engine/search/index.js'
+import { graceAfter, withoutCopies, workOf } from '../../engine/search/index.js'
 import { fewerNodesOf, withGrowth } from './nextSteps.js'
 import { changesFor, type SmallerModel } from './smallerModels.js'
 
@@ -25,31 +24,13 @@ const triesAfter = { portions: 1000, seconds: 1, share: 0.2 }
 /** The trials of a running check get this share of `seconds`. */
 const shareOfTrials = 0.2
 
-export const tryAdvice: Rule = (attempt, secondsLeft, scheduler) => {
-  const { from, order = 'breadth-first', seconds, spentSeconds = 0 } = attempt.options
-  const isSample = order !== 'breadth-first' && order !== 'depth-first'
-  // Given steps and serial orders belong to the protocol as it is.
-  if (attempt.isSpeculative || isSample || from || baselineOf(attempt.declared.properties)) return undefined
-  const deadline = seconds && now() + 1000 * (seconds + graceAfter(seconds) - spentSeconds)
-  const trials = new Trials(attempt, scheduler)
-  // An interruption leaves no time for them, and the grace after `seconds` may be too short.
-  function* anticipateIfDue(search: Search): Proposals<void> {
-    const isDue = seconds
-      ? seconds - secondsLeft()! > Math.max(triesAfter.seconds, triesAfter.share * seconds)
-      : scheduler.totalWork > triesAfter.portions * attempt.thresholds.portion
-    if (isDue && !scheduler.mayGiveUp)
-      yield* trials.anticipate(search, seconds && Math.min(deadline!, now() + 1000 * shareOfTrials * seconds))
-  }
-  scheduler.afterTurn = anticipateIfDue
-  scheduler.hintsOfRule = (name) => trials.hintsOn(name)
-  return {
-    *onPause(search) {
-      yield* anticipateIfDue(search)
-      return false
-    },
-    onReport: (report) => trials.advise(report, deadline),
-  }
-}
+/** By the evidence of the first attempt. */
+const begun = new WeakMap<Evidence, SmallerModels>()
+
+export const tryAdvice: FollowUp = (report, attempt) =>
+  SmallerModels.isRuledOut(attempt)
+    ? report
+    : (begun.get(attempt.evidence) ?? new SmallerModels(attempt)).advise(report)
 
 /** What one trial may spend. */
 interface Budget {
@@ -57,34 +38,55 @@ interface Budget {
   readonly deadline: number | undefined
 }
 
-class Trials {
+/** It takes one turn in a long check, because an interruption leaves no time for trials, and a limit too little. */
+export class SmallerModels extends Strategy {
+  readonly verdicts = {}
   readonly #tried = new Map<string, Hint>()
   /** By property, the trial whose counterexample is a run of the declared protocol, too. */
   readonly #violations = new Map<string, CheckReport>()
   #hasSurveyed = false
 
-  constructor(
-    readonly attempt: Attempt,
-    readonly scheduler: Scheduling,
-  ) {}
+  static override isRuledOut({ options, isSpeculative, declared, clock }: Attempt): boolean {
+    const { from, order = 'breadth-first', untilViolation } = options
+    const isSample = order !== 'breadth-first' && order !== 'depth-first'
+    // Given steps and serial orders belong to the protocol as it is.
+    return Boolean(
+      clock.parent || isSpeculative || untilViolation || isSample || from || baselineOf(declared.properties),
+    )
+  }
 
-  hintsOn(name: string): Hint[] {
+  appliesTo({ totalWork, mayGiveUp }: Status): boolean {
+    const { options, clock, thresholds } = this.attempt
+    const isDue = options.seconds
+      ? clock.spentSeconds > Math.max(triesAfter.seconds, triesAfter.share * options.seconds)
+      : totalWork > triesAfter.portions * thresholds.portion
+    return isDue && !mayGiveUp && !this.#hasSurveyed
+  }
+
+  async step({ isOpen, hintsOn }: Status): Promise<void> {
+    const { protocol, thresholds, options, evidence } = this.attempt
+    begun.set(evidence, this)
+    const maxWork = portions.max * thresholds.portion
+    const deadline = options.seconds && Math.min(this.#deadline!, now() + 1000 * shareOfTrials * options.seconds)
+    await this.#survey(maxWork)
+    const open = declaredNames(protocol).filter(isOpen)
+    const fewerNodes = fewerNodesOf(protocol, open)
+    const untried = open.filter((name) => !hasTrial(hintsOn(name)))
+    await this.#tryAll(this.#surveyed, fewerNodes ? [fewerNodes] : [], untried, { maxWork, deadline })
+  }
+
+  override hintsOn(name: string): Hint[] {
     return this.#tried.has(name) && !this.#violations.has(name) ? [this.#tried.get(name)!] : []
   }
 
-  /** Surveys and tries once, while the search pauses. */
-  *anticipate(search: Search, deadline: number | undefined): Proposals<void> {
-    if (this.#hasSurveyed) return
-    const { protocol, thresholds } = this.attempt
-    const maxWork = portions.max * thresholds.portion
-    yield* this.#survey(maxWork)
-    const open = declaredNames(protocol).filter((name) => !isFound(search, name))
-    const fewerNodes = fewerNodesOf(protocol, open)
-    yield* this.#tryAll(this.#surveyed, fewerNodes ? [fewerNodes] : [], open, { maxWork, deadline })
+  get #deadline(): number | undefined {
+    const { options, clock } = this.attempt
+    return options.seconds && now() + 1000 * (options.seconds + graceAfter(options.seconds) - clock.spentSeconds)
   }
 
-  *advise(report: CheckReport, deadline: number | undefined): Proposals {
-    const { protocol, thresholds } = this.attempt
+  async advise(report: CheckReport): Promise<CheckReport> {
+    const { protocol, thresholds, evidence } = this.attempt
+    const deadline = this.#deadline
     const limit = report.limits.find(isLimitOfSize) ?? report.limits.at(-1)
     const open = declaredNames(protocol).filter((name) => report.properties[name]?.verdict === 'unknown')
     const hints = limit?.hints ?? []
@@ -94,31 +96,36 @@ class Trials {
     const isWorthIt = limit && (isEndless || (isLimitOfSize(limit) && report.statistics.distinct >= thresholds.first))
     if (open.length === 0 || !(isWorthIt || this.#hasSurveyed)) return report
     const maxWork = this.#workAfter(report)
-    if (!this.#isOver(deadline)) yield* this.#survey(Math.max(maxWork, portions.minOfSurvey * thresholds.portion))
+    if (!this.#isOver(deadline)) await this.#survey(Math.max(maxWork, portions.minOfSurvey * thresholds.portion))
     const growing = joined(report.growing, this.#surveyed)
     if (loops || growing.length > 0 || report.statistics.distinct > thresholds.few)
-      yield* this.#tryAll(growing, hints, open, { maxWork, deadline })
+      await this.#tryAll(
+        growing,
+        hints,
+        open.filter((name) => !hasTrial(report.properties[name].hints)),
+        { maxWork, deadline },
+      )
     const advised = withRunsOf(
       withHints(report, (name) => this.hintsOn(name)),
       this.#violations,
     )
-    const [first, ...others] = withoutCopies(growing, this.scheduler.surveying.rises.copies)
+    const [first, ...others] = withoutCopies(growing, evidence.probe.rises.copies)
     return first && advised.limits.length > 0
       ? withGrowth(advised, { ...first, ...(others.length > 0 && { others }) })
       : advised
   }
 
   get #surveyed(): readonly Growing[] {
-    const { rises, surveyor } = this.scheduler.surveying
+    const { rises, surveyor } = this.attempt.evidence.probe
     return [...rises.growing, ...(surveyor?.pile ? [surveyor.pile] : [])]
   }
 
-  *#survey(maxWork: number): Proposals<void> {
+  async #survey(maxWork: number): Promise<void> {
     if (this.#hasSurveyed) return
     this.#hasSurveyed = true
-    const { surveying } = this.scheduler
-    yield* surveying.complete(maxWork, this.attempt.thresholds.portion)
-    yield* surveying.probe((surveyor) => surveyor.seekPile())
+    const { evidence, clock, thresholds } = this.attempt
+    await evidence.probe.complete(clock, maxWork, thresholds.portion)
+    await evidence.probe.run(clock, (surveyor) => surveyor.seekPile())
   }
 
   #workAfter({ statistics, limits }: CheckReport): number {
@@ -135,31 +142,28 @@ class Trials {
     return this.attempt.options.signal?.aborted || now() >= deadline
   }
 
-  *#tryAll(
+  async #tryAll(
     growing: readonly Growing[],
     hints: readonly Hint[],
     open: readonly string[],
     budget: Budget,
-  ): Proposals<void> {
-    const { surveying } = this.scheduler
-    const model = this.#isOver(budget.deadline) ? undefined : yield* surveying.tables()
+  ): Promise<void> {
+    const { evidence, clock, declared } = this.attempt
+    const model = this.#isOver(budget.deadline) ? undefined : await evidence.probe.tables(clock)
     if (!model) return
-    for (const change of changesFor(this.attempt.declared, model, surveying.rises.copies, growing, hints))
-      yield* this.#try(change, open, budget)
+    const changes = await inTask(() => [...changesFor(declared, model, evidence.probe.rises.copies, growing, hints)])
+    for (const change of changes) await this.#try(change, open, budget)
   }
 
-  /** A rung of the ladder keeps more of the question, so a property that has one needs no other advice. */
-  *#try(change: SmallerModel, open: readonly string[], budget: Budget): Proposals<void> {
-    const { attempt, scheduler } = this
+  async #try(change: SmallerModel, open: readonly string[], budget: Budget): Promise<void> {
+    const { attempt } = this
     const isOfPaths = (name: string) => traitsOf(attempt.protocol.properties[name].kind).decidedBy === 'path'
-    const isTried = (name: string) =>
-      this.#tried.has(name) || scheduler.hintsOn(name).some(({ kind }) => kind === 'tried')
-    const names = open.filter((name) => !isTried(name) && !(change.cuts && isOfPaths(name)))
-    const found = yield* this.#check(attempt.declared, change, names, budget)
+    const names = open.filter((name) => !this.#tried.has(name) && !(change.cuts && isOfPaths(name)))
+    const found = await this.#check(attempt.declared, change, names, budget)
     for (const name of found ? names : []) {
       const hint = triedHint(found!, name, change.code)
       const faulty = hint?.verdict === 'holds' ? attempt.earlier?.versionOf(name) : undefined
-      const old = faulty && (yield* this.#check(faulty, change, [name], budget))
+      const old = faulty && (await this.#check(faulty, change, [name], budget))
       // A model in which the faulty version holds too says nothing about its fix.
       if (!hint || (faulty && old?.properties[name].verdict !== 'violated')) continue
       this.#tried.set(name, hint)
@@ -169,25 +173,28 @@ class Trials {
   }
 
   /** @returns `undefined` if the check of the smaller model does not end within the budget */
-  *#check(
+  async #check(
     protocol: Protocol,
     { fields }: SmallerModel,
     names: readonly string[],
     { maxWork, deadline }: Budget,
-  ): Proposals<CheckReport | undefined> {
+  ): Promise<CheckReport | undefined> {
     if (names.length === 0 || this.#isOver(deadline)) return undefined
     // A fault may name a node that the change removes.
     const smaller = unlessThrown(() => protocol.with(fields), ProtocolError)
     if (!smaller || !names.every((name) => name in smaller.properties)) return undefined
     // A quarter of the time stays for the other trials.
     const seconds = deadline && (0.75 * Math.max(1, deadline - now())) / 1000
-    const turns = new Turns(this.attempt, trialOf(this.attempt, smaller, names, { seconds }), isHarmless)
-    while (!turns.hasEnded && turns.work < maxWork) yield* turns.give()
+    const turns = trialOf(this.attempt, smaller, names, { seconds })
+    while (!turns.hasEnded && turns.work < maxWork) await turns.give()
     const { report } = turns
-    yield* turns.stop()
+    await turns.stop()
     return report
   }
 }
+
+/** A bound on the rising values keeps more of the question, so a property that has one needs no other advice. */
+const hasTrial = (hints: readonly Hint[] = []): boolean => hints.some(({ kind }) => kind === 'tried')
 
 /** What the search has found comes first, because it may have a proof and a place. */
 function joined(found: Growing | undefined, surveyed: readonly Growing[]): readonly Growing[] {

@@ -1,7 +1,7 @@
 import type { Fairness } from '../../../protocols/model/index.js'
 import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
 import type { Untested } from '../../common/wire/untested.js'
-import { type Attempt, only, type Proposals, type Rule } from '../../engine/checker/attempts/attempt.js'
+import { type Attempt, type FollowUp, only } from '../../engine/checker/attempts/attempt.js'
 import { checkVariant } from '../../engine/checker/attempts/extraSearches.js'
 import { propertiesOf } from '../../engine/properties/index.js'
 import { unprepared } from '../../engine/search/index.js'
@@ -25,14 +25,11 @@ const isAboutTraps = ({ kind }: Untested) => ['openTrap', 'timelock', 'restless'
 const openIn = ({ properties }: CheckReport): string[] =>
   Object.keys(properties).filter((name) => properties[name].untested?.some(isOpen))
 
-export const seekTraps: Rule = (attempt) => ({
-  *onReport(report) {
-    return yield* searchAllSteps(attempt, yield* proveReturns(attempt, report))
-  },
-})
+export const seekTraps: FollowUp = async (report, attempt) =>
+  searchAllSteps(attempt, await proveReturns(attempt, report))
 
 /** With retries, the graph of all steps is endless. But if every fair run meets the predicate again, there is no trap. */
-function* proveReturns(attempt: Attempt, report: CheckReport): Proposals {
+async function proveReturns(attempt: Attempt, report: CheckReport): Promise<CheckReport> {
   const names = openIn(report).filter((name) => report.properties[name].anyMessages)
   const returns = propertiesOf(attempt.protocol).flatMap(([name, property]) =>
     names.includes(name) && property.kind === 'quiescent'
@@ -41,15 +38,15 @@ function* proveReturns(attempt: Attempt, report: CheckReport): Proposals {
   )
   if (returns.length === 0) return report
   const variant = { ...unprepared(attempt.protocol), properties: Object.fromEntries(returns) as never }
-  const found = yield* checkVariant(attempt, variant, statesFor(attempt))
+  const found = await checkVariant(attempt, variant, statesFor(attempt))
   return answered(report, found, names, () => [])
 }
 
 /** Whether time stops, or runs never rest, shows only in a graph with all steps. So a small one is searched once more. */
-function* searchAllSteps(attempt: Attempt, report: CheckReport): Proposals {
+async function searchAllSteps(attempt: Attempt, report: CheckReport): Promise<CheckReport> {
   const [names, states] = [openIn(report), statesFor(attempt)]
   if (names.length === 0 || report.statistics.distinct > states) return report
-  const found = yield* checkVariant(attempt, only(unprepared(attempt.protocol), names), states, { reductions: 'none' })
+  const found = await checkVariant(attempt, only(unprepared(attempt.protocol), names), states, { reductions: 'none' })
   return answered(report, found, names, ({ untested = [] }) => untested.filter(isAboutTraps))
 }
 

@@ -3,13 +3,7 @@ import type { Protocol } from '../../../protocols/model/index.js'
 import { getOrMake } from '../../common/wire/collections.js'
 import type { CheckReport } from '../../common/wire/report.js'
 import type { Untested } from '../../common/wire/untested.js'
-import {
-  type Attempt,
-  forReader,
-  only,
-  type Proposals,
-  type SearchingAudit,
-} from '../../engine/checker/attempts/attempt.js'
+import { type Attempt, forReader, only, type SearchingAudit } from '../../engine/checker/attempts/attempt.js'
 import { checkVariant } from '../../engine/checker/attempts/extraSearches.js'
 import { hasProbedSteps } from '../../engine/checker/audit.js'
 import { propertyOf } from '../../engine/properties/index.js'
@@ -30,7 +24,7 @@ export class Vacuity implements SearchingAudit {
   /** The properties whose baseline may have excused a run. */
   readonly #excusing = new Map<string, Untested>()
 
-  readonly rule = forReader((attempt) => ({ onReport: (report) => this.#seekPremises(attempt, report) }))
+  readonly followUp = forReader((report, attempt) => this.#seekPremises(attempt, report))
 
   constructor(readonly protocol: Protocol) {}
 
@@ -61,25 +55,25 @@ export class Vacuity implements SearchingAudit {
    * The premises that the searches have left open become the goals of one more check. It chooses its own reductions, and
    * may visit twice as many states.
    */
-  *#seekPremises(attempt: Attempt, report: CheckReport): Proposals {
+  async #seekPremises(attempt: Attempt, report: CheckReport): Promise<CheckReport> {
     const all = holdingIn(report).flatMap((name) => this.#unmetOf(name))
     const sought = all.filter((premise) => premise.goal && !this.#occurs.has(premise))
-    yield* this.#huntPremises(attempt, report)
+    await this.#huntPremises(attempt, report)
     if (sought.length === 0) return this.#noteIn(report)
     const properties = Object.fromEntries(sought.map(({ goal }, index) => [`premise ${index}`, goal])) as never
     const { states = Math.max(4 * attempt.thresholds.many, 2 * report.statistics.distinct) } = attempt.options
-    const found = yield* checkVariant(attempt, { ...unprepared(attempt.protocol), properties }, states)
+    const found = await checkVariant(attempt, { ...unprepared(attempt.protocol), properties }, states)
     if (found) this.#learn(sought, found)
     return this.#noteIn(report)
   }
 
   /** Only a search of real states notices a premise that is no goal, and message sets may have ended all of those early. */
-  *#huntPremises(attempt: Attempt, report: CheckReport): Proposals<void> {
+  async #huntPremises(attempt: Attempt, report: CheckReport): Promise<void> {
     const isOpen = (name: string) => this.#of(name).some((premise) => !premise.goal && !this.#occurs.has(premise))
     for (const states of huntedStates) {
       const names = holdingIn(report).filter((name) => report.properties[name].anyMessages && isOpen(name))
       if (names.length === 0) return
-      yield* checkVariant(attempt, only(unprepared(attempt.protocol), names), states, { order: 'hunt', threads: 1 })
+      await checkVariant(attempt, only(unprepared(attempt.protocol), names), states, { order: 'hunt', threads: 1 })
     }
   }
 

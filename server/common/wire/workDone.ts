@@ -14,8 +14,6 @@ const nothing = {
   localSteps: 0,
   /** Starts and steps that XState or a compiled chart has taken, with repetitions. */
   xstateRuns: 0,
-  /** Code paths that were tried in place of those. */
-  codePaths: 0,
   /** Runs of the function of a handler. */
   replays: 0,
   /** Composite values that were interned. */

@@ -9,11 +9,11 @@ import type { CheckOptions, SearchOptions } from '../search/index.js'
 import { placed } from '../semantics/index.js'
 import type { Attempt } from './attempts/attempt.js'
 import { type EarlierBug, earlierBugsOf } from './attempts/earlierBugs.js'
-import { firstAttempt, runFirst } from './attempts/first.js'
-import { AttemptLoop, type Helpers, type RemoteSearch } from './attempts/loop.js'
+import { checkFirst, firstAttempt } from './attempts/first.js'
 import { noteInterruption } from './attempts/merge.js'
-import { thresholds } from './attempts/scheduler/thresholds.js'
+import type { FirstAttempt, Helpers, RemoteSearch } from './attempts/searches.js'
 import { settled } from './attempts/settle.js'
+import { thresholds } from './attempts/thresholds.js'
 import { withBoundTexts } from './bounds.js'
 import { warningsOfMaxima } from './maxima.js'
 import { withWarnings } from './report.js'
@@ -71,9 +71,9 @@ export async function checkWith<R extends Machines, P extends string>(
   let report: CheckReport
   try {
     const first = firstAttempt(protocol, { ...options, untilViolation }, helpers.thresholds ?? thresholds)
-    const loop = new AttemptLoop({ ...helpers, cluster: cluster.connect, warnings })
+    const own = { ...helpers, cluster: cluster.connect, warnings }
     const earlier = await earlierBugsOf(first, helpers.edited, warnings)
-    const run = () => searchAndAudit(loop, { ...first, isSpeculative, pool, earlier })
+    const run = () => searchAndAudit({ ...first, isSpeculative, pool, earlier }, own)
     report = await heedingInvariants(() => holdingPatches(run))
   } catch (error) {
     throw error instanceof ProtocolError ? placed(error, protocol.declaredAt, callers) : error
@@ -84,13 +84,13 @@ export async function checkWith<R extends Machines, P extends string>(
   return withText(withWarnings(withEstablishedTexts(withBoundTexts(report)), warnings), reportText) as CheckReport<P>
 }
 
-async function searchAndAudit(loop: AttemptLoop, first: Attempt): Promise<CheckReport> {
+async function searchAndAudit(first: FirstAttempt, helpers: Helpers): Promise<CheckReport> {
   const { untilViolation, folded, signal } = first.options
   const audits = auditsOf(first.declared, !untilViolation)
   const refuseLateEvents = watchLateEvents(first.declared)
   const { earlier } = first
   for (const { trace } of earlier?.bugs.values() ?? []) if (trace) await inTask(() => earlier!.replay(trace))
-  let report = await runFirst(loop, { ...first, audits })
+  let report = await checkFirst({ ...first, audits }, helpers)
   await refuseLateEvents()
   // Audits are given up only when they are late.
   if (isLateFor(signal)) report = noteInterruption(report)

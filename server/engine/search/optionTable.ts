@@ -1,4 +1,4 @@
-/** What each option of a check is used for. A `Purpose` says which ones a later attempt inherits. */
+/** What each option of a check is used for. */
 import type { SearchOptions } from './plan.js'
 import type { Search } from './search.js'
 
@@ -41,7 +41,7 @@ const uses: { readonly [Name in keyof SearchOptions]-?: readonly Use[] } = {
   isDirect: [],
   task: [],
   takesTurns: [],
-  isSystematic: [],
+  member: [],
   firstRuns: [],
   spentSeconds: [],
 }

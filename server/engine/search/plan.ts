@@ -41,7 +41,7 @@ export interface SearchTask {
   readonly overapproximates?: boolean
   /** Properties that it has given up. Its report says nothing reliable about them. */
   readonly abandoned?: ReadonlySet<string>
-  /** Shown in place of the search's progress, while other work gets most of its turns. */
+  /** Shown in place of the search's progress. */
   readonly stage?: CheckProgress['stage']
 }
 
@@ -52,8 +52,8 @@ export interface SearchOptions extends CheckOptions {
   readonly task?: SearchTask
   /** Pauses a hunt after a budget of steps, so that it can take turns with another search. */
   readonly takesTurns?: true
-  /** Makes a sample cover all runs of a stated scope, in place of random ones. That needs all starts and real states. */
-  readonly isSystematic?: true
+  /** The only search of a hunt. `deviations` covers all runs of a stated scope, so it needs all starts and real states. */
+  readonly member?: 'randomRuns' | 'rounds' | 'novelty' | 'persuasion' | 'deviations'
   /** Runs that a hunt takes before its own: traces, or random runs of another model of the same protocol. */
   readonly firstRuns?: readonly (Trace | Proposal)[] | undefined
   /** The part of `seconds` that earlier searches of the check have used up. */
@@ -225,7 +225,8 @@ export function planOf(model: Model, options: SearchOptions): Plan {
     (symmetry && has.when) ||
     (symmetry && sumOf(symmetricRoles(model, symmetry), countOf) > maxSymmetric)
   // Good weather knows messages by their contents.
-  const needsRealStates = options.isSystematic || (order === 'hunt' && model.protocol.growing?.apart === undefined)
+  const isSystematic = options.member === 'deviations'
+  const needsRealStates = isSystematic || (order === 'hunt' && model.protocol.growing?.apart === undefined)
   return {
     order,
     jumps,
@@ -233,7 +234,7 @@ export function planOf(model: Model, options: SearchOptions): Plan {
     partialOrder,
     symmetry: symmetry || undefined,
     // A systematic scope, a symmetry and `from` are about all initial states.
-    drawsStarts: Boolean(has.hunt) && !options.isSystematic && !symmetry && !has.from,
+    drawsStarts: Boolean(has.hunt) && !isSystematic && !symmetry && !has.from,
     engine: isDirect ? 'direct' : 'core',
     // A check with a checkpoint ends when memory is full, so that it can continue with more memory and stay exact.
     disk: has.fingerprints

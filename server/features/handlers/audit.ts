@@ -31,7 +31,7 @@ export function handlerAudit(protocol: Protocol): SearchingAudit | undefined {
       if (hasOnlyRealSteps(search)) runs.add(search.model, statistics.complete)
       return []
     },
-    rule: forReader((attempt) => ({ onReport: (report) => judgeFailedCalls(attempt, report, rejected, coverage) })),
+    followUp: forReader((report, attempt) => judgeFailedCalls(attempt, report, rejected, coverage)),
     conclude: (report) => runs.noteIn(report, protocol),
   }
 }

@@ -7,7 +7,7 @@ import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { traitsOf } from '../../common/wire/propertyKinds.js'
 import type { CheckReport } from '../../common/wire/report.js'
 import type { Untested } from '../../common/wire/untested.js'
-import { type Attempt, only, type Proposals } from '../../engine/checker/attempts/attempt.js'
+import { type Attempt, only } from '../../engine/checker/attempts/attempt.js'
 import { checkVariant } from '../../engine/checker/attempts/extraSearches.js'
 import { exhaustive, noteUntested } from '../../engine/checker/attempts/merge.js'
 import type { Audit } from '../../engine/checker/audit.js'
@@ -25,12 +25,12 @@ const minStates = 250_000
  * @param rejected the roles of which a call has been rejected, by its method or by a broken connection
  * @param coverage learns which code the failures of a role make run
  */
-export function* judgeFailedCalls(
+export async function judgeFailedCalls(
   attempt: Attempt,
   report: CheckReport,
   rejected: ReadonlySet<string>,
   coverage: (role: string) => Audit,
-): Proposals {
+): Promise<CheckReport> {
   const protocol = unprepared(attempt.protocol)
   const holding = exhaustive(report).filter((name) => report.properties[name].verdict === 'holds')
   const states = Math.max(minStates, growth * report.statistics.distinct)
@@ -41,7 +41,7 @@ export function* judgeFailedCalls(
     // What happens in another protocol must not count for this one.
     const audits = [...attempt.audits.map(({ read }) => ({ read })), coverage(role)]
     const variant = only(withFailure(protocol, role), names)
-    const { properties = {} } = (yield* checkVariant({ ...attempt, audits }, variant, states)) ?? {}
+    const { properties = {} } = (await checkVariant({ ...attempt, audits }, variant, states)) ?? {}
     for (const name of names)
       if (properties[name]?.verdict !== 'holds') found.push([name, [{ kind: 'reliableCalls', role }]])
   }

@@ -4,14 +4,14 @@
  */
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { Established } from '../../common/wire/established.js'
-import { type Attempt, only, type Proposals } from '../../engine/checker/attempts/attempt.js'
-import { noEvidence } from '../../engine/checker/attempts/evidence.js'
-import { Turns } from '../../engine/checker/attempts/scheduler/turns.js'
+import { type Attempt, derive, ofProtocol, only } from '../../engine/checker/attempts/attempt.js'
+import { Turns } from '../../engine/checker/attempts/turns.js'
 import { establishedBy } from '../../engine/checker/stalls.js'
 import { defaultMemory, type SearchOptions } from '../../engine/search/index.js'
+import { inheritedOptions } from './shared.js'
 
 /** Limits on the tables of a leg, in bytes. A random hunt seldom needs its old steps again. */
-const maxMemory = { hunt: 2 ** 27, mishaps: 2 ** 29 }
+const maxMemory = { deviations: 2 ** 29, others: 2 ** 27 }
 
 export interface LegPlan {
   /** The check's protocol, prepared for all incidents so far. */
@@ -21,8 +21,7 @@ export interface LegPlan {
   /** Those among them that an earlier leg has a warning about. */
   readonly suspected: readonly string[]
   readonly seed: number
-  /** Does it search all runs with few mishaps, in place of random ones? */
-  readonly countsMishaps: boolean
+  readonly member: NonNullable<SearchOptions['member']>
   readonly firstRuns?: SearchOptions['firstRuns']
 }
 
@@ -37,23 +36,16 @@ export class Leg extends Turns {
     readonly plan: LegPlan,
     isHarmless: (error: unknown) => boolean,
   ) {
-    const { seed, countsMishaps, firstRuns } = plan
+    const { seed, member, firstRuns } = plan
     const protocol = only(plan.protocol, plan.names)
     const memory = Math.min(
-      maxMemory[countsMishaps ? 'mishaps' : 'hunt'],
+      maxMemory[member === 'deviations' ? member : 'others'],
       (attempt.options.memory ?? defaultMemory) / 4,
     )
     // A leg is limited by its turns. The default limit of a hunt would also count the time in which it waits.
     const own = { order: 'hunt', takesTurns: true, memory, seed, seconds: Number.POSITIVE_INFINITY } as const
-    const options: SearchOptions = countsMishaps ? { ...own, isSystematic: true } : { ...own, firstRuns }
-    const proposal = {
-      purpose: 'sharedHunt',
-      declared: attempt.declared,
-      protocol,
-      options,
-      earlier: undefined,
-    } as const
-    super(attempt, { ...proposal, evidence: noEvidence(protocol) }, isHarmless)
+    const changes = { ...ofProtocol(protocol), options: { ...own, member, firstRuns }, earlier: undefined }
+    super(derive(attempt, { ...changes, isSpeculative: true }, inheritedOptions), isHarmless)
   }
 
   get established(): Established | undefined {
@@ -64,15 +56,15 @@ export class Leg extends Turns {
     return this.search?.schedule.isConcluding === true
   }
 
-  *takeTurn(): Proposals<void> {
-    yield* this.give()
+  async takeTurn(): Promise<void> {
+    await this.give()
     const { search, report, work, plan } = this
-    if (plan.countsMishaps) return
+    if (plan.member === 'deviations') return
     const hasWarning = [...(search?.schedule.stuck?.suspicions.keys() ?? [])].some(
       (name) => !plan.suspected.includes(name),
     )
-    const isDone = search && (work >= this.giver.thresholds.leg || hasWarning) && !this.isConcluding
+    const isDone = search && (work >= this.attempt.thresholds.leg || hasWarning) && !this.isConcluding
     this.isSpent = Boolean(isDone || (work > 0 && report?.limits.some(({ limit }) => limit === 'memory')))
-    if (isDone) yield* this.stop()
+    if (isDone) await this.stop()
   }
 }

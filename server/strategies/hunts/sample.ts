@@ -7,18 +7,18 @@ import { sumOf } from '../../common/wire/collections.js'
 import type { Hint } from '../../common/wire/hints.js'
 import type { CheckReport } from '../../common/wire/report.js'
 import { withHints } from '../../common/wire/withHints.js'
-import { type Attempt, only, type Proposals } from '../../engine/checker/attempts/attempt.js'
+import { type Attempt, only } from '../../engine/checker/attempts/attempt.js'
 import type { EarlierBugs } from '../../engine/checker/attempts/earlierBugs.js'
-import { isHarmless } from '../../engine/checker/attempts/extraSearches.js'
-import type { Contender, Known, LastTurns, Stage } from '../../engine/checker/attempts/scheduler/strategy.js'
-import { restartFor } from '../../engine/confinement/index.js'
+import { isHarmless } from '../../engine/checker/attempts/harmless.js'
+import { type Known, type LastTurns, type Status, Strategy } from '../../engine/checker/attempts/portfolio/strategy.js'
+import { inTask, restartFor } from '../../engine/confinement/index.js'
 import { assertPrepared } from '../../engine/search/incidents.js'
 import { incidentsOf, prepared } from '../../engine/search/index.js'
 import { type Proposal, type Runs, stepWork } from '../../engine/search/runs/runs.js'
 import { runsWith } from './hunt/randomRuns.js'
 import { Leg } from './leg.js'
 import { LostWork } from './lostWork.js'
-import { sampledIn } from './shared.js'
+import { areRunsRuledOut, asksForBrevity, sampledIn } from './shared.js'
 
 /**
  * The sample has enough with `many` violations, or with `few` after so many `portions` of work. It gives up after
@@ -37,8 +37,8 @@ interface Tally {
   unconfirmed: number
 }
 
-export class Sample implements Contender {
-  readonly turns: Leg[] = []
+export class Sample extends Strategy {
+  override readonly turns: Leg[] = []
   readonly verdicts = {}
   readonly #earlier: EarlierBugs
   readonly #faulty: Protocol
@@ -55,7 +55,12 @@ export class Sample implements Contender {
   readonly #claims: Proposal[] = []
   #hasFailed = false
 
-  constructor(readonly attempt: Attempt) {
+  static override isRuledOut(attempt: Attempt): boolean {
+    return areRunsRuledOut(attempt) || attempt.options.from !== undefined || sampledIn(attempt).length === 0
+  }
+
+  constructor(attempt: Attempt) {
+    super(attempt)
     const earlier = (this.#earlier = attempt.earlier!)
     const names = sampledIn(attempt)
     this.#faulty = earlier.versionOf(names[0])!
@@ -66,42 +71,53 @@ export class Sample implements Contender {
     this.#lostWork = new LostWork(attempt.declared)
   }
 
-  get ownWork(): number {
+  override get work(): number {
+    return super.work + this.#ownWork
+  }
+
+  get #ownWork(): number {
     return sumOf(this.#legs, ({ work }) => work)
   }
 
-  get stage(): Stage | undefined {
-    return this.#claims.length > 0 ? 'confirming' : undefined
+  /** It has no count until the semantics has confirmed a run. */
+  get #isConfirming(): boolean {
+    return this.#claims.length > 0
   }
 
-  scopeIn(): readonly string[] {
-    const isOver = this.#hasFailed || (this.ownWork >= enough.most * this.attempt.thresholds.portion && !this.stage)
+  appliesTo({ awaits }: Status): boolean {
+    return !asksForBrevity(this.attempt) && awaits(this.#scope)
+  }
+
+  get #scope(): readonly string[] {
+    const isOver =
+      this.#hasFailed || (this.#ownWork >= enough.most * this.attempt.thresholds.portion && !this.#isConfirming)
     return isOver ? [] : this.#lostWork.isOpen ? [...this.#tallies.keys()] : this.#uncounted
   }
 
   /** The properties that need more runs of the faulty version. */
   get #uncounted(): string[] {
-    const portions = this.ownWork / this.attempt.thresholds.portion
+    const portions = this.#ownWork / this.attempt.thresholds.portion
     const isDone = ({ violating, isConfirmed, unconfirmed }: Tally) =>
       unconfirmed >= maxUnconfirmed ||
       (isConfirmed && violating >= (portions < enough.portions ? enough.many : enough.few))
     return [...this.#tallies].flatMap(([name, tally]) => (isDone(tally) ? [] : name))
   }
 
-  hintsOn(name: string): Hint[] {
+  override hintsOn(name: string): Hint[] {
     const tally = this.#tallies.get(name)
     const isReal = tally && (tally.isConfirmed || tally.violating + tally.unconfirmed === 0)
-    const hasTriedSome = this.ownWork >= enough.portions * this.attempt.thresholds.portion
+    const hasTriedSome = this.#ownWork >= enough.portions * this.attempt.thresholds.portion
     if (!isReal || !(hasTriedSome || tally.violating >= enough.few)) return []
     const of = this.#earlier.isNamed && { of: this.#faulty.name }
     const { lost } = this.#lostWork
     return [{ kind: 'sampled', runs: tally.runs, violating: tally.violating, ...of, ...(lost.length > 0 && { lost }) }]
   }
 
-  *takeTurn({ isOpen }: Pick<Known, 'isOpen'>): Proposals<void> {
-    if (this.#claims.length > 0) return yield* this.#confirm(this.#claims[0])
+  async step({ isOpen }: Known): Promise<void> {
+    if (this.#claims.length > 0) return this.#confirm(this.#claims[0])
     try {
-      yield { probe: { bytes: 0, isSpeculative: true, run: () => this.#take(this.#uncounted.filter(isOpen)) } }
+      const run = () => this.#take(this.#uncounted.filter(isOpen))
+      await this.attempt.clock.runProbe({ bytes: 0, isSpeculative: true, run })
     } catch (error) {
       const incidents = restartFor(error, 'incident')?.incidents
       if (!incidents && !isHarmless(error)) throw error
@@ -115,21 +131,21 @@ export class Sample implements Contender {
     }
   }
 
-  lastTurns({ properties, limits }: CheckReport): LastTurns | undefined {
+  override lastTurns({ properties, limits }: CheckReport): LastTurns | undefined {
     if (!limits.some(({ limit }) => limit === 'states' || limit === 'memory')) return undefined
     const isOpen = (name: string) => properties[name]?.verdict === 'unknown'
-    const share = (this.stage ? enough.most : enough.afterLimit) * this.attempt.thresholds.portion
-    return { share, isOpen, hasRun: () => false, isWanted: () => this.scopeIn().some(isOpen) }
+    const maxWork = (this.#isConfirming ? enough.most : enough.afterLimit) * this.attempt.thresholds.portion
+    return { maxWork, isOpen, isWanted: () => this.#scope.some(isOpen) }
   }
 
   /** Takes its turns before a search that gives it none. @param mayGoOn is there time left? */
-  *takeAllTurns(mayGoOn: () => boolean): Proposals<void> {
-    const isOwed = () => this.stage || this.ownWork < enough.afterLimit * this.attempt.thresholds.portion
-    while (mayGoOn() && isOwed() && this.scopeIn().length > 0) yield* this.takeTurn({ isOpen: () => true })
-    for (const leg of this.turns) yield* leg.stop()
+  async takeAllTurns(mayGoOn: () => boolean): Promise<void> {
+    const isOwed = () => this.#isConfirming || this.#ownWork < enough.afterLimit * this.attempt.thresholds.portion
+    while (mayGoOn() && isOwed() && this.#scope.length > 0) await this.step({ isOpen: () => true })
+    for (const leg of this.turns) await leg.stop()
   }
 
-  merge(report: CheckReport): CheckReport {
+  override merge(report: CheckReport): CheckReport {
     return withHints(report, (name) => this.hintsOn(name))
   }
 
@@ -142,7 +158,7 @@ export class Sample implements Contender {
     }
     const [runs, leg] = [this.#runs, this.#legs.at(-1)!]
     runs.watch.ignored = Object.keys(this.#protocol.properties).filter((name) => !names.includes(name))
-    for (const end = leg.work + thresholds.portion; leg.work < end && !this.stage; ) {
+    for (const end = leg.work + thresholds.portion; leg.work < end && !this.#isConfirming; ) {
       const work = names.length > 0 ? yield* this.#count(runs, names) : 0
       const workOfFix = this.#lostWork.isOpen ? yield* this.#seekLostWork() : 0
       if (work + workOfFix === 0) return
@@ -175,20 +191,20 @@ export class Sample implements Contender {
   }
 
   /** A hunt that begins with the run lets the semantics take it, and writes its trace. */
-  *#confirm(claim: Proposal): Proposals<void> {
+  async #confirm(claim: Proposal): Promise<void> {
     const name = claim.property!
     if (this.turns.every(({ hasEnded }) => hasEnded)) {
-      const plan = { protocol: this.#protocol, names: [name], suspected: [], seed: 1, countsMishaps: false }
+      const plan = { protocol: this.#protocol, names: [name], suspected: [], seed: 1, member: 'randomRuns' } as const
       this.turns.push(new Leg({ ...this.attempt, declared: this.#faulty }, { ...plan, firstRuns: [claim] }, isHarmless))
     }
     const leg = this.turns.at(-1)!
-    yield* leg.give()
+    await leg.give()
     if (leg.isConcluding) return
-    yield* leg.stop()
+    await leg.stop()
     const [tally, trace] = [this.#tallies.get(name)!, leg.report?.properties[name].trace]
     this.#claims.shift()
     if (!trace) Object.assign(tally, { violating: 0, unconfirmed: tally.unconfirmed + 1 })
     tally.isConfirmed = trace !== undefined
-    if (trace && this.#earlier.isNamed) this.#earlier.replay(trace)
+    if (trace && this.#earlier.isNamed) await inTask(() => this.#earlier.replay(trace))
   }
 }

@@ -6,7 +6,7 @@ import { MishapSearch } from './mishaps/mishapSearch.js'
 export const hunts: Extension = {
   extend: (_successors, _plan, options) => ({
     schedule: (search, expander) =>
-      options.isSystematic ? new MishapSearch(search, expander) : new Hunt(search, expander, options),
+      options.member === 'deviations' ? new MishapSearch(search, expander) : new Hunt(search, expander, options),
     chooseRun: shorterRun,
   }),
 }

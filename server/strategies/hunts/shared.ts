@@ -1,10 +1,21 @@
-/** What the records of the searches for bugs share with the code that is loaded on demand. */
+/** What a check needs to know of the searches for bugs before it loads their code. */
 import { traitsOf } from '../../common/wire/propertyKinds.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
 import { declaredNames } from '../../engine/properties/index.js'
 
 /** The options of a check that also apply to its searches for bugs. */
 export const inheritedOptions = ['depth', 'inFlight', 'signal', 'expect', 'seed', 'untilViolation'] as const
+
+export function areRunsRuledOut({ options, turns }: Attempt): boolean {
+  const { order = 'breadth-first', reductions, checkpoint, cluster, complete } = options
+  const wantsAllStates =
+    reductions === 'none' || reductions === 'verify' || checkpoint !== undefined || cluster || complete
+  return order !== 'breadth-first' || Boolean(wantsAllStates || turns)
+}
+
+/** A very low limit on states asks for a check that ends at once. */
+export const asksForBrevity = ({ options, thresholds }: Attempt): boolean =>
+  options.states !== undefined && options.states <= thresholds.few
 
 /** The properties that a random run can violate, and of which a faulty version is known. */
 export function sampledIn({ protocol, earlier }: Attempt): string[] {

@@ -1,73 +1,239 @@
-import { ofRunning, propose, type Rule } from '../../engine/checker/attempts/attempt.js'
-import { noEvidence } from '../../engine/checker/attempts/evidence.js'
-import { mergeVerdicts, shownByRun } from '../../engine/checker/attempts/merge.js'
-import { dropPremise } from '../../engine/checker/attempts/rules/beginAgain.js'
-import { lookBeyondBound } from '../../engine/checker/attempts/rules/beyondBound.js'
-import type { Strategy } from '../../engine/checker/attempts/scheduler/strategy.js'
-import { obstacleInOptions } from '../../engine/search/index.js'
-import { dropsOnlyDeadLetters, obstacleToMacroSteps, wishedFrom } from './scope.js'
-import { MacroTask } from './task.js'
+/** A search in macro steps, beside a search of all states that is large. */
+import type { Protocol } from '../../../protocols/model/index.js'
+import { foundAssumptions, withAssumptions } from '../../common/wire/assumptions.js'
+import type { CheckReport } from '../../common/wire/report.js'
+import { type Attempt, derive, ofRunning, only } from '../../engine/checker/attempts/attempt.js'
+import { noEvidence, unfinished } from '../../engine/checker/attempts/evidence.js'
+import { lookBeyondBound } from '../../engine/checker/attempts/followUps/beyondBound.js'
+import { isOwnFailure } from '../../engine/checker/attempts/harmless.js'
+import { mergeVerdicts, noteReductions, shownByRun } from '../../engine/checker/attempts/merge.js'
+import { withVerdictsOf } from '../../engine/checker/attempts/otherChecks.js'
+import {
+  areNodesFinite,
+  doMessagesGrow,
+  multiplies,
+  type Profile,
+} from '../../engine/checker/attempts/portfolio/profile.js'
+import { type Known, type Status, Strategy } from '../../engine/checker/attempts/portfolio/strategy.js'
+import { Turns, waitingIn } from '../../engine/checker/attempts/turns.js'
+import { inTask } from '../../engine/confinement/index.js'
+import { isImplied, type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
+import {
+  defaultMemory,
+  doValuesRise,
+  isOfPathsIn,
+  obstacleInOptions,
+  ReductionRefused,
+  severalOf,
+} from '../../engine/search/index.js'
+import { obstacleToPaths } from '../../engine/search/reductions/dropping.js'
+import { renamingsOf, symmetryCandidates } from '../../engine/search/symmetry/candidates.js'
+import { inputsOf, type Model } from '../../engine/semantics/index.js'
+import {
+  dropsOnlyDeadLetters,
+  fitsMacroSteps,
+  obstacleToDeadLetters,
+  obstacleToMacroSteps,
+  wishedFrom,
+} from './scope.js'
+import { MacroStepsRefused, MacroTask } from './task.js'
 
-/** Which run a search in macro steps finds depends on its threads. So it is repeated in one, as far as its last finding. */
-const repeatInOneThread: Rule = ({ protocol, options: { threads, memory, reductions } }, secondsLeft) => ({
-  *onReport(report) {
-    const sought = Object.keys(shownByRun(report))
-    if (sought.length === 0 || threads === 1 || secondsLeft() === 0) return report
-    const options = { task: new MacroTask(false, sought), threads: 1, memory, reductions }
-    const again = yield* propose({ purpose: 'macroSteps', options, evidence: noEvidence(protocol), turns: undefined })
-    return mergeVerdicts(report, shownByRun(again))
-  },
-})
+/** The sets of roles whose nodes may be interchangeable, the best first. The last is empty. */
+function symmetriesOf({ protocol, options: { reductions }, thresholds }: Attempt): (readonly string[])[] {
+  const asked = typeof reductions === 'object' ? reductions.symmetry : undefined
+  // Only the direct expander compares conditions under renamings.
+  if (inputsOf(protocol).some(({ when }) => when)) return [[]]
+  if (asked !== undefined) return [...(asked ? [asked === true ? severalOf(protocol) : asked] : []), []]
+  // Macro steps are slower anyway, so fewer renamings pay.
+  const pays = (roles: readonly string[]) => renamingsOf(protocol, roles) >= Math.max(2, thresholds.renamings / 4)
+  return [...symmetryCandidates(protocol).filter(pays), []]
+}
 
-/** A function may read the messages at any time, also while paths are judged or the report is written. */
-const heedRefusal: Rule = ({ options }) => ({
-  onError(error) {
-    throw (options.task as MacroTask).refusal ?? error
-  },
-  amend(report) {
-    const { refusal } = options.task as MacroTask
-    if (refusal) throw refusal
-    return report
-  },
-})
+/** Only a complete search knows that a declared fault never happens. */
+function withImpossibleFaults(report: CheckReport, { impossibleFaults, assumed = [] }: CheckReport): CheckReport {
+  if (!impossibleFaults || report.statistics.complete) return report
+  const named = assumed.filter(({ kind }) => kind === 'impossibleFault')
+  return withAssumptions({ ...report, impossibleFaults }, named)
+}
+
+/**
+ * Why a search cannot decide a property, as a clause. Liveness has a search of its own, because it allows only one of the
+ * three reductions. One that drops nothing but dead letters serves both.
+ */
+const obstacles = {
+  safety: (_: Protocol, property: KnownProperty) =>
+    fitsMacroSteps(property) ? undefined : 'they judge no deadlocks, refinements or pairs of observations',
+  liveness: obstacleToPaths,
+  deadLetters: obstacleToDeadLetters,
+}
+
+const inherited = [...ofRunning, 'states', 'only', 'expect', 'untilViolation'] as const
+
+/** Which run such a search finds depends on its threads. So it is repeated in one, as far as its last finding. */
+async function searchInMacroSteps(attempt: Attempt): Promise<CheckReport> {
+  const { protocol, options, checker, clock } = attempt
+  const task = options.task as MacroTask
+  // A function may read the messages at any time, also while paths are judged or the report is written.
+  const searched = await checker.search(attempt).catch((error) => Promise.reject(task.refusal ?? error))
+  if (task.refusal) throw task.refusal
+  const report = await inTask(() => lookBeyondBound(searched, attempt))
+  const sought = Object.keys(shownByRun(report))
+  if (sought.length === 0 || options.threads === 1 || clock.secondsLeft === 0) return report
+  const again = { options: { task: new MacroTask(false, sought), threads: 1 }, turns: undefined }
+  const repeated = derive(attempt, { ...again, evidence: noEvidence(protocol), shownAs: 'macroSteps' })
+  return mergeVerdicts(report, shownByRun(await searchInMacroSteps(repeated)))
+}
 
 /** Decides safety with far fewer states, but cannot show the shortest run, nor count the states. */
-export const macroSteps: Strategy<'macroSteps'> = {
-  isRuledOut({ protocol, options, evidence }) {
+export class MacroSteps extends Strategy {
+  override readonly proves = true
+  readonly #symmetries: (readonly string[])[]
+  /** The properties that macro steps may still decide; `undefined` before the search has paused. */
+  #scope: readonly string[] | undefined
+  /** Is the full search known to have no end? Then any saving pays. */
+  #isOnlyHope = false
+
+  static override isRuledOut({ protocol, options, evidence }: Attempt): boolean {
     const obstacle = obstacleInOptions(options) ?? obstacleToMacroSteps(protocol)
     if (obstacle) evidence.obstacles.note('macroSteps', obstacle)
     return obstacle !== undefined
-  },
-  from: (attempt) => wishedFrom(attempt) ?? attempt.thresholds.many,
-  gives: 'all',
-  begin: async (attempt) => new (await import('./contender.js')).MacroSteps(attempt, 'safety'),
-  joins: 'reduced',
-  purposes: {
-    macroSteps: {
-      rules: [dropPremise, heedRefusal, lookBeyondBound, repeatInOneThread],
-      inherits: [...ofRunning, 'states', 'only', 'expect', 'untilViolation'],
-      isSpeculative: true,
-      shownAs: 'macroSteps',
-    },
-  },
-  search: {
-    isNeeded: (_, { task }) => task instanceof MacroTask,
-    load: async () => (await import('./search.js')).macroSteps,
-  },
+  }
+
+  constructor(
+    attempt: Attempt,
+    readonly concern: keyof typeof obstacles = 'safety',
+  ) {
+    super(attempt)
+    this.#symmetries = concern === 'safety' ? symmetriesOf(attempt) : [[]]
+  }
+
+  /** A complete search has also decided that a goal is out of reach within the bound. */
+  get verdicts(): CheckReport['properties'] {
+    if (!this.#report) return {}
+    const { statistics, limits, properties } = this.#report
+    return statistics.complete && limits.length === 0 ? properties : shownByRun(this.#report)
+  }
+
+  appliesTo({ search: { model }, profile, awaits }: Status): boolean {
+    this.#scope ??= propertiesOf(model.protocol).flatMap(([name, property]) =>
+      this.#admits(model, name, property) ? name : [],
+    )
+    if (this.#report || !awaits(this.#scope)) return false
+    const hasPaths = this.concern === 'liveness' && this.#scope.some((name) => isOfPathsIn(model, name))
+    this.#isOnlyHope ||= hasPaths && profile.hasDeadLetters
+    return this.isNeededFor(profile)
+  }
+
+  /** Macro steps seldom make a growing network finite. @param from the number of states from which they pay */
+  protected isNeededFor(profile: Profile, from = this.attempt.thresholds.many): boolean {
+    const { thresholds } = this.attempt
+    const isLarge = profile.states > thresholds.large || (profile.states > from && multiplies(profile, thresholds))
+    const isWished = profile.states > (wishedFrom(this.attempt) ?? Number.POSITIVE_INFINITY)
+    return (
+      isWished ||
+      ((isLarge || this.turns.length > 0) && !doMessagesGrow(profile) && areNodesFinite(profile, this.attempt))
+    )
+  }
+
+  async step({ isOpen }: Known): Promise<void> {
+    await waitingIn(this.turns, () => this.#begin(this.#scope!.filter(isOpen))).give()
+  }
+
+  override merge(full: CheckReport, isReplaced: boolean): CheckReport {
+    if (this.#report?.limits.length) this.#note(unfinished, this.#scope)
+    const isOpen = (name: string) => full.properties[name].verdict === 'unknown'
+    const found = Object.fromEntries(Object.entries(this.verdicts).filter(([name]) => isOpen(name)))
+    const { evidence } = this.attempt
+    evidence.probedBeyond = [...(evidence.probedBeyond ?? []), ...Object.keys(found)]
+    if (Object.keys(found).length === 0) return full
+    const reduced = this.#report!
+    // Only this search has seen whether its verdicts need finer ticks.
+    const own = this.turns.at(-1)!.attempt.evidence
+    evidence.hasTies ||= own.hasTies
+    evidence.isRounded ||= own.isRounded
+    const { isRelative, isStrict, outlines, grain } = own
+    if (isRelative) Object.assign(evidence, { isRelative, isStrict, outlines, grain })
+    const merged = mergeVerdicts(
+      withVerdictsOf(full, [{ without: [], names: Object.keys(found), report: reduced }], isOpen),
+      found,
+    )
+    if (!isReplaced) return withImpossibleFaults(merged, reduced)
+    const { properties, warnings } = merged
+    const replaced = { ...reduced, limits: [], properties, warnings }
+    const fullAbove = full.statistics.distinct
+    return noteReductions(mergeVerdicts(withAssumptions(replaced, foundAssumptions(full)), {}), { fullAbove })
+  }
+
+  get #report(): CheckReport | undefined {
+    return this.turns.at(-1)?.report
+  }
+
+  #admits(model: Model, name: string, property: KnownProperty): boolean {
+    // Whichever search decides the declared properties has to say whether a node may fail.
+    if (isImplied(property)) return true
+    const concern = isOfPathsIn(model, name) ? 'liveness' : 'safety'
+    if (this.concern !== concern && this.concern !== 'deadLetters') return false
+    const obstacle = obstacles[this.concern](model.protocol, property)
+    if (obstacle) this.#note(obstacle, [name])
+    return !obstacle
+  }
+
+  #begin(names: readonly string[]): Turns {
+    const [symmetry] = this.#symmetries
+    const options = {
+      task: new MacroTask(this.#isOnlyHope || !this.attempt.thresholds.weighsSavings),
+      memory: (this.attempt.options.memory ?? defaultMemory) / 2,
+      ...(symmetry.length > 0 && { reductions: { symmetry } }),
+      ...(this.concern !== 'safety' && { threads: 1 }),
+    }
+    const protocol = only(this.attempt.protocol, names)
+    const evidence = { ...noEvidence(protocol), grain: this.attempt.evidence.grain }
+    const own = derive(
+      this.attempt,
+      { protocol, options, evidence, isSpeculative: true, shownAs: 'macroSteps' },
+      inherited,
+    )
+    return new Turns(own, (error) => this.#goOnAfter(error), searchInMacroSteps)
+  }
+
+  /** Tries again without the symmetry or the property at fault. @returns `false` if the error ends the check */
+  #goOnAfter(error: unknown): boolean {
+    if (!(error instanceof MacroStepsRefused || isOwnFailure(error))) return false
+    if (error instanceof ReductionRefused && this.#symmetries.length > 1) {
+      this.attempt.evidence.obstacles.note('symmetry', error.why)
+      this.#symmetries.shift()
+      return true
+    }
+    const property = error instanceof MacroStepsRefused ? error.property : undefined
+    // Reports omit an implied property that is unknown, so without it a `holds` would hide that a node may fail.
+    const isAlone = property !== undefined && !isImplied(this.attempt.protocol.properties[property])
+    this.#note(
+      error instanceof MacroStepsRefused ? error.why : (error as Error).message,
+      isAlone ? [property] : this.#scope,
+    )
+    this.#scope = isAlone ? this.#scope!.filter((name) => name !== property) : []
+    return true
+  }
+
+  #note(reason: string, names?: readonly string[]): void {
+    this.attempt.evidence.obstacles.note('macroSteps', reason, names)
+  }
 }
 
 /** Only drops dead messages: for liveness, and for all properties where macro steps are ruled out. */
-export const deadMessages: Strategy = {
-  isRuledOut: (attempt) =>
-    dropsOnlyDeadLetters(attempt.protocol)
-      ? obstacleInOptions(attempt.options) !== undefined
-      : macroSteps.isRuledOut(attempt),
-  from: (attempt) =>
-    attempt.protocol.faults.crash?.restart === false ? attempt.thresholds.first : macroSteps.from(attempt),
-  gives: 'all',
-  async begin(attempt) {
-    const { MacroSteps } = await import('./contender.js')
-    return new MacroSteps(attempt, dropsOnlyDeadLetters(attempt.protocol) ? 'deadLetters' : 'liveness')
-  },
-  joins: 'reduced',
+export class DeadMessages extends MacroSteps {
+  static override isRuledOut(attempt: Attempt): boolean {
+    const { protocol, options } = attempt
+    return dropsOnlyDeadLetters(protocol) ? obstacleInOptions(options) !== undefined : MacroSteps.isRuledOut(attempt)
+  }
+
+  constructor(attempt: Attempt) {
+    super(attempt, dropsOnlyDeadLetters(attempt.protocol) ? 'deadLetters' : 'liveness')
+  }
+
+  /** Its first phase costs as much as a million states, in which an early pass over paths may well end the check. */
+  protected override isNeededFor(profile: Profile): boolean {
+    if (profile.hasDeadLetters) return !doValuesRise(profile)
+    return this.concern === 'liveness' && super.isNeededFor(profile, 6 * this.attempt.thresholds.many)
+  }
 }

@@ -1,15 +1,14 @@
-/** One search of sets or of links, and which of its verdicts count for the declared protocol. */
-import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+/** One search of sets, of links or for proofs, and which of its verdicts count for the declared protocol. */
+import type { Protocol } from '../../../protocols/model/index.js'
 import { foundAssumptions, withAssumptions } from '../../common/wire/assumptions.js'
 import type { CheckReport } from '../../common/wire/report.js'
-import { type Attempt, only } from '../../engine/checker/attempts/attempt.js'
+import { type Attempt, derive, only } from '../../engine/checker/attempts/attempt.js'
 import { mergeVerdicts } from '../../engine/checker/attempts/merge.js'
-import { isOwnFailure, Turns } from '../../engine/checker/attempts/scheduler/turns.js'
+import { Turns } from '../../engine/checker/attempts/turns.js'
 import { alsoHoldsText, moreMessagesText } from '../../engine/checker/sentences.js'
 import { TimedOut } from '../../engine/confinement/index.js'
 import { isImplied } from '../../engine/properties/index.js'
 import { MessageBound, type SearchOptions, workOf } from '../../engine/search/index.js'
-import { BoundFailure } from './proofs/work.js'
 import { noteForBoth } from './scope.js'
 import type { CoveringTask } from './task.js'
 
@@ -20,9 +19,10 @@ export class CoveringAttempt {
 
   constructor(
     readonly attempt: Attempt,
-    purpose: 'messageSets' | 'links',
     readonly names: readonly string[],
     readonly options: SearchOptions & { readonly task: CoveringTask },
+    isHarmless: (error: unknown) => boolean,
+    shownAs: 'messageSets' | 'proofs' = 'messageSets',
   ) {
     const { within } = attempt.protocol
     const bound = within && attempt.evidence.borders.read === 'count' ? new MessageBound(within) : undefined
@@ -31,13 +31,8 @@ export class CoveringAttempt {
       ...only(attempt.protocol, names),
       ...(bound && { within: (state) => bound.admitsAnyNumber(state) }),
     }
-    this.turns = new Turns(attempt, { purpose, protocol, options }, (error) => {
-      if (error instanceof BoundFailure) throw error.cause
-      // A machine may fail on a duplicate that the declared network does not have.
-      const failure = error instanceof TimedOut ? error.message : 'the check fails'
-      noteForBoth(attempt, `${failure} if messages may arrive any number of times`)
-      return purpose === 'links' ? isOwnFailure(error) : error instanceof ProtocolError
-    })
+    const inherited = ['states', 'signal', 'progress', 'expect', 'untilViolation'] as const
+    this.turns = new Turns(derive(attempt, { protocol, options, isSpeculative: true, shownAs }, inherited), isHarmless)
   }
 
   get verdicts(): CheckReport['properties'] {
@@ -56,7 +51,7 @@ export class CoveringAttempt {
     )
   }
 
-  /** See `Contender.merge`. @param decided some of its {@link verdicts} */
+  /** See `Strategy.merge`. @param decided some of its {@link verdicts} */
   merge(report: CheckReport, isReplaced: boolean, decided = this.verdicts): CheckReport {
     // A run to an error may be lost, because its search began again or it leaves the bound. Then nothing may hold.
     const mayFail = Object.entries(this.attempt.protocol.properties).some(
@@ -85,7 +80,13 @@ export class CoveringAttempt {
 }
 
 /** The work for a try without the bound on messages that has cut a complete search; `undefined` if none has. */
-export function shareWithoutBound({ evidence, thresholds }: Attempt, { statistics }: CheckReport): number | undefined {
+export function workWithoutBound({ evidence, thresholds }: Attempt, { statistics }: CheckReport): number | undefined {
   const isCut = statistics.complete && statistics.outside > 0 && evidence.borders.read
   return isCut ? 5 * thresholds.portion + 2 * workOf(statistics) : undefined
+}
+
+/** A machine may fail on a duplicate that the declared network does not have. */
+export function noteFailure(attempt: Attempt, error: unknown): void {
+  const failure = error instanceof TimedOut ? error.message : 'the check fails'
+  noteForBoth(attempt, `${failure} if messages may arrive any number of times`)
 }

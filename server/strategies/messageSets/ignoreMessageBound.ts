@@ -5,10 +5,9 @@
 import { foundAssumptions, withAssumptions } from '../../common/wire/assumptions.js'
 import type { BoundReport } from '../../common/wire/bounds.js'
 import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
-import { type Attempt, only, type Proposals, propose, type Rule } from '../../engine/checker/attempts/attempt.js'
-import { noEvidence } from '../../engine/checker/attempts/evidence.js'
+import { type Attempt, type FollowUp, only, restartWith } from '../../engine/checker/attempts/attempt.js'
 import { mergeVerdicts } from '../../engine/checker/attempts/merge.js'
-import { hasManyNodes } from '../../engine/checker/attempts/scheduler/survey.js'
+import { hasManyNodes } from '../../engine/checker/attempts/portfolio/profile.js'
 import { alwaysCutsText } from '../../engine/checker/bounds.js'
 import { withWarnings } from '../../engine/checker/report.js'
 import { moreMessagesText } from '../../engine/checker/sentences.js'
@@ -22,33 +21,29 @@ import { obstacleToSets } from './scope.js'
  */
 const maxStates = { withProofs: 5_000_000, withoutProofs: 100_000 }
 
-export const ignoreMessageBound: Rule = (attempt) => ({
-  *onReport(report) {
-    const judged = Object.values(report.properties)
-    const bound = (judged.length > 0 ? judged : [report]).map(tooTight).find(Boolean)
-    if (!bound || (attempt.options.untilViolation && report.verdict === 'violated')) return report
-    const cuts = alwaysCutsText(bound)
-    const wider = yield* searchWithout(attempt, report)
-    if (!wider) return undecided(report, `${cuts}, so the check has left out a part of the protocol. Raise that bound.`)
-    const verdicts = Object.entries(wider.properties).flatMap(([name, found]) => {
-      const known: PropertyReport | undefined = report.properties[name]
-      const isKept = known && (known.trace || (found.verdict === 'unknown' && !tooTight(known)))
-      return isKept ? [] : [[name, withAnyMessages(name, found, wider, cuts)] as const]
-    })
-    const shown = withAssumptions({ ...wider, properties: report.properties }, foundAssumptions(report))
-    const warning = `${cuts}, so the check has ignored it. Raise it, or remove it.`
-    return withWarnings(mergeVerdicts(shown, Object.fromEntries(verdicts)), new Set([warning]))
-  },
-})
+export const ignoreMessageBound: FollowUp = async (report, attempt) => {
+  const judged = Object.values(report.properties)
+  const bound = (judged.length > 0 ? judged : [report]).map(tooTight).find(Boolean)
+  if (!bound || (attempt.options.untilViolation && report.verdict === 'violated')) return report
+  const cuts = alwaysCutsText(bound)
+  const wider = await searchWithout(attempt, report)
+  if (!wider) return undecided(report, `${cuts}, so the check has left out a part of the protocol. Raise that bound.`)
+  const verdicts = Object.entries(wider.properties).flatMap(([name, found]) => {
+    const known: PropertyReport | undefined = report.properties[name]
+    const isKept = known && (known.trace || (found.verdict === 'unknown' && !tooTight(known)))
+    return isKept ? [] : [[name, withAnyMessages(name, found, wider, cuts)] as const]
+  })
+  const shown = withAssumptions({ ...wider, properties: report.properties }, foundAssumptions(report))
+  const warning = `${cuts}, so the check has ignored it. Raise it, or remove it.`
+  return withWarnings(mergeVerdicts(shown, Object.fromEntries(verdicts)), new Set([warning]))
+}
 
 const tooTight = ({ bounds }: { readonly bounds?: readonly BoundReport[] }): BoundReport | undefined =>
   bounds?.find(({ kind, alwaysCuts }) => kind === 'messages' && alwaysCuts)
 
 /** @returns `undefined` if `within` looks into the messages, because then no counterexample may leave it */
-function* searchWithout(
-  { protocol, declared, options, evidence }: Attempt,
-  { properties }: CheckReport,
-): Proposals<CheckReport | undefined> {
+async function searchWithout(attempt: Attempt, { properties }: CheckReport): Promise<CheckReport | undefined> {
+  const { protocol, declared, options, evidence } = attempt
   if (evidence.borders.read === 'contents') return undefined
   const asked = unprepared(protocol)
   const open = Object.keys(asked.properties).filter((name) => !properties[name].trace)
@@ -58,7 +53,7 @@ function* searchWithout(
   const { states = mayProve && open.length > 0 ? maxStates.withProofs : maxStates.withoutProofs } = options
   // A checkpoint and the workers of a cluster know only the declared protocol.
   const own = { states, checkpoint: undefined, cluster: undefined }
-  const wider = yield* propose({ purpose: 'incident', protocol: lifted, options: own, evidence: noEvidence(lifted) })
+  const wider = await restartWith(attempt, lifted, own)
   return bound.hasReadContents ? undefined : wider
 }
 

@@ -2,9 +2,10 @@
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { AnyMessagesObstacle } from '../../common/wire/assumptions.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
+import { areNodesFinite, doMessagesGrow, type Profile } from '../../engine/checker/attempts/portfolio/profile.js'
 import { kindOf } from '../../engine/code/nodeKind.js'
 import { baselineOf, propertiesOf } from '../../engine/properties/index.js'
-import { type CheckOptions, mayPend } from '../../engine/search/index.js'
+import { type CheckOptions, mayPend, optionForAllStates } from '../../engine/search/index.js'
 import { callCarriersOf, Model } from '../../engine/semantics/index.js'
 
 /** More messages must never forbid a step. Limits on depth and messages ask about real runs, which sets do not show. */
@@ -46,7 +47,25 @@ export const scopeOfBoth = (protocol: Protocol): string[] => [
   ...new Set([...(protocol.network.order === 'fifo' ? [] : scopeOf(protocol)), ...scopeOfLinks(protocol)]),
 ]
 
-/** Proofs are tried only beside message sets. */
+/**
+ * Is a search for any number of messages of use while the full search runs? A bound on messages often leaves few states,
+ * so it waits unless the full search takes a noticeable time, or has used a part of its limit on states.
+ */
+export function needsAnyMessages(attempt: Attempt, profile: Profile): boolean {
+  const { options, thresholds } = attempt
+  if (optionForAllStates(options) || !areNodesFinite(profile, attempt)) return false
+  const isLong = profile.states > Math.min(thresholds.some / 2, (options.states ?? Number.POSITIVE_INFINITY) / 8)
+  return doMessagesGrow(profile) || (!options.complete && isLong && profile.network === 'cut')
+}
+
+export const needsSets = (attempt: Attempt, profile: Profile): boolean =>
+  needsAnyMessages(attempt, profile) ||
+  (profile.differsMostlyInMessages &&
+    areNodesFinite(profile, attempt) &&
+    !attempt.options.complete &&
+    !optionForAllStates(attempt.options))
+
+/** What rules out message sets rules out proofs, too. */
 export function noteForBoth({ evidence }: Attempt, reason: string, names?: readonly string[]): void {
   for (const search of ['messageSets', 'proofs'] as const) evidence.obstacles.note(search, reason, names)
 }

@@ -1,96 +1,108 @@
-import { type AnyMessagesObstacle, attemptText, obstacleText, withAssumptions } from '../../common/wire/assumptions.js'
-import { appendTo } from '../../common/wire/collections.js'
-import type { Rule } from '../../engine/checker/attempts/attempt.js'
-import { mergeVerdicts } from '../../engine/checker/attempts/merge.js'
-import { dropPremise } from '../../engine/checker/attempts/rules/beginAgain.js'
-import type { Strategy } from '../../engine/checker/attempts/scheduler/strategy.js'
-import { alsoHoldsText } from '../../engine/checker/sentences.js'
+import { ProtocolError } from '../../../protocols/model/index.js'
+import { obstacleText } from '../../common/wire/assumptions.js'
+import type { CheckReport } from '../../common/wire/report.js'
+import type { Attempt } from '../../engine/checker/attempts/attempt.js'
+import { unfinished } from '../../engine/checker/attempts/evidence.js'
+import { isFound } from '../../engine/checker/attempts/portfolio/profile.js'
+import { type Known, type LastTurns, type Status, Strategy } from '../../engine/checker/attempts/portfolio/strategy.js'
 import { pure } from '../../engine/confinement/index.js'
-import { isImplied, propertiesOf } from '../../engine/properties/index.js'
-import { optionForAllStates } from '../../engine/search/index.js'
-import { noteForBoth, obstacleToLinks, obstacleToSets, scopeOfBoth } from './scope.js'
-import { LinkTask, SetTask } from './task.js'
+import { awaitedNames } from '../../engine/properties/index.js'
+import { defaultMemory, doValuesRise, optionForAllStates } from '../../engine/search/index.js'
+import { CoveringAttempt, noteFailure, workWithoutBound } from './coveringAttempt.js'
+import { noteBeyondProofs } from './proofs/scope.js'
+import { needsSets, noteForBoth, obstacleToSets, scopeOf, scopeOfBoth } from './scope.js'
+import { SetTask } from './task.js'
 
-/** Decides safety with any number of messages. Either search may be endless where the other is not. */
-export const messageSets: Strategy<'messageSets'> = {
-  isRuledOut(attempt) {
+/** Decides safety with any number of messages. Either this or the full search may be endless where the other is not. */
+export class MessageSets extends Strategy {
+  override readonly proves = true
+  #sets: CoveringAttempt | undefined
+  #knownScope: readonly string[] | undefined
+
+  static override isRuledOut(attempt: Attempt): boolean {
     const obstacle = obstacleToSets(attempt.protocol, attempt.options)
     if (obstacle === 'fifo') attempt.evidence.obstacles.note('proofs', obstacleText(obstacle))
     else if (obstacle) noteForBoth(attempt, obstacleText(obstacle))
     return obstacle !== undefined
-  },
-  // Message sets may still follow a search of all states that the author insists on.
-  from: ({ options, thresholds }) => (optionForAllStates(options) ? Number.POSITIVE_INFINITY : thresholds.first),
-  gives: 'all',
-  begin: async (attempt) => new (await import('./contender.js')).MessageSets(attempt),
-  joins: 'anyMessages',
-  purposes: {
-    messageSets: {
-      rules: [dropPremise, 'withinSets'],
-      inherits: ['states', 'signal', 'progress', 'expect', 'untilViolation'],
-      isSpeculative: true,
-      shownAs: 'messageSets',
-    },
-  },
-  search: {
-    isNeeded: (_, { task }) => task instanceof SetTask,
-    load: async () => (await import('./search.js')).messageSets,
-  },
-}
+  }
 
-/** Message sets that know order and fairness. They decide `fifo`, deadlocks and liveness, but have many more states. */
-export const links: Strategy<'links'> = {
-  isRuledOut({ protocol, options, evidence }) {
-    const obstacle = obstacleToLinks(protocol, options)
-    if (obstacle) evidence.obstacles.note('messageSets', obstacleText(obstacle))
-    return obstacle !== undefined
-  },
-  from: messageSets.from,
-  gives: 'all',
-  begin: async (attempt) => new (await import('./links/contender.js')).Links(attempt),
-  joins: 'anyMessages',
-  purposes: {
-    links: {
-      rules: [dropPremise],
-      inherits: ['states', 'signal', 'progress', 'expect', 'untilViolation'],
-      isSpeculative: true,
-      shownAs: 'messageSets',
-    },
-  },
-  search: {
-    isNeeded: (_, { task }) => task instanceof LinkTask,
-    load: async () => (await import('./links/search.js')).links,
-  },
-}
+  get verdicts(): CheckReport['properties'] {
+    return this.#sets?.verdicts ?? {}
+  }
 
-/** Says of each property that holds under a bound on messages what is known without that bound. */
-export const noteMessageBound: Rule = ({ protocol, options, evidence }) => ({
-  amend(report) {
-    if (!evidence.borders.read) return report
-    const properties = { ...report.properties }
-    let scope: readonly string[] | undefined
-    const isInScope = (name: string) => (scope ??= pure(() => scopeOfBoth(protocol))).includes(name)
-    const bounded = new Map<AnyMessagesObstacle | undefined, string[]>()
-    for (const [name, property] of propertiesOf(protocol)) {
-      const known = properties[name]
-      if (known.verdict !== 'holds' || known.trace || known.anyMessages || isImplied(property)) continue
-      // Liveness without `bounds` is from a search that nothing has cut. With time, a finer tick may still reach the bound.
-      const isUncut = report.statistics.outside === 0 || (property.decidedBy === 'path' && !known.bounds)
-      if (isUncut && protocol.timing.kind === 'asynchronous') {
-        const text = report.statistics.outside === 0 ? `${known.text} ${alsoHoldsText}` : known.text
-        properties[name] = { ...known, text, anyMessages: true }
-        continue
-      }
-      const notTried = obstacleToLinks(protocol, options) ?? (isInScope(name) ? undefined : 'property')
-      properties[name] = {
-        ...known,
-        text: `${known.text} A proof for any number of messages ${attemptText(notTried)}.`,
-      }
-      appendTo(bounded, notTried, name)
+  override hasRun(name: string): boolean {
+    const search = this.#sets?.turns.search
+    return search ? isFound(search, name) : super.hasRun(name)
+  }
+
+  appliesTo({ profile, awaits }: Status): boolean {
+    const isNeeded = needsSets(this.attempt, profile) || (this.#sets !== undefined && !doValuesRise(profile))
+    const { turns, options } = this.#sets ?? {}
+    const names = isNeeded && !turns?.hasEnded ? this.#scope : []
+    this.attempt.evidence.leftToSets = names.filter((name) => !options?.task.abandoned.has(name))
+    return awaits(names)
+  }
+
+  /** Message sets also take the properties that hold, since these may hold with any number of messages. */
+  async step({ isOpen, hasRun }: Known): Promise<void> {
+    const { turns, names, options } = (this.#sets ??= this.#begin(this.#scope.filter((name) => !hasRun!(name))))
+    const awaited = awaitedNames(turns.attempt.protocol).filter((name) => !options.task.abandoned.has(name))
+    // Its runs count only once it has ended, and it would go on for properties that others have decided.
+    const hasOnlyRuns =
+      names.some((name) => this.hasRun(name)) && awaited.every((name) => !isOpen(name) || this.hasRun(name))
+    await (hasOnlyRuns ? turns.stop() : turns.give())
+  }
+
+  override lastTurns(report: CheckReport): LastTurns | undefined {
+    const maxWork = workWithoutBound(this.attempt, report)
+    if (!maxWork) return undefined
+    const hasRun = (name: string) => report.properties[name].trace !== undefined
+    return {
+      maxWork,
+      hasRun,
+      isOpen: () => true,
+      isWanted: () => !this.#sets?.turns.hasEnded && !this.#scope.every(hasRun),
     }
-    return withAssumptions(
-      mergeVerdicts(report, properties),
-      [...bounded].map(([notTried, names]) => ({ kind: 'messageBound', properties: names, notTried })),
-    )
-  },
-})
+  }
+
+  override merge(report: CheckReport, isDecisive: boolean): CheckReport {
+    if (report.limits.length > 0 && !isDecisive) this.#noteObstacles()
+    return this.#sets?.merge(report, isDecisive) ?? report
+  }
+
+  #noteObstacles(): void {
+    const { attempt } = this
+    const { protocol, options } = attempt
+    const { obstacles } = attempt.evidence
+    const option = optionForAllStates(options)
+    if (option) noteForBoth(attempt, `\`${option}\` asks for all states`)
+    const beyond = (scope: readonly string[]) =>
+      Object.keys(protocol.properties).filter((name) => !scope.includes(name))
+    obstacles.note('messageSets', obstacleText('property'), beyond(pure(() => scopeOfBoth(protocol))))
+    obstacles.note('proofs', obstacleText('property'), beyond(this.#scope))
+    noteBeyondProofs(protocol, obstacles)
+    if (!this.#sets) return
+    const { abandoned, hasDoubtfulCuts } = this.#sets.options.task
+    noteForBoth(attempt, 'the property depends on the messages in flight, or on the action of a step', [...abandoned])
+    if (hasDoubtfulCuts) obstacles.note('messageSets', '`within` reads the messages in flight')
+    obstacles.note('messageSets', unfinished, this.#scope)
+  }
+
+  get #scope(): readonly string[] {
+    this.#knownScope ??= pure(() => scopeOf(this.attempt.protocol))
+    return this.#knownScope
+  }
+
+  #begin(names: readonly string[]): CoveringAttempt {
+    const { attempt } = this
+    const { reductions, memory = defaultMemory } = attempt.options
+    const symmetry = typeof reductions === 'object' && reductions.symmetry
+    const options = { memory: memory / 2, reductions: { symmetry }, task: new SetTask(attempt.protocol.within) }
+    const sets = new CoveringAttempt(attempt, names, options, (error) => {
+      noteFailure(attempt, error)
+      return error instanceof ProtocolError
+    })
+    this.turns.push(sets.turns)
+    return sets
+  }
+}

@@ -20,7 +20,6 @@ export class SetTask implements CoveringTask {
   hasDoubtfulCuts = false
   /** Work of the searches before the last restart; see `workOf`. */
   earlierWork = 0
-  stage: SearchTask['stage']
 
   constructor(readonly within: Protocol['within']) {}
 }

@@ -1,22 +1,240 @@
-import type { Strategy } from '../../engine/checker/attempts/scheduler/strategy.js'
-import { propertiesOf } from '../../engine/properties/index.js'
-import { obstacleInOptions } from '../../engine/search/index.js'
+/**
+ * Checks with `growing`, beside a search that rising counters keep from an end. A bound on them decides safety, but
+ * cuts every endless election. So this runs only for liveness properties, and then decides the others, too.
+ */
+import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
+import { listed } from '../../common/wire/text/amounts.js'
+import { type Attempt, only } from '../../engine/checker/attempts/attempt.js'
+import { unfinished } from '../../engine/checker/attempts/evidence.js'
+import { variantOf } from '../../engine/checker/attempts/extraSearches.js'
+import { GrowthProbe } from '../../engine/checker/attempts/growthProbe.js'
+import { isUnknownIn, mergeVerdicts } from '../../engine/checker/attempts/merge.js'
+import { type Checked, inPlaceOfSearch, withVerdictsOf } from '../../engine/checker/attempts/otherChecks.js'
+import { growthOf, isFound, statesAfter } from '../../engine/checker/attempts/portfolio/profile.js'
+import { type Known, type LastTurns, type Status, Strategy } from '../../engine/checker/attempts/portfolio/strategy.js'
+import { Turns, waitingIn } from '../../engine/checker/attempts/turns.js'
+import { probedText, violatedWithoutBoundText, withoutBoundText } from '../../engine/checker/sentences.js'
+import { pure } from '../../engine/confinement/index.js'
+import { awaitedNames, propertiesOf } from '../../engine/properties/index.js'
+import { mayHaveLimit } from '../../engine/search/growth/limits.js'
+import { hasCounters } from '../../engine/search/growth/numbersByKey.js'
+import {
+  defaultMemory,
+  incidentsOf,
+  isOfPathsIn,
+  nodeWithDeadLetters,
+  obstacleInOptions,
+  pairOf,
+  prepared,
+  type Search,
+  unprepared,
+  workOf,
+} from '../../engine/search/index.js'
+import type { Counters } from '../../engine/semantics/index.js'
+import { Guesses } from './guesses.js'
+import { GrowingRefused } from './invariance.js'
 
-/** Decides liveness where terms or ballots rise without end, so that no other search can. */
-export const rising: Strategy = {
-  isRuledOut({ protocol, options, turns, evidence }) {
+/** With `growing` declared, a gap seems to widen without end once two counters are this far apart. */
+const farApart = 8
+
+/** A search that gets large within so many levels is far from its widest one. */
+const nearLevels = 4
+
+/** The work for which it looks for counters after the search has ended. */
+const lastProbeWork = 100_000
+
+export class Rising extends Strategy {
+  override readonly proves = true
+  override readonly shiftsCounters = true
+  /** That of the check, until this strategy leaves the bound. */
+  #probe = this.attempt.evidence.probe
+  #guesses: Guesses | undefined
+  #hasEnded = false
+  /** Has the search shown a sign of rising counters? */
+  #hasSign = false
+  /** Does this strategy search without the declared `within`, which has cut a complete search? */
+  #isBeyondBound = false
+  /** Properties that depend on the size of the counters. */
+  readonly #refused = new Set<string>()
+  readonly #checked: Checked[] = []
+
+  static override isRuledOut({ protocol, options, turns, evidence }: Attempt): boolean {
     if (turns || obstacleInOptions(options) || !propertiesOf(protocol).some(([, { demand }]) => demand)) return true
     const readsClocks = 'skew' in protocol.timing && protocol.timing.skew !== undefined
     if (readsClocks) evidence.obstacles.note('growing', 'machines read clocks')
     return readsClocks
-  },
-  from: ({ thresholds }) => thresholds.first,
-  gives: 'all',
-  shiftsCounters: true,
-  begin: async (attempt, surveying) => new (await import('./contender.js')).Rising(attempt, surveying),
-  joins: 'counters',
-  search: {
-    isNeeded: (plan) => plan.relative,
-    load: async () => (await import('./relativeReduction.js')).relativeNumbers,
-  },
+  }
+
+  get #counters(): Guesses['counters'] | undefined {
+    const { growing } = this.attempt.protocol
+    return this.#guesses?.counters ?? (growing ? { keys: growing.keys, hasZero: false } : this.#probe.rises.counters)
+  }
+
+  /** Not if its levels multiply so fast that it gets neither to an end nor as deep as a loop. */
+  override get mayFinish(): boolean {
+    const { few, large } = this.attempt.thresholds
+    const search = this.turns.at(-1)?.search
+    const size = search && { states: search.states.size, growth: growthOf(search) }
+    return super.mayFinish && !(size && size.states > few && statesAfter(size, nearLevels) > large)
+  }
+
+  get verdicts(): CheckReport['properties'] {
+    return Object.assign({}, ...this.#checked.map(({ report }) => report.properties))
+  }
+
+  override isGuess({ trace }: PropertyReport): boolean {
+    const { keys } = countersOf(this.turns.at(-1)!)
+    return Boolean(trace?.raised ?? trace?.trap) && mayHaveLimit(this.attempt.protocol, keys)
+  }
+
+  appliesTo({ search, awaits }: Status): boolean {
+    const awaitsPaths = (name: string) => isOfPathsIn(search.model, name) && !isFound(search, name)
+    const names = this.#scope
+    if (!names.some(awaitsPaths)) return false
+    this.#hasSign ||= search.store.isIndexed && pure(() => hasSign(search))
+    return this.#hasSign && this.#counters !== undefined && awaits(names)
+  }
+
+  async step({ isOpen }: Known): Promise<void> {
+    const counters = this.#counters
+    if (!counters) return await this.#probe.step(this.attempt.clock, this.attempt.thresholds.portion)
+    this.#guesses ??= new Guesses(this.attempt.protocol, counters)
+    const turns = waitingIn(this.turns, () => this.#begin(this.#scope.filter(isOpen)))
+    await turns.give()
+    if (!turns.report) return
+    this.#take(turns)
+    const mayWiden = turns.report.statistics.complete && countersOf(turns).gaps!.hasCut
+    this.#hasEnded = !(mayWiden && this.#guesses.widen())
+  }
+
+  override lastTurns(report: CheckReport): LastTurns | undefined {
+    const { evidence, thresholds, protocol, options } = this.attempt
+    const { model } = evidence.borders
+    const { statistics, limits, bounds = [] } = report
+    const isOpen = (name: string) => isUnknownIn(report, name) && !this.verdicts[name]
+    const isWanted = () => this.#scope.some((name) => isOpen(name) && isOfPathsIn(model!, name))
+    if (!model || limits.some(({ limit }) => limit === 'seconds' || limit === 'cancelled')) return undefined
+    if (statistics.complete) {
+      const isCutBy = (kind: string) => bounds.some((bound) => bound.kind === kind)
+      // Without `within`, no violation can be shown.
+      const mayLeave = this.turns.length === 0 && !protocol.growing && !options.untilViolation
+      if (mayLeave && isCutBy('within') && pure(() => hasCounters(model))) this.#leaveBound()
+      else if (!isCutBy('apart')) return undefined
+    } else if (!this.#hasSign) return undefined
+    const maxWork = this.work + 25 * thresholds.portion + 2 * workOf(statistics)
+    const maxProbed = this.#probe.work + lastProbeWork
+    const isGettingOn = () => this.#counters !== undefined || (!this.#probe.isDone && this.#probe.work < maxProbed)
+    return { maxWork, isOpen, isWanted: () => isWanted() && isGettingOn() }
+  }
+
+  override merge(report: CheckReport): CheckReport {
+    const last = this.turns.at(-1)
+    // A search that was stopped may have found runs.
+    if (last?.isStopped && last.report) this.#take(last)
+    if (last) this.attempt.evidence.obstacles.note('growing', unfinished)
+    const isUnknown = (name: string) => isUnknownIn(report, name)
+    if (this.#isBeyondBound) return withVerdictsBeyondBound(report, this.#checked, isUnknown)
+    const merged = withVerdictsOf(report, this.#checked, isUnknown)
+    const isDecided = !awaitedNames(this.attempt.protocol).some((name) => isUnknownIn(merged, name))
+    return merged !== report && isDecided ? inPlaceOfSearch(merged, this.#checked) : merged
+  }
+
+  get #scope(): string[] {
+    return this.#hasEnded ? [] : awaitedNames(this.attempt.protocol).filter((name) => !this.#refused.has(name))
+  }
+
+  #leaveBound(): void {
+    const { protocol, declared } = this.attempt
+    this.#hasEnded = false
+    this.#isBeyondBound = true
+    this.#probe = new GrowthProbe(prepared(this.#protocolFor([]), declared, incidentsOf(protocol)))
+  }
+
+  #protocolFor(names: readonly string[]): Protocol {
+    const protocol = only(unprepared(this.attempt.protocol), names)
+    return this.#isBeyondBound ? { ...protocol, within: undefined } : protocol
+  }
+
+  #begin(names: readonly string[]): Turns {
+    const { attempt } = this
+    const protocol = prepared({ ...this.#protocolFor(names), growing: this.#guesses!.next() }, attempt.declared, [])
+    const { memory = defaultMemory } = attempt.options
+    const options = { memory: memory / 2, storage: 'exact', reductions: undefined } as const
+    const isHarmless = (error: unknown) => {
+      if (error instanceof ProtocolError) this.#hasEnded = !this.#goesOnAfter(error, protocol)
+      return error instanceof ProtocolError
+    }
+    return new Turns(variantOf(attempt, protocol, { options }), isHarmless, attempt.checker.check)
+  }
+
+  #goesOnAfter(error: ProtocolError, { growing }: Protocol): boolean {
+    const { obstacles } = this.attempt.evidence
+    const keys = listed(growing!.keys.map((key) => `\`${key}\``))
+    if (!(error instanceof GrowingRefused)) {
+      // A loop that only loses a dead letter does not close in a real run.
+      if (this.#guesses!.keepDeadLetters()) return true
+      obstacles.note('growing', `with ${keys} as counters, ${error.message.split('\n')[0]}`)
+      return false
+    }
+    if (this.#guesses!.mend(error.facts)) return true
+    const { what, property } = error.facts
+    const isOfProperty = property !== undefined && this.#scope.includes(property)
+    obstacles.note('growing', `with ${keys} as counters, ${what}`, isOfProperty ? [property] : undefined)
+    if (!isOfProperty) return this.#guesses!.reject()
+    this.#refused.add(property)
+    return true
+  }
+
+  /** Keeps the verdicts of a search that are true of the protocol. */
+  #take(turns: Turns): void {
+    const { report, attempt } = turns
+    const { gaps, guess } = countersOf(turns)
+    if (guess?.untaken)
+      this.attempt.evidence.obstacles.note('growing', `${guess.untaken}, but may be with a larger counter`)
+    const isProof = !gaps!.hasCut && !guess?.untaken
+    const isTrue = ({ verdict, trace }: PropertyReport) => verdict !== 'unknown' && (trace !== undefined || isProof)
+    const verdicts = Object.entries(report!.properties).filter(([, found]) => isTrue(found))
+    const properties = Object.fromEntries(verdicts.map(([name, found]) => [name, qualified(found, attempt.protocol)]))
+    const names = Object.keys(attempt.protocol.properties).filter((name) => name in properties)
+    this.#checked.push({ without: [], names, report: { ...report!, properties } })
+  }
+}
+
+const countersOf = ({ attempt }: Turns): Counters => attempt.protocol.growing!
+
+/** That a loop repeats, or that a trap has no way out, rests on the probes as much as a `holds` does. */
+function qualified(found: PropertyReport, protocol: Protocol): PropertyReport {
+  const { trace, text } = found
+  if (!trace || (trace.loop === undefined && !trace.trap)) return found
+  const again = trace.raised ? ` Each round raises ${listed(trace.raised)}.` : ''
+  return { ...found, text: `${text}${again} ${probedText(protocol)}` }
+}
+
+function hasSign(search: Search): boolean {
+  const { relative } = search.model
+  if (!relative) return hasCounters(search.model)
+  if (nodeWithDeadLetters(search)) return true
+  const { least, most } = relative.shifts.measure(pairOf(search, search.states.size - 1))
+  return search.model.protocol.growing!.apart === undefined && most - least >= farApart
+}
+
+/** What holds without `within` holds with it. But a counterexample has to stay inside, and none there exists. */
+function withVerdictsBeyondBound(
+  report: CheckReport,
+  all: readonly Checked[],
+  isUnknown: (name: string) => boolean,
+): CheckReport {
+  const found = all.flatMap(({ names, report: own }) => names.map((name) => [name, own.properties[name]] as const))
+  const isHolding = (name: string) =>
+    found.some(([other, { verdict, trace }]) => other === name && verdict === 'holds' && !trace)
+  const merged = withVerdictsOf(report, all, (name) => isUnknown(name) && isHolding(name))
+  const told = found.flatMap(([name, { verdict, trace }]): [string, PropertyReport][] => {
+    const known = merged.properties[name]
+    if (!isUnknown(name)) return []
+    if (isHolding(name)) return [[name, { ...known, text: `${known.text} ${withoutBoundText}` }]]
+    if (verdict !== 'violated' || !trace) return []
+    return [[name, { ...known, text: violatedWithoutBoundText, hints: [{ kind: 'violatedWithoutBound' }] }]]
+  })
+  return mergeVerdicts(merged, Object.fromEntries(told))
 }

@@ -1,17 +1,165 @@
-import type { Strategy } from '../../engine/checker/attempts/scheduler/strategy.js'
-import { incidentsOf, obstacleInOptions, unprepared } from '../../engine/search/index.js'
-import { mayHaveVariants } from './variants.js'
+/** Checks of variants, beside a search that is long. What holds alone, or in a model with more runs, holds here, too. */
+import { subjectOf } from '../../../protocols/model/errorSubject.js'
+import { ProtocolError } from '../../../protocols/model/index.js'
+import type { CheckReport } from '../../common/wire/report.js'
+import { type Attempt, only } from '../../engine/checker/attempts/attempt.js'
+import { unfinished } from '../../engine/checker/attempts/evidence.js'
+import { variantOf } from '../../engine/checker/attempts/extraSearches.js'
+import { isUnknownIn } from '../../engine/checker/attempts/merge.js'
+import {
+  type Checked,
+  inPlaceOfSearch,
+  isFinal,
+  type Variant,
+  verdictsOf,
+  withVerdictsOf,
+} from '../../engine/checker/attempts/otherChecks.js'
+import { doMessagesGrow } from '../../engine/checker/attempts/portfolio/profile.js'
+import { type Known, type LastTurns, type Status, Strategy } from '../../engine/checker/attempts/portfolio/strategy.js'
+import { Turns } from '../../engine/checker/attempts/turns.js'
+import { withoutText } from '../../engine/checker/sentences.js'
+import { TimedOut } from '../../engine/confinement/index.js'
+import { awaitedNames } from '../../engine/properties/index.js'
+import {
+  defaultMemory,
+  doValuesRise,
+  incidentsOf,
+  obstacleInOptions,
+  prepared,
+  unprepared,
+  workOf,
+} from '../../engine/search/index.js'
+import { type Model, ViewDiffers } from '../../engine/semantics/index.js'
+import { loosened, mayHaveVariants, variantsOf } from './variants.js'
 
-/** Fewer properties, or a looser model, may allow searches that other properties, `fifo` or a timing rule out. */
-export const variants: Strategy = {
-  isRuledOut({ protocol, options, turns }) {
+/** Portions of work up to which a full search whose messages do not pile up may well end by itself. */
+const shortSearchPortions = 100
+
+/** The check of a variant, once it has begun. */
+interface Begun extends Variant {
+  readonly turns: Turns
+}
+
+export class Variants extends Strategy {
+  override readonly proves = true
+  override readonly rulesOutErrors = true
+  /** Variants that have not begun; `undefined` before the search has paused. */
+  #planned: Variant[] | undefined
+  readonly #begun: Begun[] = []
+
+  static override isRuledOut({ protocol, options, turns }: Attempt): boolean {
     const wantsThisSearch = obstacleInOptions(options) || options.untilViolation
     // The searches with and without reused ids confirm each other's verdicts.
     const isAboutIds = incidentsOf(protocol).some((incident) => incident === 'manyIds' || incident === 'freshIds')
     return Boolean(turns || wantsThisSearch || isAboutIds) || !mayHaveVariants(unprepared(protocol))
-  },
-  from: ({ thresholds }) => thresholds.few,
-  gives: 'holds',
-  begin: async (attempt) => new (await import('./contender.js')).Variants(attempt),
-  joins: 'variants',
+  }
+
+  override get mayFinish(): boolean {
+    return this.#running.length === 0 || this.#running.some(({ turns }) => turns.mayFinish)
+  }
+
+  get verdicts(): CheckReport['properties'] {
+    const finalOf = (checked: Checked) => Object.entries(verdictsOf(checked)).filter(([name]) => isFinal(checked, name))
+    return Object.fromEntries(this.#checked.flatMap(finalOf))
+  }
+
+  appliesTo({ search, profile, awaits }: Status): boolean {
+    const { few, portion } = this.attempt.thresholds
+    const isLong = workOf(search.countsNow()) > shortSearchPortions * portion
+    const isNeeded = isLong || (doMessagesGrow(profile) && !doValuesRise(profile))
+    return profile.states > few && isNeeded && awaits(this.#scopeOf(search.model))
+  }
+
+  /** The variant that has done the least work is next, because any of them may be endless where another is not. */
+  async step({ isOpen }: Known): Promise<void> {
+    for (const { names, turns } of this.#running) if (!names.some(isOpen)) await turns.stop()
+    const [least] = this.#running.sort((one, other) => one.turns.work - other.turns.work)
+    await (this.#begin(isOpen) ?? least).turns.give()
+  }
+
+  override lastTurns(report: CheckReport): LastTurns | undefined {
+    const { evidence, thresholds, protocol } = this.attempt
+    const { model } = evidence.borders
+    const isOpen = (name: string) =>
+      this.#isUnknown(report, name) && !this.#checked.some((each) => verdictsOf(each)[name])
+    const isOver = report.limits.some(({ limit }) => limit === 'seconds' || limit === 'cancelled')
+    if (isOver || !model || !awaitedNames(protocol).some(isOpen)) return undefined
+    const maxWork = 10 * thresholds.portion + 2 * workOf(report.statistics)
+    return { maxWork, isOpen, isWanted: () => this.#scopeOf(model).some(isOpen) }
+  }
+
+  override merge(report: CheckReport): CheckReport {
+    const all = this.#checked
+    for (const checked of all)
+      for (const name of checked.names) this.#note(checked, whyUndecided(checked, name), [name])
+    const merged = withVerdictsOf(report, all, (name) => this.#isUnknown(report, name))
+    const isDecided = awaitedNames(this.attempt.protocol).every((name) => merged.properties[name].verdict !== 'unknown')
+    return merged !== report && isDecided ? inPlaceOfSearch(merged, all) : merged
+  }
+
+  /** A complete search is in doubt about a violation that it has met just beyond the bound. */
+  #isUnknown(report: CheckReport, name: string): boolean {
+    const isInDoubt = report.statistics.complete && this.attempt.evidence.borders.has('violated', name)
+    return isUnknownIn(report, name) && !isInDoubt
+  }
+
+  get #checked(): Checked[] {
+    return this.#begun.flatMap(({ without, names, turns: { report } }) => (report ? { without, names, report } : []))
+  }
+
+  get #running(): Begun[] {
+    return this.#begun.filter(({ turns }) => !turns.hasEnded)
+  }
+
+  #scopeOf(model: Model): string[] {
+    this.#planned ??= variantsOf(model)
+    return [...this.#planned, ...this.#running].flatMap(({ names }) => names)
+  }
+
+  #begin(isOpen: (name: string) => boolean): Begun | undefined {
+    const { attempt } = this
+    const count = this.#planned!.length + this.#running.length
+    const planned = this.#planned!.shift()
+    if (!planned) return undefined
+    const { without } = planned
+    const names = planned.names.filter(isOpen)
+    if (names.length === 0) return this.#begin(isOpen)
+    const protocol = prepared(loosened(only(unprepared(attempt.protocol), names), without), attempt.declared, [])
+    const { memory = defaultMemory } = attempt.options
+    const options = { memory: memory / 2 / count, storage: 'exact' } as const
+    const isHarmless = (error: unknown) => {
+      // The variant may fail in a state that the check does not have, or does not need.
+      if (error instanceof ProtocolError) this.#goOnAfter(error, { without, names })
+      return error instanceof ProtocolError
+    }
+    const turns = new Turns(variantOf(attempt, protocol, { options }), isHarmless, attempt.checker.check)
+    this.turns.push(turns)
+    this.#begun.push({ without, names, turns })
+    return this.#begun.at(-1)
+  }
+
+  /** If one property has failed, the others get another check. */
+  #goOnAfter(error: ProtocolError, variant: Variant): void {
+    const { property } = subjectOf(error)
+    const { without, names } = variant
+    const others = names.filter((name) => name !== property)
+    const isOwn = others.length < names.length
+    const { cause } = error
+    const reason =
+      cause instanceof ViewDiffers
+        ? `${isOwn ? 'it' : 'a condition'} reads \`${cause.part}\``
+        : `${withoutText(without)}, ${error instanceof TimedOut ? '' : 'the check fails: '}${error.message.split('\n')[0]}`
+    this.#note(variant, reason, isOwn ? [property!] : names)
+    if (isOwn) this.#planned!.push({ without, names: others })
+  }
+
+  #note({ without }: Variant, reason: string, names: readonly string[]): void {
+    if (without.length > 0) this.attempt.evidence.obstacles.note('looserModel', reason, names)
+  }
+}
+
+function whyUndecided({ without, report }: Checked, name: string): string {
+  if (report.properties[name].verdict === 'violated') return `it is violated ${withoutText(without)}`
+  const hasError = Object.values(report.properties).some(({ kind, trace }) => kind === 'noUnhandledError' && trace)
+  return hasError ? `a node may fail ${withoutText(without)}` : unfinished
 }

@@ -1,6 +1,5 @@
 /** Random protocols, one seed after the other, until the checker and the reference disagree. */
 import fc from 'fast-check'
-import { FastPath } from '../../../server/engine/semantics/locals/fastPath.js'
 import { shrinksFailures } from '../shrinking.js'
 import { type FuzzCase, fuzzCase, judge } from './fuzzCase.js'
 import { emptyTally, note, type Tally } from './tally.js'
@@ -35,10 +34,6 @@ export async function trySeed(
       throw error
     }
   })
-  const { start } = FastPath
-  // Random protocols are too small to get as far as a check that follows code paths.
-  FastPath.start = { steps: 0, credit: Number.POSITIVE_INFINITY }
   const { numShrinks } = await fc.check(property, { seed, numRuns: protocols, endOnFailure: !shrinksFailures })
-  FastPath.start = start
   return { tally, ...(failing && { disagreement: { seed, shrunk: numShrinks, ...failing } }) }
 }

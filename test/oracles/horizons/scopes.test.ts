@@ -70,7 +70,7 @@ function drawProtocol(random: Random): Protocol {
 }
 
 function verifyScopes(model: Model, counts: Counts): void {
-  const options = { order: 'hunt', takesTurns: true, isSystematic: true } as const
+  const options = { order: 'hunt', takesTurns: true, member: 'deviations' } as const
   const search = directSearch(model, options, planOf(model, options))
   const { schedule, states } = search
   const verified = new Set<string>()

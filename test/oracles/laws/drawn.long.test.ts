@@ -103,7 +103,7 @@ test('random machines use every action of the library', () => {
 
 test('every option of a check is tried', () => {
   const tried = [limits, ...Object.values(searchOptions)].flatMap((options) => Object.keys(options))
-  const triedApart = ['checkpoint', 'cluster', 'only', 'from', 'tick']
+  const triedApart = ['checkpoint', 'cluster', 'only', 'from', 'tick', 'fixes']
   const notOfSearch = ['expect', 'folded', 'progress', 'signal']
   const offered = Object.keys({ ...checkFields(protocolOf(specs[0]!)), ...fromFields })
   assert.deepEqual(

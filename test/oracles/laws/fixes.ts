@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../../server/common/wire/report.js'
 
-import { thresholds } from '../../../server/engine/checker/attempts/scheduler/thresholds.js'
+import { thresholds } from '../../../server/engine/checker/attempts/thresholds.js'
 import { type CheckOptions, checkWith } from '../../../server/engine/checker/index.js'
 import { holdingPatches, inTask } from '../../../server/engine/confinement/index.js'
 import { adapted, breakFrom } from '../../../server/tools/explorer/index.js'

@@ -22,7 +22,7 @@ const maxMishaps = 3
 
 /** Each count gets its own search, so that none covers for another. @returns the last count that has added states */
 function compare(model: Model, counted: keyof MishapCounts): number {
-  const options = { order: 'hunt', takesTurns: true, isSystematic: true, complete: true } as const
+  const options = { order: 'hunt', takesTurns: true, member: 'deviations', complete: true } as const
   const search = directSearch(model, options, planOf(model, options))
   const isInside = (state: VectorPair) =>
     search.judge.inside(search.configurations.intern(state.configuration), state.configuration, state.network) &&

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import type { CheckReport } from '../../../server/common/wire/report.js'
-import { type Thresholds, thresholds } from '../../../server/engine/checker/attempts/scheduler/thresholds.js'
+import { type Thresholds, thresholds } from '../../../server/engine/checker/attempts/thresholds.js'
 import { scouting } from '../../../server/strategies/macroSteps/scout.js'
-import { checkAt } from '../../server/engine/checker/withThresholds.js'
+import { checkAt, randomSearches } from '../../server/engine/checker/withThresholds.js'
 import { assertRepeats } from '../reference/judging/risingLoops.js'
 import { withTickOf } from './counterexamples.js'
 import { electionSpec } from './random/drawElections.js'
@@ -25,7 +25,7 @@ function thresholdsOf(choice: number): Thresholds {
   const large = (choice >> 1) % 3 === 0 ? 8 * unit : limits.states
   const portion = portions[(choice >> 4) % portions.length]
   // Without the strategies that mostly decide first, the others get further.
-  const idle = (choice >> 7) % 3 === 0 ? ['macroSteps', 'deadMessages', 'hunt', 'mishaps'] : []
+  const idle = (choice >> 7) % 3 === 0 ? ['macroSteps', 'deadMessages', ...randomSearches, 'mishaps'] : []
   return { ...thresholds, first, few, some, many, large, renamings: 2, weighsSavings: false, idle, portion }
 }
 

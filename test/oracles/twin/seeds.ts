@@ -94,7 +94,6 @@ class CompiledTrials<Term extends object> extends Trials<Term> {
     this.#seedsWith.clear()
     await this.assertAlike(seeds)
     const counts = Object.fromEntries([...this.#seedsWith].map(([feature, { size }]) => [feature, size]))
-    assert.equal(counts['code path'], undefined, 'The fast path has hidden steps.')
     for (const [feature, share] of Object.entries(shares))
       assert.ok(counts[feature] >= share * seeds.length, `Too few have "${feature}": ${JSON.stringify(counts)}`)
     return counts

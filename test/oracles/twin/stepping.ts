@@ -1,28 +1,23 @@
-/** Chooses who takes the product's steps: XState with the fast path, or the compiled chart alone. */
+/** Chooses who takes the product's steps: XState, or the compiled chart. */
 import { withCleanup } from '../../../protocols/model/cleanups.js'
-import { workDone } from '../../../server/common/wire/workDone.js'
-import { FastPath } from '../../../server/engine/semantics/locals/fastPath.js'
 import { Chart, type Microstep } from '../../../server/engine/semantics/machine/chart/chart.js'
 import { Macrosteps } from '../../../server/engine/semantics/machine/chart/macrosteps.js'
 
 const never = Number.POSITIVE_INFINITY
 
-function stepping<T>(compilesAfter: number, followsAfter: number, work: () => T): T {
-  const before = [Macrosteps.compilesAfter, FastPath.start] as const
+function stepping<T>(compilesAfter: number, work: () => T): T {
+  const before = Macrosteps.compilesAfter
   Macrosteps.compilesAfter = compilesAfter
-  FastPath.start = { steps: followsAfter, credit: never }
   return withCleanup(work, () => {
-    ;[Macrosteps.compilesAfter, FastPath.start] = before
+    Macrosteps.compilesAfter = before
   })
 }
 
-/** The runs are too short to get as far as a check that follows code paths, so it does that from the start. */
-export const byXState = <T>(work: () => T): T => stepping(never, 0, work)
+export const byXState = <T>(work: () => T): T => stepping(never, work)
 
-/** @param note gets what each compiled step has shown, and `code path` if the fast path has hidden one */
+/** @param note gets what each compiled step has shown */
 export function byChart<T>(work: () => T, note: (feature: string) => void = () => {}): T {
   const [{ take }, { on, always }] = [Macrosteps.prototype, Chart.prototype]
-  const { codePaths } = workDone
   const known = new Set<Microstep>()
   let events = 0
   const noted = (microstep: Microstep, cause: string) => {
@@ -45,11 +40,10 @@ export function byChart<T>(work: () => T, note: (feature: string) => void = () =
     return noted(always.apply(this, args), 'always')
   }
   return withCleanup(
-    () => stepping(0, never, work),
+    () => stepping(0, work),
     () => {
       Macrosteps.prototype.take = take
       Object.assign(Chart.prototype, { on, always })
-      if (workDone.codePaths > codePaths) note('code path')
     },
   )
 }

@@ -2,13 +2,13 @@
 import * as assemble from '../../../server/engine/search/assemble.js'
 import type { Plan, SearchOptions } from '../../../server/engine/search/plan.js'
 import type { Model } from '../../../server/engine/semantics/index.js'
-import { searches } from '../../../server/strategies/index.js'
+import { extensions } from '../../../server/strategies/extensions.js'
 
-const loaded = await Promise.all(searches.map(({ load }) => load()))
+const loaded = await Promise.all(extensions.map(({ load }) => load()))
 
 export const withExtensions = <P extends Partial<Plan>>(plan: P, options: SearchOptions) => ({
   ...plan,
-  extensions: loaded.filter((_, row) => searches[row].isNeeded(plan, options)),
+  extensions: loaded.filter((_, row) => extensions[row].isNeeded(plan, options)),
 })
 
 export const searchOf = (model: Model, options: SearchOptions, plan: Plan) =>

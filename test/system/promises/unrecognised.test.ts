@@ -11,7 +11,7 @@ import { ForgottenOrders, now, pure } from '../../../server/engine/confinement/i
 import { readContent, writeContent } from '../../../server/engine/search/checkpoint/fileFormat.js'
 import type { CheckOptions } from '../../../server/engine/search/index.js'
 import { SearchRunner } from '../../../server/engine/search/runner.js'
-import { searches } from '../../../server/strategies/index.js'
+import { extensions } from '../../../server/strategies/extensions.js'
 import { counters, fine, sumOf } from '../../server/engine/search/checkpoint/hiddenChanges.js'
 
 const folder = await fs.mkdtemp(path.join(tmpdir(), 'protocol-notebook-unrecognised-'))
@@ -21,7 +21,7 @@ after(() => fs.rm(folder, { recursive: true }))
 async function saved(protocol: Protocol, options: CheckOptions = {}): Promise<string> {
   const checkpoint = path.join(await fs.mkdtemp(folder + path.sep), 'search')
   const forgotten = new ForgottenOrders(nodesOf(protocol).map(({ id }) => id))
-  const runner = await SearchRunner.begin(searches, protocol, { ...options, checkpoint }, forgotten, false, now())
+  const runner = await SearchRunner.begin(extensions, protocol, { ...options, checkpoint }, forgotten, false, now())
   pure(() => runner.search.run(now, Number.POSITIVE_INFINITY))
   await runner.checkpoint!.write(0)
   runner.close()

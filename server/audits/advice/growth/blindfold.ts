@@ -80,8 +80,8 @@ export function passes(
   const codePath = codePathOf(model, local, event)
   if (!codePath) return false
   const { node, context } = model.localStates.all[local]
-  const along = (scope: AnyActorScope, questions: CodePath, before: object) => blindfold(scope).along(questions, before)
-  return isBlind(() => model.nodes[node].stepper.ask(along, codePath, context, event.event) !== undefined)
+  const along = (scope: AnyActorScope) => blindfold(scope).along(codePath, context)
+  return isBlind(() => model.nodes[node].stepper.retraces(event.event, along))
 }
 
 /** Reads of hidden parts are counted, because the user's code may catch the error. */

@@ -9,14 +9,13 @@ import type { CheckProgress, CheckReport, PropertyReport } from '../../../common
 import { now } from '../../confinement/index.js'
 import { awaitedNames, declaredNames } from '../../properties/index.js'
 import { defaultMemory, type Search, type SearchRunner, unprepared, workOf } from '../../search/index.js'
-import { type Attempt, only } from './attempt.js'
-import { noEvidence } from './evidence.js'
-import { isHarmless } from './extraSearches.js'
+import { type Attempt, ofProtocol, only } from './attempt.js'
 import { areRunsFinal, isAbsenceFinal } from './finality.js'
+import { isHarmless } from './harmless.js'
 import { isUnknownIn, mergeVerdicts } from './merge.js'
 import type { PathJudging } from './pathJudging.js'
-import type { Scheduler } from './scheduler/scheduler.js'
-import { isFound } from './scheduler/survey.js'
+import type { Portfolio } from './portfolio/portfolio.js'
+import { isFound } from './portfolio/profile.js'
 
 /** A search is repeated once the check has done this many times its work, so that repeating adds little. */
 const repeatFactor = 3
@@ -30,7 +29,7 @@ export interface MainSearch {
   readonly attempt: Attempt
   readonly runner: SearchRunner
   readonly paths: PathJudging
-  readonly scheduler: Scheduler
+  readonly portfolio: Portfolio
 }
 
 /** How far the main search was when it had found a run. */
@@ -43,13 +42,13 @@ interface Sighting {
 export class EarlyVerdicts {
   readonly #started = now()
   readonly #verdicts: Record<string, PropertyReport> = {}
-  #suspicions: Scheduler['suspicions'] = []
+  #suspicions: Portfolio['suspicions'] = []
   #sightings = new Map<string, Sighting>()
   #main: MainSearch | undefined
   #hasWorked = false
   /** The properties that a main search has decided, if only for the time being. */
   readonly #decided = new Set<string>()
-  #scheduler: Scheduler | undefined
+  #portfolio: Portfolio | undefined
 
   /** @param repeat runs an attempt apart from all others */
   constructor(
@@ -57,10 +56,15 @@ export class EarlyVerdicts {
     readonly repeat: (attempt: Attempt) => Promise<CheckReport>,
   ) {}
 
-  /** Empty while the check is short: its report will come soon enough. */
+  /** Empty while the check is short and has no counterexample: its report will come soon enough. */
   get progress(): Pick<CheckProgress, 'verdicts' | 'suspicions'> {
     const suspicions = this.#suspicions.filter(({ property }) => !this.#verdicts[property!])
-    if (!this.#isLong || Object.keys(this.#verdicts).length + suspicions.length === 0) return {}
+    const hasCounterexample = Object.values(this.#verdicts).some(
+      ({ verdict, trace }) => verdict === 'violated' && trace,
+    )
+    const isDue =
+      this.#isLong || (hasCounterexample && this.#hasWorked && Number.isFinite(this.first.thresholds.earlySeconds))
+    if (!isDue || Object.keys(this.#verdicts).length + suspicions.length === 0) return {}
     const isShort = ({ trace }: PropertyReport) => !trace || trace.steps.length <= maxEarlySteps
     return {
       verdicts: mapValues(this.#verdicts, (found) => (isShort(found) ? found : omit(found, ['trace']))),
@@ -76,14 +80,14 @@ export class EarlyVerdicts {
     const isOpen = (name: string) =>
       !this.#verdicts[name] &&
       !this.#decided.has(name) &&
-      !this.#scheduler?.hasVerdictOn(name) &&
+      !this.#portfolio?.hasVerdictOn(name) &&
       // The threads of a hunt do not say which goals they have reached.
       (search ? !isFound(search, name) : !(isSample && traitsOf(protocol.properties[name].kind).isGoal))
     const hintsOn = (name: string): Hint[] => {
       if (isSample) return [{ kind: 'walks' }]
       const isOfPaths = traitsOf(protocol.properties[name].kind).decidedBy === 'path'
       const judged: Hint[] = isOfPaths ? [{ kind: 'partlyJudged', states: this.#main?.paths.judgedStates ?? 0 }] : []
-      return [...judged, ...(this.#scheduler?.hintsOn(name) ?? [])]
+      return [...judged, ...(this.#portfolio?.hintsOn(name) ?? [])]
     }
     return new Map(
       declaredNames(protocol)
@@ -101,7 +105,7 @@ export class EarlyVerdicts {
     // A search without the declared bound may find runs that do not count.
     const isDeclared = main && unprepared(main.attempt.protocol).within === unprepared(this.first.protocol).within
     this.#main = isDeclared ? main : undefined
-    this.#scheduler = main?.scheduler ?? this.#scheduler
+    this.#portfolio = main?.portfolio ?? this.#portfolio
     this.#sightings = new Map()
     if (main) this.#decided.clear()
   }
@@ -110,17 +114,17 @@ export class EarlyVerdicts {
   async update(): Promise<void> {
     const main = this.#main
     if (!main) return
-    const { attempt, runner, paths, scheduler } = main
+    const { attempt, runner, paths, portfolio } = main
     const { search } = runner
     const work = workOf(search.countsNow())
-    this.#hasWorked ||= work + scheduler.work >= minPortions * attempt.thresholds.portion
+    this.#hasWorked ||= work + portfolio.work >= minPortions * attempt.thresholds.portion
     if (!areRunsFinal(attempt, search)) return
-    this.#suspicions = scheduler.suspicions.filter(({ steps }) => steps.length <= maxEarlySteps)
-    this.#add({ ...scheduler.finalVerdicts, ...paths.violations })
+    this.#suspicions = portfolio.suspicions.filter(({ steps }) => steps.length <= maxEarlySteps)
+    this.#add({ ...portfolio.finalVerdicts, ...paths.violations })
     for (const { property } of search.findings) {
       const sighting = this.#sightings.get(property) ?? { work, levels: search.levelEnds.length }
       this.#sightings.set(property, sighting)
-      if (this.#isLong) await this.#addFinding(main, property, sighting, work + scheduler.work)
+      if (this.#isLong) await this.#addFinding(main, property, sighting, work + portfolio.work)
     }
   }
 
@@ -167,10 +171,8 @@ export class EarlyVerdicts {
     const reduced = typeof reductions === 'object' && { reductions }
     const again: Attempt = {
       ...attempt,
-      purpose: 'earlyTrace',
-      protocol,
-      options: { ...options, ...reduced, states: 2 * search.states.size, seconds: this.#main?.scheduler.secondsLeft() },
-      evidence: noEvidence(protocol),
+      ...ofProtocol(protocol),
+      options: { ...options, ...reduced, states: 2 * search.states.size, seconds: attempt.clock.secondsLeft },
       audits: [],
       isSpeculative: true,
     }

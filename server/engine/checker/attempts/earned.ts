@@ -1,4 +1,4 @@
-/** Asserts that each `holds` of a check goes back to a complete search or a proof, however the rules have merged them. */
+/** Asserts that each `holds` of a check goes back to a complete search or a proof, however they were merged. */
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { getOrMake } from '../../../common/wire/collections.js'
 import { invariant } from '../../../common/wire/invariant.js'

@@ -4,12 +4,14 @@ import type { CheckReport } from '../../../common/wire/report.js'
 import { unlimited } from '../../confinement/index.js'
 import type { BorderFacts, SearchRunner } from '../../search/index.js'
 import type { Model } from '../../semantics/index.js'
+import { GrowthProbe } from './growthProbe.js'
 import { exhaustive } from './merge.js'
 
-/** What the searches of one variant of a protocol have found out, besides their reports. Rules decide by it. */
+/** What the searches of one variant of a protocol have found out, besides their reports. */
 export interface Evidence {
   readonly borders: Borders
   readonly obstacles: Obstacles
+  readonly probe: GrowthProbe
   /** Did a search merge states that differ only in absolute time, or in the size of growing numbers? */
   isRelative?: boolean
   /** May a timer overtake another one between two ticks? */
@@ -26,6 +28,8 @@ export interface Evidence {
   levelEnds?: readonly number[]
   /** Has a search with more runs than the endless one met what may be a violation? */
   hasSuspects?: boolean
+  /** The properties that a search of message sets is still trying to decide. */
+  leftToSets?: readonly string[]
   /** The properties that an even finer tick has decided, because of random delays. */
   drawnFiner?: readonly string[]
   /** The properties that a strategy has decided, whose attempt has looked beyond the bound itself. */
@@ -35,6 +39,7 @@ export interface Evidence {
 export const noEvidence = (protocol: Protocol): Evidence => ({
   borders: new Borders(protocol),
   obstacles: new Obstacles(),
+  probe: new GrowthProbe(protocol),
 })
 
 /** What the searches of one protocol have seen at its bound. */
@@ -109,7 +114,7 @@ function hasStepsBetweenTicks({ protocol, clock, inputs, envelopes, localStates 
 
 export { unfinished } from '../../../common/wire/obstacles.js'
 
-/** Where rules note why a stronger search is of no help. An `unknown` shows this: see `strategies/sayWhy.ts`. */
+/** Notes why a stronger search is of no help. An `unknown` shows this: see `strategies/sayWhy.ts`. */
 export class Obstacles {
   readonly #notes: { search: StrongerSearch; reason: string; names: readonly string[] | undefined }[] = []
 

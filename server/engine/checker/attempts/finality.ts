@@ -1,4 +1,4 @@
-/** Which verdicts of a search that is still running no later rule can take back. When in doubt, a verdict is not final. */
+/** Which verdicts of a search that is still running no follow-up can take back. When in doubt, a verdict is not final. */
 import { traitsOf } from '../../../common/wire/propertyKinds.js'
 import type { PropertyReport } from '../../../common/wire/report.js'
 import { baselineOf, isImplied } from '../../properties/index.js'

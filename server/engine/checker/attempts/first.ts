@@ -1,16 +1,16 @@
-/** The search that the options ask for. `server/strategies/index.ts` says which others may follow. */
+/** The attempt that the options ask for. */
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import type { CheckReport } from '../../../common/wire/report.js'
 import { inTask } from '../../confinement/index.js'
 import { baselineOf } from '../../properties/index.js'
 import { incidentsOf, prepared, type SearchOptions, unprepared } from '../../search/index.js'
 import { refuseUnknownOrder } from '../../semantics/index.js'
-import { type Attempt, only } from './attempt.js'
-import { noEvidence } from './evidence.js'
-import type { AttemptLoop } from './loop.js'
-import type { Thresholds } from './scheduler/thresholds.js'
+import { ofProtocol, only } from './attempt.js'
+import { checkAsked, checkInPhases } from './phases.js'
+import { type FirstAttempt, type Helpers, Searches } from './searches.js'
+import type { Thresholds } from './thresholds.js'
 
-export function firstAttempt(given: Protocol, options: SearchOptions, thresholds: Thresholds): Attempt {
+export function firstAttempt(given: Protocol, options: SearchOptions, thresholds: Thresholds): FirstAttempt {
   const { reductions, checkpoint, cluster } = options
   const declared = baselineOf(given.properties)?.renewed(given) ?? given
   // A hunt need not be finite.
@@ -25,9 +25,8 @@ export function firstAttempt(given: Protocol, options: SearchOptions, thresholds
       "`reductions: 'verify'` makes several searches, which cannot share a file. Remove `checkpoint`.",
     )
   return {
-    purpose: 'asked',
     declared,
-    protocol,
+    ...ofProtocol(protocol),
     options: {
       ...options,
       ...(options.everyFailure && { complete: true }),
@@ -36,26 +35,26 @@ export function firstAttempt(given: Protocol, options: SearchOptions, thresholds
     thresholds,
     audits: [],
     premises: { ignoredOrders: { collections: false, keys: [] }, datesMatter: false },
-    evidence: noEvidence(protocol),
   }
 }
 
-/** Runs the attempt after what it builds on: the baseline of its properties, and the steps of `from`. */
-export function runFirst(loop: AttemptLoop, asked: Attempt): Promise<CheckReport> {
+/** Checks the attempt after what it builds on: the baseline of its properties, and the steps of `from`. */
+export function checkFirst(asked: FirstAttempt, helpers: Helpers): Promise<CheckReport> {
+  const searches = new Searches(helpers, checkInPhases)
   const search = async (changes?: SearchOptions) => {
     const first = { ...asked, options: { ...asked.options, ...changes } }
-    return loop.run(asked.options.from ? await withFrom(first) : first)
+    return searches.begin(asked.options.from ? await withFrom(first) : first, helpers.errand ?? checkAsked)
   }
   const baseline = baselineOf(asked.protocol.properties)
   return baseline ? baseline.check(asked.protocol, asked.options, search) : search()
 }
 
 /** Following `from` runs the machines, so it has to wait until their effects are watched. */
-async function withFrom(attempt: Attempt): Promise<Attempt> {
+async function withFrom(attempt: FirstAttempt): Promise<FirstAttempt> {
   const { protocol, declared, options } = attempt
   const { startingFrom } = await import('../../following/index.js')
   return inTask(() => {
     const prefixed = prepared(startingFrom(unprepared(protocol), options), declared, incidentsOf(protocol))
-    return { ...attempt, protocol: prefixed, evidence: noEvidence(prefixed) }
+    return { ...attempt, ...ofProtocol(prefixed) }
   })
 }

@@ -20,7 +20,7 @@ import { loadTraceWriter } from '../../traces/index.js'
 import { violationsIn } from '../report.js'
 import type { Attempt } from './attempt.js'
 import { mergeVerdicts } from './merge.js'
-import { pauseFactor } from './scheduler/turns.js'
+import { pauseFactor } from './turns.js'
 
 /** All early passes together judge at most this share of the states that the search is expected to have. */
 const earlyShare = 1 / 3

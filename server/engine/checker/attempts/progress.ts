@@ -4,7 +4,7 @@ import type { CheckProgress, CheckReport, SearchKind } from '../../../common/wir
 import { now } from '../../confinement/index.js'
 import { optionNamesFor, progressOf, type Search, secondsOf } from '../../search/index.js'
 import { isLoosened } from '../../semantics/index.js'
-import type { Attempt, Purposes } from './attempt.js'
+import type { Attempt } from './attempt.js'
 import type { EarlyVerdicts } from './earlyVerdicts.js'
 import { runningReport } from './runningReport.js'
 
@@ -39,8 +39,6 @@ export class JointProgress {
   #startedAt = 0
   #isSilent = true
   #failure: { readonly error: unknown } | undefined
-
-  constructor(readonly purposes: Purposes) {}
 
   /** Reports for all work that does not do so itself, such as hunts, proofs and probes, between two of its slices. */
   async during<T>(first: Attempt, work: () => Promise<T>): Promise<T> {
@@ -96,7 +94,7 @@ export class JointProgress {
 
   #joint(): CheckProgress {
     const { established, growing } = this.answer
-    const open = [...this.#open.keys()].map((attempt) => this.purposes[attempt.purpose].shownAs ?? kindOf(attempt))
+    const open = [...this.#open.keys()].map((attempt) => attempt.shownAs ?? kindOf(attempt))
     const searches = strongestFirst.filter((kind) => open.includes(kind))
     const isPlain = searches.every((kind) => kind === 'allStates')
     const endsBy = this.#first && this.#endsBy(this.#first, Boolean(this.#largest!.growing ?? growing))
@@ -146,11 +144,10 @@ export class JointProgress {
   }
 }
 
-function kindOf({ purpose, protocol, declared, options: { order, reductions } }: Attempt): SearchKind {
+function kindOf({ protocol, declared, options: { order, reductions } }: Attempt): SearchKind {
   if (order === 'hunt') return 'hunt'
   if (order === 'random' || order === 'priority') return 'walks'
   if (protocol.growing !== declared.growing) return 'growing'
-  if (purpose === 'refinedTick' || purpose === 'lessRounding') return 'finerTick'
   if (isLoosened(protocol)) return 'looserModel'
   const { partialOrder, symmetry } = typeof reductions === 'object' ? reductions : {}
   return partialOrder ? 'partialOrder' : symmetry ? 'symmetry' : 'allStates'

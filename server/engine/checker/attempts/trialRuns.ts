@@ -7,9 +7,11 @@ import type { CheckReport } from '../../../common/wire/report.js'
 import { neverTaken } from '../../../common/wire/text/transitions.js'
 import { distanceText } from '../../../common/wire/trace/reason.js'
 import { optionForAllStates, prepared, type SearchOptions } from '../../search/index.js'
-import { type Attempt, only, type Proposal } from './attempt.js'
-import { noEvidence } from './evidence.js'
+import { type Attempt, only } from './attempt.js'
+import { variantOf } from './extraSearches.js'
+import { isHarmless } from './harmless.js'
 import { mergeVerdicts, withCoverageOf } from './merge.js'
+import { Turns } from './turns.js'
 
 /** @param declared the smaller model */
 export function trialOf(
@@ -17,14 +19,14 @@ export function trialOf(
   declared: Protocol,
   names: readonly string[],
   limits: SearchOptions,
-): Proposal {
+  thresholds = attempt.thresholds,
+): Turns {
   const protocol = prepared(only(declared, names), declared, [])
-  const { signal, memory } = attempt.options
   const own = { only: names, threads: 1, storage: 'exact', progress: undefined } as const
   // What happens in another protocol must not count for this one.
   const audits = attempt.audits.map(({ read }) => ({ read }))
-  const options = { signal, memory, ...own, ...limits }
-  return { purpose: 'variant', declared, protocol, options, evidence: noEvidence(protocol), audits, earlier: undefined }
+  const changes = { declared, options: { ...own, ...limits }, thresholds, audits, earlier: undefined }
+  return new Turns(variantOf(attempt, protocol, changes), isHarmless, attempt.checker.check)
 }
 
 /** @param code the change that has made the smaller model @returns `undefined` if the trial has no answer */

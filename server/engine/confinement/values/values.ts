@@ -71,7 +71,7 @@ export class CanonicalValues {
   newObjects: NewObjects | undefined
   /** Detects mutation of this table's opaque constants. */
   readonly hidden = new WatchedConstants()
-  /** False once any value has held an instance or an opaque constant. Cached code paths are then not safe to replay. */
+  /** False once any value has held an instance or an opaque constant. */
   arePlain = true
   /** If true, the lists of memberLists.ts are kept unread, and so differ from equal arrays. Only a simulation may do so. */
   sharesMemberLists = false

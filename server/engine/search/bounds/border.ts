@@ -36,7 +36,7 @@ interface Test<Out> {
   forget?(): void
 }
 
-const batchSize = 256
+const batchSize = 1024
 
 /** What a search has seen at its bound. Plain JSON, because the workers of a cluster send it. */
 export interface BorderFacts {

@@ -115,6 +115,8 @@ export class Surveyor implements Onlooker {
     this.model.starts.sampling = { count: drawnStarts, random: this.#random }
     this.#runs = new Runs(this.model, this.#random)
     this.#runs.world.onlooker = this
+    // These runs seek the values that keep rising, so their steps seldom recur.
+    this.#runs.world.nodes.usesCache = false
   }
 
   /** See `workOf`. Measuring costs half as much as a step. */

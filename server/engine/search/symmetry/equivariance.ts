@@ -6,26 +6,12 @@
  * group of the permutations that leave x unchanged. It is enough to verify that each p in P leaves f(x) unchanged, too,
  * and that f(c x) = c f(x) for one member c of each coset of P. Every other renaming is a product cp, and
  * `f(cp x) = f(c x) = c f(x) = cp f(x)`.
- *
- * A search without symmetry would compute the same renamed steps. Here mostly only the author's functions run
- * (`codePath.ts`). XState runs as a whole if these functions alone do not determine the result.
  */
 
 import { eventText } from '../../../common/wire/text/values.js'
 import { inAnyOrder } from '../../confinement/index.js'
 import { PairMemo } from '../../interning/index.js'
-import {
-  type CodePath,
-  doesAsExpected,
-  emptyMailbox,
-  isPlain,
-  leadsAsExpected,
-  type Model,
-  type Outcome,
-  recordCodePath,
-  Step,
-  slot,
-} from '../../semantics/index.js'
+import { doesAsExpected, emptyMailbox, type Model, type Outcome, Step, slot } from '../../semantics/index.js'
 import { ReductionRefused } from '../reductions/refusal.js'
 import { ComparedSteps, inOrder } from './comparedSteps.js'
 import type { RenamedObservers } from './renamedObservers.js'
@@ -182,20 +168,13 @@ export class Equivariance {
         if (!outcome || !isSameOutcome(this.#renamed(outcome, to), outcome)) this.#compared.compare(local, cause, to)
       }
     }
-    const codePath = outcome && this.#codePathOf(local, cause, outcome)
     let repeated = !outcome
     arrange(nodes, sets, (to) => {
       const at = renaming.local(local, to)
       const by = renaming.cause(cause, to)
       const { event } = cause < 0 ? model.inputs[-1 - by] : model.envelopes.all[by]
       const expected = outcome && this.#renamed(outcome, to)
-      const asExpected =
-        expected &&
-        inAnyOrder(
-          () =>
-            (codePath !== undefined && leadsAsExpected(model, at, event, codePath, expected)) ||
-            doesAsExpected(model, at, event, expected),
-        )
+      const asExpected = expected && inAnyOrder(() => doesAsExpected(model, at, event, expected))
       if (!asExpected) {
         if (!repeated) this.#repeat(local, cause)
         repeated = true
@@ -213,18 +192,6 @@ export class Equivariance {
       const taken = localStates.onInputs(local).find(({ input }) => input === -1 - cause)
       if (taken) localStates.repeat(local, { input: taken.input }, taken.step)
     }
-  }
-
-  /** The guards and actions that a step runs; `undefined` if they alone do not determine its result. */
-  #codePathOf(local: number, cause: number, { next }: Outcome): CodePath | undefined {
-    const { model } = this
-    if (!isPlain(model, local) || !isPlain(model, next)) return undefined
-    const { node, snapshot } = model.localStates.all[local]
-    const { event } = cause < 0 ? model.inputs[-1 - cause] : model.envelopes.all[cause]
-    // XState selects transitions by the type of an event. If the type is an id, a renamed event can take another
-    // transition.
-    if (cause >= 0 && this.renaming.numberOf(event.type) !== undefined) return undefined
-    return snapshot && recordCodePath(model.nodes[node].stepper, snapshot, event)
   }
 
   /** Renames the outcome of a step. */

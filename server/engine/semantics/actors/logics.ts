@@ -92,7 +92,7 @@ export class Logics {
   }
 
   /**
-   * Has a node of the role had a child or generated an id? Then its steps cannot be replayed from cached code paths.
+   * Has a node of the role had a child or generated an id? Then its steps have no code path.
    */
   get areUsed(): boolean {
     return this.Actor !== undefined || this.listens || this.prefixes.size > 0

@@ -63,11 +63,6 @@ export class Tape implements Chooser {
     this.#runs++
   }
 
-  /** Begins the current run again. */
-  retry(): void {
-    this.#place = 0
-  }
-
   /** The options that the current run has chosen so far. */
   get chosen(): unknown[] {
     return this.choices.slice(0, this.#place).map(({ options, index }) => options[index])
@@ -114,11 +109,6 @@ export const chosenSoFar = (): unknown[] => (running.chooser instanceof Tape ? r
 /** Rewinds to the first recorded choice. Call it before each run of a machine within a step. */
 export function beginRun(): void {
   if (running.chooser instanceof Tape) running.chooser.rewind()
-}
-
-/** Like {@link beginRun}, after a run that was given up part-way. It has made the first choices of the next one. */
-export function retryRun(): void {
-  if (running.chooser instanceof Tape) running.chooser.retry()
 }
 
 /** Makes the next run count as the first one, because those so far were given up. */

@@ -25,7 +25,9 @@ export function messagesView(
         read('count')
         return count()
       }
-      return Reflect.get(filled(messages), key)
+      const value = Reflect.get(filled(messages), key)
+      // A method such as `filter` is many times as slow on a proxy.
+      return typeof value === 'function' && key !== 'constructor' ? value.bind(messages) : value
     },
     set: (messages, key, value) => Reflect.set(filled(messages), key, value),
     has: (messages, key) => Reflect.has(filled(messages), key),

@@ -63,10 +63,6 @@ export class Identities {
     values.newObjects.isNeeded ||= aliases.isReliedOn
   }
 
-  get copies(): Copies {
-    return this.#copies
-  }
-
   /** A copy of this tracker for another value table. */
   movedTo(values: CanonicalValues): Identities {
     return values === this.values ? this : new Identities(this.constants, this.aliases, values)
@@ -75,31 +71,15 @@ export class Identities {
   /**
    * Records a step, right after its result has become canonical. The parts of all arguments must be canonical.
    *
-   * @param isCopied true if the step has just had the same result with {@link copies}
    * @returns whether the step may depend on identities. Then it needs {@link verify}.
    * @throws the error of an earlier step that has relied on aliases, if this step shows that it must not
    */
-  note(context: object, event: object, after: object, isCopied = false): boolean {
+  note(context: object, event: object, after: object): boolean {
     const triesSharings = this.aliases.triesSharings(event)
-    if (isCopied && !triesSharings && !this.#needsObjectCounts) return false
-    const repeats = this.#repeats(context, event)
-    this.#needsCopies = repeats && !isCopied
+    this.#needsCopies = this.#repeats(context, event)
     this.#needsSharings = triesSharings && this.#objectCounts.hasMixedSharings(event)
     if (this.aliases.isComplete) this.#watch(event, after)
     return this.#needsCopies || this.#needsSharings || this.hasConstants
-  }
-
-  /**
-   * May an object occur twice in the step? Only `false` is conclusive. If one did at the last count, it usually does
-   * again, and a needless run on copies is cheaper than counting again.
-   */
-  mayRepeat(context: object, event: object): boolean {
-    return (!this.#needsObjectCounts && this.#objectCounts.repeated.size > 0) || this.#repeats(context, event)
-  }
-
-  /** Is the object count needed for more than deciding whether to rerun the step on copies? */
-  get #needsObjectCounts(): boolean {
-    return this.aliases.isComplete || this.#copies.hasMetSpecial || this.#found !== (this.values.lasting?.count ?? -1)
   }
 
   /** Counts the objects of a step. Does one occur twice? */

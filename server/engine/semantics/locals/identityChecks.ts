@@ -1,15 +1,11 @@
 /** Rejects steps that depend on object identity (`===` on equal objects). See identities.ts for the method. */
 
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
-import { withCleanup } from '../../../../protocols/model/cleanups.js'
 import { LastingObjects } from '../../confinement/values/identity/aliases.js'
-import { isObject, partsOf, restored } from '../../confinement/values/identity/parts.js'
+import { isObject, partsOf } from '../../confinement/values/identity/parts.js'
 import { trapped } from '../../confinement/values/inPlace/traps.js'
-import { isSame } from '../../confinement/values/isSame.js'
 import { treeOf } from '../actors/tree.js'
 import { beginRun } from '../choices/tape.js'
-import type { Envelopes } from '../environment/network.js'
-import { type CodePath, contextAlong, type End } from '../machine/codePaths/codePath.js'
 import type { DoubleRuns } from '../machine/doubleRuns.js'
 import type { LocalStep } from '../machine/localStep.js'
 import { MachineError, NondeterminismError, type StepPlace } from '../machine/machineError.js'
@@ -58,17 +54,11 @@ const maxWithLasting = 2000
 
 export class IdentityChecks {
   readonly #byNode: readonly Identities[]
-  #userCalls: CodePath | undefined
-  /** What these calls have synced. */
-  #synced: object | undefined
-  /** True if the current step is known to give the same result on copies of its objects. */
-  #isCopied = false
   #withLasting = 0
   readonly #hasLiars: boolean
 
   constructor(
     readonly table: LocalStateTable,
-    readonly envelopes: Envelopes,
     readonly runs: DoubleRuns,
     readonly maker: Maker,
   ) {
@@ -79,56 +69,14 @@ export class IdentityChecks {
     table.values.lasting = new LastingObjects([nodes, ...Object.values(nodes), ...own.map(({ peers }) => peers)])
   }
 
-  /** Records the guard and action calls of the current step. Replaying them is faster than another XState step. */
-  asked(userCalls: CodePath, { synced }: End): void {
-    this.#synced = synced
-    this.#userCalls = userCalls
-  }
-
-  /**
-   * Replays the current step on copies, if an object may occur twice in it. This doubles as the determinism check, and
-   * saves {@link ofStep} the same work.
-   *
-   * @returns whether the result is the same. Only `true` is conclusive; `undefined` if the step has not run.
-   */
-  isSameWithCopies(before: number, event: EventObject, step: Step): boolean | undefined {
-    const { node, context } = this.table.all[before]
-    if (this.table.nodes[node].kind.isGenerated) return undefined
-    const identities = this.#byNode[node]
-    if (!identities.mayRepeat(context, event)) return undefined
-    const { copies } = identities
-    const copy = copies.ofContext(context)
-    const { stepper } = this.table.nodes[node]
-    beginRun()
-    try {
-      const end = stepper.ask(contextAlong, this.#userCalls!, copy, copies.ofEvent(event) as EventObject)
-      this.#isCopied = end !== undefined && this.#endsAs(step, end, restored(end.context, copy, context))
-    } catch {
-      // Treat an error as a mismatch; `ofStep` diagnoses it.
-    }
-    return this.#isCopied
-  }
-
-  /** Takes a step of a handler or a service. These see only copies, so they cannot tell which objects the model shares. */
-  skipIn(step: () => Step): Step {
-    return withCleanup(
-      () => this.table.values.unnoted(step),
-      () => (this.#userCalls = undefined),
-    )
-  }
-
   /** @throws MachineError if the step depends on object identity */
   ofStep(before: number, event: EventObject, source: Source, step: Step): void {
-    const userCalls = this.#userCalls
-    const isCopied = this.#isCopied
-    this.#userCalls = undefined
-    this.#isCopied = false
     if (!this.runs.checksIdentities) return
     const { all } = this.table
     if (this.table.values.lasting && this.#needsInspector(event, source)) this.table.values.lasting = undefined
     const { node } = all[before]
-    const mayDepend = this.#byNode[node].note(heldBy(all[before]), event, heldBy(all[step.next]), isCopied)
-    if (mayDepend && !this.#hadTrueIdentities(node)) this.#verify(before, event, source, step, userCalls)
+    const mayDepend = this.#byNode[node].note(heldBy(all[before]), event, heldBy(all[step.next]))
+    if (mayDepend && !this.#hadTrueIdentities(node)) this.#verify(before, event, source, step)
   }
 
   /** Has the node's latest step run on nothing but copies with their recorded aliases? */
@@ -137,7 +85,7 @@ export class IdentityChecks {
     return isOn && kept.size === 0
   }
 
-  #verify(before: number, event: EventObject, source: Source, step: Step, userCalls: CodePath | undefined): void {
+  #verify(before: number, event: EventObject, source: Source, step: Step): void {
     const local = this.table.all[before]
     const { node, chart } = local
     const context = heldBy(local)
@@ -150,9 +98,6 @@ export class IdentityChecks {
     }
     this.maker.setClock(before)
     const rerun: Rerun = (context, event, restore) => {
-      beginRun()
-      const end = userCalls && stepper.ask(contextAlong, userCalls, context, event as EventObject)
-      if (end && this.#endsAs(step, end, restore(end.context))) return true
       const pending = typeof source === 'number' ? afterFiring(local.timers, source) : pendingBefore(local.timers)
       beginRun()
       const other = stepper.step(
@@ -195,24 +140,6 @@ export class IdentityChecks {
     if (runs.computed > runs.twice || this.#withLasting > maxWithLasting) return true
     // Inputs and Byzantine messages do not come from a machine, so `LastingObjects` has not seen their objects.
     return (source === 'input' || this.#hasLiars) && partsOf(event).some(isObject)
-  }
-
-  /**
-   * Does a replayed code path give the same result as the step? Only `true` is conclusive.
-   *
-   * @param context used instead of `end.context`
-   */
-  #endsAs({ next, effects: { sent, observed } }: Step, end: End, context: object): boolean {
-    const { all, ids } = this.envelopes
-    const { lasting } = this.table.values
-    if (sent.length !== end.sent.length || observed.length !== end.observed.length) return false
-    for (let i = 0; i < sent.length; i++) {
-      const { to, event } = end.sent[i]
-      if (ids[all[sent[i]].to] !== to || !isSame(event, all[sent[i]].sent, lasting)) return false
-    }
-    for (let i = 0; i < observed.length; i++) if (!isSame(end.observed[i], observed[i], lasting)) return false
-    if (this.table.all[next].survivors && !isSame(end.synced, this.#synced)) return false
-    return isSame(context, this.table.all[next].context, lasting)
   }
 
   #areAlike(one: Step, other: Step): boolean {

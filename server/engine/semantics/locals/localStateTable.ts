@@ -74,9 +74,7 @@ export class LocalState {
 /** Common part of local states of one role that differ only in the node and the context. */
 interface LocalShape {
   readonly number: number
-  /** Equal for shapes that differ only in what a crash may leave; -1 if down. */
-  readonly family: number
-  /** Equal for families that differ only in their timers and their clock; -1 if down. */
+  /** Equal for shapes that differ only in their timers, their clock and what a crash may leave; -1 if down. */
   readonly timeless: number
   /** A representative snapshot, whose context may be that of any other local state; `undefined` if down. */
   readonly snapshot: AnyMachineSnapshot | undefined
@@ -149,13 +147,11 @@ export class LocalStateTable {
     const { role } = this.nodes[node]
     const was = this.all[before]?.isLive ? this.all[before].chart : undefined
     const hasStayed = was?._nodes === snapshot._nodes && was.historyValue === snapshot.historyValue
-    const { number, family, timeless, numbers } = hasStayed
-      ? this.all[before].shape
-      : this.#chartShape(node, snapshot, input)
+    const { number, timeless, numbers } = hasStayed ? this.all[before].shape : this.#chartShape(node, snapshot, input)
     if (treeOf(snapshot)) this.coverage.reached(role, snapshot)
     const state = new LocalState(
       node,
-      { number, family, timeless, snapshot, isAbsent: false, numbers, input },
+      { number, timeless, snapshot, isAbsent: false, numbers, input },
       snapshot.context,
       timers,
       undefined,
@@ -219,7 +215,6 @@ export class LocalStateTable {
     const key = `${input} ${timers.number} ${isAbsent}`
     const ofNode = this.#down.get(key) ?? {
       number: -1 - this.#down.size,
-      family: -1,
       timeless: -1,
       snapshot: undefined,
       isAbsent,
@@ -277,7 +272,7 @@ export class LocalStateTable {
       if (own.error !== undefined) own = Object.assign({ ...own }, { error: this.values.of(own.error).value })
       const aliasing = aliasingIn(own)
       if (aliasing) own = Object.assign({ ...own }, { aliasing: canonicalAliasing(aliasing, this.values).value })
-      return { number: this.#shapes.size, family, timeless, snapshot: own, isAbsent: false, numbers: [], input }
+      return { number: this.#shapes.size, timeless, snapshot: own, isAbsent: false, numbers: [], input }
     })
   }
 

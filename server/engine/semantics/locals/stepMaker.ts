@@ -34,7 +34,6 @@ import {
 import { afterWrite, heldBack, isHeldWrite } from '../environment/midStep.js'
 import type { Envelopes } from '../environment/network.js'
 import { internedStorage } from '../environment/storage.js'
-import type { End } from '../machine/codePaths/codePath.js'
 import { ignores } from '../machine/descriptors.js'
 import type { DoubleRuns } from '../machine/doubleRuns.js'
 import type { LocalStep } from '../machine/localStep.js'
@@ -43,7 +42,6 @@ import type { Observations, Traffic } from '../observers/observers.js'
 import { isFailedResponse } from '../observers/recordedHistory.js'
 import { type Arranged, type ClockFace, noTimers } from '../timers/timerLists.js'
 import { afterFiring, type Pending, pendingBefore, timerChange } from '../timers/timers.js'
-import { FastPath } from './fastPath.js'
 import { IdentityChecks, occasionOf, type Source } from './identityChecks.js'
 import type { LocalState, LocalStateTable } from './localStateTable.js'
 import type { Node } from './nodes.js'
@@ -76,7 +74,6 @@ export class StepMaker {
   readonly effects: AllEffects
   /** Effects of an event that a local state ignores. */
   readonly #ignoring: Effects
-  readonly #fastPath: FastPath
   readonly #identities: IdentityChecks
   /** Only in a timed model. */
   readonly #timeless: TimelessSteps | undefined
@@ -96,22 +93,16 @@ export class StepMaker {
     this.effects = new AllEffects(table.values)
     if (table.timerLists.clock && TimelessSteps.isOn) this.#timeless = new TimelessSteps(table, this.effects)
     this.#ignoring = this.effects.of({ ...nothingElse, handled: false, silent: true })
-    this.#identities = new IdentityChecks(table, envelopes, runs, {
+    this.#identities = new IdentityChecks(table, runs, {
       record: (before, step) => this.#record(this.all[before].node, before, step),
       setClock: (before) => this.setClock(this.all[before].node, this.#clockOf(before)),
       where: (node, before, occasion) => this.where(node, before, occasion),
     })
-    this.#fastPath = new FastPath(table, runs, {
-      asked: (userCalls, end) => this.#identities.asked(userCalls, end),
-      isSameWithCopies: (before, event, step) => this.#identities.isSameWithCopies(before, event, step),
-      outputs: (node, end) => this.outputs(node, end),
-      effects: (effects) => this.effects.of(effects),
-    })
   }
 
-  /** In a simulation, any node may crash, and there may be hundreds. */
+  /** In a simulation, any node may crash. */
   simulate(): void {
-    this.#isSimulation = this.#fastPath.sharesPaths = true
+    this.#isSimulation = true
   }
 
   /** An estimate for the effects of steps, and for the steps that are cached without timers. */
@@ -315,7 +306,8 @@ export class StepMaker {
 
   /** Step of a handler or a service. A ready-made store has no hidden state, so its steps run only once. */
   #computeOnCopies(local: number, event: EventObject, source: Source): Step {
-    const compute = () => this.#identities.skipIn(() => this.#compute(local, event, source))
+    // These see only copies, so they cannot tell which objects the model shares.
+    const compute = () => this.values.unnoted(() => this.#compute(local, event, source))
     return this.nodes[this.all[local].node].kind.isReadyMade && this.runs.repeats ? this.runs.once(compute) : compute()
   }
 
@@ -327,21 +319,15 @@ export class StepMaker {
   #compute(local: number, event: EventObject, source: Source): Step {
     const before = this.all[local]
     const { node, timers } = before
-    const cause = typeof source === 'number' ? source : event.type
     const where = () => this.where(node, local, occasionOf(before, event, source))
     this.setClock(node, this.#clockOf(local))
-    const followed = this.#fastPath.step(local, event, cause, where)
-    if (followed) return followed
-    forgetRuns()
-    const step = this.#taken(node, where, () => {
+    return this.#taken(node, where, () => {
       beginRun()
       const pending = typeof source === 'number' ? afterFiring(timers, source) : pendingBefore(timers)
       const fired = typeof source === 'number' ? timers[source] : undefined
       const { stepper } = this.nodes[node]
       return this.#record(node, local, stepper.step(before.snapshot!, event, pending, fired))
     })
-    this.#fastPath.learn(local, event, cause, step)
-    return step
   }
 
   #taken(node: number, where: () => StepPlace, run: () => Step): Step {
@@ -383,7 +369,10 @@ export class StepMaker {
   }
 
   /** Interns the messages and observations of a step. */
-  outputs(node: number, step: Pick<End, 'sent' | 'observed'>): Pick<Effects, 'sent' | 'observed' | 'observations'> {
+  outputs(
+    node: number,
+    step: Pick<LocalStep, 'sent' | 'observed'>,
+  ): Pick<Effects, 'sent' | 'observed' | 'observations'> {
     const sent = step.sent.map(({ to, event }) => this.#envelope(node, to, event))
     const observed: EventObject[] = []
     for (let i = 0; i < step.observed.length; i++) {
@@ -399,7 +388,7 @@ export class StepMaker {
    */
   ownedOutputs(
     node: number,
-    step: Pick<End, 'sent' | 'observed'>,
+    step: Pick<LocalStep, 'sent' | 'observed'>,
     isOwner: (node: number) => boolean,
   ): Pick<Effects, 'sent' | 'observed' | 'observations'> {
     if (this.observations) return this.values.unnoted(() => this.outputs(node, step))

@@ -380,62 +380,12 @@ export class LocalStepper {
     return this.#end(tree !== undefined)
   }
 
-  /**
-   * Runs `work` in the scope of the node, and collects its messages and observations.
-   * The lists of the result are valid until the next step.
-   *
-   * @param work receives the other three arguments
-   * @returns `undefined` if `work` does, or if it sets a timer, adjusts the clock, sends an event to the node itself,
-   *   or has two syncs between which a crash may come
-   */
-  ask<Q>(
-    work: (scope: AnyActorScope, userCalls: Q, context: object, event: EventObject) => object | undefined,
-    userCalls: Q,
-    before: object,
-    event: EventObject,
-  ): (Pick<LocalStep, 'sent' | 'observed' | 'synced'> & { readonly context: object }) | undefined {
-    const system = this.#system
-    if (this.#hasMore()) {
-      if (this.#cannotReplay) return undefined
-      this.#reset([])
-    }
-    if (system.sent.length > 0) system.sent = []
-    if (system.observed.length > 0) system.observed = []
-    this.#snapshot = undefined
-    this.#synced = undefined
-    this.#savePoints &&= []
-    system.event = event
-    nextRun()
-    takeWrite()
-    showClock(this.time, this.#sources)
-    const refusals = countRefusals()
-    workDone.codePaths++
-    const context = asUserCode(() => work(this.#scope, userCalls, before, event))
-    if (!context) return undefined
-    this.#runDeferred()
-    checkWrites()
-    // The whole step throws a refusal that the machine has caught.
-    if (countRefusals() !== refusals) return undefined
-    system.checkOutsiders()
-    if (this.#savePoints && this.#savePoints.length > 1) return undefined
-    return this.#hasMore() ? undefined : { context, sent: system.sent, observed: system.observed, synced: this.#synced }
-  }
-
-  #hasMore(): boolean {
-    const { timersSet } = this.#system
-    return (
-      this.#deferred.length + this.#mailbox.length + timersSet.length > 0 ||
-      running.clockTurned !== 0 ||
-      this.#cannotReplay
-    )
-  }
-
   get #cannotReplay(): boolean {
     return this.#system.logics.areUsed || this.inPlace?.isOn === true
   }
 
   /**
-   * Runs a step in order to record its code path.
+   * Runs the user's functions of a step in the scope of the node, for advice.
    *
    * @param work runs the user's functions, and returns the context after the step
    * @returns false if there is none, or if the machine sends an event to itself or adjusts its clock
@@ -447,7 +397,6 @@ export class LocalStepper {
     this.#reset([])
     system.event = event
     const refusals = countRefusals()
-    workDone.codePaths++
     if (!asUserCode(() => work(this.#scope))) return false
     this.#runDeferred()
     checkWrites()

@@ -1,8 +1,9 @@
+import { minBy } from 'es-toolkit'
 import { sumOf } from '../../../common/wire/collections.js'
 import type { HuntMilestone, HuntReport } from '../../../common/wire/hunt.js'
 import { coveredText, sumOfEvents } from '../../../common/wire/hunt.js'
 import { grown } from '../../../engine/interning/index.js'
-import { type Finding, propertiesOf, propertyOf, type StatePredicate } from '../../../engine/properties/index.js'
+import { type Finding, propertyOf, type StatePredicate } from '../../../engine/properties/index.js'
 import type { DirectExpander } from '../../../engine/search/directExpander.js'
 import type { CheckOptions } from '../../../engine/search/options.js'
 import type { Schedule } from '../../../engine/search/parts.js'
@@ -16,7 +17,6 @@ import { Moments } from '../mishaps/moments.js'
 import { StuckRuns } from '../mishaps/stuckRuns.js'
 import { type HuntContext, look, type Member, type Next } from './member.js'
 import { Discoveries, Novelty } from './novelty.js'
-import { PartialRounds } from './partialRounds.js'
 import { Persuasion } from './persuasion.js'
 import { RandomRuns } from './randomRuns.js'
 import { Rounds } from './rounds.js'
@@ -29,6 +29,7 @@ interface Hunter {
   readonly member: Member
   /** State that the member expands next; -1 between two runs. */
   state: number
+  turns: number
   runs: number
   steps: number
   /** Number of situations and step effects that this member was the first to meet; see {@link Discoveries}. */
@@ -36,7 +37,7 @@ interface Hunter {
 }
 
 /**
- * A portfolio of searches that take turns. They share the known states, so what one of them has found helps the others.
+ * One search for bugs, or with `order: 'hunt'` all of them in turn. Then they share the known states and the milestones.
  */
 export class Hunt implements Schedule {
   readonly kind = 'sample'
@@ -50,7 +51,6 @@ export class Hunt implements Schedule {
   readonly #discoveries: Discoveries
   readonly #hunters: readonly Hunter[]
   readonly #milestones: Milestones
-  readonly #shares: Shares
   #next: Next[] = []
   /** Depth at which each state was first found, in steps. */
   #depths: Int32Array<ArrayBuffer>
@@ -60,8 +60,6 @@ export class Hunt implements Schedule {
   #turnEnd = 24 * turn
   /** Number of situations and step effects known before the current turn; see {@link Discoveries}. */
   #known = 0
-  /** Number of steps that machines have taken before the current turn. */
-  #computed = 0
   readonly #news = new News()
   /** Name of the member that found the first violation. */
   #foundBy: string | undefined
@@ -83,7 +81,7 @@ export class Hunt implements Schedule {
   constructor(
     readonly search: Search,
     readonly expander: DirectExpander,
-    { seed = 1, milestones, takesTurns, firstRuns }: SearchOptions,
+    { seed = 1, milestones, takesTurns, firstRuns, member }: SearchOptions,
   ) {
     this.seed = seed
     this.takesTurns = takesTurns === true
@@ -115,16 +113,17 @@ export class Hunt implements Schedule {
       this.#discoveries.meet(this.search.successors.configuration, undefined)
     }
     const stuck = search.reducers.length === 0 ? new StuckRuns(new Moments(hunt)) : undefined
-    const runs = stuck ? [(this.#runs = new RandomRuns(hunt, stuck, seed, milestones, firstRuns ?? []))] : []
-    const needsOnlyRuns =
-      takesTurns && stuck?.hasGoals && propertiesOf(model.protocol).every(([, { decidedBy }]) => decidedBy === 'path')
-    // A reduction would rename or shift the states between the steps of a plan.
-    const liars = model.lies.length > 0 && search.reducers.length === 0 ? [new Persuasion(hunt)] : []
-    const others = needsOnlyRuns ? [] : [new Rounds(hunt), new PartialRounds(hunt), new Novelty(hunt), ...liars]
-    const members = [...runs, ...others]
+    const isWanted = (name: SearchOptions['member']) => (member ?? name) === name
+    if (stuck && isWanted('randomRuns')) this.#runs = new RandomRuns(hunt, stuck, seed, milestones, firstRuns ?? [])
+    const members = [
+      this.#runs,
+      isWanted('rounds') && new Rounds(hunt),
+      isWanted('novelty') && new Novelty(hunt),
+      // A reduction would rename or shift the states between the steps of a plan.
+      isWanted('persuasion') && stuck && model.lies.length > 0 && new Persuasion(hunt),
+    ].flatMap((each): Member | [] => each || [])
     this.stuck = stuck
-    this.#hunters = members.map((member) => ({ member, state: -1, runs: 0, steps: 0, found: 0 }))
-    this.#shares = new Shares(this.#hunters.map(({ member }) => member.weight))
+    this.#hunters = members.map((member) => ({ member, state: -1, turns: 0, runs: 0, steps: 0, found: 0 }))
     this.#hunter = this.#hunters[0]
   }
 
@@ -267,15 +266,11 @@ export class Hunt implements Schedule {
 
   #changeTurns(): void {
     const known = this.#discoveries.size
-    const { computed } = this.search.model.localStates
     this.#hunter.found += known - this.#known
-    // Random runs store nothing, so no step of theirs is known to be new. They keep up with the best of the others.
-    const rate = Math.min(1, (newStepWork * (computed - this.#computed)) / turn)
-    this.#shares.learn(this.#hunters.indexOf(this.#hunter), this.#hunter.member === this.#runs ? undefined : rate)
-    this.#computed = computed
+    this.#hunter.turns++
     this.#news.note(known)
     this.#known = known
-    this.#hunter = this.#hunters[this.#shares.next()]
+    this.#hunter = minBy(this.#hunters, ({ turns, member }) => turns / member.weight)!
     this.#turnEnd = this.#work + turn
   }
 
@@ -315,43 +310,6 @@ class News {
     const sums = [...this.#sums, last]
     const at = (tenth: number) => (tenth === 0 ? 0 : sums[Math.ceil((tenth * sums.length) / 10) - 1])
     return Array.from({ length: 10 }, (_, tenth) => at(tenth + 1) - at(tenth))
-  }
-}
-
-/** Share of a hunt's turns that is split among its members by weight alone. The rest goes to those that take new steps. */
-const evenly = 0.3
-/** Weight of the latest turn in the moving average of a member's rate. */
-const latest = 0.3
-
-/** Shares out the steps of a hunt among its members. Only counts decide, and no clock, so that a seed gives one result. */
-class Shares {
-  /** For each member, the moving average of the part of a turn that went into new steps of machines. */
-  readonly #rates: number[]
-  /** Turns that each member is owed. */
-  readonly #owed: number[]
-
-  constructor(readonly weights: readonly number[]) {
-    this.#rates = new Array<number>(weights.length).fill(1)
-    this.#owed = new Array<number>(weights.length).fill(0)
-  }
-
-  /** Member that has the next turn. */
-  next(): number {
-    const { weights } = this
-    const total = weights.reduce((all, weight) => all + weight, 0)
-    const sum = this.#rates.reduce((all, rate, member) => all + rate * weights[member], 0)
-    let chosen = 0
-    for (const [member, rate] of this.#rates.entries()) {
-      this.#owed[member] += weights[member] * (evenly / total + (1 - evenly) * (sum > 0 ? rate / sum : 1 / total))
-      if (this.#owed[member] > this.#owed[chosen]) chosen = member
-    }
-    this.#owed[chosen]--
-    return chosen
-  }
-
-  /** @param rate default: the highest of the others */
-  learn(member: number, rate = Math.max(0, ...this.#rates.toSpliced(member, 1))): void {
-    this.#rates[member] = (1 - latest) * this.#rates[member] + latest * rate
   }
 }
 

@@ -8,6 +8,7 @@ import type { Luck } from '../../../engine/search/luck.js'
 import type { CheckOptions } from '../../../engine/search/options.js'
 import { Random } from '../../../engine/search/random.js'
 import { type Proposal, type RunOptions, Runs, stepWork } from '../../../engine/search/runs/runs.js'
+import { doubleRunSteps } from '../../../engine/search/schedules/slices.js'
 import { Model } from '../../../engine/semantics/index.js'
 import { type Moment, withoutDelays } from '../mishaps/moments.js'
 import type { StuckRuns } from '../mishaps/stuckRuns.js'
@@ -31,6 +32,7 @@ export function runsWith(
   sampling?: Model['starts']['sampling'],
 ): Runs {
   const model = new Model(protocol)
+  model.localStates.runs.twice = doubleRunSteps
   model.starts.sampling = sampling && { ...sampling, random: new Random(seed, 'starts') }
   return new Runs(model, new Random(seed, 'runs'), { depth, inFlight, milestones })
 }

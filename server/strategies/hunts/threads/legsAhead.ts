@@ -6,7 +6,7 @@ import os from 'node:os'
 import type { Channel } from '../../../common/threads/channel.js'
 import type { Pool } from '../../../common/threads/pool.js'
 import type { Established } from '../../../common/wire/established.js'
-import type { Attempt, Proposals } from '../../../engine/checker/attempts/attempt.js'
+import type { Attempt } from '../../../engine/checker/attempts/attempt.js'
 import { mergeVerdicts, shownByRun } from '../../../engine/checker/attempts/merge.js'
 import { Leg, type LegPlan } from '../leg.js'
 import { type LegEnd, type LegState, type LegTask, taskOf } from './legTask.js'
@@ -40,10 +40,10 @@ export class LegsAhead {
   }
 
   /** Gives legs to the idle threads, and takes back those that will not come. @param next if nothing is found */
-  *prepare(next: LegPlan): Proposals<void> {
+  prepare(next: LegPlan): void {
     const first = this.#threads > 1 ? taskOf(this.attempt, next) : undefined
     if (!first) return
-    if (!this.#hasStarted) yield { load: async () => this.#start() }
+    if (!this.#hasStarted) this.#start()
     // The check's own thread keeps its share of the legs.
     const isOwn = (seed: number) => (seed - (this.attempt.options.seed ?? 1)) % this.#threads === 0
     const seeds = Array.from({ length: this.#threads }, (_, ahead) => first.seed + ahead).filter((seed) => !isOwn(seed))
@@ -126,25 +126,25 @@ class RecordedLeg extends Leg {
     return this.#recording ? !this.hasEnded && this.#state?.isConcluding === true : super.isConcluding
   }
 
-  override *takeTurn(): Proposals<void> {
+  override async takeTurn(): Promise<void> {
     const recording = this.#recording
-    if (!recording) return yield* super.takeTurn()
-    const state = yield* awaiting(() => recording.after(this.#turns++, this.giver.options.signal))
-    if (!state) return yield* this.#takeOver()
+    if (!recording) return super.takeTurn()
+    const state = await recording.after(this.#turns++, this.attempt.options.signal)
+    if (!state) return this.#takeOver()
     this.#state = state
     this.work = state.work
     if ('report' in state) this.#adopt(state)
   }
 
   /** The other thread is further on. Only what it had found by the present turn counts. */
-  override *stop(): Proposals<void> {
+  override async stop(): Promise<void> {
     const recording = this.#recording
-    if (!recording) return yield* super.stop()
+    if (!recording) return super.stop()
     if (this.hasEnded) return
     this.hasEnded = true
     recording.cancel()
     const { violated, suspected } = this.#state!
-    const end = violated.length + suspected.length > 0 && (yield* awaiting(() => recording.end))
+    const end = violated.length + suspected.length > 0 && (await recording.end)
     if (!end) return
     const later = Object.keys(shownByRun(end.report)).filter((name) => !violated.includes(name))
     const report = mergeVerdicts(end.report, Object.fromEntries(later.map((name) => [name, undefined])))
@@ -156,19 +156,13 @@ class RecordedLeg extends Leg {
     this.report = report
     this.isSpent = isSpent
     this.hasEnded = true
-    this.proposal.evidence!.isRounded = isRounded
+    this.attempt.evidence.isRounded = isRounded
   }
 
   /** Repeats all turns so far, so that an error of the leg arises here, and in the same turn. */
-  *#takeOver(): Proposals<void> {
+  async #takeOver(): Promise<void> {
     this.#recording = undefined
     this.work = 0
-    for (let turn = 0; turn < this.#turns && !this.hasEnded; turn++) yield* super.takeTurn()
+    for (let turn = 0; turn < this.#turns && !this.hasEnded; turn++) await super.takeTurn()
   }
-}
-
-function* awaiting<T>(result: () => Promise<T>): Proposals<T> {
-  let value!: T
-  yield { load: async () => void (value = await result()) }
-  return value
 }

@@ -1,7 +1,8 @@
 /** The side of a thread that runs a leg of the hunt for a check in another thread. */
 import type { Protocol } from '../../../../protocols/model/index.js'
 import type { Handler } from '../../../common/threads/channel.js'
-import { type Attempt, only, type Proposals } from '../../../engine/checker/attempts/attempt.js'
+import type { CheckReport } from '../../../common/wire/report.js'
+import { type Attempt, only } from '../../../engine/checker/attempts/attempt.js'
 import { checkWith } from '../../../engine/checker/check.js'
 import { type CheckOptions, prepared } from '../../../engine/search/index.js'
 import { Leg } from '../leg.js'
@@ -11,12 +12,12 @@ import type { LegEnd, LegState, LegTask } from './legTask.js'
 export function serveLegs(declared: Protocol): Handler<LegTask, LegEnd> {
   return async ({ names, suspected, seed, checked, incidents, options, thresholds }, { signal, progress }) => {
     let end: LegEnd | undefined
-    function* errand(first: Attempt): Proposals {
+    async function errand(first: Attempt): Promise<CheckReport> {
       const protocol = prepared(only(declared, checked), declared, incidents)
-      const leg = new Leg(first, { protocol, names, suspected, seed, countsMishaps: false }, () => false)
-      for (yield* leg.takeTurn(); !leg.hasEnded; yield* leg.takeTurn()) progress(stateOf(leg))
-      const { report, isSpent, proposal } = leg
-      end = { ...stateOf(leg), report: report!, isSpent, isRounded: proposal.evidence!.isRounded === true }
+      const leg = new Leg(first, { protocol, names, suspected, seed, member: 'randomRuns' }, () => false)
+      for (await leg.takeTurn(); !leg.hasEnded; await leg.takeTurn()) progress(stateOf(leg))
+      const { report, isSpent, attempt } = leg
+      end = { ...stateOf(leg), report: report!, isSpent, isRounded: attempt.evidence.isRounded === true }
       return report!
     }
     const { untilViolation, ...own } = options

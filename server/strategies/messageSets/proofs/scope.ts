@@ -1,11 +1,10 @@
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { type Attempt, only } from '../../../engine/checker/attempts/attempt.js'
+import { only } from '../../../engine/checker/attempts/attempt.js'
 import type { Obstacles } from '../../../engine/checker/attempts/evidence.js'
 import type { Incident } from '../../../engine/confinement/index.js'
 import { propertiesOf } from '../../../engine/properties/index.js'
 import { incidentsOf } from '../../../engine/search/incidents.js'
 import { prefixOf } from '../../../engine/semantics/index.js'
-import type { SetTask } from '../task.js'
 
 const harmlessIncidents: readonly Incident[] = ['error', 'longWait', 'messagesRead']
 
@@ -27,10 +26,6 @@ export function obstacleToProofs(protocol: Protocol): string | undefined {
   if (network.connections) return 'the network has connections'
   return faults.byzantine && membership ? 'the protocol has both byzantine nodes and `membership`' : undefined
 }
-
-/** The work up to which proofs get most of the turns. Once the sets count copies, a proof is unlikely. */
-export const advanceOfProofs = ({ options, thresholds }: Attempt): number =>
-  (options.task as SetTask).counted.size > 0 ? 0 : 10_000 * thresholds.portion
 
 export function noteBeyondProofs(protocol: Protocol, obstacles: Obstacles): void {
   for (const name of Object.keys(protocol.properties)) {

@@ -1,25 +1,99 @@
-import { dropPremise } from '../../../engine/checker/attempts/rules/beginAgain.js'
-import { headStartOf, type Strategy } from '../../../engine/checker/attempts/scheduler/strategy.js'
-import { hasManyNodes } from '../../../engine/checker/attempts/scheduler/survey.js'
+import { foundAssumptions, withAssumptions } from '../../../common/wire/assumptions.js'
+import type { CheckReport } from '../../../common/wire/report.js'
+import { type Attempt, only } from '../../../engine/checker/attempts/attempt.js'
+import { unfinished } from '../../../engine/checker/attempts/evidence.js'
+import { isOwnFailure } from '../../../engine/checker/attempts/harmless.js'
+import { hasManyNodes } from '../../../engine/checker/attempts/portfolio/profile.js'
+import {
+  type Known,
+  type LastTurns,
+  type Status,
+  Strategy,
+} from '../../../engine/checker/attempts/portfolio/strategy.js'
+import { pure, TimedOut } from '../../../engine/confinement/index.js'
+import { defaultMemory, doValuesRise } from '../../../engine/search/index.js'
+import { CoveringAttempt, workWithoutBound } from '../coveringAttempt.js'
+import { needsSets, obstacleToSets, scopeOf } from '../scope.js'
+import { obstacleToProofs } from './scope.js'
 import { ProofTask } from './task.js'
+import { BoundFailure } from './work.js'
 
-/** Takes turns with message sets. Its work counts as theirs, so the search of all states loses no turn to it. */
-export const proofs: Strategy<'proofs'> = {
-  isRuledOut: () => false,
-  from: (attempt) => (hasManyNodes(attempt.protocol) ? 2 : 20) * headStartOf(attempt.thresholds),
-  gives: 'all',
-  begin: async (attempt) => new (await import('./contender.js')).Proofs(attempt),
-  joins: 'withinSets',
-  purposes: {
-    proofs: {
-      rules: [dropPremise],
-      inherits: ['memory', 'signal', 'expect', 'untilViolation'],
-      isSpeculative: true,
-      shownAs: 'proofs',
-    },
-  },
-  search: {
-    isNeeded: (_, { task }) => task instanceof ProofTask,
-    load: async () => (await import('./search.js')).proofs,
-  },
+/** Portions of work that other searches have first. They mostly end sooner than a proof, unless a role has many nodes. */
+const portionsBefore = { manyNodes: 15, fewNodes: 500 }
+
+/** Looks for inductive invariants, where message sets apply but do not end soon. */
+export class Proofs extends Strategy {
+  override readonly proves = true
+  readonly #task = new ProofTask(this.attempt.protocol.within)
+  #proofs: CoveringAttempt | undefined
+  #knownScope: readonly string[] | undefined
+
+  static override isRuledOut({ protocol, options }: Attempt): boolean {
+    return obstacleToSets(protocol, options) !== undefined
+  }
+
+  get verdicts(): CheckReport['properties'] {
+    const all = Object.entries(this.#proofs?.verdicts ?? {})
+    return Object.fromEntries(all.filter(([, { trace, proof }]) => trace || proof))
+  }
+
+  appliesTo({ profile, totalWork, awaits }: Status): boolean {
+    const isNeeded =
+      (this.#proofs && !doValuesRise(profile)) || (totalWork > this.#workBefore && needsSets(this.attempt, profile))
+    return Boolean(isNeeded) && awaits(this.#scope)
+  }
+
+  async step({ hasRun }: Known): Promise<void> {
+    this.#proofs ??= this.#begin(this.#scope.filter((name) => !hasRun!(name)))
+    this.#task.skipped = new Set(this.#proofs.names.filter(hasRun!))
+    await this.#proofs.turns.give()
+  }
+
+  override lastTurns(report: CheckReport): LastTurns | undefined {
+    const maxWork = workWithoutBound(this.attempt, report)
+    if (!maxWork || maxWork < this.#workBefore) return undefined
+    const hasRun = (name: string) => report.properties[name].trace !== undefined
+    const isOpen = (name: string) => !hasRun(name) && !report.properties[name].anyMessages
+    return { maxWork, hasRun, isOpen, isWanted: () => this.#scope.some(isOpen) }
+  }
+
+  override merge(report: CheckReport, isDecisive: boolean): CheckReport {
+    if (!this.#proofs) return report
+    const { obstacles } = this.attempt.evidence
+    for (const [name, { message }] of this.#task.left) obstacles.note('proofs', decapitalised(message), [name])
+    obstacles.note('proofs', unfinished, this.#proofs.names)
+    const merged = this.#proofs.merge(report, isDecisive, this.verdicts)
+    if (merged === report || !isDecisive) return merged
+    // A proof visits no states, so their numbers stay those of the full search.
+    const { distinct, generated, depth, configurations } = report.statistics
+    const statistics = { ...merged.statistics, distinct, generated, depth, configurations }
+    return withAssumptions({ ...merged, statistics }, foundAssumptions(report))
+  }
+
+  get #workBefore(): number {
+    const { protocol, thresholds } = this.attempt
+    return thresholds.portion * portionsBefore[hasManyNodes(protocol) ? 'manyNodes' : 'fewNodes']
+  }
+
+  get #scope(): readonly string[] {
+    const { protocol } = this.attempt
+    this.#knownScope ??= pure(() => scopeOf(protocol)).filter((name) => !obstacleToProofs(only(protocol, [name])))
+    return this.#proofs?.turns.hasEnded ? [] : this.#knownScope
+  }
+
+  #begin(names: readonly string[]): CoveringAttempt {
+    const { attempt } = this
+    const memory = (attempt.options.memory ?? defaultMemory) / 2
+    const isHarmless = (error: unknown) => {
+      if (error instanceof BoundFailure) throw error.cause
+      if (error instanceof TimedOut) attempt.evidence.obstacles.note('proofs', error.message)
+      return isOwnFailure(error)
+    }
+    const options = { task: this.#task, memory, states: undefined, progress: undefined }
+    const proofs = new CoveringAttempt(attempt, names, options, isHarmless, 'proofs')
+    this.turns.push(proofs.turns)
+    return proofs
+  }
 }
+
+const decapitalised = (sentence: string): string => sentence[0].toLowerCase() + sentence.slice(1)

@@ -1,12 +1,15 @@
 import type { Protocol } from '../../../../protocols/model/index.js'
-import type { SearchTask } from '../../../engine/search/plan.js'
+import type { CoveringTask } from '../task.js'
 import type { Proof } from './proof.js'
 import { Meter, type NoProof } from './work.js'
 
 /** Asks for a search that decides properties from the tables of single nodes, and visits no states. */
-export class ProofTask implements SearchTask {
+export class ProofTask implements CoveringTask {
   readonly mayReuseCalls = true
   readonly overapproximates = true
+  readonly stage = { doing: 'proving' } as const
+  readonly abandoned = new Set<string>()
+  hasDoubtfulCuts = false
   readonly meter = new Meter()
   /** The checked proofs, by property. */
   readonly proofs = new Map<string, Proof>()

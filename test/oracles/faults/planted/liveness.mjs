@@ -108,14 +108,14 @@ export const liveness = {
     test: 'a narrow gap that a node can use up does not stand for wider ones',
   },
   holdsDespiteCutGap: {
-    file: 'server/strategies/rising/contender.ts',
+    file: 'server/strategies/rising/strategy.ts',
     replace: '(trace !== undefined || isProof)',
     by: 'true',
     trap: 'test/server/engine/checker/risingCounters.slow.test.ts',
     test: 'a narrow gap that a node can use up does not stand for wider ones',
   },
   guessProves: {
-    file: 'server/strategies/rising/contender.ts',
+    file: 'server/strategies/rising/strategy.ts',
     replace: ' && !guess?.untaken',
     by: '',
     trap: 'test/server/engine/checker/risingCounters.slow.test.ts',

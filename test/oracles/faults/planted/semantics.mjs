@@ -14,7 +14,7 @@ export const semantics = {
     replace: 'this.#savePoints.length > 1',
     by: 'false',
     trap: 'test/server/engine/semantics/traps/crashes.test.ts',
-    test: 'a crash may come between two syncs of a step whose code path is known',
+    test: 'a crash may come between two syncs of a step that has run before',
   },
   messagesOvertakeSyncs: {
     file: 'server/engine/semantics/environment/midStep.ts',
@@ -87,9 +87,9 @@ export const semantics = {
     test: 'equal states of a machine differ by their history',
   },
   falseGuardsAreNotAsked: {
-    file: 'server/engine/semantics/machine/codePaths/codePath.ts',
-    replace: 'if (Boolean(result) !== step.result) return undefined',
-    by: 'if (step.result && !result) return undefined',
+    file: 'server/engine/semantics/machine/chart/chart.ts',
+    replace: 'asker.holds(branch.guard) ? branch.yes : branch.no',
+    by: '!branch.no!.microstep && asker.holds(branch.guard) ? branch.yes : branch.no',
     trap: 'test/server/engine/semantics/traps/states.test.ts',
     test: 'a guard that has always been false may become true',
   },

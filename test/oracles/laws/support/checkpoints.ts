@@ -9,7 +9,7 @@ import { ForgottenOrders, now, restartFor } from '../../../../server/engine/conf
 import type { CheckOptions } from '../../../../server/engine/search/options.js'
 import { SearchRunner } from '../../../../server/engine/search/runner.js'
 import type { Lossy } from '../../../../server/engine/semantics/index.js'
-import { searches } from '../../../../server/strategies/index.js'
+import { extensions } from '../../../../server/strategies/extensions.js'
 import { checked, limits, unlessRefused } from './law.js'
 
 /**
@@ -38,7 +38,7 @@ export async function saved(protocol: Protocol, above: number, options: CheckOpt
   const forgotten = new ForgottenOrders(nodesOf(protocol).map(({ id }) => id))
   // A check begins without the losses that no property can tell from delays, and resumes only such a search.
   const first: Lossy = { hidesMessages: true, ...protocol }
-  const runner = await SearchRunner.begin(searches, first, options, forgotten, false, now())
+  const runner = await SearchRunner.begin(extensions, first, options, forgotten, false, now())
   try {
     if ((await runner.run(above)) === 'paused') {
       await runner.supersede()

@@ -9,7 +9,7 @@ import { check } from '../../../../server/engine/checker/check.js'
 import { holdingPatches, now, substitutionsOf } from '../../../../server/engine/confinement/index.js'
 import { SearchRunner } from '../../../../server/engine/search/index.js'
 import { reachOf } from '../../../../server/features/handlers/replay/reach.js'
-import { searches } from '../../../../server/strategies/index.js'
+import { extensions } from '../../../../server/strategies/extensions.js'
 
 const counter = service({ n: 0 }, { read: (state) => state.n, write: (state, n: number) => void (state.n = n) })
 
@@ -33,7 +33,7 @@ const counting = protocol({
 
 async function searched() {
   const before = workDone.replays
-  const runner = await SearchRunner.begin(searches, counting, { threads: 1 }, undefined, false, now())
+  const runner = await SearchRunner.begin(extensions, counting, { threads: 1 }, undefined, false, now())
   await runner.run(Number.POSITIVE_INFINITY)
   const { model, states } = runner.search
   const found = {

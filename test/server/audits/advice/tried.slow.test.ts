@@ -8,7 +8,7 @@ import { SizeAdvisor } from '../../../../server/audits/advice/sizeAdvisor.js'
 import { unknownSummaries } from '../../../../server/common/wire/text/unknown/summary.js'
 import { type CheckOptions, check } from '../../../../server/engine/checker/index.js'
 import { SearchRunner } from '../../../../server/engine/search/runner.js'
-import { searches } from '../../../../server/strategies/index.js'
+import { extensions } from '../../../../server/strategies/extensions.js'
 import { withAdvice } from './withAdvice.js'
 
 const server = setup({
@@ -96,7 +96,7 @@ test('a value that long runs have named stays the cause when messages provably p
   const growing = { of: 'term of peer', unit: 'value', largest: 9 } as const
   const unordered = pings.with({ network: { order: 'unordered' } })
   const runner = await SearchRunner.begin(
-    searches,
+    extensions,
     unordered as never,
     { states: 100 },
     undefined,

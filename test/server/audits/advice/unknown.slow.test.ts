@@ -14,7 +14,7 @@ import type { CheckReport } from '../../../../server/common/wire/report.js'
 import { linesOf, unknownSummaries } from '../../../../server/common/wire/text/unknown/summary.js'
 import { type CheckOptions, check } from '../../../../server/engine/checker/index.js'
 import { SearchRunner } from '../../../../server/engine/search/runner.js'
-import { searches } from '../../../../server/strategies/index.js'
+import { extensions } from '../../../../server/strategies/extensions.js'
 
 /** Nodes that count their inputs, and begin again at `period`. */
 const counters = (period: number, count = 1) =>
@@ -262,7 +262,7 @@ test('the JSON has the gain of a Set for a list only if its positions do not mat
       properties: ({ always }) => ({ short: always(({ node }) => node[0].context.list.length < 9) }),
     })
     const runner = await SearchRunner.begin(
-      searches,
+      extensions,
       model as never,
       { threads: 1 },
       undefined,

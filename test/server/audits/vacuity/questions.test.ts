@@ -6,7 +6,7 @@ import type { CheckReport } from '../../../../server/common/wire/report.js'
 import { type CheckOptions, check } from '../../../../server/engine/checker/index.js'
 import { test } from '../../../effort.js'
 import type { AnyView } from '../../../oracles/reference/view.js'
-import { checkAt } from '../../engine/checker/withThresholds.js'
+import { checkAt, randomSearches } from '../../engine/checker/withThresholds.js'
 import { greeter, isUp, type Kinds, lineOf, vacuous } from './shop.js'
 
 const accountant = createMachine({
@@ -164,7 +164,7 @@ test('each kind of search answers whether a premise occurs', async () => {
   const tiny = { first: 1, few: 1, some: 1, many: 1, portion: 1000, weighsSavings: false }
   const strategies = ['macroSteps', 'messageSets', 'variants']
   for (const name of strategies) {
-    const idle = [...strategies.filter((other) => other !== name), 'deadMessages', 'symmetry', 'hunt']
+    const idle = [...strategies.filter((other) => other !== name), 'deadMessages', 'symmetry', ...randomSearches]
     const report = await checkAt({ ...tiny, idle }, quorums(name === 'variants' ? 'fifo' : 'unordered'), {
       states: 1000,
     })

@@ -5,7 +5,7 @@ import { protocol, synchronous } from '../../../../protocols/model/index.js'
 import type { CheckReport, PropertyReport } from '../../../../server/common/wire/report.js'
 import { type CheckOptions, check } from '../../../../server/engine/checker/index.js'
 import { test } from '../../../effort.js'
-import { checkAt } from '../../engine/checker/withThresholds.js'
+import { checkAt, randomSearches } from '../../engine/checker/withThresholds.js'
 import { NearMachines } from '../../features/cluster/nearMachines.js'
 import type { Kinds } from './shop.js'
 
@@ -40,7 +40,7 @@ const searches: CheckOptions[] = [{}, symmetry, { ...symmetry, order: 'depth-fir
 
 test('each kind of search tells whether runs come to rest', async () => {
   const tiny = { first: 1, few: 1, some: 1, many: 1, portion: 1000, weighsSavings: false }
-  const idle = ['messageSets', 'variants', 'deadMessages', 'symmetry', 'hunt']
+  const idle = ['messageSets', 'variants', 'deadMessages', 'symmetry', ...randomSearches]
   for (const [target, ...notes] of [['polling', 'restless'], ['finishing']]) {
     for (const options of [...searches, { reductions: { partialOrder: true } }])
       assert.deepEqual(notesIn(await check(workers(target, 10), options as never)), ['holds', ...notes])

@@ -4,7 +4,7 @@ import { type Protocol, synchronous } from '../../../../protocols/model/index.js
 import type { CheckProgress, CheckReport, PropertyReport } from '../../../../server/common/wire/report.js'
 import type { Attempt } from '../../../../server/engine/checker/attempts/attempt.js'
 import { isAbsenceFinal } from '../../../../server/engine/checker/attempts/finality.js'
-import { thresholds } from '../../../../server/engine/checker/attempts/scheduler/thresholds.js'
+import { thresholds } from '../../../../server/engine/checker/attempts/thresholds.js'
 import { checkWith } from '../../../../server/engine/checker/check.js'
 import { prepared } from '../../../../server/engine/search/index.js'
 import { Terminal } from '../../../../server/frontends/terminal/terminal.js'

@@ -12,10 +12,9 @@ import { establishedText } from '../../../../server/common/wire/text/established
 import { linesOf, unknownSummaries } from '../../../../server/common/wire/text/unknown/summary.js'
 import type { Attempt } from '../../../../server/engine/checker/attempts/attempt.js'
 import { JointProgress } from '../../../../server/engine/checker/attempts/progress.js'
-import { thresholds } from '../../../../server/engine/checker/attempts/scheduler/thresholds.js'
+import { thresholds } from '../../../../server/engine/checker/attempts/thresholds.js'
 import { check, checkWith } from '../../../../server/engine/checker/check.js'
 import { Terminal } from '../../../../server/frontends/terminal/terminal.js'
-import { purposes } from '../../../../server/strategies/index.js'
 import { longTest, test } from '../../../effort.js'
 
 const counter = (last: number) =>
@@ -141,13 +140,12 @@ test('the counts are repeated while no search reports, and an error of the callb
   }
   const model = epochs(1)
   const attempt = {
-    purpose: 'asked',
     protocol: model,
     declared: model,
     thresholds,
     options: { progress: listen },
   } as Attempt
-  const joint = new JointProgress(purposes)
+  const joint = new JointProgress()
   const work = async () => {
     joint.begin(attempt)!(progress)
     joint.end(attempt)
@@ -163,14 +161,13 @@ test('the progress of a long check has what will end it', async () => {
     const model = epochs(1)
     const attempt = {
       ...{
-        purpose: 'asked',
         protocol: model,
         declared: model,
         thresholds: { ...thresholds, earlySeconds, endlessSeconds: 1e6 },
       },
       options: { ...options, progress: (now: CheckProgress) => (latest = now) },
     } as unknown as Attempt
-    const joint = new JointProgress(purposes)
+    const joint = new JointProgress()
     await joint.during(attempt, async () => joint.begin(attempt)!({ ...progress, growing: undefined, ...more }))
     return latest!.endsBy && Object.keys(latest!.endsBy)
   }

@@ -7,7 +7,7 @@ import { reportText } from '../../../../server/common/text/report.js'
 import type { CheckProgress, CheckReport } from '../../../../server/common/wire/report.js'
 import { workDone } from '../../../../server/common/wire/workDone.js'
 import { only } from '../../../../server/engine/checker/attempts/attempt.js'
-import { thresholds } from '../../../../server/engine/checker/attempts/scheduler/thresholds.js'
+import { thresholds } from '../../../../server/engine/checker/attempts/thresholds.js'
 import { check, checkWith } from '../../../../server/engine/checker/check.js'
 import { isLateFor, now, pure } from '../../../../server/engine/confinement/index.js'
 import { type CheckOptions, planOf } from '../../../../server/engine/search/index.js'
@@ -16,7 +16,7 @@ import { Model } from '../../../../server/engine/semantics/index.js'
 import { simulate } from '../../../../server/tools/simulator/simulate.js'
 import { searchOf } from '../../strategies/searches.js'
 
-const work = () => workDone.xstateRuns + workDone.codePaths + workDone.expansions + workDone.simulatedEvents
+const work = () => workDone.xstateRuns + workDone.expansions + workDone.simulatedEvents
 
 /**
  * A signal that aborts when it is first read after a moment.
@@ -261,7 +261,7 @@ const echoing = protocol({
 }) as unknown as Protocol
 
 for (const isSystematic of [false, true]) {
-  const options = { order: 'hunt', takesTurns: true, ...(isSystematic && { isSystematic }) } as const
+  const options = { order: 'hunt', takesTurns: true, ...(isSystematic && { member: 'deviations' as const }) } as const
   const name = isSystematic ? 'the search of all mishaps' : 'a hunt'
 
   test(`${name} reads the clock after each step, and leaves a run whose queues explode`, () => {

@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { assign, createMachine } from 'xstate'
 import { boot, type Protocol, protocol, reply, send, synchronous } from '../../../../protocols/model/index.js'
 import { assertRepeats } from '../../../oracles/reference/judging/risingLoops.js'
-import { checkAt } from './withThresholds.js'
+import { checkAt, randomSearches } from './withThresholds.js'
 
 const node = createMachine({ on: { lead: { actions: reply(({ event }) => ({ type: 'led', round: event.round })) } } })
 
@@ -40,7 +40,7 @@ function rotation(crash: object, more: object = {}, wraps = false): Protocol {
 }
 
 const checkSoon = (subject: Protocol, states = 3000) =>
-  checkAt({ first: 2, idle: ['hunt', 'mishaps'] }, subject, { threads: 1, states })
+  checkAt({ first: 2, idle: [...randomSearches, 'mishaps'] }, subject, { threads: 1, states })
 
 test('a rotating leader survives a permanent crash, in as many states as with a round that wraps', async () => {
   const [rising, wrapping] = [await checkSoon(rotation({})), await checkSoon(rotation({}, {}, true))]

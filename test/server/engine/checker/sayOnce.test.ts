@@ -10,7 +10,6 @@ import type { CheckProgress } from '../../../../server/common/wire/report.js'
 import { warningsOf } from '../../../../server/common/wire/text/smallPrint.js'
 import type { Attempt } from '../../../../server/engine/checker/attempts/attempt.js'
 import { JointProgress } from '../../../../server/engine/checker/attempts/progress.js'
-import { purposes } from '../../../../server/strategies/index.js'
 import { test } from '../../../effort.js'
 
 test('of all that was never exercised, only an event that nothing could send is a warning', async () => {
@@ -73,16 +72,16 @@ test('a report leaves it to the caller to say that it has interrupted the check'
 
 test('progress names all searches that take turns, with the numbers of the largest', () => {
   const said: CheckProgress[] = []
-  const joint = new JointProgress(purposes)
-  const attemptFor = (purpose: string) =>
+  const joint = new JointProgress()
+  const attemptFor = (shownAs?: string) =>
     ({
-      purpose,
+      shownAs,
       protocol: counter,
       declared: counter,
       options: { progress: (now: CheckProgress) => said.push(now) },
     }) as unknown as Attempt
   const at = (distinct: number) => ({ distinct }) as CheckProgress
-  const [asked, sets, proofs] = ['asked', 'messageSets', 'proofs'].map(attemptFor) as [Attempt, Attempt, Attempt]
+  const [asked, sets, proofs] = [undefined, 'messageSets', 'proofs'].map(attemptFor) as [Attempt, Attempt, Attempt]
   const ofAsked = joint.begin(asked)!
   ofAsked(at(900))
   const ofSets = joint.begin(sets)!

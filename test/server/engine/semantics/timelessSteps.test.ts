@@ -52,7 +52,7 @@ function transcriptOf(subject: Protocol, isOn: boolean): { lines: string[]; runs
   TimelessSteps.isOn = isOn
   const model = new Model(subject)
   TimelessSteps.isOn = true
-  const runs = () => workDone.xstateRuns + workDone.codePaths
+  const runs = () => workDone.xstateRuns
   const [successors, lines, seen, before] = [new Successors(model), [] as string[], new Set<string>(), runs()]
   successors.initialise()
   const queue = [copyOf(successors)]

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { createPool, type Pool } from '../../../../server/common/threads/pool.js'
 import { workDone } from '../../../../server/common/wire/workDone.js'
-import { thresholds } from '../../../../server/engine/checker/attempts/scheduler/thresholds.js'
+import { thresholds } from '../../../../server/engine/checker/attempts/thresholds.js'
 import { checkWith } from '../../../../server/engine/checker/index.js'
 import { test } from '../../../effort.js'
 import { twoPhaseCommit } from '../../../models/twoPhaseCommit.js'

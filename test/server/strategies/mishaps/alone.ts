@@ -5,12 +5,13 @@ import { heedingInvariants } from '../../../../server/common/wire/invariant.js'
 import type { CheckReport } from '../../../../server/common/wire/report.js'
 import type { Allowance } from '../../../../server/engine/checker/attempts/attempt.js'
 import { noEvidence } from '../../../../server/engine/checker/attempts/evidence.js'
-import { AttemptLoop } from '../../../../server/engine/checker/attempts/loop.js'
-import { thresholds } from '../../../../server/engine/checker/attempts/scheduler/thresholds.js'
+import { checkInPhases } from '../../../../server/engine/checker/attempts/phases.js'
+import { Searches } from '../../../../server/engine/checker/attempts/searches.js'
+import { thresholds } from '../../../../server/engine/checker/attempts/thresholds.js'
 import { holdingPatches, type Incident, restartFor } from '../../../../server/engine/confinement/index.js'
 import { prepared, type SearchOptions } from '../../../../server/engine/search/index.js'
 
-export const searchesForBugs = { mishaps: { isSystematic: true }, runs: {} } as const
+export const searchesForBugs = { mishaps: { member: 'deviations' }, runs: { member: 'randomRuns' } } as const
 
 /** Begins again whenever a run meets an incident for which the protocol was not prepared. */
 export async function withIncidents<T>(declared: Protocol, search: (protocol: Protocol) => Promise<T>): Promise<T> {
@@ -26,22 +27,22 @@ export async function withIncidents<T>(declared: Protocol, search: (protocol: Pr
 }
 
 class OneTurn implements Allowance {
+  mayFinish = true
+
   constructor(public workLeft: number) {}
 
   get isStopped(): boolean {
     return this.workLeft <= 0
   }
 
-  *spend(work: number): Generator<never, void> {
+  async spend(work: number) {
     this.workLeft -= work
-    yield* []
   }
 }
 
 export const searchAlone = (declared: Protocol, options: SearchOptions, work: number): Promise<CheckReport> =>
   withIncidents(declared, (protocol) =>
-    new AttemptLoop({ warnings: new Set() }).run({
-      purpose: 'sharedHunt',
+    new Searches({ warnings: new Set() }, checkInPhases).begin({
       declared,
       protocol,
       options: { order: 'hunt', takesTurns: true, seconds: Number.POSITIVE_INFINITY, ...options },

@@ -7,7 +7,7 @@ import type { CheckReport } from '../../../../server/common/wire/report.js'
 import { unknownSummaries } from '../../../../server/common/wire/text/unknown/summary.js'
 import { loopTexts } from '../../../../server/common/wire/trace/traceTexts.js'
 import { check } from '../../../../server/engine/checker/check.js'
-import { checkAt } from '../../engine/checker/withThresholds.js'
+import { checkAt, randomSearches } from '../../engine/checker/withThresholds.js'
 
 type View = { readonly client: readonly { matches(state: string): boolean }[] }
 
@@ -34,7 +34,7 @@ const asking = (crashes: number) =>
   })
 const small = { threads: 1, states: 20_000 }
 /** A run would find a trap's violation before the search without dead letters could miss it. */
-const withoutRuns = { first: 2, idle: ['hunt', 'mishaps'] }
+const withoutRuns = { first: 2, idle: [...randomSearches, 'mishaps'] }
 
 test('a retry against crashed servers is a loop, although its messages pile up', async () => {
   const { verdict, trace } = (await check(asking(2), small)).properties.answered

@@ -7,7 +7,7 @@ import { check } from '../../../../server/engine/checker/index.js'
 import { scouting } from '../../../../server/strategies/macroSteps/scout.js'
 import { test } from '../../../effort.js'
 import { replay } from '../../../oracles/reference/replay.js'
-import { checkAt } from '../../engine/checker/withThresholds.js'
+import { checkAt, randomSearches } from '../../engine/checker/withThresholds.js'
 import {
   later,
   protocolOf,
@@ -24,11 +24,11 @@ import { compareDeadLetters, compareDrawnPaths, comparePaths } from './pathSearc
 
 /** Macro steps begin at once, after a single walk, and have the last word. */
 async function checkWithoutDead(protocol: Protocol, states = 1000): Promise<CheckReport> {
-  const idle = ['messageSets', 'symmetry', 'hunt', 'variants']
+  const idle = ['messageSets', 'symmetry', ...randomSearches, 'variants']
   const { patience } = scouting
   scouting.patience = 0
   try {
-    return await checkAt({ many: 0, large: 0, weighsSavings: false, idle }, protocol, { threads: 1, states })
+    return await checkAt({ first: 0, many: 0, large: 0, weighsSavings: false, idle }, protocol, { threads: 1, states })
   } finally {
     scouting.patience = patience
   }

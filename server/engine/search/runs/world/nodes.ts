@@ -1,6 +1,6 @@
 /**
- * The steps of a run's nodes. A node owns its data where it can, so that a step copies and interns nothing. Any other
- * node takes the general step, which is cached.
+ * The steps of a run's nodes. They are the general steps, which are cached, until too many of those are new. Then a node
+ * owns its data where it can, so that a step copies and interns nothing.
  */
 import type { EventObject } from 'xstate'
 import {
@@ -20,8 +20,11 @@ import { sizeOf } from '../../growth/sites.js'
 /** Decides a choice of a machine. @returns the index of an option */
 export type Pick = (options: number, place: number) => number
 
-/** The work of a node's start and of a general step that is new, and how many values of a context cost as much as a step. */
-const costs = { start: 3, newStep: 12, valuesPerStep: 64 }
+/** The work of a node's start and of a general step, and how many values of a context cost as much as a step. */
+const costs = { start: 3, cachedStep: 0.5, newStep: 12, valuesPerStep: 64 }
+
+/** Nodes begin to own their data once a window of so many general steps has this share of new ones. */
+const cacheTrial = { steps: 2000, newShare: 1 / 3 }
 
 /** A node's context is measured at every nth of its steps. */
 const measuredEvery = 4
@@ -32,8 +35,11 @@ export class Nodes {
   pick: Pick = () => 0
   /** False if every node takes the general step. */
   mayOwn: boolean
+  /** False once the cache has stopped paying. */
+  usesCache = true
   /** The largest context of the present run, in values. */
   largest = 0
+  #window = { steps: 0, newSteps: 0 }
   readonly #canOwn: readonly boolean[]
   readonly #owned: (OwnedNode | undefined)[] = []
   readonly #steps: number[]
@@ -117,7 +123,7 @@ export class Nodes {
     const { localStates } = this.model
     const { computed } = localStates
     const step = stepOf()
-    this.work += 1 + costs.newStep * (localStates.computed - computed)
+    this.#count(localStates.computed - computed)
     let outcomes = step?.outcomes?.steps
     if (!outcomes) return step
     for (let place = 0; place < outcomes[0].choices!.length; place++) {
@@ -127,13 +133,27 @@ export class Nodes {
     return outcomes[0] as Found
   }
 
+  #count(newSteps: number): void {
+    const window = this.#window
+    this.work += costs.cachedStep + costs.newStep * newSteps
+    window.newSteps += newSteps
+    if (++window.steps < cacheTrial.steps) return
+    this.usesCache &&= window.newSteps < cacheTrial.newShare * window.steps
+    this.#window = { steps: 0, newSteps: 0 }
+  }
+
   #owner(node: number): OwnedNode | undefined {
     if (this.#steps[node]++ % measuredEvery === 0) this.#measure(node)
     this.work += this.#sizes[node] / costs.valuesPerStep
     const owned = this.#owned[node]
     if (owned?.isOwner) return owned
     const { localStates } = this.model
-    if (!this.mayOwn || !this.#canOwn[node] || localStates.all[this.locals[node]].chart?.status !== 'active')
+    if (
+      this.usesCache ||
+      !this.mayOwn ||
+      !this.#canOwn[node] ||
+      localStates.all[this.locals[node]].chart?.status !== 'active'
+    )
       return undefined
     this.work++
     return (this.#owned[node] = localStates.own(this.locals[node], false, this.#passes))

@@ -13,7 +13,7 @@ import { ForgottenOrders, now } from '../../../../../server/engine/confinement/i
 import { SearchRunner } from '../../../../../server/engine/search/index.js'
 import { conforms } from '../../../../../server/features/logs/conforms.js'
 import { readLog } from '../../../../../server/features/logs/formats/readLog.js'
-import { searches } from '../../../../../server/strategies/index.js'
+import { extensions } from '../../../../../server/strategies/extensions.js'
 import { walkOf } from '../../../../../server/tools/explorer/explore.js'
 import { longTest, test } from '../../../../effort.js'
 import { replay } from '../../../../oracles/reference/replay.js'
@@ -160,7 +160,7 @@ longTest(
 
     const searchForAnHour = async () => {
       const runner = await SearchRunner.begin(
-        searches,
+        extensions,
         two,
         { checkpoint },
         new ForgottenOrders(['node1', 'node2']),

@@ -90,7 +90,7 @@ test('a simulation runs it, and monitors observe the same', async () => {
   assert.deepEqual([charge.count, effects.count, new Set(charged.splice(0))], [0, 3, new Set([5, 0])])
 })
 
-test('steps on a known code path skip it', async () => {
+test('repeated steps skip it', async () => {
   const long = shop(300).with({ properties: ({ always }) => ({ any: always(() => true) }) })
   assert.deepEqual([(await check(long)).statistics.distinct, charged], [301, []])
 })

@@ -12,7 +12,7 @@ import { now } from '../../../../../server/engine/confinement/index.js'
 import { readContent } from '../../../../../server/engine/search/checkpoint/fileFormat.js'
 import { Random } from '../../../../../server/engine/search/index.js'
 import { SearchRunner } from '../../../../../server/engine/search/runner.js'
-import { searches } from '../../../../../server/strategies/index.js'
+import { extensions } from '../../../../../server/strategies/extensions.js'
 import { effort, longTest, scaledTest, test } from '../../../../effort.js'
 import { twoPhaseCommit } from '../../../../models/twoPhaseCommit.js'
 import { result } from './keptCheck.js'
@@ -97,7 +97,7 @@ test('a last write that fails keeps the file before it', async () => {
 test('a file that cannot be deleted costs a warning', async () => {
   const checkpoint = newFile()
   const runner = await SearchRunner.begin(
-    searches,
+    extensions,
     twoPhaseCommit(1) as unknown as Protocol,
     { checkpoint },
     undefined,

@@ -10,7 +10,7 @@ import { nodesOf, type Protocol, ProtocolError } from '../../../../../protocols/
 import { ForgottenOrders, now, pure, restartFor } from '../../../../../server/engine/confinement/index.js'
 import type { SearchOptions } from '../../../../../server/engine/search/plan.js'
 import { SearchRunner } from '../../../../../server/engine/search/runner.js'
-import { searches } from '../../../../../server/strategies/index.js'
+import { extensions } from '../../../../../server/strategies/extensions.js'
 import { effort, scaledTest } from '../../../../effort.js'
 import { protocolSpec } from '../../../../oracles/laws/random/drawProtocols.js'
 import { protocolOf } from '../../../../oracles/laws/random/protocols.js'
@@ -26,7 +26,7 @@ async function outcome(protocol: Protocol, options: SearchOptions, stops: readon
   const checkpoint = stops.length > 0 ? path.join(folder, 'search') : undefined
   const begin = () =>
     SearchRunner.begin(
-      searches,
+      extensions,
       protocol,
       { ...options, checkpoint },
       new ForgottenOrders(nodesOf(protocol).map(({ id }) => id)),

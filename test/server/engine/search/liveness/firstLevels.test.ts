@@ -6,7 +6,7 @@ import { type Machines, protocol } from '../../../../../protocols/model/index.js
 import { unknownSummaries } from '../../../../../server/common/wire/text/unknown/summary.js'
 import type { CheckOptions } from '../../../../../server/engine/checker/check.js'
 import { type Claim, type Config, events, isIn, node } from '../../../../trap.js'
-import { checkAt } from '../../checker/withThresholds.js'
+import { checkAt, randomSearches } from '../../checker/withThresholds.js'
 
 const user = node(
   { context: { page: 0 }, on: { browse: { actions: assign({ page: ({ context }) => (context.page + 1) % 6 }) } } },
@@ -23,7 +23,7 @@ function checkJob(states: Config['states'], claims: Record<string, Claim>, optio
     properties: (kinds) =>
       Object.fromEntries(Object.entries(claims).map(([name, claim]) => [name, claim(kinds as never)])),
   })
-  return checkAt({ first: 10, portion: 1, idle: ['hunt'] }, jobs, { threads: 1, ...options })
+  return checkAt({ first: 10, portion: 1, idle: [...randomSearches] }, jobs, { threads: 1, ...options })
 }
 
 const forgotten = { queued: { after: { 10: 'done', 20: 'lost' } }, done: { type: 'final' }, lost: {} } as const

@@ -7,7 +7,7 @@ import { type Message, protocol, send } from '../../../../../protocols/model/ind
 import { largePartsOf } from '../../../../../server/audits/advice/parts/largeParts.js'
 import type { LargeParts } from '../../../../../server/common/wire/largeParts.js'
 import { SearchRunner } from '../../../../../server/engine/search/runner.js'
-import { searches } from '../../../../../server/strategies/index.js'
+import { extensions } from '../../../../../server/strategies/extensions.js'
 
 /** Counters that go round, each in a role of its own. */
 const counters = (sizes: Record<string, number>) => {
@@ -43,7 +43,7 @@ const isFine = (role: unknown): boolean =>
 
 async function partsOf(model: object, states?: number): Promise<{ found: LargeParts | undefined; size: number }> {
   const runner = await SearchRunner.begin(
-    searches,
+    extensions,
     model as never,
     { states, threads: 1 },
     undefined,

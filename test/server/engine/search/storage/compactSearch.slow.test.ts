@@ -23,7 +23,7 @@ import { protocolOf, protocolSpec } from '../../../../oracles/reference/random/r
 import { replay } from '../../../../oracles/reference/replay.js'
 import { Counts, seedOr } from '../../../../seeded.js'
 import { described } from '../../checker/described.js'
-import { checkAt } from '../../checker/withThresholds.js'
+import { checkAt, randomSearches } from '../../checker/withThresholds.js'
 import { searchedCompactly } from './compactSearches.js'
 
 /** Parts of a result that depend neither on the storage nor on the number of threads. */
@@ -154,7 +154,7 @@ longTest('after memory was full, a run is real and the shortest, and paths are n
   const hunted = (await check(protocol, options)).properties.path!
   assert.equal(hunted.verdict, 'violated')
   replay(protocol, hunted.trace!)
-  const { properties, limits } = await checkAt({ idle: ['hunt', 'mishaps'] }, protocol, options)
+  const { properties, limits } = await checkAt({ idle: [...randomSearches, 'mishaps'] }, protocol, options)
   const { verdict, trace } = properties.state!
   assert.deepEqual([verdict, trace?.steps.length, trace?.shortest], ['violated', 19, true])
   replay(protocol, trace!)

@@ -11,9 +11,9 @@ import { recordedSteps } from '../../../../../server/common/exchange/recorded.js
 import { unknownSummaries } from '../../../../../server/common/wire/text/unknown/summary.js'
 import { eventText } from '../../../../../server/common/wire/text/values.js'
 import type { Attempt } from '../../../../../server/engine/checker/attempts/attempt.js'
-import { reuseIds } from '../../../../../server/engine/checker/attempts/rules/reuseIds.js'
+import { Clock } from '../../../../../server/engine/checker/attempts/clock.js'
+import { decideWithReusedIds } from '../../../../../server/engine/checker/attempts/followUps/reuseIds.js'
 import { check } from '../../../../../server/engine/checker/index.js'
-import { Restart } from '../../../../../server/engine/confinement/index.js'
 import { generateId } from '../../../../../server/engine/semantics/ids/formats.js'
 import { cover } from '../../../../../server/features/cover/coverToFiles.js'
 import { conforms } from '../../../../../server/features/logs/conforms.js'
@@ -268,13 +268,18 @@ test('a loop is decided within `depth`, and ids stay fresh if reuse gets no furt
   }
 })
 
-test('the searches of a loop get only the time that is left', () => {
+test('the searches of a loop get only the time that is left', async () => {
   const model = node({ go: keep(uuid) }, 'unbounded')
-  const attempt = { protocol: model, declared: model, options: { seconds: 10 } } as Attempt
-  const { value } = reuseIds(attempt, () => 3, {} as never)!.onError!(
-    new Restart({ kind: 'incident', incidents: ['manyIds'] }),
-  ).next()
-  assert.equal((value as Attempt).options.seconds, 3)
+  const options = { seconds: 10, spentSeconds: 7 }
+  const checker = { check: (derived: Attempt) => Promise.reject(derived.options) }
+  const attempt = {
+    protocol: model,
+    declared: model,
+    options,
+    clock: new Clock(options),
+    checker,
+  } as unknown as Attempt
+  await assert.rejects(decideWithReusedIds(attempt, ['manyIds']), ({ seconds }) => seconds > 2 && seconds <= 3)
 })
 
 test('cover, conforms and a TLA+ module say that they reuse ids', async () => {

@@ -186,7 +186,7 @@ trap('by default, a crash may tear the write that a sync is saving', {
   impossible: (state) => isHalfSaved(state) && hears('t')(state),
 })
 
-trap('a crash may come between two syncs of a step whose code path is known', {
+trap('a crash may come between two syncs of a step that has run before', {
   nodes: {
     a: node(
       {

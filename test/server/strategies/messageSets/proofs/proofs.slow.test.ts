@@ -8,7 +8,7 @@ import { checkClosure, checkProof } from '../../../../../server/strategies/messa
 import type { Reason } from '../../../../../server/strategies/messageSets/proofs/proof.js'
 import { longTest, test } from '../../../../effort.js'
 import { replay } from '../../../../oracles/reference/replay.js'
-import { checkAt } from '../../../engine/checker/withThresholds.js'
+import { checkAt, randomSearches } from '../../../engine/checker/withThresholds.js'
 import { election, hasty, leadersIn, voter } from './election.js'
 import { finish, outcomesOf, searchedProofs } from './searchedProofs.js'
 
@@ -196,7 +196,9 @@ longTest('a proof rules out errors, also if a limit ends the search of all state
 longTest('its counterexamples are short runs of the declared network', async () => {
   const declared = election(7, hasty)
   // Macro steps or a hunt would find these runs first.
-  const { properties, statistics } = await checkAt({ idle: ['macroSteps', 'hunt'] }, declared as never, { threads: 1 })
+  const { properties, statistics } = await checkAt({ idle: ['macroSteps', ...randomSearches] }, declared as never, {
+    threads: 1,
+  })
   assert.ok(statistics.reductions?.proofs)
   for (const { trace } of [properties['one leader'], properties['no second leader']]) {
     assert.equal(trace!.steps.length, 10)

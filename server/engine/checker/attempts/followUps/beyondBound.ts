@@ -1,0 +1,106 @@
+/** Adds to a report the violations that lie beyond its bound. */
+import { withAssumptions } from '../../../../common/wire/assumptions.js'
+import { guaranteesOf } from '../../../../common/wire/guarantees.js'
+import type { CheckReport, PropertyReport } from '../../../../common/wire/report.js'
+import { distanceText } from '../../../../common/wire/trace/reason.js'
+import { type Hurriable, hurriedBy, pure, substitutionsOf } from '../../../confinement/index.js'
+import { propertiesOf } from '../../../properties/index.js'
+import { assertPrepared, BeyondSearch, type BeyondTask, type RunBeyond, stepFactsOf } from '../../../search/index.js'
+import { Model } from '../../../semantics/index.js'
+import { loadTraceWriter, traceWriter } from '../../../traces/index.js'
+import { boundsChildren } from '../../bounds.js'
+import { moreMessagesText, roundingText, sentenceOf } from '../../sentences.js'
+import { type Attempt, unlessTimedOut } from '../attempt.js'
+import type { Borders } from '../evidence.js'
+import { mergeVerdicts, noteInterruption } from '../merge.js'
+
+/** States that the search beyond the bound expands: `min`, plus `share` times those of the check, up to `max`. */
+const stateBudgets = {
+  /** Inside the bound, for the steps that the check has found violating, or could not judge. Reductions may have saved it many states. */
+  real: { min: 200_000, share: 100, max: Number.POSITIVE_INFINITY },
+  /** The same if the check has met it among states that stand for endlessly many, so that there may be no such run. */
+  covering: { min: 10_000, share: 0.005, max: 1_000_000 },
+  moreMessages: { min: 500, share: 2, max: 5000 },
+  /** Steps with many children are slow, and none of them is cached. */
+  moreChildren: { min: 100, share: 0.01, max: 500 },
+}
+
+/** @throws Restart if the check has to begin again */
+export async function lookBeyondBound(
+  report: CheckReport,
+  { evidence, options, clock }: Attempt,
+): Promise<CheckReport> {
+  const { borders, probedBeyond = [] } = evidence
+  if (!borders.protocol.within || report.statistics.outside === 0) return report
+  const task = taskOf(report, borders, probedBeyond)
+  if (task.names.length === 0 || (task.maxWiderStates === 0 && task.sought.length === 0)) return report
+  const model = borders.model ?? pure(() => new Model(borders.protocol))
+  const search = pure(() => new BeyondSearch(model, task))
+  await unlessTimedOut(clock.runProbe(search))
+  assertPrepared(model)
+
+  const { runs, isComplete } = search
+  if (runs.length > 0) await loadTraceWriter()
+  let judged = withAssumptions(options.signal?.aborted ? noteInterruption(report) : report, substitutionsOf(model))
+  for (const run of runs) judged = await hurriedBy(options.signal, withRun(judged, run))
+  const open = isComplete ? [] : task.sought.filter((name) => judged.properties[name]?.verdict === 'holds')
+  return mergeVerdicts(judged, Object.fromEntries(open.map((name) => [name, openAtBorder(judged.properties[name])])))
+}
+
+function openAtBorder({ kind, bounds }: PropertyReport): Omit<PropertyReport, 'asExpected'> {
+  const text =
+    'No run inside the bound violates it, but a step that leaves the bound may. The search for such a run did not finish.'
+  return { kind, verdict: 'unknown', text, ...(bounds && { bounds }), hints: [{ kind: 'border' }] }
+}
+
+/** @param judged the properties for which another attempt has looked beyond the bound */
+function taskOf(report: CheckReport, borders: Borders, judged: readonly string[]): BeyondTask {
+  const { properties, statistics } = report
+  const { distinct } = statistics
+  const safety = propertiesOf(borders.protocol).flatMap(([name, { decidedBy, isGoal }]) =>
+    decidedBy !== 'path' && !isGoal && !judged.includes(name) ? name : [],
+  )
+  const holding = safety.filter((name) => properties[name].verdict === 'holds')
+  const sought = safety.filter((name) =>
+    holding.includes(name)
+      ? borders.has('violated', name) || borders.has('unjudged', name)
+      : properties[name].verdict === 'unknown' && borders.has('violated', name),
+  )
+  const statesFor = (purpose: keyof typeof stateBudgets) => {
+    const { min, share, max } = stateBudgets[purpose]
+    return Math.min(max, Math.ceil(min + share * distinct))
+  }
+  const countsMessages = borders.read === 'count'
+  const needsMessages = countsMessages && holding.some((name) => !properties[name].anyMessages)
+  return {
+    names: [...new Set([...holding, ...sought])],
+    sought,
+    countsMessages,
+    isRelative: borders.isRelative,
+    maxInsideStates: statesFor(guaranteesOf(statistics).states === 'covering' ? 'covering' : 'real'),
+    maxWiderStates: boundsChildren(report) ? statesFor('moreChildren') : needsMessages ? statesFor('moreMessages') : 0,
+  }
+}
+
+const notes: Record<RunBeyond['exceeds'], string> = {
+  declared: 'The violation lies in the first state beyond the bound, which limits the search and not the protocol.',
+  messages: moreMessagesText,
+  children: 'This run has more live children than the default `max`.',
+}
+
+function* withRun(report: CheckReport, { shown, exceeds }: RunBeyond): Hurriable<CheckReport> {
+  const { run, finding } = shown
+  const { property } = finding
+  const trace = yield* traceWriter().traceOfRun(shown, 'violation', sentenceOf(run, finding))
+  const rounding = roundingText({ model: run.model, stepFacts: stepFactsOf(run.model) })
+  const { kind } = report.properties[property]
+  return mergeVerdicts(report, {
+    [property]: {
+      kind,
+      verdict: 'violated',
+      text: `${trace.text}${distanceText(trace)}${rounding} ${notes[exceeds]}`,
+      trace,
+      ...(exceeds === 'messages' && { anyMessages: true }),
+    },
+  })
+}

@@ -1,0 +1,39 @@
+import { foundAssumptions, withAssumptions } from '../../../../common/wire/assumptions.js'
+import type { CheckReport } from '../../../../common/wire/report.js'
+import { impliedName, withImpliedProperty } from '../../../properties/index.js'
+import { prepared } from '../../../search/index.js'
+import { derive, type FollowUp, ofProtocol, only, unlessTimedOut } from '../attempt.js'
+import { mergeVerdicts, noteUntested } from '../merge.js'
+
+/** State limit of the extra search for unhandled errors, because the model may be infinite. */
+const maxStates = 20_000
+
+/**
+ * A check of `reachable` properties alone ends at its last witness, so a short second search looks for unhandled errors.
+ * The report gets the implied property if that search violates it.
+ *
+ * @param withoutTightBound the follow-up of that search
+ */
+export const seekErrorsBeyondGoals =
+  (withoutTightBound: FollowUp): FollowUp =>
+  async (report, attempt) => {
+    const name = impliedName(attempt.declared)
+    if (name === undefined || report.verdict !== 'holds' || report.statistics.complete) return report
+    // Nothing is proved before errors are ruled out.
+    if (Object.values(report.properties).some(({ proof }) => proof)) return report
+    const declared = only(withImpliedProperty(attempt.declared), [name])
+    const options = { states: Math.min(attempt.options.states ?? maxStates, maxStates), threads: 1 }
+    const changes = { declared, ...ofProtocol(prepared(declared, declared, [])), options, isSpeculative: true }
+    const own = derive(attempt, changes, ['depth', 'inFlight', 'seconds', 'memory', 'signal'])
+    const second = await unlessTimedOut(own.checker.check(own).then((found) => withoutTightBound(found, own)))
+    if (!second) return withPartialSearch(report, report)
+    const joined = withAssumptions(report, foundAssumptions(second))
+    if (second.verdict === 'violated') return mergeVerdicts(joined, second.properties)
+    return second.verdict === 'holds' ? joined : withPartialSearch(joined, second)
+  }
+
+const withPartialSearch = (report: CheckReport, searched: CheckReport): CheckReport =>
+  noteUntested(
+    withAssumptions(report, [{ kind: 'partialErrorSearch', states: searched.statistics.distinct }]),
+    Object.keys(report.properties).map((name) => [name, [{ kind: 'partialErrorSearch' }]]),
+  )

@@ -1,0 +1,191 @@
+import type { StateValue } from 'xstate'
+import { subjectOf } from '../../../../../protocols/model/errorSubject.js'
+import { isMarkedBug } from '../../../../../protocols/model/refusal.js'
+import { withAssumptions } from '../../../../common/wire/assumptions.js'
+import { getOrMake } from '../../../../common/wire/collections.js'
+import type { CheckReport } from '../../../../common/wire/report.js'
+import { plural } from '../../../../common/wire/text/amounts.js'
+import { withOpenLimits } from '../../../../common/wire/text/smallPrint.js'
+import { nodesAfter } from '../../../../common/wire/trace/presentState.js'
+import { sentencesOf } from '../../../../common/wire/trace/reason.js'
+import type { Trace } from '../../../../common/wire/trace/trace.js'
+import { type Hurriable, hurriedBy, inTask, isLateFor, pure, substitutionsOf } from '../../../confinement/index.js'
+import { propertiesOf, propertyOf } from '../../../properties/index.js'
+import {
+  FailureSearch,
+  type FoundFailure,
+  incidentsOf,
+  pathTo,
+  prepared,
+  stepFactsOf,
+  unprepared,
+} from '../../../search/index.js'
+import { actionOf, actorOf, localEventOf, MachineError, Model, transitionId } from '../../../semantics/index.js'
+import { loadTraceWriter, placeOf, traceWriter } from '../../../traces/index.js'
+import { withCauses } from '../../failureCauses.js'
+import { withWarnings } from '../../report.js'
+import { roundingText, searchedSteps, sentenceOf } from '../../sentences.js'
+import { type Attempt, catchProtocolError } from '../attempt.js'
+
+const maxStates = 200_000
+const maxRunsPerProperty = 10
+
+/** The option `everyFailure`: adds a run for each other place that throws, hangs or breaks an invariant. No verdict changes. */
+export async function showEveryFailure(report: CheckReport, attempt: Attempt): Promise<CheckReport> {
+  if (!attempt.options.everyFailure) return report
+  const names = propertiesOf(attempt.protocol).flatMap(([name, { kind, decidedBy }]) =>
+    (kind === 'always' || kind === 'noUnhandledError' || decidedBy === 'deadlock') && report.properties[name]?.trace
+      ? name
+      : [],
+  )
+  if (names.length === 0) return report
+  const model = pure(() => modelOf(attempt))
+  const places = new Map(names.map((name) => [name, new FailurePlaces(model)]))
+  const task = {
+    names,
+    isRelative: attempt.evidence.borders.isRelative,
+    maxStates: Math.min(maxStates, statesToVisit(report)),
+    onFailure: (failure: FoundFailure) => places.get(failure.property)!.add(failure),
+  }
+  const search = pure(() => new FailureSearch(model, task))
+  await loadTraceWriter()
+  await attempt.clock.runProbe(search, true)
+
+  const properties = { ...report.properties }
+  const warnings = new Set<string>()
+  for (const [name, { failures }] of places) {
+    const keyOf = properties[name].kind === 'always' ? lastTransitionsOf : endOf
+    const shown = keyOf(properties[name].trace!)
+    const traces = await hurriedBy(attempt.options.signal, tracesOf(failures.slice(0, maxRunsPerProperty)))
+    const otherTraces = traces.filter((trace) => keyOf(trace) !== shown)
+    if (otherTraces.length > 0) properties[name] = { ...properties[name], otherTraces }
+    properties[name] = await inTask(() => pure(() => withCauses(model, name, properties[name])))
+    const omitted = failures.length - maxRunsPerProperty
+    if (omitted > 0) warnings.add(`“${name}” fails in ${plural(omitted, 'more way')}. Fix these first to see the rest.`)
+  }
+  const isCut =
+    !search.isComplete ||
+    isLateFor(attempt.options.signal) ||
+    report.limits.some(({ limit }) => limit !== 'fingerprints')
+  if (isCut && withOpenLimits(report).limits.length === 0)
+    warnings.add('Not all states were searched for other failures, so there may be more.')
+  return withWarnings(withAssumptions({ ...report, properties }, substitutionsOf(model)), warnings)
+}
+
+/** The model of the check, which has its steps cached, unless it reuses ids: then a run might not be real. */
+function modelOf({ protocol, declared, evidence }: Attempt): Model {
+  const incidents = incidentsOf(protocol)
+  if (incidents.includes('manyIds') && !incidents.includes('freshIds'))
+    return new Model(prepared(unprepared(protocol), declared, [...incidents, 'freshIds']))
+  return evidence.borders.model ?? new Model(protocol)
+}
+
+/** As many as the check has expanded. After a reduction, each of those stands for many. */
+function statesToVisit({ statistics: { distinct, complete, reductions }, limits }: CheckReport): number {
+  if (complete && reductions) return Number.POSITIVE_INFINITY
+  return distinct - (limits.find(({ limit }) => limit === 'seconds' || limit === 'states')?.cut ?? 0)
+}
+
+/** @returns fewer traces than failures if it is late */
+function* tracesOf(failures: readonly FoundFailure[]): Hurriable<Trace[]> {
+  const traces: Trace[] = []
+  for (const { makeRun } of failures) {
+    if (yield) break
+    const shown = makeRun()
+    const { model } = shown.run
+    const trace = yield* traceWriter().traceOfRun(shown, 'violation', sentenceOf(shown.run, shown.finding))
+    traces.push({ ...trace, text: trace.text + roundingText({ model, stepFacts: stepFactsOf(model) }) })
+  }
+  return traces
+}
+
+/** Recognises the failure that the report shows already, although the check may have chosen another run to it. */
+function endOf(trace: Trace): string {
+  const last = nodesAfter(trace, trace.steps.length)
+  const states = trace.nodes.map(({ id, role }) => JSON.stringify([role, last[id]?.status, last[id]?.value]))
+  const step = trace.steps.at(-1)
+  const hasThrown = step && Object.values(step.nodes).some(({ status }) => status === 'error')
+  return JSON.stringify([states.sort(), hasThrown && [sentencesOf(trace.text)[0], step.text]])
+}
+
+/** The same for an invariant. */
+function lastTransitionsOf(trace: Trace): string {
+  if (searchedSteps(trace) === 0) return endOf(trace)
+  const { action, taken } = trace.steps.at(-1)!
+  const role = trace.nodes.find(({ id }) => 'node' in action && id === action.node)?.role
+  return JSON.stringify([role, taken ?? action.type])
+}
+
+// Decides which unhandled errors, deadlocks and broken invariants differ enough to get a run of their own.
+
+/** One assertion may catch several bugs, so a place gets a run for each transition that leads to it, up to this many. */
+const maxWaysPerPlace = 3
+
+/** The failures of one property. */
+class FailurePlaces {
+  /** The first failure, by its place and the way to that place. */
+  readonly #found = new Map<string, Map<string, FoundFailure>>()
+
+  constructor(readonly model: Model) {}
+
+  add(failure: FoundFailure): void {
+    const [place, way] = this.#locate(failure)
+    const ways = getOrMake(this.#found, place, () => new Map<string, FoundFailure>())
+    if (!ways.has(way) && ways.size < maxWaysPerPlace) ways.set(way, failure)
+  }
+
+  /** One failure for each place, and then the other ways to these places. */
+  get failures(): FoundFailure[] {
+    const byPlace = [...this.#found.values()].map((ways) => [...ways.values()])
+    return [...byPlace.map(([first]) => first), ...byPlace.flatMap((ways) => ways.slice(1))]
+  }
+
+  #locate({ property, locals, last }: FoundFailure): [place: string, way: string] {
+    const { nodes, localStates } = this.model
+    const chartOf = (node: number) => localStates.all[locals[node]].chart
+    if (!last) {
+      const states = nodes.map(({ role }, node) => JSON.stringify([role, chartOf(node)?.status, chartOf(node)?.value]))
+      return [[...new Set(states)].sort().join(), '']
+    }
+    const node = actorOf(this.model, last.action.kind, last.action.a)
+    if (propertyOf(this.model.protocol, property)!.kind !== 'noUnhandledError') {
+      const { type } = actionOf(this.model, last.action, last.before[last.action.a])
+      return [JSON.stringify([nodes[node]?.role, last.step?.transitions.map(transitionId) ?? type]), '']
+    }
+    const { actor, stack } = last.step!.failure!
+    // XState does not report a transition that throws.
+    const before = localStates.all[last.before[node]].chart
+    const type = localEventOf(this.model, last.action, last.before)?.event.type ?? ''
+    const source = before?._nodes.findLast(({ transitions }) => transitions.has(type))
+    const way = source ? `${source.id} on ${type}` : outerStateOf(before?.value)
+    return [`${nodes[node].role} ${placeOf(stack)?.text ?? `${actor} ${way}`}`, way]
+  }
+}
+
+/** The active state, down to the first parallel one: its regions would show one error in all their combinations. */
+function outerStateOf(value: StateValue = ''): string {
+  if (typeof value === 'string') return value
+  const keys = Object.keys(value)
+  return keys.length === 1 ? `${keys[0]}.${outerStateOf(value[keys[0]])}` : ''
+}
+
+/** A step has aborted the check. The search may have been reduced or on other hosts, so a plain one finds the run to it. */
+export async function attachRunToError(error: unknown, attempt: Attempt): Promise<never> {
+  const isOfStep = error instanceof MachineError || isMarkedBug(error) || subjectOf(error).role !== undefined
+  if (isOfStep && !attempt.options.untilViolation) await catchProtocolError(seekRun(error as Error, attempt))
+  throw error
+}
+
+async function seekRun(error: Error, attempt: Attempt): Promise<void> {
+  const task = { names: [], isRelative: false, maxStates, error, onFailure() {} }
+  const search = await inTask(() => pure(() => new FailureSearch(new Model(attempt.protocol), task)))
+  await loadTraceWriter()
+  await attempt.clock.runProbe(search, true)
+  const found = search.runToError
+  if (!found) return
+  const path = pathTo(found.run.states, found.finding.state)
+  traceWriter().attachRun(
+    error,
+    await hurriedBy(attempt.options.signal, traceWriter().plainTraceOf(found.run, '', path, '')),
+  )
+}

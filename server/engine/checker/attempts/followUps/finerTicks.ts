@@ -1,0 +1,198 @@
+/**
+ * Whole ticks stand for real time if all bounds are whole ticks and include their ends (Henzinger, Manna, Pnueli, "What
+ * good are digital clocks?", ICALP 1992). Where that is not so, a verdict that no run exists needs more searches:
+ *
+ * - Timers that tie are a strict bound. A search with loose ties (see ties.ts of the semantics) has all runs of real
+ *   time, so it confirms the verdict. If it does not, finer ticks look for a real run.
+ * - Machines and properties that read clocks have constants and strict comparisons of their own. A run that needs n
+ *   strict comparisons is found with an nth of the grain as the tick. So the tick is refined to a half or a quarter of
+ *   the grain, and further while the machines get into new states, or while the search is small. Clocks show whole
+ *   milliseconds, so a tick of 1 ms hides nothing from them.
+ */
+import { type Protocol, ProtocolError } from '../../../../../protocols/model/index.js'
+import { type Assumption, foundAssumptions, withAssumptions } from '../../../../common/wire/assumptions.js'
+import type { CheckReport, LimitReport, PropertyReport } from '../../../../common/wire/report.js'
+import { clockOf, withLooseTies, withTick } from '../../../semantics/index.js'
+import { betweenTicksText, finerTickText, foundWithTickText, looseTiesText, probedText } from '../../sentences.js'
+import { type Attempt, catchProtocolError, derive, type FollowUp, ofRunning, only } from '../attempt.js'
+import { type Evidence, noEvidence } from '../evidence.js'
+import { exhaustive, mergeVerdicts } from '../merge.js'
+
+/** An optional search with a finer tick is made only if it is expected to have at most this many states. */
+const fewStates = 5000
+/**
+ * Minimum number of ticks in the greatest common divisor of the time constants. `strict` applies if machines act on
+ * strict comparisons of times, because a chain of strict comparisons needs finer ticks.
+ */
+const minTicks = { always: 2, strict: 4 }
+/** The state count is assumed to grow as (1 / tick) to this power, until two searches give a measured exponent. */
+const usualPower = 3
+
+/** A search that has visited all states. */
+interface Level {
+  readonly tick: number
+  readonly states: number
+  readonly evidence: Evidence
+}
+
+/** Default state limit of a later search: `factor` times the states of the first search, but no less than `min`. */
+const laterStates = { min: 100_000, factor: 64 }
+
+/** Options of a search with another tick. @param maxStates a lower limit than usual */
+export function laterOptions({ options }: Attempt, first: CheckReport, maxStates = Number.POSITIVE_INFINITY) {
+  const { reductions, states = Math.max(laterStates.min, laterStates.factor * first.statistics.distinct) } = options
+  return { states: Math.min(states, maxStates), reductions: reductions === 'verify' ? undefined : reductions }
+}
+
+export const refineTick: FollowUp = (searched, attempt) => {
+  const { protocol, evidence } = attempt
+  // These verdicts assume that absolute time, or the size of growing numbers, is irrelevant.
+  const qualified = (evidence.isRelative ? exhaustive(searched) : []).map((name) => {
+    const known = searched.properties[name]
+    return [name, { ...known, text: `${known.text} ${probedText(protocol)}` }] as const
+  })
+  const report = mergeVerdicts(searched, Object.fromEntries(qualified))
+  if (!evidence.hasTies && evidence.grain === undefined) return report
+  return new TickRefinement(attempt, report, clockOf(protocol)!.tick).decide()
+}
+
+class TickRefinement {
+  /** Properties that no run has decided so far. */
+  #open: readonly string[]
+  /** The verdicts that have changed. */
+  readonly #verdicts: Record<string, PropertyReport> = {}
+  /** Complete searches, the finest first. */
+  readonly #levels: Level[]
+  /** What the searches with finer ticks have assumed. */
+  readonly #assumed: Assumption[] = []
+  /** Reports of the searches with finer ticks, by tick. */
+  readonly #reports = new Map<number, CheckReport>()
+
+  /** @param report report of the search with the protocol's own `tick` */
+  constructor(
+    readonly attempt: Attempt,
+    readonly report: CheckReport,
+    readonly tick: number,
+  ) {
+    this.#open = exhaustive(report)
+    this.#levels = [{ tick, states: report.statistics.distinct, evidence: attempt.evidence }]
+  }
+
+  /** The report, with verdicts that are true of real time. Its counts stay those of the first search. */
+  async decide(): Promise<CheckReport> {
+    const { report } = this
+    const { evidence } = this.attempt
+    if (this.#open.length === 0) return report
+    const tied = evidence.hasTies ? await this.#findUnconfirmed() : []
+    const cut = await this.#refine(tied)
+    const [{ tick, states }] = this.#levels
+    const isSettled = this.#isSettled
+    let limits: readonly LimitReport[] = []
+    for (const name of this.#open) {
+      const known = report.properties[name]
+      const isGoal = known.kind === 'reachable'
+      if (isSettled && !tied.includes(name)) {
+        if (evidence.grain && tick > 1) this.#assumed.push({ kind: 'probedTick', tick })
+        else if (tick < this.tick) this.#assumed.push({ kind: 'finerTick', tick })
+        const added = [
+          evidence.hasTies && looseTiesText,
+          evidence.grain && finerTickText(tick, tick < this.tick ? states : undefined),
+        ]
+        const { bounds = known.bounds } = this.#reports.get(tick)?.properties[name] ?? known
+        this.#verdicts[name] = {
+          ...known,
+          ...(bounds && { bounds }),
+          text: [known.text, ...added].filter(Boolean).join(' '),
+        }
+      } else {
+        const doubt = { isGoal, tick, next: this.#nextTick(), isOfTies: isSettled, fault: cut?.fault }
+        const hints = [{ kind: 'tick', tick, next: doubt.next }] as const
+        this.#verdicts[name] = { ...known, verdict: 'unknown', text: betweenTicksText(doubt), hints }
+        limits = cut?.limits ?? []
+      }
+    }
+    const merged = mergeVerdicts({ ...report, limits: [...report.limits, ...limits] }, this.#verdicts)
+    return withAssumptions(merged, this.#assumed)
+  }
+
+  async #search(variant: Protocol, names: readonly string[], grain: number | undefined, maxStates?: number) {
+    const options = laterOptions(this.attempt, this.report, maxStates)
+    const protocol = only(variant, names)
+    const evidence = { ...noEvidence(protocol), grain }
+    const changes = { protocol, options, evidence, isSpeculative: true, shownAs: 'finerTick' } as const
+    const finer = derive(this.attempt, changes, [...ofRunning, 'inFlight', 'memory'])
+    return [await catchProtocolError(finer.checker.check(finer, refineTick)), evidence] as const
+  }
+
+  /**
+   * The undecided properties whose verdict is not confirmed when timers due in the same tick may overtake each other.
+   */
+  async #findUnconfirmed(): Promise<readonly string[]> {
+    const [loose] = await this.#search(withLooseTies(this.attempt.protocol), this.#open, 1)
+    const confirmed = loose instanceof ProtocolError ? [] : exhaustive(loose)
+    return this.#open.filter((name) => !confirmed.includes(name))
+  }
+
+  /**
+   * Searches with finer and finer ticks.
+   *
+   * @param tied properties that only a run can decide
+   * @returns what has ended the last search early
+   */
+  async #refine(tied: readonly string[]): Promise<{ limits?: readonly LimitReport[]; fault?: string } | undefined> {
+    for (let tick = this.#nextTick(); tick && this.#open.length > 0; tick = this.#nextTick()) {
+      const { grain } = this.#levels[0].evidence
+      const wanted = grain ? this.#open : this.#open.filter((name) => tied.includes(name))
+      const isNeeded = !this.#isSettled || wanted.some((name) => tied.includes(name))
+      if (!isNeeded && (!grain || this.#expectedStates(tick) > fewStates)) break
+      const states = isNeeded ? undefined : 2 * fewStates
+      const [finer, evidence] = await this.#search(withTick(this.attempt.protocol, tick), wanted, grain, states)
+      if (finer instanceof ProtocolError) return { fault: finer.message }
+      this.#assumed.push(...foundAssumptions(finer))
+      this.#reports.set(tick, finer)
+      const found = wanted.filter((name) => finer.properties[name].trace)
+      for (const name of found) {
+        const shown = finer.properties[name]
+        const text = `${shown.text} ${foundWithTickText(tick)}`
+        this.#verdicts[name] = { ...shown, text, trace: { ...shown.trace!, tick } }
+        this.#assumed.push({ kind: 'finerTick', tick })
+      }
+      this.#open = this.#open.filter((name) => !found.includes(name))
+      if (exhaustive(finer).length + found.length < wanted.length) return { limits: finer.limits }
+      if (found.length < wanted.length) this.#levels.unshift({ tick, states: finer.statistics.distinct, evidence })
+    }
+    return undefined
+  }
+
+  /** Was the finest search fine enough for the clocks that machines read? */
+  get #isSettled(): boolean {
+    const [{ tick, evidence }, coarser] = this.#levels
+    if (evidence.grain === undefined || tick === 1) return true
+    const isNothingNew =
+      !coarser || [...(evidence.outlines ?? [])].every((each) => coarser.evidence.outlines?.has(each))
+    return isFine(tick, evidence) && isNothingNew
+  }
+
+  /**
+   * Next tick to try: about half the last one, or a larger one that {@link isFine} already accepts. None after 1 ms.
+   */
+  #nextTick(): number | undefined {
+    const [{ tick, evidence }] = this.#levels
+    const suits = (next: number) => !isFine(tick, evidence) && isFine(next, evidence)
+    for (let next = tick - 1; next >= 1; next--) {
+      if (this.tick % next === 0 && (2 * next <= tick || suits(next))) return next
+    }
+    return undefined
+  }
+
+  /** Extrapolates the state count for a tick with a power law, fitted to the last two searches. */
+  #expectedStates(tick: number): number {
+    const [last, before] = this.#levels
+    const power = before ? Math.log(last.states / before.states) / Math.log(before.tick / last.tick) : usualPower
+    return last.states * (last.tick / tick) ** power
+  }
+}
+
+/** Does the tick divide `grain`, the common divisor of the protocol's time constants, into enough whole steps? */
+const isFine = (tick: number, { grain, isStrict }: Evidence): boolean =>
+  grain === undefined || (grain % tick === 0 && grain / tick >= minTicks[isStrict ? 'strict' : 'always'])

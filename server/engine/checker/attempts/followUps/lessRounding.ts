@@ -1,0 +1,105 @@
+/**
+ * The firing intervals of drifting timers are rounded outward to whole ticks. Rounding never loses a run, but it can
+ * add one. So a run that disappears with a finer tick is spurious.
+ */
+import { ProtocolError } from '../../../../../protocols/model/index.js'
+import { foundAssumptions, withAssumptions } from '../../../../common/wire/assumptions.js'
+import { traitsOf } from '../../../../common/wire/propertyKinds.js'
+import type { CheckReport, PropertyReport } from '../../../../common/wire/report.js'
+import { clockOf, withTick } from '../../../semantics/index.js'
+import { drawnFinerText, roundedAwayText } from '../../sentences.js'
+import { type Attempt, catchProtocolError, derive, type FollowUp, ofProtocol, ofRunning, only } from '../attempt.js'
+import { mergeVerdicts, noteUntested } from '../merge.js'
+import { laterOptions } from './finerTicks.js'
+
+/** Refining stops once the tick is this many times finer, because a real run would survive every refinement. */
+const maxRefinement = 10
+
+/** Takes back the verdicts that a finer tick refutes. A tick that the author has chosen is kept. */
+export const roundLess: FollowUp = async (first, attempt) => {
+  const clock = attempt.evidence.isRounded && clockOf(attempt.protocol)
+  if (!clock) return first
+  let report = first
+  let open = restingOnRuns(first)
+  for (const tick of clock.timing.tick === undefined ? finerTicks(clock.tick) : []) {
+    if (open.length === 0) break
+    const [found, evidence] = await checkWithTick(attempt, first, tick, open)
+    if (found instanceof ProtocolError) break
+    const isRefuted = (name: string) =>
+      ![first.properties[name].verdict, 'unknown'].includes(found.properties[name].verdict)
+    for (const name of open.filter(isRefuted)) {
+      const { text, trace } = found.properties[name]
+      const refuted = {
+        ...found.properties[name],
+        text: `${text} ${roundedAwayText(tick)}`,
+        ...(trace && { trace: { tick, ...trace } }),
+      }
+      report = withAssumptions(mergeVerdicts(report, { [name]: refuted }), [
+        ...foundAssumptions(found),
+        { kind: 'finerTick', tick },
+      ])
+    }
+    open = evidence.isRounded ? open.filter((name) => !isRefuted(name)) : []
+    if (open.every((name) => found.properties[name].verdict === 'unknown')) break
+  }
+  const holding = open.filter((name) => {
+    const { verdict, trace } = report.properties[name]
+    return verdict === 'holds' && (trace?.steps.some(({ action }) => action.type === 'timer') ?? true)
+  })
+  return noteUntested(
+    report,
+    holding.map((name) => [name, [{ kind: 'roundedTimes' }]]),
+  )
+}
+
+async function checkWithTick(attempt: Attempt, first: CheckReport, tick: number, names: readonly string[]) {
+  const changes = {
+    ...ofProtocol(only(withTick(attempt.protocol, tick), names)),
+    options: laterOptions(attempt, first),
+  }
+  const inherits = [...ofRunning, 'inFlight', 'memory', 'untilViolation', 'askedFor'] as const
+  const finer = derive(attempt, { ...changes, isSpeculative: true, shownAs: 'finerTick' }, inherits)
+  return [await catchProtocolError(attempt.checker.check(finer, roundLess)), finer.evidence] as const
+}
+
+/** The properties whose verdict says that some run exists. For `alwaysPossible` that is a way to its goal. */
+const restingOnRuns = ({ properties }: CheckReport): string[] =>
+  Object.keys(properties).filter((name) => {
+    const { kind, verdict, trace } = properties[name]
+    return trace || (verdict === 'holds' && traitsOf(kind).demand === 'possible')
+  })
+
+/** Divisors of a tick, each at most half of the one before. */
+function* finerTicks(tick: number): Iterable<number> {
+  for (let last = tick, next = tick - 1; next >= 1 && maxRefinement * last > tick; next--) {
+    if (tick % next !== 0 || 2 * next > last) continue
+    last = next
+    yield next
+  }
+}
+
+// Random delays are drawn in whole ticks. If a violation with probability 1 may rest on that (see `betweenTicks.ts` of
+// the search), a finer tick decides. Its attempt has this follow-up too, so the ticks get finer down to 1 ms.
+
+/** The tick to try, if the verdict is unknown because of the draws. */
+const nextTickOf = ({ hints = [] }: PropertyReport): number | undefined =>
+  hints.flatMap((hint) => (hint.kind === 'tick' && hint.isOfDraws ? [hint.next] : []))[0]
+
+export const drawFiner: FollowUp = async (first, attempt) => {
+  const open = Object.keys(first.properties).filter((name) => nextTickOf(first.properties[name]))
+  // A finer tick has more states, so it would meet the same limit.
+  if (open.length === 0 || first.limits.length > 0) return first
+  const tick = nextTickOf(first.properties[open[0]])!
+  const [finer, evidence] = await checkWithTick(attempt, first, tick, open)
+  if (finer instanceof ProtocolError) return first
+  attempt.evidence.drawnFiner = open.filter((name) => finer.properties[name].verdict !== 'unknown')
+  const verdicts = open.flatMap((name) => {
+    const found = finer.properties[name]
+    if (found.verdict === 'unknown') return nextTickOf(found) ? [[name, found] as const] : []
+    const isFinest = !evidence.drawnFiner?.includes(name)
+    const text = isFinest ? `${found.text} This is with \`tick: ${tick}\`, ${drawnFinerText}.` : found.text
+    return [[name, { ...found, text, ...(found.trace && { trace: { tick, ...found.trace } }) }] as const]
+  })
+  const merged = mergeVerdicts(first, Object.fromEntries(verdicts))
+  return withAssumptions(merged, [...foundAssumptions(finer), { kind: 'finerTick', tick }])
+}

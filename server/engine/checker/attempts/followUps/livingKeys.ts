@@ -1,0 +1,46 @@
+import { isPlainQuiescent } from '../../../../../protocols/model/roles/serialProperty.js'
+import type { CheckReport } from '../../../../common/wire/report.js'
+import { hasSetExpiry, propertiesOf, withLivingKeys } from '../../../properties/index.js'
+import { unprepared } from '../../../search/index.js'
+import { type Attempt, only, type SearchingAudit } from '../attempt.js'
+import { checkVariant } from '../extraSearches.js'
+import { exhaustive, mergeVerdicts, noteUntested, shownByRun } from '../merge.js'
+
+/** Few enough to be cheap beside a check that needs its reductions. */
+const minStates = 250_000
+
+/**
+ * Reductions and the core keep only the states in which nothing can happen. So a plain search judges those in which
+ * keys are still alive; see `properties/livingKeys.ts`.
+ */
+export function livingKeys(): SearchingAudit {
+  let hasExpiries = false
+  return {
+    examine({ model }) {
+      hasExpiries ||= hasSetExpiry(model)
+      return []
+    },
+    followUp: (report, attempt) => (hasExpiries ? judgeLivingKeys(attempt, report) : report),
+  }
+}
+
+async function judgeLivingKeys(attempt: Attempt, report: CheckReport): Promise<CheckReport> {
+  const holding = exhaustive(report)
+  const names = propertiesOf(attempt.protocol).flatMap(([name, each]) =>
+    isPlainQuiescent(each) && holding.includes(name) ? name : [],
+  )
+  if (names.length === 0) return report
+  const dependOnExpiry = new Set<string>()
+  const variant = withLivingKeys(only(unprepared(attempt.protocol), names), dependOnExpiry)
+  const { states = Math.max(minStates, report.statistics.distinct + 1) } = attempt.options
+  const { properties = {} } = (await checkVariant(attempt, variant, states, { reductions: 'none' })) ?? {}
+  const shown = Object.entries(shownByRun({ ...report, properties })).filter(([name]) => names.includes(name))
+  const open = names.filter((name) => {
+    const { verdict = 'unknown' } = properties[name] ?? {}
+    return verdict === 'unknown' || (verdict === 'holds' && dependOnExpiry.has(name))
+  })
+  return noteUntested(
+    mergeVerdicts(report, Object.fromEntries(shown)),
+    open.map((name) => [name, [{ kind: 'openLivingKeys' }]]),
+  )
+}

@@ -1,0 +1,72 @@
+/** Random runs that look for values that keep growing. A breadth-first search is seldom deep enough to see them. */
+import type { Protocol } from '../../../../protocols/model/index.js'
+import { loadSurveyor, type Rises, type Surveyor, unknownRises } from '../../search/index.js'
+import type { Model } from '../../semantics/index.js'
+import type { Clock } from './clock.js'
+import { isHarmless } from './harmless.js'
+
+/** The probe after a limit ends once a value has risen so often. While it only climbs, it may do so many portions. */
+const afterLimit = { records: 100, climbing: 100 }
+
+/** After so many portions of work, more runs would show nothing new. */
+export const maxProbePortions = 250
+
+export class GrowthProbe {
+  rises: Rises = unknownRises
+  /** `undefined` before the first run. */
+  surveyor: Surveyor | undefined
+  #hasFailed = false
+
+  constructor(readonly protocol: Protocol) {}
+
+  get work(): number {
+    return this.surveyor?.work ?? 0
+  }
+
+  /** Would further runs show nothing new? */
+  get isDone(): boolean {
+    return this.#hasFailed || this.surveyor?.isDone === true
+  }
+
+  step(clock: Clock, work: number): Promise<void> {
+    return this.run(clock, (surveyor) => surveyor.run(work))
+  }
+
+  /** Catches up after a search that was too short for it. */
+  async complete(clock: Clock, maxWork: number, portion: number): Promise<void> {
+    const isOwed = () => this.work < Math.max(maxWork, this.rises.isClimbing ? afterLimit.climbing * portion : 0)
+    for (
+      let before = -1;
+      isOwed() && !this.isDone && this.work > before && this.rises.records <= afterLimit.records;
+    ) {
+      before = this.work
+      await this.step(clock, portion)
+    }
+  }
+
+  /** See `Surveyor.tables`. @returns `undefined` if the probe has failed */
+  async tables(clock: Clock): Promise<Model | undefined> {
+    let model: Model | undefined
+    await this.run(clock, function* (surveyor) {
+      model = surveyor.tables()
+      yield
+    })
+    return model
+  }
+
+  /** The runs may meet code that never ends. Their model is then lost, and what they have shown stays. */
+  async run(clock: Clock, work: (surveyor: Surveyor) => Iterable<void>): Promise<void> {
+    if (this.#hasFailed) return
+    const loaded = await loadSurveyor()
+    const run = () => this.#run((this.surveyor ??= new loaded.Surveyor(this.protocol)), work)
+    await clock.runProbe({ bytes: 0, isSpeculative: true, run }, true).catch((error) => {
+      if (!isHarmless(error)) throw error
+      this.#hasFailed = true
+    })
+  }
+
+  *#run(surveyor: Surveyor, work: (surveyor: Surveyor) => Iterable<void>): Iterable<void> {
+    yield* work(surveyor)
+    this.rises = surveyor.rises
+  }
+}

@@ -1,0 +1,78 @@
+/** A check from its first search to its report. See docs/internals/search.md. */
+import type { CheckReport } from '../../../common/wire/report.js'
+import { drawStarts, withSample } from '../../../strategies/hunts/asked.js'
+import { strategies } from '../../../strategies/index.js'
+import { ignoreMessageBound } from '../../../strategies/messageSets/ignoreMessageBound.js'
+import { noteMessageBound } from '../../../strategies/messageSets/noteMessageBound.js'
+import { withNamedReductions } from '../../../strategies/reductions/named.js'
+import { sayWhy } from '../../../strategies/sayWhy.js'
+import { measureSymmetry } from '../../../strategies/symmetry/gain.js'
+import { inTask } from '../../confinement/index.js'
+import { type Attempt, type FollowUp, forReader } from './attempt.js'
+import { lookBeyondBound } from './followUps/beyondBound.js'
+import { seekErrorsBeyondGoals } from './followUps/beyondGoals.js'
+import { attachRunToError, showEveryFailure } from './followUps/failureRuns.js'
+import { refineTick } from './followUps/finerTicks.js'
+import { drawFiner, roundLess } from './followUps/lessRounding.js'
+import { reuseIds } from './followUps/reuseIds.js'
+import { Portfolio } from './portfolio/portfolio.js'
+import { hideImplied, restartCheck } from './restarts.js'
+import type { Searches } from './searches.js'
+
+/**
+ * 1. The full search runs. If an assumption fails in any phase, the search or the check restarts.
+ * 2. While the full search pauses, the portfolio gives turns to the strategies. Then it adds their verdicts.
+ * 3. The report passes through the follow-ups.
+ *
+ * @param before see `Checker.check`
+ */
+export async function checkInPhases(searches: Searches, attempt: Attempt, before?: FollowUp): Promise<CheckReport> {
+  const portfolio = new Portfolio(attempt, before ? strategies.filter((row) => !row.checksVariants) : strategies)
+  const followUps: FollowUp[] = [
+    (report) => portfolio.addSearches(report),
+    measureSymmetry, // The search was long: measure what symmetry would save, as advice.
+    lookBeyondBound, // A step out of the bound may violate a property: look for its run.
+    noteMessageBound, // Say which verdicts still depend on a bound on messages.
+    refineTick, // A run may hide between two ticks: search with loose ties, then with finer ticks.
+    drawFiner, // A loop may need random delays to be whole ticks: search with a finer tick.
+    roundLess, // A run may exist only because drift was rounded: search with finer ticks.
+    (report) => portfolio.addVariants(report), // These are whole checks, which have had their own follow-ups.
+    forReader(sayWhy), // Say what has ruled out each stronger search.
+    forReader(showEveryFailure), // `everyFailure`: look for the other places that throw, hang or break an invariant.
+    reuseIds, // A node makes ids without end: search with ids that come again.
+    hideImplied,
+  ]
+  try {
+    const fullSearch = (own: Attempt) => searches.run(own, portfolio)
+    const searched = await withSample(attempt, () => withNamedReductions(attempt, fullSearch))
+    const report = await followUp(searched, attempt, followUps.slice(0, before && followUps.indexOf(before)))
+    return portfolio.annotate(report)
+  } catch (error) {
+    await portfolio.stop()
+    if (before) throw error
+    return followUp(await restartCheck(error, attempt), attempt, [hideImplied])
+  }
+}
+
+/** The check that the author has asked for has more follow-ups than those that it derives. */
+export async function checkAsked(attempt: Attempt): Promise<CheckReport> {
+  const followUps: FollowUp[] = [
+    ignoreMessageBound, // A bound on the number of messages cuts a transition every time: restart without it.
+    seekErrorsBeyondGoals(ignoreMessageBound), // The check has ended at its last goal: look further for errors.
+    ...attempt.audits.flatMap((audit) => audit.followUp ?? []), // Settle what a `holds` has tested, and try advice.
+  ]
+  return attempt.checker
+    .check(attempt)
+    .then((report) => followUp(report, attempt, followUps))
+    .catch((error) => drawStarts(error, attempt))
+    .catch((error) => attachRunToError(error, attempt))
+}
+
+async function followUp(first: CheckReport, attempt: Attempt, followUps: readonly FollowUp[]): Promise<CheckReport> {
+  // The report of a resumed search also counts the time of earlier checks.
+  const earlierSeconds = Math.max(0, first.statistics.seconds - attempt.clock.ownSeconds)
+  let report = first
+  for (const next of followUps) report = await inTask(() => next(report, attempt))
+  const seconds = Math.max(report.statistics.seconds, earlierSeconds + attempt.clock.ownSeconds)
+  return { ...report, statistics: { ...report.statistics, seconds } }
+}

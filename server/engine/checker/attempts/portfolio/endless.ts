@@ -1,0 +1,124 @@
+/**
+ * When a check whose states seem infinite ends without a limit: after a long time, or soon after an unexpected violation,
+ * because the author's next step is then to fix that.
+ */
+import { traitsOf } from '../../../../common/wire/propertyKinds.js'
+import type { CheckReport, PropertyReport } from '../../../../common/wire/report.js'
+import { quotedText } from '../../../../common/wire/text/source.js'
+import {
+  doValuesRise,
+  incidentsOf,
+  isUnlimited,
+  obstacleInOptions,
+  recordsOfSearch,
+  type Search,
+} from '../../../search/index.js'
+import type { Attempt } from '../attempt.js'
+import { areRunsFinal } from '../finality.js'
+import { maxProbePortions } from '../growthProbe.js'
+import { isFound } from './profile.js'
+import type { Entry } from './schedule.js'
+import type { Pause } from './settling.js'
+import type { Status } from './strategy.js'
+
+/** One bug often violates several properties. So the work may grow by this factor after each verdict. */
+const graceFactor = 2
+
+/** Portions of the growth probe that suffice if the search keeps widening, and so never gets to a high ceiling. */
+const probePortionsIfWide = 25
+
+/** What this file needs of the portfolio. */
+interface PortfolioView {
+  readonly status: Status
+  readonly open: readonly string[]
+  readonly finalVerdicts: CheckReport['properties']
+  applicable(): Promise<Entry[]>
+  giveTurn(entry: Entry): Promise<boolean>
+}
+
+export const mayProve = ({ strategy }: Entry): boolean => strategy.proves && strategy.mayFinish
+
+export class Endless {
+  /** Will the check end once it has done enough, provided that its states are endless? */
+  mayGiveUp = false
+  #isOverdue = false
+  #openCount = Number.POSITIVE_INFINITY
+  #dueWork = Number.POSITIVE_INFINITY
+
+  constructor(readonly attempt: Attempt) {}
+
+  /** Is the time up, and has a value risen more often than the unlimited search has levels? */
+  isOverdue(search: Search): boolean {
+    const { clock, thresholds, options, evidence } = this.attempt
+    if (clock.checkSeconds < thresholds.endlessSeconds || !isUnlimited(search, options)) return false
+    const { rises, isDone, work } = evidence.probe
+    const isProbed = isDone || work >= maxProbePortions * thresholds.portion
+    this.#isOverdue ||= isProbed && rises.records > Math.max(recordsOfSearch, search.levelEnds.length)
+    return this.#isOverdue
+  }
+
+  /** Has the check done enough after an unexpected violation? */
+  async givesUp(pause: Pause, portfolio: PortfolioView): Promise<boolean> {
+    const { search, attempt } = pause
+    const { open } = portfolio
+    if (!this.#isDue(search, portfolio) || !areRunsFinal(attempt, search)) return false
+    const applicable = await portfolio.applicable()
+    const hopeful = applicable.filter(mayProve)
+    if (hopeful.some(({ strategy }) => strategy.shiftsCounters)) return false
+    if ((hopeful.length > 0 || pause.profile.network !== 'piling') && !(await this.#doValuesGrow(pause))) return false
+    // Some strategies may not have had a turn yet.
+    for (const entry of applicable.filter((each) => each.strategy.coverage || mayProve(each))) {
+      const { strategy } = entry
+      const maxWork = strategy.work + attempt.thresholds.afterViolation
+      while ((strategy.work < maxWork || strategy.isUrgent) && (await portfolio.giveTurn(entry)));
+    }
+    return attempt.clock.hasTime && portfolio.open.length === open.length
+  }
+
+  async #doValuesGrow({ search, attempt, profile: { keepsWidening } }: Pause): Promise<boolean> {
+    const { protocol, clock, thresholds, evidence } = attempt
+    const { probe } = evidence
+    // A bound may end the growth where no run gets to, and runs merge no states.
+    if (protocol.within || search.isRelative) return false
+    const maxWork = thresholds.portion * (keepsWidening ? probePortionsIfWide : maxProbePortions)
+    while (!probe.isDone && probe.work < maxWork && clock.hasTime) await probe.step(clock, thresholds.portion)
+    return keepsWidening ? doValuesRise(probe.rises) : probe.rises.values === 'endless'
+  }
+
+  #isDue(search: Search, { status, open, finalVerdicts }: PortfolioView): boolean {
+    const { protocol, options, thresholds } = this.attempt
+    const isGoal = (name: string) => traitsOf(protocol.properties[name].kind).isGoal
+    const isExpected = (name: string) => options.expect?.[name] === 'violated'
+    const isViolated = (name: string) => !isGoal(name) && (isFound(search, name) || finalVerdicts[name]?.trace)
+    if (!this.#mayEnd || Object.keys(protocol.properties).filter(isViolated).every(isExpected)) return false
+    const work = status.totalWork
+    if (open.length < this.#openCount) this.#dueWork = Math.max(graceFactor * work, work + thresholds.afterViolation)
+    this.#openCount = open.length
+    // The author says that these have a run, so a longer search is likely to decide them.
+    const isPromised = (name: string) => isExpected(name) || isGoal(name)
+    this.mayGiveUp = open.length > 0 && !open.some(isPromised) && Number.isFinite(this.#dueWork)
+    return this.mayGiveUp && work >= this.#dueWork
+  }
+
+  /** `seconds` is only the longest wait. Other limits make the search finite, or ask for all of it. */
+  get #mayEnd(): boolean {
+    const { protocol, options, isMain } = this.attempt
+    // The searches with and without reused ids confirm each other's verdicts.
+    const isAboutIds = incidentsOf(protocol).includes('manyIds')
+    return isMain === true && options.states === undefined && !obstacleInOptions(options) && !isAboutIds
+  }
+}
+
+/** Says of each `unknown` why the check has left it open. */
+export function endedAfterViolation(report: CheckReport): CheckReport {
+  const explain = (found: PropertyReport, name: string): PropertyReport => ({
+    ...found,
+    text: `${found.text} The states seem endless, so the check ended after the violation of another property. Fix that, or check this one alone with \`only: [${quotedText(name)}]\`.`,
+    hints: [...(found.hints ?? []), { kind: 'afterViolation' }],
+  })
+  const properties = Object.entries(report.properties).map(([name, found]) => [
+    name,
+    found.verdict === 'unknown' ? explain(found, name) : found,
+  ])
+  return { ...report, properties: Object.fromEntries(properties) }
+}

@@ -1,0 +1,246 @@
+/** Gives turns to the strategies of one attempt while its full search pauses, and collects what they find. */
+import { sumOf } from '../../../../common/wire/collections.js'
+import { type Established, joinEstablished } from '../../../../common/wire/established.js'
+import type { Growing } from '../../../../common/wire/estimate.js'
+import type { Hint } from '../../../../common/wire/hints.js'
+import type { CheckReport, PropertyReport } from '../../../../common/wire/report.js'
+import { inTask } from '../../../confinement/index.js'
+import { awaitedNames } from '../../../properties/index.js'
+import { doValuesRise, optionForAllStates, type Search, withoutCopies } from '../../../search/index.js'
+import { withSuspicions } from '../../stalls.js'
+import type { Attempt } from '../attempt.js'
+import { isUnknownIn, mergeVerdicts } from '../merge.js'
+import { type Pauses, pauseFactor } from '../turns.js'
+import { Endless, endedAfterViolation, mayProve } from './endless.js'
+import { isFound, isGrowing, nearsEnd, type Signs, signsOf } from './profile.js'
+import { type Entry, finishingFactor, isShort, nextTurn } from './schedule.js'
+import { deciderAmong, isFinal, type Pause } from './settling.js'
+import type { Coverage, Row, Status, Strategy } from './strategy.js'
+
+export class Portfolio implements Pauses {
+  /** Has it ended an endless search after an unexpected violation? */
+  hasGivenUp = false
+  /** The verdicts of strategies that no follow-up can take back, as long as `areRunsFinal`. */
+  readonly finalVerdicts: Record<string, PropertyReport> = {}
+  /** Was a strategy likely to finish at the last pause? */
+  hasLeader = false
+  afterTurn: (() => Promise<void>) | undefined
+  readonly #endless: Endless
+  /** In the order of the table; `undefined` until the strategies are needed. */
+  #entries: Entry[] | undefined
+  /** The latest pause. */
+  #paused: { readonly search: Search; readonly attempt: Attempt; readonly signs: Signs } | undefined
+  /** The work of the full search when it first seemed about to finish. */
+  #finishingSince: number | undefined
+  /** The strategy that has left the full search nothing to decide. */
+  #decider: Entry | undefined
+
+  constructor(
+    readonly attempt: Attempt,
+    readonly rows: readonly Row[],
+  ) {
+    this.#endless = new Endless(attempt)
+  }
+
+  pauseAbove(search: Search): number {
+    const { options, thresholds } = this.attempt
+    // Whoever asks for all states gets other searches only after a limit, unless that limit leaves no time.
+    if (optionForAllStates(options) && (!options.seconds || options.checkpoint)) return Number.POSITIVE_INFINITY
+    return this.#paused?.search === search ? this.#paused.signs.states * pauseFactor : thresholds.first
+  }
+
+  async onPause(search: Search, searched: Attempt): Promise<boolean> {
+    if (search.states.size <= this.pauseAbove(search)) return false
+    this.#paused = {
+      search,
+      attempt: searched,
+      signs: await inTask(() => signsOf(search, searched, this.#paused?.signs)),
+    }
+    if (!this.#entries && isShort(this.#pause.profile, searched)) return false
+    await this.#load()
+    for (let last: Entry | undefined; this.#mayGoOn; ) {
+      this.#decider = deciderAmong(this.#entries!, last, this.#pause)
+      if (this.#decider) return true
+      this.hasGivenUp = await this.#endless.givesUp(this.#pause, this)
+      if (this.hasGivenUp) return true
+      last = this.#next(await this.applicable())
+      if (!last) break
+      await this.giveTurn(last)
+    }
+    return false
+  }
+
+  #next(applicable: readonly Entry[]): Entry | undefined {
+    const { search, profile, attempt } = this.#pause
+    const urgent = applicable.find(({ strategy }) => strategy.isUrgent)
+    if (urgent) return urgent
+    this.hasLeader = !doValuesRise(profile) && applicable.some((entry) => mayProve(entry) && !entry.row.checksVariants)
+    if (attempt.turns) attempt.turns.mayFinish = profile.network !== 'piling' || applicable.some(mayProve)
+    const isFinishing = nearsEnd(search) && !isGrowing(profile, attempt.thresholds)
+    if (isFinishing && profile.work < finishingFactor * (this.#finishingSince ??= profile.work)) return undefined
+    return nextTurn(applicable, profile, attempt)
+  }
+
+  /** @returns `false` if the strategy does not apply, or no time is left */
+  async giveTurn(entry: Entry): Promise<boolean> {
+    const { strategy } = entry
+    if (!this.#mayGoOn || !(await inTask(() => strategy.appliesTo(this.status)))) return false
+    await inTask(() => strategy.step(this.status))
+    for (const [name, found] of Object.entries(strategy.verdicts))
+      if (!this.finalVerdicts[name] && isFinal(found, entry, this.#pause)) this.finalVerdicts[name] = found
+    await this.afterTurn?.()
+    return true
+  }
+
+  /** Adds the verdicts of the strategies that search this protocol. */
+  addSearches(report: CheckReport): Promise<CheckReport> {
+    return this.#conclude(report, (row) => !row.checksVariants)
+  }
+
+  addVariants(report: CheckReport): Promise<CheckReport> {
+    return this.#conclude(report, (row) => row.checksVariants === true)
+  }
+
+  /** Adds what is known about the properties that stay undecided. */
+  annotate(searched: CheckReport): CheckReport {
+    const report = this.hasGivenUp ? endedAfterViolation(searched) : searched
+    const established = this.#establishedFor(Object.keys(report.properties).filter((name) => isUnknownIn(report, name)))
+    const notes = this.#coverage.flatMap(({ notes }) => notes ?? [])
+    // After searches with reused ids, the report has what those have established.
+    return withSuspicions(
+      established ? { established: notes.length > 0 ? { ...established, notes } : established, ...report } : report,
+      this.#coverage.flatMap(({ suspicions }) => suspicions),
+    )
+  }
+
+  async stop(strategies = this.#strategies): Promise<void> {
+    for (const turns of strategies.flatMap(({ turns }) => turns)) await turns.stop()
+  }
+
+  get status(): Status {
+    const { search, profile } = this.#pause
+    const isOpen = (name: string) => !isFound(search, name) && !this.hasVerdictOn(name)
+    const awaited = awaitedNames(this.attempt.protocol)
+    return {
+      search,
+      profile,
+      totalWork: profile.work + this.work,
+      mayGiveUp: this.#endless.mayGiveUp,
+      isOpen,
+      awaits: (names) => names.some((name) => awaited.includes(name) && isOpen(name)),
+      hasRun: (name) => isFound(search, name) || this.#strategies.some((each) => each.hasRun(name)),
+      hintsOn: (name) => this.hintsOn(name),
+    }
+  }
+
+  /** The work of all strategies. */
+  get work(): number {
+    return sumOf(this.#strategies, ({ work }) => work)
+  }
+
+  /** Has the check used up the time for a model that seems infinite? */
+  get isEndless(): boolean {
+    return this.#paused !== undefined && this.#endless.isOverdue(this.#paused.search)
+  }
+
+  get growing(): Growing | undefined {
+    const { growing, copies } = this.attempt.evidence.probe.rises
+    return withoutCopies(growing, copies)[0]
+  }
+
+  get capped(): readonly string[] {
+    return this.attempt.evidence.probe.rises.capped
+  }
+
+  /** What is known about the properties that are open at present. */
+  get established(): Established | undefined {
+    return this.#establishedFor(this.open)
+  }
+
+  /** The runs that may be stuck, of the properties that are open at present. */
+  get suspicions(): Coverage['suspicions'] {
+    const all = this.#coverage.flatMap(({ suspicions }) => suspicions)
+    return this.open.flatMap((name) => all.find(({ property }) => property === name) ?? [])
+  }
+
+  /** The properties for which the check waits. None before the first pause. */
+  get open(): string[] {
+    return this.#paused ? awaitedNames(this.attempt.protocol).filter(this.status.isOpen) : []
+  }
+
+  hasVerdictOn(name: string): boolean {
+    return this.#strategies.some(({ verdicts }) => verdicts[name])
+  }
+
+  hintsOn(name: string): Hint[] {
+    return this.#strategies.flatMap((each) => each.hintsOn?.(name) ?? [])
+  }
+
+  async #load(): Promise<Entry[]> {
+    if (this.#entries) return this.#entries
+    const rows = this.rows.filter(({ name }) => !this.attempt.thresholds.idle.includes(name))
+    const classes = await Promise.all(rows.map((row) => row.load()))
+    this.#entries = classes.flatMap((Loaded, at) =>
+      Loaded.isRuledOut(this.attempt) ? [] : { row: rows[at], strategy: new Loaded(this.attempt) },
+    )
+    return this.#entries
+  }
+
+  async #conclude(searched: CheckReport, isDue: (row: Row) => boolean): Promise<CheckReport> {
+    if (!this.#entries && !leavesWork(searched, this.attempt)) return searched
+    let report = searched
+    for (const { strategy } of (await this.#load()).filter(({ row }) => isDue(row))) {
+      const last = this.hasGivenUp ? undefined : await inTask(() => strategy.lastTurns?.(report))
+      const isOwed = () => (strategy.work < last!.maxWork || strategy.isUrgent) && last!.isWanted()
+      while (last && this.#mayGoOn && (await inTask(isOwed))) await inTask(() => strategy.step(last))
+      await this.stop([strategy])
+      const merged = await inTask(() => strategy.merge?.(report, strategy === this.#decider?.strategy))
+      report = merged ?? withVerdicts(report, strategy)
+    }
+    return report
+  }
+
+  applicable(): Promise<Entry[]> {
+    const { status } = this
+    return inTask(() => this.#entries!.filter(({ strategy }) => strategy.appliesTo(status)))
+  }
+
+  #establishedFor(open: readonly string[]): Established | undefined {
+    return joinEstablished(
+      this.#coverage.flatMap(({ established }) => established),
+      open,
+    )
+  }
+
+  get #strategies(): Strategy[] {
+    return (this.#entries ?? []).map(({ strategy }) => strategy)
+  }
+
+  get #coverage(): Coverage[] {
+    return this.#strategies.flatMap((each) => each.coverage?.() ?? [])
+  }
+
+  get #pause(): Pause {
+    const { search, attempt, signs } = this.#paused!
+    const { rises } = attempt.evidence.probe
+    // The probe leaves out the counters that the author has declared.
+    const hasCounters = this.#strategies.some(({ shiftsCounters, turns }) => shiftsCounters && turns.length > 0)
+    const values = hasCounters && !doValuesRise(rises) ? 'rising' : rises.values
+    return { search, attempt, profile: { ...signs, ...rises, values } }
+  }
+
+  get #mayGoOn(): boolean {
+    return this.attempt.clock.hasTime && !this.attempt.turns?.isStopped
+  }
+}
+
+function withVerdicts(report: CheckReport, { verdicts }: Strategy): CheckReport {
+  const news = Object.entries(verdicts).filter(([name]) => isUnknownIn(report, name))
+  return news.length > 0 ? mergeVerdicts(report, Object.fromEntries(news)) : report
+}
+
+/** Has a limit or a bound cut the search, or is a property undecided? */
+function leavesWork(report: CheckReport, { protocol }: Attempt): boolean {
+  const isCut = report.limits.length > 0 || Boolean(report.bounds?.length) || report.statistics.outside > 0
+  return isCut || awaitedNames(protocol).some((name) => isUnknownIn(report, name))
+}

@@ -1,0 +1,47 @@
+/** Who gets the next turn. Work is counted and not timed, so the speed of the computer decides no verdict. */
+import { minBy } from 'es-toolkit'
+import type { Attempt } from '../attempt.js'
+import { doMessagesGrow, isGrowing, type Profile } from './profile.js'
+import type { Row, Strategy } from './strategy.js'
+
+/** Portions of work that the full search does alone, so that a small model keeps its shortest counterexample. */
+const fullSearchHeadStart = [4, 1]
+
+/** The rank of a full search that nears its limit on states, at least. Otherwise a low limit would leave no turns. */
+const minRankNearLimit = 4
+
+const nearsLimit = ({ states }: Profile, { options }: Attempt): boolean =>
+  states > (options.states ?? Number.POSITIVE_INFINITY) / 8
+
+/** Is the full search within its head start? More states that only have more messages would show nothing new. */
+export function isShort(profile: Profile, attempt: Attempt): boolean {
+  const { thresholds } = attempt
+  const portions = fullSearchHeadStart[Number(isGrowing(profile, thresholds))]
+  const isFutile = nearsLimit(profile, attempt) || (doMessagesGrow(profile) && profile.states > thresholds.few)
+  return profile.work <= portions * thresholds.portion && !isFutile
+}
+
+/** A full search that seems about to finish goes on alone, until its work has grown by this factor. */
+export const finishingFactor = 4
+
+export interface Entry {
+  readonly row: Row
+  readonly strategy: Strategy
+}
+
+/**
+ * Weighted fair queueing: the turn goes to the search whose work after that turn, less its head start and divided by
+ * its weight, is the least. The full search has the weight 1. Of equal ones, the first in the table wins.
+ *
+ * @param entries those that apply
+ * @returns `undefined` if the full search goes on
+ */
+export function nextTurn(entries: readonly Entry[], profile: Profile, attempt: Attempt): Entry | undefined {
+  const { portion } = attempt.thresholds
+  const column = Number(isGrowing(profile, attempt.thresholds))
+  const rankOf = ({ row, strategy }: Entry): number =>
+    Math.max(0, strategy.work / portion + 1 - (row.headStart?.[column] ?? 0)) / row.weights[column]
+  const next = minBy(entries, rankOf)
+  const fullRank = Math.max(profile.work / portion, nearsLimit(profile, attempt) ? minRankNearLimit : 0)
+  return next && rankOf(next) <= fullRank ? next : undefined
+}

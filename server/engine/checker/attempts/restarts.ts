@@ -1,0 +1,49 @@
+/** When a search, or the whole check, begins again because one of its assumptions has failed. */
+import type { CheckReport } from '../../../common/wire/report.js'
+import { restartFor, TimedOut } from '../../confinement/index.js'
+import { impliedName } from '../../properties/index.js'
+import { incidentsOf, prepared, unprepared } from '../../search/index.js'
+import { TickTooLong } from '../../semantics/index.js'
+import { type Attempt, type FollowUp, restartWith } from './attempt.js'
+import { decideWithReusedIds } from './followUps/reuseIds.js'
+import { mergeVerdicts } from './merge.js'
+import { forgottenOf, ordersOf } from './orders.js'
+
+/** Restarts the check if one of its searches has met a new `Incident`. Rethrows any other error. */
+export function restartCheck(error: unknown, attempt: Attempt): Promise<CheckReport> {
+  const { protocol, declared } = attempt
+  const known = incidentsOf(protocol)
+  const isNewTick = error instanceof TickTooLong && !known.includes(error.tick)
+  const incidents = isNewTick ? [...known, error.tick] : restartFor(error, 'incident')?.incidents
+  if (!incidents) throw error
+  if (incidents.includes('manyIds') && !known.includes('manyIds') && !incidents.includes('freshIds'))
+    return decideWithReusedIds(attempt, incidents)
+  return restartWith(attempt, prepared(unprepared(protocol), declared, incidents))
+}
+
+/** The implied property (no unhandled error) is reported only if it is violated, so an unreachable incident does not show. */
+export const hideImplied: FollowUp = (report, { declared }) => {
+  const name = impliedName(declared)
+  const isShown = name === undefined || report.properties[name]?.verdict === 'violated'
+  return isShown ? report : mergeVerdicts(report, { [name]: undefined })
+}
+
+/**
+ * A search ignores the date, the order of Sets, Maps and keys, and perhaps the copies of messages.
+ *
+ * @returns the attempt with which it restarts, if the error says that one of them matters
+ */
+export function withoutPremise(error: unknown, searched: Attempt): Attempt | undefined {
+  const { protocol, premises } = searched
+  const reason = restartFor(error, 'copies', 'dates', 'order')
+  if (!reason) return undefined
+  if (reason.kind === 'copies') return searched
+  if (reason.kind === 'dates')
+    return { ...searched, premises: { ...premises, datesMatter: true, shortHorizon: reason.shortHorizon } }
+  const forgotten = reason.moved && forgottenOf(protocol, premises.ignoredOrders)
+  if (reason.moved) forgotten?.learn(reason.moved)
+  return { ...searched, premises: { ...premises, ignoredOrders: ordersOf(forgotten), orderRead: reason.read } }
+}
+
+/** A slice may also overrun its limit because a table grows or the computer is busy. That must not decide any verdict. */
+export const wasOnlySlow = (error: unknown): boolean => error instanceof TimedOut && !error.isStuck

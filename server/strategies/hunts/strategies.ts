@@ -1,0 +1,234 @@
+/** The searches for bugs that take turns with the full search. They only add runs: no `holds` rests on them. */
+import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import { foundAssumptions, withAssumptions } from '../../common/wire/assumptions.js'
+import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
+import type { Trace } from '../../common/wire/trace/trace.js'
+import type { Attempt } from '../../engine/checker/attempts/attempt.js'
+import { mergeVerdicts, shownByRun, withCoverageOf } from '../../engine/checker/attempts/merge.js'
+import { isDistributed } from '../../engine/checker/attempts/portfolio/profile.js'
+import {
+  type Coverage,
+  type Known,
+  type LastTurns,
+  type Status,
+  Strategy,
+} from '../../engine/checker/attempts/portfolio/strategy.js'
+import { waitingIn } from '../../engine/checker/attempts/turns.js'
+import { type Incident, restartFor } from '../../engine/confinement/index.js'
+import { awaitedNames, propertiesOf } from '../../engine/properties/index.js'
+import { mayHaveLimit } from '../../engine/search/growth/limits.js'
+import { doValuesRise, incidentsOf, prepared, unprepared } from '../../engine/search/index.js'
+import { Leg, type LegPlan } from './leg.js'
+import { areRunsRuledOut, asksForBrevity } from './shared.js'
+import { LegsAhead } from './threads/legsAhead.js'
+
+const notes = [
+  'A mishap is a declared fault, a late message, an isolated node, an early timer or an untimely input. A cut splits the network in two.',
+  'Horizon: unless a time is given, each run was followed until it repeated itself or came to rest. A pending goal is awaited for three times the longest timer, and at least 200 timeouts.',
+  'Not varied: the oldest message arrives first, random delays are spread over their range, and clocks do not drift. Of the inputs without a low `max`, only two are free. All bounds apply.',
+]
+
+/** The work that it may have done after a limit. */
+const lastPortions = { usual: 5, ofFix: 100 }
+
+abstract class BugSearch extends Strategy {
+  /** A search ends at its first violation or witness. Then the next one looks for the other properties. */
+  override readonly turns: Leg[] = []
+  /** The attempt's protocol, if it had to be prepared for more incidents. */
+  #protocol: Protocol | undefined
+  #hasFailed = false
+  /** The old counterexamples that legs have got. A check that begins again has them all again. */
+  readonly #given = new Set<object>()
+  #ahead: LegsAhead | undefined
+  abstract readonly member: LegPlan['member']
+
+  static override isRuledOut(attempt: Attempt): boolean {
+    return areRunsRuledOut(attempt)
+  }
+
+  /** A run that is being shrunk or confirmed waits for nobody. */
+  override get isUrgent(): boolean {
+    return this.turns.at(-1)?.isConcluding || this.#suspects.length > 0
+  }
+
+  protected get runsCovered(): Coverage {
+    return { established: this.turns.flatMap(({ established }) => established ?? []), suspicions: this.#suspicions }
+  }
+
+  get #suspicions(): Coverage['suspicions'] {
+    return this.turns.flatMap(({ report }) => report?.suspicions ?? [])
+  }
+
+  get verdicts(): CheckReport['properties'] {
+    return Object.assign({}, ...this.turns.map(({ report }) => report && shownByRun(report)))
+  }
+
+  override isGuess({ trace }: PropertyReport): boolean {
+    return trace?.raised !== undefined && mayHaveLimit(this.attempt.protocol, trace.raised)
+  }
+
+  /** Each search computes the initial states again, so their cost alone is no reason for another one. */
+  appliesTo({ profile, awaits }: Status): boolean {
+    return ((profile.levels > 1 && !asksForBrevity(this.attempt)) || this.isUrgent) && awaits(this.#scope)
+  }
+
+  /** The properties that a single run can decide. Only some searches look for loops. */
+  get #scope(): readonly string[] {
+    const isOver = this.turns.some((hunt) => hunt.report && !hasRun(hunt.report) && !hunt.isSpent)
+    if (isOver || this.#hasFailed) return []
+    return propertiesOf(this.attempt.protocol).flatMap(([name, { demand, decidedBy }]) =>
+      demand === 'possible' || (decidedBy === 'path' && !this.coverage) ? [] : name,
+    )
+  }
+
+  async step({ isOpen, profile }: Known): Promise<void> {
+    const firstRuns = this.#suspects.filter(({ property }) => isOpen(property))
+    for (const run of this.#suspects) this.#given.add(run)
+    const last = this.turns.at(-1)
+    if (firstRuns.length > 0 && last && !last.hasEnded) {
+      await last.stop()
+      last.isSpent = true
+    }
+    const begin = () => this.#begin({ ...this.#nextPlan(isOpen), ...(firstRuns.length > 0 && { firstRuns }) })
+    const leg = waitingIn(this.turns, begin)
+    await leg.takeTurn()
+    // A leg may end at its first counterexample or at an incident, before it has taken all the old ones.
+    if (leg.hasEnded && !leg.isSpent) for (const run of leg.plan.firstRuns ?? []) this.#given.delete(run)
+    // Elsewhere the search of all states has a better use for the processors.
+    const isEndless = profile && (doValuesRise(profile) || profile.network === 'piling')
+    const isWorthThreads = isEndless && this.work > this.attempt.thresholds.leg / 4
+    const { pool } = this.attempt
+    if (pool && isWorthThreads && this.member === 'randomRuns')
+      (this.#ahead ??= new LegsAhead(this.attempt, pool as LegsAhead['pool'])).prepare(this.#nextPlan(isOpen))
+  }
+
+  /** A search that has met its limit on states or memory leaves an `unknown`, which needs a scope. */
+  override lastTurns({ properties, limits, statistics }: CheckReport): LastTurns | undefined {
+    const { options, thresholds, evidence } = this.attempt
+    const isCut = limits.some(({ limit }) => limit === 'states' || limit === 'memory')
+    const { model } = evidence.borders
+    if (!model || !isCut || options.untilViolation) return undefined
+    // Where no mishap can happen, random runs look beyond the limit. They are also the evidence for a fix.
+    const isOfFix = this.member === 'randomRuns' && this.attempt.earlier !== undefined
+    const givesScope = this.member === (isDistributed(model) ? 'deviations' : 'randomRuns')
+    if (!isOfFix && (!givesScope || statistics.distinct < thresholds.few)) return undefined
+    const isOpen = (name: string) => properties[name]?.verdict === 'unknown' && !this.verdicts[name]
+    const isWanted = () =>
+      this.#scope.some((name) => isOpen(name) && awaitedNames(this.attempt.protocol).includes(name))
+    return {
+      maxWork: (isOfFix ? lastPortions.ofFix : lastPortions.usual) * thresholds.portion,
+      isOpen,
+      isWanted,
+    }
+  }
+
+  override merge(report: CheckReport): CheckReport {
+    this.#ahead?.end()
+    this.attempt.evidence.isRounded ||= this.turns.some(({ attempt }) => attempt.evidence.isRounded)
+    // A loop with counters rests on probes, and a complete search does not.
+    const isRefuted = (name: string) =>
+      this.verdicts[name].trace!.raised && report.properties[name]?.verdict === 'holds'
+    const runs = Object.entries(this.verdicts).filter(([name]) => !report.properties[name]?.trace && !isRefuted(name))
+    if (runs.length === 0) return report
+    const assumed = this.turns.flatMap((hunt) => (hunt.report ? foundAssumptions(hunt.report) : []))
+    const covered = this.turns.flatMap((hunt) => hunt.report ?? []).reduce(withCoverageOf, report)
+    const merged = mergeVerdicts(withAssumptions(covered, assumed), Object.fromEntries(runs))
+    const isOpen = awaitedNames(this.attempt.protocol).some((name) => merged.properties[name].verdict === 'unknown')
+    // The advice about the limits of a search is of no use once its properties are decided.
+    return isOpen ? merged : { ...merged, limits: [], estimate: undefined, large: undefined, growing: undefined }
+  }
+
+  /** The old counterexamples that no leg has taken yet. */
+  get #suspects(): Trace[] {
+    const all = (this.member === 'randomRuns' && this.attempt.earlier?.suspects) || []
+    return all.filter((run) => !this.#given.has(run) && !this.verdicts[run.property])
+  }
+
+  #nextPlan(isOpen: Known['isOpen']): LegPlan {
+    const { protocol, options } = this.attempt
+    return {
+      protocol: this.#protocol ?? protocol,
+      names: this.#scope.filter(isOpen),
+      suspected: [...new Set(this.#suspicions.map(({ property }) => property!))],
+      seed: (options.seed ?? 1) + this.turns.length,
+      member: this.member,
+    }
+  }
+
+  #begin(plan: LegPlan): Leg {
+    const isHarmless = (error: unknown) => this.#goOnAfter(error)
+    return this.#ahead?.take(plan, isHarmless) ?? new Leg(this.attempt, plan, isHarmless)
+  }
+
+  /** A long run meets incidents that the search of all states never gets to. @returns `false` if the check has to act */
+  #goOnAfter(error: unknown): boolean {
+    const { protocol, declared } = this.attempt
+    const met = restartFor(error, 'incident')?.incidents
+    if (!met) {
+      this.#hasFailed = true
+      return error instanceof ProtocolError
+    }
+    const isNew = (incident: Incident) => met.includes(incident) && !incidentsOf(protocol).includes(incident)
+    // A hunt need not be finite.
+    const incidents: readonly Incident[] = isNew('manyIds') ? [...met, 'freshIds'] : met
+    this.#protocol = prepared(unprepared(protocol), declared, incidents)
+    return !isNew('error')
+  }
+}
+
+const hasRun = (report: CheckReport): boolean => Object.keys(shownByRun(report)).length > 0
+
+/** Relative counters would shift the states between the steps of a run or a plan. */
+const shiftsStates = ({ protocol }: Attempt): boolean => protocol.growing?.apart !== undefined
+
+/** Finds the deep bug to which a search that multiplies never gets. */
+export class RandomRuns extends BugSearch {
+  readonly member = 'randomRuns'
+
+  static override isRuledOut(attempt: Attempt): boolean {
+    return areRunsRuledOut(attempt) || shiftsStates(attempt)
+  }
+
+  override coverage(): Coverage {
+    return this.runsCovered
+  }
+}
+
+/** Finds the bug that needs a long run but few deviations from the fault-free schedule, and gives an `unknown` its scope. */
+export class Deviations extends BugSearch {
+  readonly member = 'deviations'
+
+  static override isRuledOut(attempt: Attempt): boolean {
+    const { depth, inFlight } = attempt.options
+    return areRunsRuledOut(attempt) || depth !== undefined || inFlight !== undefined
+  }
+
+  override appliesTo(status: Status): boolean {
+    return status.profile.isDistributed && super.appliesTo(status)
+  }
+
+  override coverage(): Coverage {
+    const covered = this.runsCovered
+    return covered.established.some(({ mishaps }) => mishaps !== undefined) ? { ...covered, notes } : covered
+  }
+}
+
+export class Rounds extends BugSearch {
+  readonly member = 'rounds'
+}
+
+export class Novelty extends BugSearch {
+  readonly member = 'novelty'
+}
+
+export class Persuasion extends BugSearch {
+  readonly member = 'persuasion'
+
+  static override isRuledOut(attempt: Attempt): boolean {
+    return areRunsRuledOut(attempt) || shiftsStates(attempt)
+  }
+
+  override appliesTo(status: Status): boolean {
+    return status.search.model.lies.length > 0 && super.appliesTo(status)
+  }
+}

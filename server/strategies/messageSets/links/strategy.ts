@@ -1,0 +1,134 @@
+/** Searches of links, beside the search of all states. What one suspects, the next tries with more precision. */
+import { obstacleText } from '../../../common/wire/assumptions.js'
+import { traitsOf } from '../../../common/wire/propertyKinds.js'
+import type { CheckReport } from '../../../common/wire/report.js'
+import type { Attempt } from '../../../engine/checker/attempts/attempt.js'
+import { unfinished } from '../../../engine/checker/attempts/evidence.js'
+import { isOwnFailure } from '../../../engine/checker/attempts/harmless.js'
+import { doMessagesGrow } from '../../../engine/checker/attempts/portfolio/profile.js'
+import {
+  type Known,
+  type LastTurns,
+  type Status,
+  Strategy,
+} from '../../../engine/checker/attempts/portfolio/strategy.js'
+import { inTask } from '../../../engine/confinement/index.js'
+import { isImplied } from '../../../engine/properties/index.js'
+import { Growth } from '../../../engine/search/growth/growth.js'
+import { defaultMemory, optionForAllStates } from '../../../engine/search/index.js'
+import { CoveringAttempt, noteFailure, workWithoutBound } from '../coveringAttempt.js'
+import { needsAnyMessages, obstacleToLinks, scopeOfLinks } from '../scope.js'
+import { LinkTask, precisions } from '../task.js'
+
+/** The states of this search are objects in the heap, which is smaller than the memory of a check. */
+const maxBytes = 500_000_000
+
+/** Message sets that know order and fairness. They decide `fifo`, deadlocks and liveness, but have many more states. */
+export class Links extends Strategy {
+  override readonly proves = true
+  readonly #all: CoveringAttempt[] = []
+  /** A node that counts its deliveries has endless states here, even if no random run sees it grow. */
+  #growth: Growth | undefined
+  /** Can no other search say more of a liveness property whose runs a bound has cut? */
+  #hasLastWord = false
+
+  static override isRuledOut({ protocol, options, evidence }: Attempt): boolean {
+    const obstacle = obstacleToLinks(protocol, options)
+    if (obstacle) evidence.obstacles.note('messageSets', obstacleText(obstacle))
+    return obstacle !== undefined
+  }
+
+  get verdicts(): CheckReport['properties'] {
+    return Object.assign({}, ...this.#all.map((each) => this.#verdictsOf(each)))
+  }
+
+  /** They leave to plain message sets what those can decide. */
+  appliesTo({ profile, awaits }: Status): boolean {
+    const { leftToSets = [] } = this.attempt.evidence
+    const mayHelp = doMessagesGrow(profile) || profile.discipline === 'fifo' || profile.seeksPaths
+    return (
+      mayHelp &&
+      needsAnyMessages(this.attempt, profile) &&
+      awaits(this.#scope.filter((name) => !leftToSets.includes(name)))
+    )
+  }
+
+  async step({ isOpen, hasRun, profile }: Known): Promise<void> {
+    const isOnlyHope = profile !== undefined && doMessagesGrow(profile)
+    this.#hasLastWord = isOnlyHope && !profile.hasDeadLetters
+    if (this.#all.every(({ turns }) => turns.hasEnded)) this.#begin(this.#scope.filter(isOpen), hasRun!)
+    const { turns, options } = this.#all.at(-1)!
+    await turns.give()
+    if (turns.search && this.#growth?.model !== turns.search.model) this.#growth = new Growth(turns.search.model)
+    if (turns.search) await inTask(() => this.#growth!.measure())
+    turns.mayFinish = this.#growth?.found === undefined
+    if (isOnlyHope && options.task.abandoned.size > 0) this.attempt.evidence.hasSuspects = true
+  }
+
+  override lastTurns(report: CheckReport): LastTurns | undefined {
+    const maxWork = workWithoutBound(this.attempt, report)
+    if (!maxWork) return undefined
+    const hasRun = (name: string) => report.properties[name].trace !== undefined
+    const isOpen = (name: string) => !hasRun(name) && !report.properties[name].anyMessages
+    return { maxWork, hasRun, isOpen, isWanted: () => this.#scope.some(isOpen) }
+  }
+
+  override merge(report: CheckReport, isDecisive: boolean): CheckReport {
+    if (report.limits.length > 0 && !isDecisive) this.#noteObstacles()
+    const shown = this.#all.findLast((each) => Object.keys(this.#verdictsOf(each)).length > 0)
+    return this.#all.reduce(
+      (all, each) => each.merge(all, isDecisive && each === shown, this.#verdictsOf(each)),
+      report,
+    )
+  }
+
+  #verdictsOf({ verdicts }: CoveringAttempt): CheckReport['properties'] {
+    const isFinal = ({ kind, verdict }: CheckReport['properties'][string]) =>
+      verdict !== 'unknown' || this.#hasLastWord || !traitsOf(kind).demand
+    return Object.fromEntries(Object.entries(verdicts).filter(([, verdict]) => isFinal(verdict)))
+  }
+
+  get #scope(): readonly string[] {
+    const last = this.#all.at(-1)
+    if (!last) return scopeOfLinks(this.attempt.protocol)
+    const { abandoned } = last.options.task
+    if (!last.turns.hasEnded) return last.names.filter((name) => !abandoned.has(name))
+    const mayRefine = last.turns.report !== undefined && this.#all.length < precisions.length
+    // If a node may fail, no verdict counts.
+    const mayFail = [...abandoned].some((name) => isImplied(this.attempt.protocol.properties[name]))
+    return mayRefine ? last.names.filter((name) => mayFail || abandoned.has(name)) : []
+  }
+
+  #begin(open: readonly string[], hasRun: Status['hasRun']): void {
+    const { attempt } = this
+    const { properties, within } = attempt.protocol
+    const names = Object.keys(properties).filter(
+      (name) => open.includes(name) || (isImplied(properties[name]) && !hasRun(name)),
+    )
+    const memory = Math.min(maxBytes, (attempt.options.memory ?? defaultMemory) / 4)
+    const task = new LinkTask(within, precisions[this.#all.length])
+    const begun = new CoveringAttempt(attempt, names, { memory, task }, (error) => {
+      noteFailure(attempt, error)
+      return isOwnFailure(error)
+    })
+    this.turns.push(begun.turns)
+    this.#all.push(begun)
+  }
+
+  #noteObstacles(): void {
+    const { protocol, options, evidence } = this.attempt
+    const note = (reason: string, names?: readonly string[]) => evidence.obstacles.note('messageSets', reason, names)
+    const option = optionForAllStates(options)
+    if (option) note(`\`${option}\` asks for all states`)
+    for (const { task } of this.#all.map((each) => each.options)) {
+      if (task.hasDoubtfulCuts) note('`within` reads the messages in flight')
+      note('it may fail if a message that is sent twice can arrive any number of times', [...task.abandoned])
+    }
+    const scope = scopeOfLinks(protocol)
+    if (this.#all.length > 0) note(unfinished, scope)
+    note(
+      obstacleText('property'),
+      Object.keys(protocol.properties).filter((name) => !scope.includes(name)),
+    )
+  }
+}

@@ -1,0 +1,38 @@
+import { type AnyMessagesObstacle, attemptText, withAssumptions } from '../../common/wire/assumptions.js'
+import { appendTo } from '../../common/wire/collections.js'
+import type { FollowUp } from '../../engine/checker/attempts/attempt.js'
+import { mergeVerdicts } from '../../engine/checker/attempts/merge.js'
+import { alsoHoldsText } from '../../engine/checker/sentences.js'
+import { pure } from '../../engine/confinement/index.js'
+import { isImplied, propertiesOf } from '../../engine/properties/index.js'
+import { obstacleToLinks, scopeOfBoth } from './scope.js'
+
+/** Says of each property that holds under a bound on messages what is known without that bound. */
+export const noteMessageBound: FollowUp = (report, { protocol, options, evidence }) => {
+  if (!evidence.borders.read) return report
+  const properties = { ...report.properties }
+  let scope: readonly string[] | undefined
+  const isInScope = (name: string) => (scope ??= pure(() => scopeOfBoth(protocol))).includes(name)
+  const bounded = new Map<AnyMessagesObstacle | undefined, string[]>()
+  for (const [name, property] of propertiesOf(protocol)) {
+    const known = properties[name]
+    if (known.verdict !== 'holds' || known.trace || known.anyMessages || isImplied(property)) continue
+    // Liveness without `bounds` is from a search that nothing has cut. With time, a finer tick may still reach the bound.
+    const isUncut = report.statistics.outside === 0 || (property.decidedBy === 'path' && !known.bounds)
+    if (isUncut && protocol.timing.kind === 'asynchronous') {
+      const text = report.statistics.outside === 0 ? `${known.text} ${alsoHoldsText}` : known.text
+      properties[name] = { ...known, text, anyMessages: true }
+      continue
+    }
+    const notTried = obstacleToLinks(protocol, options) ?? (isInScope(name) ? undefined : 'property')
+    properties[name] = {
+      ...known,
+      text: `${known.text} A proof for any number of messages ${attemptText(notTried)}.`,
+    }
+    appendTo(bounded, notTried, name)
+  }
+  return withAssumptions(
+    mergeVerdicts(report, properties),
+    [...bounded].map(([notTried, names]) => ({ kind: 'messageBound', properties: names, notTried })),
+  )
+}

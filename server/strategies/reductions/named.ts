@@ -1,0 +1,87 @@
+/** The full search, with the reductions that the author has named. */
+import { ProtocolError } from '../../../protocols/model/index.js'
+import type { CheckReport } from '../../common/wire/report.js'
+import { listed } from '../../common/wire/text/amounts.js'
+import { type Attempt, catchProtocolError, derive, only } from '../../engine/checker/attempts/attempt.js'
+import { mergeVerdicts, noteReductions, shownByRun } from '../../engine/checker/attempts/merge.js'
+import { restartFor, TimedOut } from '../../engine/confinement/index.js'
+import { mayReorderSends, ReductionRefused, type Reductions, type SearchOptions } from '../../engine/search/index.js'
+import { SendOrderMatters } from '../../engine/search/symmetry/refusal.js'
+import { midStepOf, withMidStep } from '../../engine/semantics/index.js'
+import { whyNoReduction } from '../refusals.js'
+import { verify } from './verify.js'
+
+type Search = (attempt: Attempt) => Promise<CheckReport>
+
+export async function withNamedReductions(attempt: Attempt, search: Search): Promise<CheckReport> {
+  const { protocol, options } = attempt
+  const { reductions, order, cluster } = options
+  if (typeof reductions === 'object')
+    return withFallbacks(attempt, search).catch((error) => {
+      if (error instanceof SendOrderMatters && mayReorderSends(protocol, options))
+        return inAnySendOrder(attempt, reductions)
+      throw error
+    })
+  if (reductions === 'verify') {
+    // The threads of a random search would each verify by themselves.
+    const own = order === 'hunt' ? { ...attempt, options: { ...options, threads: 1 } } : attempt
+    return verify(own, await search(own))
+  }
+  const why = reductions === 'auto' && !cluster && whyNoReduction(protocol, options)
+  const report = await search(attempt)
+  return why ? noteReductions(report, { refused: [`No reduction is used: ${why}`] }) : report
+}
+
+/**
+ * If partial order saves too little, or one of its trials does not end, the search goes without it.
+ *
+ * The core refuses a reduction for a whole level, although part of the level may decide all properties. So retry with
+ * the direct expander, which stops at its last finding. Its runs are real even if the nodes are not symmetric.
+ */
+async function withFallbacks(attempt: Attempt, search: Search): Promise<CheckReport> {
+  const { reductions, complete, depth = Number.POSITIVE_INFINITY } = attempt.options
+  const { symmetry, partialOrder } = (reductions ?? {}) as Reductions
+  const withOptions = (options: SearchOptions) => ({ ...attempt, options: { ...attempt.options, ...options } })
+  try {
+    return await search(attempt).catch(async (error) => {
+      if (!(error instanceof ReductionRefused) || error.depth === undefined || complete) throw error
+      const report = await search(
+        withOptions({ depth: Math.min(error.depth + 1, depth), isDirect: true, checkpoint: undefined }),
+      )
+      const properties = Object.values(report.properties)
+      if (properties.length === 0 || !properties.every(({ trace }) => trace)) throw error
+      return report
+    })
+  } catch (error) {
+    const isTimedOut = error instanceof TimedOut
+    if (!partialOrder || !(isTimedOut || restartFor(error, 'savesTooLittle'))) throw error
+    const why = isTimedOut ? `The reduction \`partialOrder\` is not used: ${error.message}.` : (error as Error).message
+    // After a timeout the checkpoint stays, and belongs to the reduced search.
+    const own = { reductions: symmetry ? { symmetry } : undefined, ...(isTimedOut && { checkpoint: undefined }) }
+    return noteReductions(await withFallbacks(withOptions(own), search), { refused: [why] })
+  }
+}
+
+/**
+ * Symmetry with crashes in the middle of a broadcast. A broadcast has an order, so it is not symmetric. The model in
+ * which a step serves its receivers in any order is, and it has all runs of the declared one. So what it cannot do is
+ * impossible. A run that it finds may be impossible too, and is searched for again in the declared model.
+ */
+async function inAnySendOrder(attempt: Attempt, reductions: Reductions): Promise<CheckReport> {
+  const { protocol, checker } = attempt
+  const search = (changes: Partial<Attempt>) => withFallbacks(derive(attempt, changes), checker.search)
+  const inAnyOrder = withMidStep(protocol, { ...midStepOf(protocol), inAnyOrder: true })
+  const larger = await catchProtocolError(search({ protocol: inAnyOrder, isSpeculative: true }))
+  if (larger instanceof ReductionRefused) throw larger
+  const hasFailed = larger instanceof ProtocolError
+  const names = Object.keys(hasFailed ? protocol.properties : shownByRun(larger))
+  if (!hasFailed && names.length === 0) return larger
+  const asymmetric = { reductions: { ...reductions, symmetry: false } }
+  let report = await search({ protocol: only(protocol, names), options: asymmetric })
+  if (!hasFailed && names.length < Object.keys(larger.properties).length) {
+    const limits = larger.limits.length > 0 ? larger.limits : report.limits
+    report = mergeVerdicts({ ...larger, limits }, report.properties)
+  }
+  const note = `The reduction \`symmetry\` is not used for ${listed(names.map((name) => `"${name}"`))}: with \`midStep\`, a run depends on the order of sending.`
+  return noteReductions(report, { refused: [...(report.statistics.reductions?.refused ?? []), note] })
+}

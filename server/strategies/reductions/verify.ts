@@ -1,0 +1,53 @@
+/** `reductions: 'verify'`: compares the verdicts of a small instance with and without reductions. */
+import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import type { CheckReport } from '../../common/wire/report.js'
+import { type Attempt, derive } from '../../engine/checker/attempts/attempt.js'
+import { mergeVerdicts, noteReductions, shownByRun } from '../../engine/checker/attempts/merge.js'
+import { type Reductions, severalOf } from '../../engine/search/index.js'
+import { tryReductions } from '../refusals.js'
+
+/**
+ * Checks a protocol again with each reduction that is not refused.
+ *
+ * @returns the report of a reduced check, with the sizes of the other state spaces and the reasons for refusals
+ * @throws ProtocolError if a reduction changes a verdict
+ */
+export async function verify(attempt: Attempt, full: CheckReport): Promise<CheckReport> {
+  const { protocol } = attempt
+  const refused = new Set<string>()
+  async function reduceBy(reductions: Reductions): Promise<CheckReport | undefined> {
+    const reduced = await tryReductions(derive(attempt, { options: { reductions, complete: true } }), refused)
+    if (reduced) compare(protocol, full, reduced)
+    return reduced
+  }
+  let symmetric = await reduceBy({ symmetry: true })
+  // One role may be symmetric even if not all are.
+  const several = severalOf(protocol)
+  for (const role of several.length > 1 ? several : []) symmetric ??= await reduceBy({ symmetry: [role] })
+  const ordered = await reduceBy({ partialOrder: true })
+  const roles = symmetric?.statistics.reductions?.symmetry?.roles
+  if (roles && ordered) await reduceBy({ symmetry: roles, partialOrder: true })
+  const { distinct, generated } = full.statistics
+  // Counterexamples come from the check without reductions, because it also looks for the fewest faults.
+  return noteReductions(mergeVerdicts(symmetric ?? ordered ?? full, shownByRun(full)), {
+    ...(ordered && { partialOrder: partialOrderOf(ordered) }),
+    full: { distinct, generated },
+    ...(refused.size > 0 && { refused: [...refused] }),
+  })
+}
+
+function compare(protocol: Protocol, full: CheckReport, reduced: CheckReport): void {
+  for (const [name, { verdict }] of Object.entries(full.properties)) {
+    const other = reduced.properties[name].verdict
+    // A limit may have cut only one of the two searches.
+    if (other === verdict || other === 'unknown' || verdict === 'unknown') continue
+    throw new ProtocolError(
+      `"${protocol.name}": the reductions change the verdict on "${name}": ${verdict} in full, ${other} reduced. ` +
+        'This is a fault of the checker; check without reductions, and please report it.',
+    )
+  }
+}
+
+function partialOrderOf({ statistics: { distinct, generated, reductions } }: CheckReport) {
+  return { reduced: reductions?.partialOrder?.reduced ?? 0, distinct, generated }
+}

@@ -1,0 +1,46 @@
+/** Why a search cannot use a reduction. */
+import type { Protocol } from '../../protocols/model/index.js'
+import type { CheckReport } from '../common/wire/report.js'
+import type { Attempt } from '../engine/checker/attempts/attempt.js'
+import { restartFor, TimedOut } from '../engine/confinement/index.js'
+import { propertiesOf } from '../engine/properties/index.js'
+import { type CheckOptions, ReductionRefused } from '../engine/search/index.js'
+
+/** Limits on space, which a reduced search may stay within. */
+export const ofRoom: readonly string[] = ['memory', 'states', 'fingerprints']
+
+/** Reason why no reduction can be used, whatever the machines do. */
+export function whyNoReduction(protocol: Protocol, { order, storage, checkpoint }: CheckOptions): string | undefined {
+  if (order !== undefined && order !== 'breadth-first') return `the order is ${order}.`
+  if (storage === 'fingerprints') return 'states are stored as fingerprints.'
+  if (checkpoint !== undefined) return 'a checkpoint belongs to one search. Name the reductions to use them.'
+  const ofPaths = propertiesOf(protocol).find(([, { decidedBy }]) => decidedBy === 'path')
+  return ofPaths && `"${ofPaths[0]}" is a liveness property.`
+}
+
+/** Searches with the attempt's reductions, and notes a refusal for the report of an `unknown`. */
+export async function searchReduced(attempt: Attempt): Promise<CheckReport> {
+  const { evidence, options, checker } = attempt
+  try {
+    return await checker.search(attempt)
+  } catch (error) {
+    if (error instanceof ReductionRefused) evidence.obstacles.note(error.reduction, error.why)
+    if (restartFor(error, 'savesTooLittle')) evidence.obstacles.note('partialOrder', 'it saves too little')
+    if (error instanceof TimedOut && typeof options.reductions === 'object')
+      evidence.obstacles.note(options.reductions.symmetry ? 'symmetry' : 'partialOrder', error.message)
+    throw error
+  }
+}
+
+/** @param refused receives the reason if the reductions cannot be used */
+export async function tryReductions(attempt: Attempt, refused: Set<string>): Promise<CheckReport | undefined> {
+  try {
+    return await searchReduced(attempt)
+  } catch (error) {
+    if (error instanceof TimedOut) refused.add(`A search with reductions was dropped: ${error.message}.`)
+    else if (error instanceof ReductionRefused || restartFor(error, 'savesTooLittle'))
+      refused.add((error as Error).message)
+    else throw error
+    return undefined
+  }
+}
