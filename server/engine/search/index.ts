@@ -79,7 +79,6 @@ export {
 } from './reductions/refusal.js'
 export { SearchRunner } from './runner.js'
 export type { Surveyor } from './runs/surveyor.js'
-export { newStepWork } from './schedules/slices.js'
 export type { Search, SearchResult } from './search.js'
 export { shorterLists } from './shorterLists.js'
 export { networkGrows, networksPerConfiguration, nodeWithDeadLetters } from './signs.js'

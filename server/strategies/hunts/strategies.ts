@@ -31,6 +31,9 @@ const notes = [
 /** The work that it may have done after a limit. */
 const lastPortions = { usual: 5, ofFix: 100 }
 
+/** A full search with so many levels has covered all runs of the usual length, so a search for bugs ends after so much work. */
+const deep = { levels: 1000, portions: 32 }
+
 abstract class BugSearch extends Strategy {
   /** A search ends at its first violation or witness. Then the next one looks for the other properties. */
   override readonly turns: Leg[] = []
@@ -67,9 +70,11 @@ abstract class BugSearch extends Strategy {
     return trace?.raised !== undefined && mayHaveLimit(this.attempt.protocol, trace.raised)
   }
 
-  /** Each search computes the initial states again, so their cost alone is no reason for another one. */
-  appliesTo({ profile, awaits }: Status): boolean {
-    return ((profile.levels > 1 && !asksForBrevity(this.attempt)) || this.isUrgent) && awaits(this.#scope)
+  appliesTo({ profile: { levels }, awaits }: Status): boolean {
+    const isSpent = levels > deep.levels && this.work >= deep.portions * this.attempt.thresholds.portion
+    // Each search computes the initial states again, so their cost alone is no reason for another one.
+    const isOfUse = levels > 1 && !isSpent && !asksForBrevity(this.attempt)
+    return (isOfUse || this.isUrgent) && awaits(this.#scope)
   }
 
   /** The properties that a single run can decide. Only some searches look for loops. */

@@ -128,11 +128,10 @@ export class MacroSteps extends Strategy {
   protected isNeededFor(profile: Profile, from = this.attempt.thresholds.many): boolean {
     const { thresholds } = this.attempt
     const isLarge = profile.states > thresholds.large || (profile.states > from && multiplies(profile, thresholds))
+    const { leftToSets = [], leftToLinks = [] } = this.attempt.evidence
+    const isLeftToOthers = doMessagesGrow(profile) && leftToSets.length + leftToLinks.length > 0
     const isWished = profile.states > (wishedFrom(this.attempt) ?? Number.POSITIVE_INFINITY)
-    return (
-      isWished ||
-      ((isLarge || this.turns.length > 0) && !doMessagesGrow(profile) && areNodesFinite(profile, this.attempt))
-    )
+    return isWished || ((isLarge || this.turns.length > 0) && !isLeftToOthers && areNodesFinite(profile, this.attempt))
   }
 
   async step({ isOpen }: Known): Promise<void> {

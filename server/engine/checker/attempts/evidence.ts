@@ -28,8 +28,9 @@ export interface Evidence {
   levelEnds?: readonly number[]
   /** Has a search with more runs than the endless one met what may be a violation? */
   hasSuspects?: boolean
-  /** The properties that a search of message sets is still trying to decide. */
+  /** The properties that the searches for any number of messages are still trying to decide. */
   leftToSets?: readonly string[]
+  leftToLinks?: readonly string[]
   /** The properties that an even finer tick has decided, because of random delays. */
   drawnFiner?: readonly string[]
   /** The properties that a strategy has decided, whose attempt has looked beyond the bound itself. */

@@ -17,8 +17,6 @@ import { type Picker, Tape } from './tape.js'
 const interruption = new ProtocolError('The step makes a choice.')
 let interruptions = 0
 
-export const isInterruption = (error: unknown): boolean => error === interruption
-
 const interrupting: Chooser = {
   choose() {
     interruptions++

@@ -44,13 +44,11 @@ export class Links extends Strategy {
 
   /** They leave to plain message sets what those can decide. */
   appliesTo({ profile, awaits }: Status): boolean {
-    const { leftToSets = [] } = this.attempt.evidence
+    const { evidence } = this.attempt
     const mayHelp = doMessagesGrow(profile) || profile.discipline === 'fifo' || profile.seeksPaths
-    return (
-      mayHelp &&
-      needsAnyMessages(this.attempt, profile) &&
-      awaits(this.#scope.filter((name) => !leftToSets.includes(name)))
-    )
+    const names = mayHelp && needsAnyMessages(this.attempt, profile) ? this.#scope : []
+    evidence.leftToLinks = names.filter((name) => !evidence.leftToSets?.includes(name))
+    return awaits(evidence.leftToLinks)
   }
 
   async step({ isOpen, hasRun, profile }: Known): Promise<void> {

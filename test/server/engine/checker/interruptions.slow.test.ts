@@ -112,7 +112,8 @@ test('the machines do not repeat all of a long counterexample, and no progress r
     progress: (now) => seen.push(now),
   })
   assert.equal(report.properties.rises.trace?.steps.length, size)
-  assert.ok(workDone.xstateRuns - xstateRuns < size / 2, `${workDone.xstateRuns - xstateRuns}`)
+  // The search itself takes each step twice.
+  assert.ok(workDone.xstateRuns - xstateRuns - 2 * size < size / 2, `${workDone.xstateRuns - xstateRuns}`)
   assert.ok(seen.every(({ verdicts }) => !verdicts?.rises?.trace))
 })
 

@@ -18,7 +18,7 @@ import { drawProtocol } from './macroTables.js'
 
 /** A check in which macro steps begin at once, no partial order comes first, and no shortest runs replace theirs. */
 const checkEarly = (protocol: unknown, options: CheckOptions = {}): Promise<CheckReport> =>
-  checkAt({ many: 10, large: 10 }, protocol as Protocol, {
+  checkAt({ first: 10, many: 10, large: 10, portion: 100 }, protocol as Protocol, {
     threads: 1,
     reductions: { partialOrder: false },
     ...options,

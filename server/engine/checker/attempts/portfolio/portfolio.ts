@@ -12,8 +12,8 @@ import type { Attempt } from '../attempt.js'
 import { isUnknownIn, mergeVerdicts } from '../merge.js'
 import { type Pauses, pauseFactor } from '../turns.js'
 import { Endless, endedAfterViolation, mayProve } from './endless.js'
-import { isFound, isGrowing, nearsEnd, type Signs, signsOf } from './profile.js'
-import { type Entry, finishingFactor, isShort, nextTurn } from './schedule.js'
+import { isFound, type Signs, signsOf } from './profile.js'
+import { type Entry, finishingFactor, isFinishing, isShort, nextTurn } from './schedule.js'
 import { deciderAmong, isFinal, type Pause } from './settling.js'
 import type { Coverage, Row, Status, Strategy } from './strategy.js'
 
@@ -71,13 +71,13 @@ export class Portfolio implements Pauses {
   }
 
   #next(applicable: readonly Entry[]): Entry | undefined {
-    const { search, profile, attempt } = this.#pause
+    const { profile, attempt } = this.#pause
     const urgent = applicable.find(({ strategy }) => strategy.isUrgent)
     if (urgent) return urgent
     this.hasLeader = !doValuesRise(profile) && applicable.some((entry) => mayProve(entry) && !entry.row.checksVariants)
     if (attempt.turns) attempt.turns.mayFinish = profile.network !== 'piling' || applicable.some(mayProve)
-    const isFinishing = nearsEnd(search) && !isGrowing(profile, attempt.thresholds)
-    if (isFinishing && profile.work < finishingFactor * (this.#finishingSince ??= profile.work)) return undefined
+    if (isFinishing(profile, attempt) && profile.work < finishingFactor * (this.#finishingSince ??= profile.work))
+      return undefined
     return nextTurn(applicable, profile, attempt)
   }
 

@@ -35,6 +35,8 @@ export interface Signs {
   readonly growth: number
   /** Is the search shallow, with three times as many states as after half of its levels? */
   readonly keepsWidening: boolean
+  /** Has the search expanded three quarters of the states that it knows? */
+  readonly nearsEnd: boolean
   /** See `workOf`. A successor in the core counts for less. */
   readonly work: number
   /** Has the author bounded something, so that the local states are likely to be finite? */
@@ -77,6 +79,7 @@ export function signsOf(search: Search, attempt: Attempt, earlier: Signs | undef
     ...size,
     levels: levelEnds.length,
     keepsWidening: levelEnds.length <= maxShallowLevels && levelEnds.at(-1)! > 3 * levelEnds[levelEnds.length >> 1],
+    nearsEnd: 4 * search.schedule.queue < states,
     work: workOf(search.countsNow()) - (search.expander.startThreads ? (1 - coreWork) * search.generated : 0),
     isBounded: protocol.within !== undefined || Object.keys(protocol.timers ?? {}).length > 0,
     isDistributed: isDistributed(model),
@@ -136,9 +139,6 @@ export const isDistributed = (model: Model): boolean =>
 /** Has the search itself a run for the property? */
 export const isFound = ({ findings, violatedOnPaths }: Search, name: string): boolean =>
   violatedOnPaths.has(name) || findings.some(({ property }) => property === name)
-
-/** Has the search expanded three quarters of the states that it knows? */
-export const nearsEnd = ({ schedule, states }: Search): boolean => 4 * schedule.queue < states.size
 
 /** The states of message sets grow exponentially with the nodes of a role, while the tables of proofs do not. */
 export const hasManyNodes = ({ nodes }: Protocol): boolean => Object.values(nodes).some(({ count = 1 }) => count > 3)

@@ -24,6 +24,12 @@ export function isShort(profile: Profile, attempt: Attempt): boolean {
 /** A full search that seems about to finish goes on alone, until its work has grown by this factor. */
 export const finishingFactor = 4
 
+export const isFinishing = (profile: Profile, attempt: Attempt): boolean =>
+  profile.nearsEnd &&
+  !doMessagesGrow(profile) &&
+  !isGrowing(profile, attempt.thresholds) &&
+  !nearsLimit(profile, attempt)
+
 export interface Entry {
   readonly row: Row
   readonly strategy: Strategy

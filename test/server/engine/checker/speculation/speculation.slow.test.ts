@@ -43,7 +43,12 @@ async function checkTrapped(way: Trap['way'], build: (trap: Trap) => Protocol, o
 
 for (const way of ways) {
   test(`a check holds although a trial of macro steps ${way}`, async () => {
-    const report = await checkTrapped(way, (trap) => log(trap, 2), { reductions: 'auto' }, { some: 100 })
+    const report = await checkTrapped(
+      way,
+      (trap) => log(trap, 2),
+      { reductions: 'auto' },
+      { first: 100, some: 100, portion: 100 },
+    )
     assert.equal(report.verdict, 'holds')
   })
 
@@ -109,7 +114,12 @@ for (const way of ways) {
 }
 
 test('an `unknown` says that a trial of macro steps does not end', async () => {
-  const report = await checkTrapped('loops', log, { reductions: 'auto', states: 1000 }, { some: 100 })
+  const report = await checkTrapped(
+    'loops',
+    log,
+    { reductions: 'auto', states: 1000 },
+    { first: 100, some: 100, portion: 100 },
+  )
   assert.match(whyNo('macroSteps', report), endless)
 })
 

@@ -91,7 +91,7 @@ scaledTest('a hunt decides only what a run shows, and what it finds can be follo
 })
 
 test('a hunt without a violation is unknown, and says what it has covered', async () => {
-  const report = await check(twoPhaseCommit(4), { order: 'hunt', states: 1000 })
+  const report = await check(twoPhaseCommit(6), { order: 'hunt', states: 1000 })
   assert.equal(report.verdict, 'unknown')
   assert.equal(report.statistics.complete, false)
   const { hunt } = report.statistics
