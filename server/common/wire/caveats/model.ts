@@ -135,7 +135,10 @@ export const modelCaveats: Rows<ModelAssumption, ModelUntested> = {
   timing: {
     text: (timing) =>
       `${timing.partial ? 'asynchronous until the network stabilises, then' : 'synchronous:'} messages within ${timing.delta} ms${timing.drift ? '' : ', clocks exact'}${clocksText(timing)}${timing.partial && timing.skew !== undefined ? ' from the start' : ''} (in ticks of ${timing.tick} ms)`,
-    brief: (timing) => `${timing.partial ? 'eventually ' : ''}delays ≤ ${timing.delta} ms${clockBoundsText(timing)}`,
+    brief(timing) {
+      const delays = timing.delta === 0 ? 'no delay' : `delays ≤ ${timing.delta} ms`
+      return `${timing.partial ? 'eventually ' : ''}${delays}${clockBoundsText(timing)}`
+    },
     implies: ({ drift, skew }) => (drift > 0 && skew === 0 ? [{ kind: 'idleDrift' }] : []),
   },
   probedDate: {

@@ -56,14 +56,18 @@ export class EarlyVerdicts {
     readonly repeat: (attempt: Attempt) => Promise<CheckReport>,
   ) {}
 
-  /** Empty while the check is short and has no counterexample: its report will come soon enough. */
+  /** Empty while the check is short, unless a counterexample would have to wait for other properties. */
   get progress(): Pick<CheckProgress, 'verdicts' | 'suspicions'> {
     const suspicions = this.#suspicions.filter(({ property }) => !this.#verdicts[property!])
     const hasCounterexample = Object.values(this.#verdicts).some(
       ({ verdict, trace }) => verdict === 'violated' && trace,
     )
     const isDue =
-      this.#isLong || (hasCounterexample && this.#hasWorked && Number.isFinite(this.first.thresholds.earlySeconds))
+      this.#isLong ||
+      (hasCounterexample &&
+        this.#hasWorked &&
+        this.open.size > 0 &&
+        Number.isFinite(this.first.thresholds.earlySeconds))
     if (!isDue || Object.keys(this.#verdicts).length + suspicions.length === 0) return {}
     const isShort = ({ trace }: PropertyReport) => !trace || trace.steps.length <= maxEarlySteps
     return {

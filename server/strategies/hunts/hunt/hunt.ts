@@ -57,7 +57,7 @@ export class Hunt implements Schedule {
   #deepest = 0
   #hunter: Hunter
   /** Value of {@link #work} at which the current member's turn ends. The first is that of the random runs. */
-  #turnEnd = 24 * turn
+  #turnEnd = 48 * turn
   /** Number of situations and step effects known before the current turn; see {@link Discoveries}. */
   #known = 0
   readonly #news = new News()

@@ -39,7 +39,7 @@ export function runsWith(
 
 export class RandomRuns implements Member {
   readonly name = 'random runs'
-  readonly weight: number
+  readonly weight = 24
   /** Is it shrinking or confirming a run? */
   isConcluding: boolean
   readonly #runs: Runs
@@ -62,8 +62,6 @@ export class RandomRuns implements Member {
     firstRuns: readonly (Trace | Proposal)[],
   ) {
     const { model, limits } = hunt.expander.search
-    // Inside a bound, steps recur, and the members that remember them are as fast.
-    this.weight = model.protocol.within ? 8 : 24
     this.#runs = runsWith(model.protocol, seed, { ...limits, milestones }, model.starts.sampling)
     this.#first = [...firstRuns]
     this.isConcluding = firstRuns.length > 0

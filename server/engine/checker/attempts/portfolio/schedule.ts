@@ -7,8 +7,8 @@ import type { Row, Strategy } from './strategy.js'
 /** Portions of work that the full search does alone, so that a small model keeps its shortest counterexample. */
 const fullSearchHeadStart = [4, 1]
 
-/** The rank of a full search that nears its limit on states, at least. Otherwise a low limit would leave no turns. */
-const minRankNearLimit = 4
+/** Near its limit on states, the full search waits up to this rank for the strategies that may finish in its place. */
+const rankNearLimit = 24
 
 const nearsLimit = ({ states }: Profile, { options }: Attempt): boolean =>
   states > (options.states ?? Number.POSITIVE_INFINITY) / 8
@@ -47,7 +47,8 @@ export function nextTurn(entries: readonly Entry[], profile: Profile, attempt: A
   const column = Number(isGrowing(profile, attempt.thresholds))
   const rankOf = ({ row, strategy }: Entry): number =>
     Math.max(0, strategy.work / portion + 1 - (row.headStart?.[column] ?? 0)) / row.weights[column]
-  const next = minBy(entries, rankOf)
-  const fullRank = Math.max(profile.work / portion, nearsLimit(profile, attempt) ? minRankNearLimit : 0)
-  return next && rankOf(next) <= fullRank ? next : undefined
+  const isAhead = (entry: Entry): boolean =>
+    rankOf(entry) <=
+    Math.max(profile.work / portion, entry.strategy.proves && nearsLimit(profile, attempt) ? rankNearLimit : 0)
+  return minBy(entries.filter(isAhead), rankOf)
 }

@@ -77,9 +77,8 @@ function isLastWord({ trace }: PropertyReport, { search, profile, attempt: { thr
   // A loop in which counters rise, or that leaves dead letters, never closes in this search.
   const isLoop = trace.loop !== undefined || trace.trap
   if (trace.raised || trace.deadLetters || (isLoop && (doValuesRise(profile) || profile.hasDeadLetters))) return true
-  if (profile.work > shorterRunPortions * thresholds.portion) return true
   // A loop that chance has closed may be very long, although a short one lies within the first levels.
-  const levelsLeft =
-    trace.loop !== undefined && trace.steps.length > maxPlainLoop ? 1 : searchedSteps(trace) - profile.levels
-  return statesAfter(profile, Math.max(1, levelsLeft)) > thresholds.some
+  if (trace.loop !== undefined && trace.steps.length > maxPlainLoop) return profile.states > 2 * thresholds.many
+  if (profile.work > shorterRunPortions * thresholds.portion) return true
+  return statesAfter(profile, Math.max(1, searchedSteps(trace) - profile.levels)) > thresholds.some
 }
