@@ -28,7 +28,7 @@ export const noSleeps: SmallerModel = {
 /**
  * Those that keep most of the question come first. A bound on rising values alone is left to `strategies/ladder`.
  *
- * @param model the one in whose tables the survey has left its steps
+ * @param model the one in whose tables the growth probe has left its steps
  */
 export function changesFor(
   declared: Protocol,

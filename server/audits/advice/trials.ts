@@ -17,8 +17,8 @@ import { graceAfter, withoutCopies, workOf } from '../../engine/search/index.js'
 import { fewerNodesOf, withGrowth } from './nextSteps.js'
 import { changesFor, type SmallerModel } from './smallerModels.js'
 
-/** The survey or a trial may do as much work as the search has done, up to `max` portions, or a `share` if that is more. */
-const portions = { min: 1, minOfSurvey: 4, max: 32, share: 1 / 16 }
+/** The growth probe or a trial may do as much work as the search has done, up to `max` portions, or a `share` if that is more. */
+const portions = { min: 1, minOfProbe: 4, max: 32, share: 1 / 16 }
 /** A check tries them while it runs once it has done so many portions of work, or has used this much of `seconds`. */
 const triesAfter = { portions: 1000, seconds: 1, share: 0.2 }
 /** The trials of a running check get this share of `seconds`. */
@@ -44,7 +44,7 @@ export class SmallerModels extends Strategy {
   readonly #tried = new Map<string, Hint>()
   /** By property, the trial whose counterexample is a run of the declared protocol, too. */
   readonly #violations = new Map<string, CheckReport>()
-  #hasSurveyed = false
+  #hasProbed = false
 
   static override isRuledOut({ options, isSpeculative, declared, clock }: Attempt): boolean {
     const { from, order = 'breadth-first', untilViolation } = options
@@ -60,7 +60,7 @@ export class SmallerModels extends Strategy {
     const isDue = options.seconds
       ? clock.spentSeconds > Math.max(triesAfter.seconds, triesAfter.share * options.seconds)
       : totalWork > triesAfter.portions * thresholds.portion
-    return isDue && !mayGiveUp && !this.#hasSurveyed
+    return isDue && !mayGiveUp && !this.#hasProbed
   }
 
   async step({ isOpen, hintsOn }: Status): Promise<void> {
@@ -68,11 +68,11 @@ export class SmallerModels extends Strategy {
     begun.set(evidence, this)
     const maxWork = portions.max * thresholds.portion
     const deadline = options.seconds && Math.min(this.#deadline!, now() + 1000 * shareOfTrials * options.seconds)
-    await this.#survey(maxWork)
+    await this.#probe(maxWork)
     const open = declaredNames(protocol).filter(isOpen)
     const fewerNodes = fewerNodesOf(protocol, open)
     const untried = open.filter((name) => !hasTrial(hintsOn(name)))
-    await this.#tryAll(this.#surveyed, fewerNodes ? [fewerNodes] : [], untried, { maxWork, deadline })
+    await this.#tryAll(this.#probed, fewerNodes ? [fewerNodes] : [], untried, { maxWork, deadline })
   }
 
   override hintsOn(name: string): Hint[] {
@@ -94,10 +94,10 @@ export class SmallerModels extends Strategy {
     const isEndless = report.growing !== undefined || loops
     // After so few states, a higher limit is the thing to try.
     const isWorthIt = limit && (isEndless || (isLimitOfSize(limit) && report.statistics.distinct >= thresholds.first))
-    if (open.length === 0 || !(isWorthIt || this.#hasSurveyed)) return report
+    if (open.length === 0 || !(isWorthIt || this.#hasProbed)) return report
     const maxWork = this.#workAfter(report)
-    if (!this.#isOver(deadline)) await this.#survey(Math.max(maxWork, portions.minOfSurvey * thresholds.portion))
-    const growing = joined(report.growing, this.#surveyed)
+    if (!this.#isOver(deadline)) await this.#probe(Math.max(maxWork, portions.minOfProbe * thresholds.portion))
+    const growing = joined(report.growing, this.#probed)
     if (loops || growing.length > 0 || report.statistics.distinct > thresholds.few)
       await this.#tryAll(
         growing,
@@ -115,14 +115,14 @@ export class SmallerModels extends Strategy {
       : advised
   }
 
-  get #surveyed(): readonly Growing[] {
+  get #probed(): readonly Growing[] {
     const { rises, surveyor } = this.attempt.evidence.probe
     return [...rises.growing, ...(surveyor?.pile ? [surveyor.pile] : [])]
   }
 
-  async #survey(maxWork: number): Promise<void> {
-    if (this.#hasSurveyed) return
-    this.#hasSurveyed = true
+  async #probe(maxWork: number): Promise<void> {
+    if (this.#hasProbed) return
+    this.#hasProbed = true
     const { evidence, clock, thresholds } = this.attempt
     await evidence.probe.complete(clock, maxWork, thresholds.portion)
     await evidence.probe.run(clock, (surveyor) => surveyor.seekPile())
@@ -197,15 +197,15 @@ export class SmallerModels extends Strategy {
 const hasTrial = (hints: readonly Hint[] = []): boolean => hints.some(({ kind }) => kind === 'tried')
 
 /** What the search has found comes first, because it may have a proof and a place. */
-function joined(found: Growing | undefined, surveyed: readonly Growing[]): readonly Growing[] {
-  if (!found) return surveyed
-  const same = surveyed.find(({ of, unit }) => unit === found.unit && (of === found.of || unit === 'messages'))
+function joined(found: Growing | undefined, probed: readonly Growing[]): readonly Growing[] {
+  if (!found) return probed
+  const same = probed.find(({ of, unit }) => unit === found.unit && (of === found.of || unit === 'messages'))
   const { others, ...first } = found
   return [
     { ...same, ...first },
     ...joined(
       others?.[0],
-      surveyed.filter((each) => each !== same),
+      probed.filter((each) => each !== same),
     ),
   ]
 }

@@ -1,6 +1,6 @@
 /**
  * A search rests on assumptions, and begins again when one fails. Most restarts pass through the user's code, which is
- * why they are defined here. The rules in `checker/attempts/rules/beginAgain.ts` turn a reason into the next attempt.
+ * why they are defined here. `checker/attempts/restarts.ts` turns a reason into the next attempt.
  */
 import { ProtocolError } from '../../../protocols/model/index.js'
 

@@ -88,10 +88,9 @@ export class Searches {
 
   /** Searches until no premise fails. @param portfolio takes its turns while the search pauses */
   async run(attempt: Attempt, portfolio?: Portfolio): Promise<CheckReport> {
-    const { clock, earlier, isMain } = attempt
+    const { earlier, isMain } = attempt
     if (isMain) this.#progress.answer = portfolio ?? {}
-    let searched: Attempt = { ...attempt, options: { ...attempt.options, spentSeconds: clock.spentSeconds } }
-    for (let timeouts = 0; ; ) {
+    for (let searched = attempt, timeouts = 0; ; ) {
       const options = {
         ...searchOptionsOf(searched),
         ...(isMain && attempt.options.order === 'hunt' && { firstRuns: earlier?.suspects }),
@@ -125,7 +124,9 @@ export class Searches {
     if (options.cluster) pure(() => planOf(new Model(protocol), attempt.options))
     const cluster = options.cluster && (await this.helpers.cluster?.())
     if (hunters && options.order === 'hunt' && !options.takesTurns)
-      return hunters(options, (own) => this.#apart({ ...attempt, options: own }, warnings))
+      return hunters({ ...options, spentSeconds: clock.spentSeconds }, (own) =>
+        this.#apart({ ...attempt, options: own }, warnings),
+      )
     // The searches for bugs merge few states, so ignoring orders would cost more than it saves.
     const forgotten = options.takesTurns ? undefined : forgottenOf(protocol, premises.ignoredOrders)
     if (cluster)
