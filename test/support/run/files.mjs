@@ -51,7 +51,6 @@ export const ownProcess = [
   'server/engine/search/storage/compactSearch',
   'server/engine/search/storage/fingerprintSearch',
   'server/engine/semantics/actors/callNumbers',
-  'server/engine/semantics/choices/fastChoices',
   'server/features/assistants/mcp',
   'server/frontends/lsp/run',
   'server/frontends/terminal/cli',

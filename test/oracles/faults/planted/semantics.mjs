@@ -9,10 +9,10 @@ export const semantics = {
     trap: 'test/server/engine/semantics/traps/network.test.ts',
     test: 'equal messages both arrive',
   },
-  knownStepsStayWhole: {
+  syncsOfStepAreOne: {
     file: 'server/engine/semantics/machine/localStep.ts',
-    replace: 'this.#savePoints.length > 1',
-    by: 'false',
+    replace: 'savePoints: this.#savePoints,',
+    by: 'savePoints: this.#savePoints?.slice(-1),',
     trap: 'test/server/engine/semantics/traps/crashes.test.ts',
     test: 'a crash may come between two syncs of a step that has run before',
   },
