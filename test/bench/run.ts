@@ -12,6 +12,7 @@ const parts: Record<string, () => unknown> = {
   goals: () => import('./checks/goals.js'),
   designs: () => import('./checks/designs.js'),
   bugs: () => import('./checks/bugs.js'),
+  counterexamples: () => import('./checks/counterexamples.js'),
   studies: () => import('./checks/studies.js'),
   fixes: () => import('./checks/fixes.js'),
   retries: () => import('./checks/retries.js'),

@@ -35,6 +35,16 @@ test('random runs go alone for their head start, which is longer in a growing mo
   assert.equal(next(profileOf(5), { randomRuns: 20, ...others }), 'full')
 })
 
+test('near its limit on states, the full search waits for a prover, and the longer the higher that limit is', () => {
+  const nextWith = (states: number) => {
+    const row = strategies.find(({ name }) => name === 'links')!
+    const entry = { row, strategy: { work: 100 * portion, proves: true } } as Entry
+    return nextTurn([entry], profileOf(1, { states: states / 2 }), { ...attempt, options: { states } })?.row.name
+  }
+  assert.equal(nextWith(20_000), 'links')
+  assert.equal(nextWith(4000), undefined)
+})
+
 test('in the long run, each strategy has the share of its weight, and nobody starves', () => {
   for (const [column, values] of (['bounded', 'endless'] as const).entries()) {
     const work: Record<string, number> = Object.fromEntries(strategies.map(({ name }) => [name, 0]))

@@ -10,7 +10,7 @@ import { areSame } from '../../code/graph/contents.js'
 import { CodeGraph, graphOfCheck } from '../../code/graph/graph.js'
 import { makerOf } from '../../code/graph/makers.js'
 import { type Origin, writesIn } from '../../code/graph/summary.js'
-import { closureOf, scopeWith } from '../../code/inspector.js'
+import { closureOf, inOneSession, scopeWith } from '../../code/inspector.js'
 import { isModule, isObject, refusesWrite } from '../../code/objects.js'
 import { sinceIdle } from '../../code/perCheck.js'
 import { pathOfScript } from '../../code/scripts.js'
@@ -50,7 +50,9 @@ class TakenBack {
   enter(): void {
     this.isInside = true
     const stale = new Set<Reach>()
-    for (const { reach, isReplaced } of this.#functions.values()) if (isReplaced?.()) stale.add(reach)
+    inOneSession(() => {
+      for (const { reach, isReplaced } of this.#functions.values()) if (isReplaced?.()) stale.add(reach)
+    })
     for (const [cell, reach] of this.#cells) {
       const contents = cell.get()
       if (!areSame(contents, this.#real.get(cell)!)) stale.add(reach)

@@ -68,7 +68,8 @@ export function signsOf(search: Search, attempt: Attempt, earlier: Signs | undef
   evidence.borders.learn(model, [search.border.facts])
   const isCut = evidence.borders.read !== undefined
   const grows =
-    (earlier && earlier.network !== 'bounded') || (mayRead && pure(() => networkGrows(search, options.complete)))
+    (earlier !== undefined && earlier.network !== 'bounded') ||
+    (mayRead && pure(() => networkGrows(search, options.complete)))
   const mayEnd = model.mailboxes.discipline === 'set' || model.clock || protocol.capacity
   const size = { states, growth: growthOf(search) }
   return {
@@ -80,12 +81,18 @@ export function signsOf(search: Search, attempt: Attempt, earlier: Signs | undef
     levels: levelEnds.length,
     keepsWidening: levelEnds.length <= maxShallowLevels && levelEnds.at(-1)! > 3 * levelEnds[levelEnds.length >> 1],
     nearsEnd: 4 * search.schedule.queue < states,
-    work: workOf(search.countsNow()) - (search.expander.startThreads ? (1 - coreWork) * search.generated : 0),
+    work: workOfFullSearch(search, grows),
     isBounded: protocol.within !== undefined || Object.keys(protocol.timers ?? {}).length > 0,
     isDistributed: isDistributed(model),
     discipline: model.mailboxes.discipline,
     seeksPaths: new Liveness(search).isNeeded,
   }
+}
+
+/** Where messages pile up, each level has one more, and all of them cost time. That counts in a narrow, deep search. */
+function workOfFullSearch(search: Search, doPileUp: boolean): number {
+  const saved = search.expander.startThreads ? (1 - coreWork) * search.generated : 0
+  return workOf(search.countsNow()) - saved + (doPileUp ? search.levelEnds.length ** 2 / 4 : 0)
 }
 
 type Size = Pick<Signs, 'states' | 'growth'>

@@ -7,8 +7,11 @@ import type { Row, Strategy } from './strategy.js'
 /** Portions of work that the full search does alone, so that a small model keeps its shortest counterexample. */
 const fullSearchHeadStart = [4, 1]
 
-/** Near its limit on states, the full search waits up to this rank for the strategies that may finish in its place. */
-const rankNearLimit = 24
+/**
+ * Near its limit on states, the full search waits up to this rank for the strategies that may finish in its place. A low
+ * limit asks for a short check.
+ */
+const rankNearLimit = ({ options }: Attempt): number => Math.min(24, options.states! / 1000)
 
 const nearsLimit = ({ states }: Profile, { options }: Attempt): boolean =>
   states > (options.states ?? Number.POSITIVE_INFINITY) / 8
@@ -47,8 +50,8 @@ export function nextTurn(entries: readonly Entry[], profile: Profile, attempt: A
   const column = Number(isGrowing(profile, attempt.thresholds))
   const rankOf = ({ row, strategy }: Entry): number =>
     Math.max(0, strategy.work / portion + 1 - (row.headStart?.[column] ?? 0)) / row.weights[column]
+  const leastRank = nearsLimit(profile, attempt) ? rankNearLimit(attempt) : 0
   const isAhead = (entry: Entry): boolean =>
-    rankOf(entry) <=
-    Math.max(profile.work / portion, entry.strategy.proves && nearsLimit(profile, attempt) ? rankNearLimit : 0)
+    rankOf(entry) <= Math.max(profile.work / portion, entry.strategy.proves ? leastRank : 0)
   return minBy(entries.filter(isAhead), rankOf)
 }
