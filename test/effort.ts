@@ -3,12 +3,15 @@
  * not repeat the others.
  */
 import { test as nodeTest, type TestContext } from 'node:test'
-import { holdingPatches } from '../server/engine/confinement/patches.js'
+import { withLastingPatches } from '../server/engine/confinement/patches.js'
 
 type Body = (context: TestContext) => unknown
 
-/** Many tests call parts of the engines, which are slow unless the patches stay between steps, as they do in a check. */
-const run = (body: Body, context: TestContext) => holdingPatches(async () => body(context))
+/**
+ * Many tests call parts of the engines, which are slow unless the patches stay between steps, as they do in a check. A test
+ * is no check itself, because a check watches the outside data of every protocol that it has met.
+ */
+const run = (body: Body, context: TestContext) => withLastingPatches(async () => body(context))
 
 export const isLong = Boolean(process.env.PROTOCOL_NOTEBOOK_LONG)
 

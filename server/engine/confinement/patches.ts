@@ -142,14 +142,17 @@ export function enterPatches(): () => void {
 }
 
 /** Runs asynchronous work. Patches that it installs stay until it has ended, and so has all work that overlaps it. */
-export async function holdingPatches<T>(work: () => Promise<T>): Promise<T> {
+export async function withLastingPatches<T>(work: () => Promise<T>): Promise<T> {
   holds++
   try {
-    return await asOneCheck(work)
+    return await work()
   } finally {
     release()
   }
 }
+
+/** Like {@link withLastingPatches}, for work that counts as one check. */
+export const holdingPatches = <T>(work: () => Promise<T>): Promise<T> => withLastingPatches(() => asOneCheck(work))
 
 /** Installs the patches for good. For a process or a thread of our own. */
 export function keepPatches(): void {

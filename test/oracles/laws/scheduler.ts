@@ -15,7 +15,7 @@ import { withSlip } from './random/slips.js'
 import { assertNoNewTick, assertSameVerdicts, checked, type Law, limits, unlessRefused } from './support/law.js'
 import { aimedAt, watched } from './support/probes.js'
 
-/** With the smallest portion, each turn is as short as it can be. With the largest, a head start decides. */
+/** With the smallest portion, each turn is as short as it can be. With the largest, the provers go first. */
 const portions = [1, 30, 1000]
 
 function thresholdsOf(choice: number): Thresholds {
@@ -26,7 +26,8 @@ function thresholdsOf(choice: number): Thresholds {
   const portion = portions[(choice >> 4) % portions.length]
   // Without the strategies that mostly decide first, the others get further.
   const idle = (choice >> 7) % 3 === 0 ? ['macroSteps', 'deadMessages', ...randomSearches, 'mishaps'] : []
-  return { ...thresholds, first, few, some, many, large, renamings: 2, weighsSavings: false, idle, portion }
+  const sizes = { first, few, some, many, large, portion, waitsForProvers: portion === portions.at(-1) ? 1 : 0 }
+  return { ...thresholds, ...sizes, renamings: 2, weighsSavings: false, idle }
 }
 
 /** Half of the protocols allow every strategy. */

@@ -7,7 +7,7 @@ export const reductions = {
     replace: '(premise) => !this.#occurs.get(premise)',
     by: '(premise) => this.#occurs.get(premise) === false',
     trap: 'test/server/audits/vacuity/questions.test.ts',
-    test: 'a premise that a limit leaves open takes the tick',
+    test: 'a premise that a limit leaves open makes the verdict unknown',
   },
   reducedSearchAlwaysRests: {
     file: 'server/engine/search/liveness/blindSpots.ts',

@@ -161,7 +161,7 @@ test('each kind of search answers whether a premise occurs', async () => {
   const searches: CheckOptions[] = [{}, { reductions: { symmetry: true } }, { reductions: { partialOrder: true } }]
   for (const options of searches)
     assert.deepEqual(kindsIn(await check(quorums('unordered'), options as never)), expected)
-  const tiny = { first: 1, few: 1, some: 1, many: 1, portion: 1000, weighsSavings: false }
+  const tiny = { first: 1, few: 1, some: 1, many: 1, portion: 1000, waitsForProvers: 1, weighsSavings: false }
   const strategies = ['macroSteps', 'messageSets', 'variants']
   for (const name of strategies) {
     const idle = [...strategies.filter((other) => other !== name), 'deadMessages', 'symmetry', ...randomSearches]

@@ -39,7 +39,7 @@ const symmetry = { reductions: { symmetry: true } } as const
 const searches: CheckOptions[] = [{}, symmetry, { ...symmetry, order: 'depth-first' }]
 
 test('each kind of search tells whether runs come to rest', async () => {
-  const tiny = { first: 1, few: 1, some: 1, many: 1, portion: 1000, weighsSavings: false }
+  const tiny = { first: 1, few: 1, some: 1, many: 1, portion: 1000, waitsForProvers: 1, weighsSavings: false }
   const idle = ['messageSets', 'variants', 'deadMessages', 'symmetry', ...randomSearches]
   for (const [target, ...notes] of [['polling', 'restless'], ['finishing']]) {
     for (const options of [...searches, { reductions: { partialOrder: true } }])

@@ -40,7 +40,7 @@ function rotation(crash: object, more: object = {}, wraps = false): Protocol {
 }
 
 const checkSoon = (subject: Protocol, states = 3000) =>
-  checkAt({ first: 2, idle: [...randomSearches, 'mishaps'] }, subject, { threads: 1, states })
+  checkAt({ first: 2, waitsForProvers: 4, idle: [...randomSearches, 'mishaps'] }, subject, { threads: 1, states })
 
 test('a rotating leader survives a permanent crash, in as many states as with a round that wraps', async () => {
   const [rising, wrapping] = [await checkSoon(rotation({})), await checkSoon(rotation({}, {}, true))]

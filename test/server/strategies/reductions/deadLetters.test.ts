@@ -34,7 +34,7 @@ const asking = (crashes: number) =>
   })
 const small = { threads: 1, states: 20_000 }
 /** A run would find a trap's violation before the search without dead letters could miss it. */
-const withoutRuns = { first: 2, idle: [...randomSearches, 'mishaps'] }
+const withoutRuns = { first: 2, waitsForProvers: 4, idle: [...randomSearches, 'mishaps'] }
 
 test('a retry against crashed servers is a loop, although its messages pile up', async () => {
   const { verdict, trace } = (await check(asking(2), small)).properties.answered

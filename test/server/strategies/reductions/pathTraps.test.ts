@@ -24,11 +24,12 @@ import { compareDeadLetters, compareDrawnPaths, comparePaths } from './pathSearc
 
 /** Macro steps begin at once, after a single walk, and have the last word. */
 async function checkWithoutDead(protocol: Protocol, states = 1000): Promise<CheckReport> {
-  const idle = ['messageSets', 'symmetry', ...randomSearches, 'variants']
+  const idle = ['messageSets', 'links', 'symmetry', ...randomSearches, 'variants']
   const { patience } = scouting
   scouting.patience = 0
   try {
-    return await checkAt({ first: 0, many: 0, large: 0, weighsSavings: false, idle }, protocol, { threads: 1, states })
+    const sizes = { first: 0, some: 0, many: 0, large: 0, waitsForProvers: 4, weighsSavings: false, idle }
+    return await checkAt(sizes, protocol, { threads: 1, states })
   } finally {
     scouting.patience = patience
   }

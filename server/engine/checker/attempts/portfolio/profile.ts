@@ -70,18 +70,19 @@ export function signsOf(search: Search, attempt: Attempt, earlier: Signs | undef
   const grows =
     (earlier !== undefined && earlier.network !== 'bounded') ||
     (mayRead && pure(() => networkGrows(search, options.complete)))
+  const hasDeadLetters = earlier?.hasDeadLetters || (mayRead && !isCut && nodeWithDeadLetters(search) !== undefined)
   const mayEnd = model.mailboxes.discipline === 'set' || model.clock || protocol.capacity
   const size = { states, growth: growthOf(search) }
   return {
     network: !grows ? 'bounded' : isCut ? 'cut' : mayEnd ? 'growing' : 'piling',
-    hasDeadLetters: earlier?.hasDeadLetters || (mayRead && !isCut && nodeWithDeadLetters(search) !== undefined),
+    hasDeadLetters,
     hasFewConfigurations: grows && mayRead && pure(() => networksPerConfiguration(search)) >= manyNetworks.late,
     differsMostlyInMessages: mayRead && differsMostlyInMessages(search, attempt, size, earlier?.states ?? 0),
     ...size,
     levels: levelEnds.length,
     keepsWidening: levelEnds.length <= maxShallowLevels && levelEnds.at(-1)! > 3 * levelEnds[levelEnds.length >> 1],
     nearsEnd: 4 * search.schedule.queue < states,
-    work: workOfFullSearch(search, grows),
+    work: workOfFullSearch(search, grows || hasDeadLetters),
     isBounded: protocol.within !== undefined || Object.keys(protocol.timers ?? {}).length > 0,
     isDistributed: isDistributed(model),
     discipline: model.mailboxes.discipline,

@@ -21,7 +21,7 @@ export function isShort(profile: Profile, attempt: Attempt): boolean {
   const { thresholds } = attempt
   const portions = fullSearchHeadStart[Number(isGrowing(profile, thresholds))]
   const isFutile = nearsLimit(profile, attempt) || (doMessagesGrow(profile) && profile.states > thresholds.few)
-  return profile.work <= portions * thresholds.portion && !isFutile
+  return profile.work <= portions * thresholds.portion && !isFutile && thresholds.waitsForProvers === 0
 }
 
 /** A full search that seems about to finish goes on alone, until its work has grown by this factor. */
@@ -30,6 +30,7 @@ export const finishingFactor = 4
 export const isFinishing = (profile: Profile, attempt: Attempt): boolean =>
   profile.nearsEnd &&
   !doMessagesGrow(profile) &&
+  !profile.hasDeadLetters &&
   !isGrowing(profile, attempt.thresholds) &&
   !nearsLimit(profile, attempt)
 
@@ -46,11 +47,11 @@ export interface Entry {
  * @returns `undefined` if the full search goes on
  */
 export function nextTurn(entries: readonly Entry[], profile: Profile, attempt: Attempt): Entry | undefined {
-  const { portion } = attempt.thresholds
+  const { portion, waitsForProvers } = attempt.thresholds
   const column = Number(isGrowing(profile, attempt.thresholds))
   const rankOf = ({ row, strategy }: Entry): number =>
     Math.max(0, strategy.work / portion + 1 - (row.headStart?.[column] ?? 0)) / row.weights[column]
-  const leastRank = nearsLimit(profile, attempt) ? rankNearLimit(attempt) : 0
+  const leastRank = nearsLimit(profile, attempt) ? rankNearLimit(attempt) : waitsForProvers
   const isAhead = (entry: Entry): boolean =>
     rankOf(entry) <= Math.max(profile.work / portion, entry.strategy.proves ? leastRank : 0)
   return minBy(entries.filter(isAhead), rankOf)
