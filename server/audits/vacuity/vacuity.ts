@@ -4,7 +4,7 @@ import { getOrMake } from '../../common/wire/collections.js'
 import type { CheckReport } from '../../common/wire/report.js'
 import type { Untested } from '../../common/wire/untested.js'
 import { type Attempt, forReader, only, type SearchingAudit } from '../../engine/checker/attempts/attempt.js'
-import { checkVariant } from '../../engine/checker/attempts/extraSearches.js'
+import { checkVariant, huntVariant } from '../../engine/checker/attempts/extraSearches.js'
 import { hasProbedSteps } from '../../engine/checker/audit.js'
 import { propertyOf } from '../../engine/properties/index.js'
 import { type Search, unprepared } from '../../engine/search/index.js'
@@ -12,8 +12,11 @@ import { falsifiability } from './falsifiable.js'
 import { ingredientsOf } from './ingredients.js'
 import { changeFor, decisiveAmong, excusedRunIn, type Premise, premisesOf } from './premises.js'
 
-/** Limits of the hunts for a premise. The first is mostly enough. */
-const huntedStates = [2000, 50_000]
+/** Limits of the hunts for a premise. The first is mostly enough. A small model never gets to a limit on states. */
+const huntLimits = [
+  { states: 2000, portions: 50 },
+  { states: 50_000, portions: 150 },
+]
 
 export class Vacuity implements SearchingAudit {
   readonly #byProperty = new Map<string, Premise[]>()
@@ -70,10 +73,10 @@ export class Vacuity implements SearchingAudit {
   /** Only a search of real states notices a premise that is no goal, and message sets may have ended all of those early. */
   async #huntPremises(attempt: Attempt, report: CheckReport): Promise<void> {
     const isOpen = (name: string) => this.#of(name).some((premise) => !premise.goal && !this.#occurs.has(premise))
-    for (const states of huntedStates) {
+    for (const { states, portions } of huntLimits) {
       const names = holdingIn(report).filter((name) => report.properties[name].anyMessages && isOpen(name))
       if (names.length === 0) return
-      await checkVariant(attempt, only(unprepared(attempt.protocol), names), states, { order: 'hunt', threads: 1 })
+      await huntVariant(attempt, only(unprepared(attempt.protocol), names), states, portions)
     }
   }
 

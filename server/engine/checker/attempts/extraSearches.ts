@@ -2,6 +2,10 @@ import { type Protocol, ProtocolError } from '../../../../protocols/model/index.
 import type { CheckReport } from '../../../common/wire/report.js'
 import { prepared, type SearchOptions } from '../../search/index.js'
 import { type Attempt, catchProtocolError, derive, ofProtocol, unlessTimedOut } from './attempt.js'
+import { isHarmless } from './harmless.js'
+import { Turns } from './turns.js'
+
+const ofVariant = { only: undefined, reductions: undefined, storage: 'exact' } as const
 
 /** An attempt for a whole check of another protocol, without which the check can do. */
 export const variantOf = (attempt: Attempt, protocol: Protocol, changes: Partial<Attempt>): Attempt =>
@@ -25,10 +29,24 @@ export async function checkVariant(
   attempt: Attempt,
   variant: Protocol,
   states: number,
-  more: Pick<SearchOptions, 'reductions' | 'order' | 'threads'> = {},
+  more: Pick<SearchOptions, 'reductions'> = {},
 ): Promise<CheckReport | undefined> {
-  const options = { states, only: undefined, reductions: undefined, storage: 'exact', ...more } as const
+  const options = { ...ofVariant, states, ...more }
   const own = variantOf(attempt, prepared(variant, attempt.declared, []), { options })
   const found = await catchProtocolError(unlessTimedOut(attempt.checker.check(own)))
   return found instanceof ProtocolError ? undefined : found
+}
+
+/** Like {@link checkVariant}, for a hunt that only the audits look at. @param portions its limit on work */
+export async function huntVariant(
+  attempt: Attempt,
+  variant: Protocol,
+  states: number,
+  portions: number,
+): Promise<void> {
+  const options = { ...ofVariant, states, order: 'hunt', takesTurns: true, threads: 1 } as const
+  const own = variantOf(attempt, prepared(variant, attempt.declared, []), { options })
+  const turns = new Turns(own, isHarmless, attempt.checker.check)
+  while (!turns.hasEnded && turns.work < portions * attempt.thresholds.portion) await turns.give()
+  await turns.stop()
 }
