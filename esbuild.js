@@ -48,8 +48,9 @@ const dist = join(library ? root : editor, 'dist')
 const declarations = join(root, library ? 'out/api' : 'out/editor-api')
 const isForEditor = (file) => !['api.cjs', 'run-cli.cjs'].includes(basename(file))
 
-/** Node evaluates these; `import.meta` has no meaning in CommonJS until we give it one. */
-const node = { platform: 'node', target: 'node20' }
+/** VS Code runs the bundles with its own Node.js, which is 22 in the oldest version that we support. */
+const node = { platform: 'node', target: 'node22' }
+/** `import.meta` has no meaning in CommonJS until we give it one. */
 const cjs = {
   ...node,
   format: 'cjs',
@@ -60,7 +61,7 @@ const cjs = {
   },
 }
 const esm = { ...node, format: 'esm' }
-const browser = { platform: 'browser', format: 'esm', target: 'es2022', jsx: 'automatic', jsxImportSource: 'preact' }
+const browser = { platform: 'browser', format: 'esm', target: 'es2024', jsx: 'automatic', jsxImportSource: 'preact' }
 
 /**
  * A kernel's flags have sized its heap by the time that it runs. With the defaults back, V8 accepts the compiled code of
@@ -114,8 +115,8 @@ const bundles = [
 ].filter(({ file }) => library || isForEditor(file))
 
 /**
- * Node.js 20 refuses `import()` in code that starts from V8's code cache. So the import of a fixed name becomes
- * `require`, and that of a computed name fails the build: use server/runtime/execution/bundles.ts.
+ * A bundle that starts from V8's code cache does not know its folder. So the import of a fixed name becomes `require`,
+ * and that of a computed name fails the build: use server/runtime/execution/bundles.ts.
  */
 const withoutDynamicImports = {
   supported: { 'dynamic-import': false },

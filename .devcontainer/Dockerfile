@@ -1,4 +1,4 @@
-FROM node:24-bookworm
+FROM node:26-bookworm
 
 # For `npm test`, which would otherwise unpack it into each clone.
 RUN apt-get update \

@@ -2,7 +2,7 @@
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import spawn from 'cross-spawn'
+import { spawn, spawnSync } from 'cross-spawn'
 import { findOnPath } from './locations.mjs'
 
 const macApp = 'Applications/Visual Studio Code.app/Contents/Resources/app/bin/code'
@@ -33,7 +33,7 @@ export const uriSchemeOf = (command) =>
  * @returns did the command succeed?
  */
 export function runDesktopCode(command, args) {
-  return spawn.sync(command, args, { stdio: 'inherit' }).status === 0
+  return spawnSync(command, args, { stdio: 'inherit' }).status === 0
 }
 
 /** Opens an address in the user's browser if there is a desktop. */

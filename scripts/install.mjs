@@ -2,7 +2,7 @@
 import crypto from 'node:crypto'
 import fs from 'node:fs'
 import path from 'node:path'
-import spawn from 'cross-spawn'
+import { spawnSync } from 'cross-spawn'
 import { findOnPath, repository } from './locations.mjs'
 
 const lockPollMs = 200
@@ -88,7 +88,7 @@ export function reserveCertificates() {
 
 /** Runs a command, and throws if it fails. */
 export function run(command, args, cwd, env = {}) {
-  const { status, error } = spawn.sync(command, args, {
+  const { status, error } = spawnSync(command, args, {
     cwd,
     env: { NODE_EXTRA_CA_CERTS: process.env.PROTOCOL_NOTEBOOK_CA_CERTS, ...process.env, ...env },
     stdio: ['ignore', 'inherit', 'inherit'],

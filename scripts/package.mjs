@@ -10,7 +10,7 @@ import { createRequire } from 'node:module'
 import path from 'node:path'
 import { pipeline } from 'node:stream/promises'
 import { parseArgs } from 'node:util'
-import spawn from 'cross-spawn'
+import { spawn, spawnSync } from 'cross-spawn'
 import { globSync } from 'glob'
 import { repository, scratchFolder } from './locations.mjs'
 import { withoutAddresses } from './marketplacePage.mjs'
@@ -68,7 +68,7 @@ if (hasOthers || fs.statSync(out, { throwIfNoEntry: false })?.isDirectory()) {
   const unlinked = ['--no-gitHubIssueLinking', '--no-gitLabIssueLinking']
   const result = ['--out', path.resolve(out), ...(target ? ['--target', target] : [])]
   const args = ['package', ...defaults, ...unlinked, ...given, ...result]
-  process.exit(spawn.sync(toolFile('packaging', '.bin/vsce'), args, { cwd: copy, stdio: 'inherit' }).status ?? 1)
+  process.exit(spawnSync(toolFile('packaging', '.bin/vsce'), args, { cwd: copy, stdio: 'inherit' }).status ?? 1)
 }
 
 // vsce validates the files, and writes the manifests. Its own search and zip would take as long as the bundles.

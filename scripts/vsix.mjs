@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import fs from 'node:fs'
 import path from 'node:path'
-import spawn from 'cross-spawn'
+import { spawn } from 'cross-spawn'
 import { repository } from './locations.mjs'
 import { ownPlatform } from './nativeCompiler.mjs'
 

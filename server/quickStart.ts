@@ -11,7 +11,7 @@ import { basename, dirname, join } from 'node:path'
 import { cachedDataVersionTag, setFlagsFromString } from 'node:v8'
 import { constants, Script } from 'node:vm'
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads'
-import zlib from 'node:zlib'
+import { crc32 } from 'node:zlib'
 import { once } from 'es-toolkit'
 import { bundleDigest } from './common/threads/bundleDigest.js'
 import { editorFlag, editorFlagReset } from './common/threads/editorFlag.js'
@@ -81,11 +81,7 @@ function readCache(file: string): Buffer | undefined {
   return bytes.subarray(-4).equals(checksumOf(code)) ? code : undefined
 }
 
-/** Four bytes. `crc32` is faster, but needs Node.js 20.15. */
-const checksumOf = (code: Buffer): Uint8Array =>
-  typeof zlib.crc32 === 'function'
-    ? new Uint8Array(Uint32Array.of(zlib.crc32(code)).buffer)
-    : createHash('sha1').update(code).digest().subarray(0, 4)
+const checksumOf = (code: Buffer): Uint8Array => new Uint8Array(Uint32Array.of(crc32(code)).buffer)
 
 /** Also deletes old caches, which earlier versions leave behind. One that is still in use is simply written again. */
 function writeCache(file: string, script: Script): void {
@@ -96,7 +92,7 @@ function writeCache(file: string, script: Script): void {
     if (Date.now() - statSync(other).mtimeMs > maxAgeMs) rmSync(other, { force: true })
 }
 
-/** Suppresses Node 20's warning that `import()` in a `vm.Script` is experimental. Users can do nothing about it. */
+/** Suppresses Node's warning that `import()` in a `vm.Script` is experimental. Users can do nothing about it. */
 function allowImports(): void {
   const emit = process.emitWarning as (...warning: unknown[]) => void
   process.emitWarning = (...warning: unknown[]) => {

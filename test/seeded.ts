@@ -1,7 +1,7 @@
 /** Seeds of random trials, and the counts that show what a trial has compared. */
 import assert from 'node:assert/strict'
 import { inspect } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 const { PROTOCOL_NOTEBOOK_SEED } = process.env
 const drawnSeed = PROTOCOL_NOTEBOOK_SEED ? Number(PROTOCOL_NOTEBOOK_SEED) : undefined
@@ -49,24 +49,23 @@ export class Counts {
   }
 
   /** Like `fc.assert`, but runs the property until there are enough cases. */
-  draw<T>(property: fc.IAsyncProperty<T>, parameters: Seeded<T>): Promise<void>
-  draw<T>(property: fc.IProperty<T>, parameters: Seeded<T>): void
-  draw<T>(property: fc.IRawProperty<T>, { seed, ...parameters }: Seeded<T>): Promise<void> | void {
+  draw<T>(property: fc.Property<T>, { plugins = [], ...parameters }: Seeded<T>): Promise<void> {
     let isOver = false
     const interruption = new fc.PreconditionFailure(true)
-    const untilEnough: fc.IRawProperty<T> = {
-      isAsync: () => property.isAsync(),
+    const untilEnough: fc.Plugin<T> = () => ({
       // Only a new case can end the trial, so that a failure is shrunk to the end.
-      generate: (random, index) => {
+      decorateGenerate: (generate) => (random, index) => {
         isOver = !this.#needsDraw()
-        return property.generate(random, index)
+        return generate(random, index)
       },
-      run: (value) => (isOver ? interruption : property.run(value)),
-      shrink: (value) => property.shrink(value),
-      runBeforeEach: () => property.runBeforeEach(),
-      runAfterEach: () => property.runAfterEach(),
-    }
-    return fc.assert(untilEnough, { ...parameters, seed, numRuns: Number.POSITIVE_INFINITY })
+      decorateRun: (run) => (value, context) => (isOver ? interruption : run(value, context)),
+    })
+    return fc.assert<T>(property, {
+      ...parameters,
+      numRuns: Number.POSITIVE_INFINITY,
+      noDefaultPlugins: true,
+      plugins: [...plugins, untilEnough, fc.defaultReporter({ includeErrorInReport: true })],
+    })
   }
 
   assertEnough(): void {

@@ -37,7 +37,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
           cache: npm
       - if: matrix.needsWine
         run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends wine wine64

@@ -13,7 +13,6 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { groupBy } from '../../server/common/wire/collections.js'
 import { countsChanged, languageId, notebookType, transitionCounts } from '../../server/common/wire/editor/messages.js'
 import type { CountPlace } from '../../server/common/wire/editor/places.js'
 import type { Server } from '../client.js'
@@ -85,7 +84,7 @@ export class CountMarks implements Disposable {
   #marksIn({ document }: TextEditor, all: readonly CountPlace[]): DecorationOptions[] {
     const uri = this.server.uriOf(document.uri)
     const shown = all.filter((count) => count.uri === uri && count.range.start.line < document.lineCount)
-    const lines = groupBy(shown, ({ range }) => range.start.line)
+    const lines = Map.groupBy(shown, ({ range }) => range.start.line)
     return [...lines].map(([line, counts]) => markAt(document, line, counts))
   }
 }

@@ -59,7 +59,7 @@ class Pairs {
 
   /** Repeatedly pairs unmatched cells that are each other's best match, until no pair is left. */
   join(score: (at: number, from: number) => number): void {
-    for (let size = -1; size < this.partners.size; ) {
+    for (let size = -1; size < this.partners.size;) {
       size = this.partners.size
       for (const at of this.#now) {
         const from = best(this.#before, (each) => score(at, each))

@@ -50,7 +50,7 @@ function decodeMixed(bytes: Uint8Array): string {
   const flush = (end: number) => {
     if (end > valid) parts.push(utf8.decode(bytes.subarray(valid, end)))
   }
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const length = characterLength(bytes, at)
     if (length === 0) {
       flush(at)

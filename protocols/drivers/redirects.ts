@@ -1,6 +1,5 @@
 /** Makes the loaders of Node.js give other exports for some packages, also to the packages that import them. */
 import Module from 'node:module'
-import { MessageChannel, type MessagePort } from 'node:worker_threads'
 import { isInRun } from './driver.js'
 import { adaptKnex } from './knex.js'
 import { adaptPrisma, startingCompilers } from './prisma.js'
@@ -60,46 +59,24 @@ function sourceOf(specifier: string): string {
   ].join('\n')
 }
 
-interface Resolved {
-  readonly url: string
-}
-
-// The text of these two functions also runs in the thread of the hooks, so they use nothing from outside.
-
-/** A test runner such as Vitest imports a package by the URL of its file. */
-const sourceFor = (sources: Sources, specifier: string, { parentURL }: Context): string | undefined =>
-  parentURL?.startsWith('data:') ? undefined : sources.get(specifier.replace(/^(file:|\/).*\/node_modules\//, ''))
-
-const moduleAt = (source: string, real?: Resolved): object => ({
-  url: `data:text/javascript,${encodeURIComponent(real ? source.replaceAll('REAL', () => JSON.stringify(real.url)) : source)}`,
-  shortCircuit: true,
-})
-
-interface Context {
-  readonly conditions: Iterable<string>
-  readonly parentURL?: string
-}
-
-/** The parts of `node:module` that the types of Node.js 20 lack. */
+/** The private part of `node:module`. */
 interface Loaders {
   _load(specifier: string, parent?: Module, ...rest: unknown[]): unknown
-  registerHooks?(hooks: {
-    resolve(specifier: string, context: Context, next: (specifier: string, context: Context) => Resolved): object
-  }): void
 }
 
 /** @returns a function that tells the loader of ES modules what to redirect from now on */
 function install(): (sources: Sources) => void {
   Reflect.set(globalThis, Symbol.for(registry), { standIns, adaptPrisma: withPg })
-  const loaders = Module as unknown as Loaders
-  redirectRequire(loaders)
-  if (!loaders.registerHooks) return installInThread()
+  redirectRequire(Module as unknown as Loaders)
   let current: Sources = new Map()
-  loaders.registerHooks({
+  Module.registerHooks({
     resolve(specifier, context, next) {
-      const source = [...context.conditions].includes('import') && sourceFor(current, specifier, context)
+      const isImport = [...context.conditions].includes('import') && !context.parentURL?.startsWith('data:')
+      // A test runner such as Vitest imports a package by the URL of its file.
+      const source = isImport && current.get(specifier.replace(/^(file:|\/).*\/node_modules\//, ''))
       if (!source) return next(specifier, context)
-      return moduleAt(source, source.includes(' REAL') ? next(specifier, context) : undefined)
+      const code = source.replaceAll(' REAL', () => ` ${JSON.stringify(next(specifier, context).url)}`)
+      return { url: `data:text/javascript,${encodeURIComponent(code)}`, shortCircuit: true }
     },
   })
   return (sources) => void (current = sources)
@@ -121,21 +98,4 @@ function redirectRequire(loaders: Loaders): void {
     const isPrisma = prismaRuntimes.includes(specifier) && isRedirected('pg')
     return isPrisma ? { ...real, getPrismaClient: withPg(real.getPrismaClient) } : real
   }
-}
-
-/** Before Node.js 22.15, hooks run in a thread of their own. */
-function installInThread(): (sources: Sources) => void {
-  const hooks = `import { receiveMessageOnPort } from 'node:worker_threads'
-    let port, current = new Map()
-    export const initialize = (given) => void (port = given)
-    export async function resolve(specifier, context, next) {
-      for (let news; (news = receiveMessageOnPort(port)); ) current = news.message
-      const source = (${sourceFor})(current, specifier, context)
-      if (!source) return next(specifier, context)
-      return (${moduleAt})(source, source.includes(' REAL') ? await next(specifier, context) : undefined)
-    }`
-  const { port1, port2 } = new MessageChannel()
-  const url = `data:text/javascript,${encodeURIComponent(hooks)}`
-  Module.register<MessagePort>(url, { data: port2, transferList: [port2] })
-  return (sources) => port1.postMessage(sources)
 }

@@ -30,8 +30,7 @@ export const register = <Value>(
  * returns whether it did.
  */
 export type CompareAndSetOperation<Value> =
-  | RegisterOperation<Value>
-  | { readonly type: 'compareAndSet'; readonly expected: Value; readonly value: Value }
+  RegisterOperation<Value> | { readonly type: 'compareAndSet'; readonly expected: Value; readonly value: Value }
 
 /** Sequential specification of a compare-and-set register. Values are compared structurally. */
 export function compareAndSet<Value>(
@@ -87,8 +86,7 @@ export const queue = <Value = unknown>(
  * on.
  */
 export type AppendOnlyLogOperation<Entry> =
-  | { readonly type: 'append'; readonly entry: Entry }
-  | { readonly type: 'read'; readonly from: number }
+  { readonly type: 'append'; readonly entry: Entry } | { readonly type: 'read'; readonly from: number }
 
 /** Sequential specification of an append-only log that starts with the entries of `initial`. Default: empty. */
 export const appendOnlyLog = <Entry = unknown>(

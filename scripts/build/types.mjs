@@ -25,14 +25,7 @@ export async function writeEntryTypes(file, types, declarations, isForNpm) {
 }
 
 /** Packages whose declarations every notebook has. */
-export const typedPackages = [
-  'xstate',
-  '@types/node',
-  '@types-22/node',
-  '@types-24/node',
-  '@types-26/node',
-  'undici-types',
-]
+export const typedPackages = ['xstate', '@types/node', '@types-24/node', '@types-26/node', 'undici-types']
 
 /** Writes the declarations of the libraries for the language service, in the folders of server/runtime/language/types/typesLayout.ts. */
 export function copyTypes(declarations, dist) {

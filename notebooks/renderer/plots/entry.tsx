@@ -10,10 +10,7 @@ import { plotStyle } from './plotStyle.js'
 import { ReportPlots } from './ReportPlots.js'
 
 export type Plotted =
-  | PlotGroup
-  | SimulationReport
-  | SweepReport
-  | { readonly type: 'coverage'; readonly report: SimulationReport }
+  PlotGroup | SimulationReport | SweepReport | { readonly type: 'coverage'; readonly report: SimulationReport }
 
 export const drawing = drawingOf(plotStyle, (value: Plotted) => {
   if (value.type === 'coverage') return <CoverageView report={value.report} />

@@ -13,9 +13,7 @@ import { sceneStyle } from './sceneStyle.js'
 import { recordingOf } from './sources.js'
 
 type Played =
-  | Playback
-  | LiveOutput
-  | { readonly type: 'replay'; readonly report: SimulationReport; readonly cues: readonly Cue[] }
+  Playback | LiveOutput | { readonly type: 'replay'; readonly report: SimulationReport; readonly cues: readonly Cue[] }
 
 export const drawing = drawingOf(stageStyle + sceneStyle, (value: Played) => {
   if (value.type === 'live') return <Live cell={value.cell} first={value.progress} />

@@ -126,7 +126,7 @@ export class Playhead {
       this.frame = { ...this.frame, since: this.frame.acted }
       return this.seek(this.frame.acted)
     }
-    for (let last: Frame | undefined; this.frame !== last && this.frame.acted === acted && this.frame.next; ) {
+    for (let last: Frame | undefined; this.frame !== last && this.frame.acted === acted && this.frame.next;) {
       last = this.frame
       await this.seek(this.frame.next, true)
     }

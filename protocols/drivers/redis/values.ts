@@ -5,11 +5,7 @@ import { asyncRuntime } from '../../model/roles/asyncRuntime.js'
 
 /** The value of a key in {@link redis}: a string, a hash, a list, a set, or a sorted set with its scores. */
 export type RedisValue =
-  | string
-  | Readonly<Record<string, string>>
-  | readonly string[]
-  | ReadonlySet<string>
-  | ReadonlyMap<string, number>
+  string | Readonly<Record<string, string>> | readonly string[] | ReadonlySet<string> | ReadonlyMap<string, number>
 
 /** A reply in RESP2. An integer is a `bigint` only if a number cannot hold it. */
 export type Reply = string | number | bigint | null | { readonly ok: string } | { readonly error: string } | Reply[]

@@ -29,8 +29,7 @@ export interface KitAction<C extends MachineContext, X extends EventObject, P ex
 
 /** A value, or a function that computes it from the action's arguments. */
 export type Expression<C extends MachineContext, X extends EventObject, E extends EventObject, R, P = unknown> =
-  | R
-  | ((args: ActionArgs<C, X, E>, params: P) => R)
+  R | ((args: ActionArgs<C, X, E>, params: P) => R)
 
 /** Arguments of an action without XState's generic types, which only type inference needs. */
 export type Args = ActionArgs<MachineContext, EventObject, EventObject>

@@ -246,8 +246,7 @@ function enqueuedReply(
 
 /** A message to several nodes, or a function that makes the message for each receiver `to`. */
 type MessageFor<C extends MachineContext, X extends EventObject, E extends EventObject> =
-  | Sent
-  | ((args: ActionArgs<C, X, E> & { readonly to: NodeId }) => Sent)
+  Sent | ((args: ActionArgs<C, X, E> & { readonly to: NodeId }) => Sent)
 
 /** An untyped context may have any key. Its `peers` are names of nodes. */
 type WithPeers<C extends MachineContext> = string extends keyof C ? C & { peers: readonly NodeId[] } : C

@@ -128,8 +128,7 @@ export interface ClosedWorkload<Target extends string = string, E = EventObject>
 
 /** Requests from outside. See {@link workload}. */
 export type Workload<Target extends string = string, S = never, E = EventObject> =
-  | OpenWorkload<Target, S, E>
-  | ClosedWorkload<Target, E>
+  OpenWorkload<Target, S, E> | ClosedWorkload<Target, E>
 
 /** Constructors of open-loop and closed-loop workloads. */
 export const workload = {

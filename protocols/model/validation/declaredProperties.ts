@@ -70,7 +70,7 @@ function operatorBetweenProperties(source: string, properties: object): string |
 /** The position of the parenthesis that the one at `closing` closes. */
 function openingOf(source: string, closing: number): number {
   let at = closing
-  for (let depth = 1; depth > 0 && at > 0; ) {
+  for (let depth = 1; depth > 0 && at > 0;) {
     at--
     if (source[at] === ')') depth++
     if (source[at] === '(') depth--

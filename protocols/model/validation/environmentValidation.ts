@@ -34,15 +34,7 @@ export type Declared = Definition<Machines, string>
 const maxInputs = 5000
 
 type Environment =
-  | 'network'
-  | 'timing'
-  | 'faults'
-  | 'membership'
-  | 'capacity'
-  | 'inputs'
-  | 'timers'
-  | 'fairness'
-  | 'delays'
+  'network' | 'timing' | 'faults' | 'membership' | 'capacity' | 'inputs' | 'timers' | 'fairness' | 'delays'
 
 /**
  * Returns the validators for a declaration's environment. They run after the nodes have been validated, because they

@@ -1,7 +1,6 @@
 /** Advice on a slow or unfinished check: what to try, and what has ruled out each stronger search. */
 
 import { quoted } from '../../common/wire/assumptions.js'
-import { groupBy } from '../../common/wire/collections.js'
 import type { Hint } from '../../common/wire/hints.js'
 import { type Obstacle, searchNames } from '../../common/wire/obstacles.js'
 import type { CheckReport } from '../../common/wire/report.js'
@@ -67,7 +66,7 @@ function hintText(hint: Hint): string | undefined {
 
 /** One sentence for each reason: "No proof or message sets: the timing is not asynchronous." */
 function obstacleTexts(obstacles: readonly Obstacle[]): string[] {
-  const alike = groupBy(obstacles, ({ reason, properties }) => JSON.stringify([reason, properties]))
+  const alike = Map.groupBy(obstacles, ({ reason, properties }) => JSON.stringify([reason, properties]))
   return [...alike.values()].map((all) => {
     const [{ reason, properties }] = all
     const searches = all.map(({ search }) => searchNames[search])

@@ -3,7 +3,6 @@ import type { AnyStateMachine } from 'xstate'
 import type { ActorOptions } from '../../../protocols/model/index.js'
 import { withDescendants } from '../../../protocols/model/validation/machineNames.js'
 import { nearest } from '../../../protocols/model/validation/nearest.js'
-import { groupBy } from '../../common/wire/collections.js'
 import { listed } from '../../common/wire/text/amounts.js'
 import { keyText } from '../../common/wire/text/source.js'
 import { knownActors } from '../../engine/checker/actors/knownActors.js'
@@ -19,7 +18,7 @@ export function actorWarnings(
 ): string[] {
   return knownActors(protocol, nodes).flatMap(({ role, logics }) => {
     const { machine, actors = {} } = protocol.nodes[role]
-    const byName = groupBy(logics, ({ name }) => name)
+    const byName = Map.groupBy(logics, ({ name }) => name)
     return [
       ...unusedEntries(actors, logics).map((name) => unusedText(role, name, [...byName.keys()])),
       ...[...byName].flatMap(([name, named]) => unfitText(role, name, named)),

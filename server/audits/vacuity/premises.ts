@@ -2,7 +2,6 @@
 import type { AnyStateMachine } from 'xstate'
 import { instancesOf } from '../../../protocols/model/forEach.js'
 import type { Property, SequentialSpec } from '../../../protocols/model/index.js'
-import { groupBy } from '../../common/wire/collections.js'
 import { unlessThrown } from '../../common/wire/errors.js'
 import { valueText } from '../../common/wire/text/values.js'
 import type { Untested } from '../../common/wire/untested.js'
@@ -174,7 +173,7 @@ function conditionsOf(property: KnownProperty): NamedCondition[] {
   if (baseline) return [baseline.premise]
   // A condition puts a `forEach` to the test if it is true for some instance.
   if (property.instances)
-    return [...groupBy(instancesOf(property).flatMap(conditionsOf), ({ text }) => text)].map(([text, all]) => ({
+    return [...Map.groupBy(instancesOf(property).flatMap(conditionsOf), ({ text }) => text)].map(([text, all]) => ({
       text,
       conjunct: all[0].conjunct,
       condition: (state) => all.some(({ condition }) => condition(state)),

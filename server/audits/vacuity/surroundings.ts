@@ -4,7 +4,6 @@ import type { Protocol } from '../../../protocols/model/index.js'
 import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
 import type { Assumption, ImpossibleFault } from '../../common/wire/assumptions.js'
 import { rowOf } from '../../common/wire/caveats.js'
-import { groupBy } from '../../common/wire/collections.js'
 import type { Untested } from '../../common/wire/untested.js'
 import { knownActors } from '../../engine/checker/actors/knownActors.js'
 import { kindOf } from '../../engine/code/nodeKind.js'
@@ -63,7 +62,7 @@ function partialIsolation({ protocol, nodes, partitions }: Model): Untested[] {
 
 /** The inputs that no transition ever takes. One payload that passes, at one node, is enough. */
 function idleInputs({ model: { inputs, nodes, coverage }, reductions }: Search): Untested[] {
-  return [...groupBy([...inputs.entries()], ([, { role, event }]) => `${role} ${event.type}`).values()].flatMap(
+  return [...Map.groupBy([...inputs.entries()], ([, { role, event }]) => `${role} ${event.type}`).values()].flatMap(
     (same) => {
       const [[, { role, event }]] = same
       const { machine } = nodes.find((node) => node.role === role)!.stepper

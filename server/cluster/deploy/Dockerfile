@@ -1,5 +1,5 @@
 # A worker. `npm pack . ./server/cluster --pack-destination server/cluster/deploy` in the clone makes its two packages.
-FROM node:22-slim
+FROM node:26-slim
 WORKDIR /worker
 COPY protocol-notebook-*.tgz ./
 RUN npm install --omit=dev ./protocol-notebook-*.tgz && rm ./*.tgz

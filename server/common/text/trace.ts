@@ -1,6 +1,5 @@
 /** A counterexample or witness as text: a picture with a lane for each node, and the steps in words. */
 
-import { groupBy } from '../wire/collections.js'
 import { moment, plural } from '../wire/text/amounts.js'
 import { changesText, eventText, nodeChangesTexts } from '../wire/text/values.js'
 import { failedCallText } from '../wire/trace/awaits.js'
@@ -160,7 +159,7 @@ function stepLines(step: TraceStep, number: string, { style, width }: Layout): s
     changes.push(`${step.watcher.role}: ${changesText(step.watcherChanges, shortText)}`)
   }
   // A broadcast takes one line.
-  const sent = [...groupBy(step.sent, ({ event }) => cut(eventText(event), valueWidth))]
+  const sent = [...Map.groupBy(step.sent, ({ event }) => cut(eventText(event), valueWidth))]
     .map(([label, messages]) => `sends ${label} to ${messages.map(({ to }) => to).join(', ')}`)
     // Skip lines that a real program's step already has in its text.
     .filter((line) => !step.text.endsWith(line))

@@ -1,5 +1,4 @@
 /** The bounds that have truncated a search, and how a verdict names them. Plain JSON. */
-import { groupBy } from './collections.js'
 import { l10n } from './text/l10n.js'
 
 /** A bound that has truncated the search. */
@@ -20,7 +19,7 @@ export interface BoundReport {
 
 /** The bounds without repetitions, in an order that does not depend on the search. */
 export function joinBounds(bounds: readonly BoundReport[]): BoundReport[] {
-  const groups = groupBy(bounds, ({ kind, text }) => `${kind === 'within' ? 0 : 1} ${kind} ${text}`)
+  const groups = Map.groupBy(bounds, ({ kind, text }) => `${kind === 'within' ? 0 : 1} ${kind} ${text}`)
   return [...groups.keys()].sort().map((key) => {
     const alike = groups.get(key)!
     const alwaysCuts = [...new Set(alike.flatMap((each) => each.alwaysCuts ?? []))].sort()

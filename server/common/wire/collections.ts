@@ -1,4 +1,4 @@
-/** Operations on maps and lists that Node.js 20 lacks. */
+/** Operations on maps and lists that Node.js 22 lacks. */
 
 /** The value of a key in a `Map` or a `WeakMap`. If there is none, it is made and stored. */
 export function getOrMake<K, V>(
@@ -30,13 +30,6 @@ export function appendTo<K, T>(lists: Map<K, T[]>, key: K, item: NoInfer<T>): vo
   const list = lists.get(key)
   if (list) list.push(item)
   else lists.set(key, [item])
-}
-
-/** Groups items by their keys. Keys and items keep their order. */
-export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): Map<K, T[]> {
-  const groups = new Map<K, T[]>()
-  for (const item of items) appendTo(groups, keyOf(item), item)
-  return groups
 }
 
 /** The last item with each key, in the order in which the keys first occur. By default, the key is the item's JSON. */
@@ -112,7 +105,7 @@ export function* aligned(left: readonly string[], right: readonly string[]): Gen
         left[i] === right[j] ? 1 + longestFrom(i + 1, j + 1) : Math.max(longestFrom(i + 1, j), longestFrom(i, j + 1))
     }
   }
-  for (let i = 0, j = 0; i < left.length || j < right.length; ) {
+  for (let i = 0, j = 0; i < left.length || j < right.length;) {
     const skipsLeft = j === right.length || (i < left.length && longestFrom(i + 1, j) >= longestFrom(i, j + 1))
     const side = left[i] === right[j] ? 'both' : skipsLeft ? 'left' : 'right'
     if (side !== 'right') i++

@@ -115,7 +115,8 @@ const table: readonly (readonly [Conduct, Uses, ...paths: string[]])[] = [
     'ArrayBuffer.isView Proxy.revocable',
     members(
       'Buffer',
-      'alloc allocUnsafe allocUnsafeSlow byteLength compare concat copyBytesFrom from isBuffer isEncoding of poolSize',
+      `alloc allocUnsafe allocUnsafeSlow byteLength compare concat copyBytesFrom from isBuffer isEncoding of poolSize
+      stringLength`,
     ),
     members(`Error RangeError TypeError ${otherErrors}`, 'captureStackTrace isError'),
     members('Iterator', 'concat from'),

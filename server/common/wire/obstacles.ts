@@ -2,13 +2,7 @@
 
 /** `looserModel`: a check without `fifo` or without the timing, which has more runs but often fewer states. */
 export type StrongerSearch =
-  | 'proofs'
-  | 'messageSets'
-  | 'symmetry'
-  | 'partialOrder'
-  | 'macroSteps'
-  | 'looserModel'
-  | 'growing'
+  'proofs' | 'messageSets' | 'symmetry' | 'partialOrder' | 'macroSteps' | 'looserModel' | 'growing'
 
 /** In the order of the report. */
 export const searchNames: Record<StrongerSearch, string> = {

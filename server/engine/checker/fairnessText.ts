@@ -1,7 +1,6 @@
 import { otherNames } from '../../../protocols/model/fairness.js'
 import type { Fairness, FairnessLevel, Protocol } from '../../../protocols/model/index.js'
 import { type Assumption, assumptionText } from '../../common/wire/assumptions.js'
-import { groupBy } from '../../common/wire/collections.js'
 import { listed, number, plural } from '../../common/wire/text/amounts.js'
 import { eventText, valueText } from '../../common/wire/text/values.js'
 import { kindOf } from '../code/nodeKind.js'
@@ -51,7 +50,7 @@ function kindsByLevel(
   const byLevel: Record<FairnessLevel, string[]> = { weak: [], strong: [], none: [] }
   const declaredInputs = Object.values(inputs).flat()
   const fairInputs = declaredInputs.filter((input) => input.fairness)
-  for (const [type, all] of groupBy(declaredInputs, ({ event }) => event.type)) {
+  for (const [type, all] of Map.groupBy(declaredInputs, ({ event }) => event.type)) {
     const areAlike = all.length > 1 && all.every((input) => input.fairness === all[0].fairness)
     for (const { event, fairness: level } of areAlike ? [all[0]] : all)
       if (level) byLevel[level].push(areAlike ? `inputs of ${type} with each payload` : `inputs of ${eventText(event)}`)
@@ -132,7 +131,7 @@ function choicesIn(search: Search, { loop, run }: FairViolation) {
 function neglectText(choices: ReturnType<typeof choicesIn>): string {
   // Handlers and services also make choices that their author has not written.
   const written = choices.filter(({ node }) => !kindOf(node.stepper.machine).isGenerated)
-  for (const [id, own] of groupBy(written, ({ node }) => node.id)) {
+  for (const [id, own] of Map.groupBy(written, ({ node }) => node.id)) {
     const taken = new Set(own.map((choice) => valueText(shownOption(choice))))
     const neglected = own
       .flatMap(({ options }) => options.map((_, index) => valueText(shownOption({ options, index }))))

@@ -54,7 +54,7 @@ function namesFrom(keys: readonly string[], functions: readonly AnyFunction[]): 
       for (const [at, value] of call.arguments.slice(0, params.length).entries())
         flows.push([namesOf(params[at]), value])
   const names = new Set(keys)
-  for (let size = 0; size < names.size; ) {
+  for (let size = 0; size < names.size;) {
     size = names.size
     for (const [targets, value] of flows)
       if (carries(value, names)) for (const name of targets.filter(Boolean)) names.add(name)

@@ -55,7 +55,7 @@ export function copiedKeys(values: readonly unknown[], fields: readonly string[]
   const visit = (owner: AnyFunction, node: AnyNode, ancestors: readonly AnyNode[]): boolean =>
     isHarmless(owner, node, ancestors) && operandsOf(node).every((each) => visit(owner, each, [node, ...ancestors]))
 
-  for (let known = 0; known < names.size; ) {
+  for (let known = 0; known < names.size;) {
     known = names.size
     for (const each of authored) {
       const root = syntaxOf(each)

@@ -50,7 +50,7 @@ export function scopeWith(name: string, scopes: readonly Variables[]): Variables
   try {
     if (scope) Object.getOwnPropertyDescriptor(scope, name)
   } catch {
-    // From Node.js 22 on, V8 throws for a variable that is not initialised yet. The scope is a copy.
+    // V8 throws for a variable that is not initialised yet. The scope is a copy.
     Reflect.deleteProperty(scope!, name)
     Reflect.set(scope!, name, undefined)
   }

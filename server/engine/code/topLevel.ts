@@ -25,7 +25,7 @@ export function spreadOf(texts: readonly string[], isSource: (node: AnyNode, par
     const stored = node.type === 'VariableDeclarator' ? namesOf(node) : targetsOf(node).map(variableOf)
     return stored.length > 0 ? { node, stored } : []
   })
-  for (let known = -1; known < names.size; ) {
+  for (let known = -1; known < names.size;) {
     known = names.size
     for (const { node, stored } of stores)
       if (stored.some((name) => !names.has(name)) && depends(node)) for (const name of stored) names.add(name)

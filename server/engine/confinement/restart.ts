@@ -60,15 +60,7 @@ export interface ShortHorizon {
  * - a number: a timer needs a tick of this many milliseconds, which is finer than the default.
  */
 export type Incident =
-  | 'error'
-  | 'excess'
-  | 'failure'
-  | 'manyIds'
-  | 'freshIds'
-  | 'manyCalls'
-  | 'longWait'
-  | 'messagesRead'
-  | number
+  'error' | 'excess' | 'failure' | 'manyIds' | 'freshIds' | 'manyCalls' | 'longWait' | 'messagesRead' | number
 
 const messages: Partial<Record<RestartReason['kind'], string>> = {
   order: 'A result depends on the order of a Set, a Map or the keys of an object.',

@@ -24,7 +24,7 @@ export class TimedOut extends ProtocolError {
 /** If work ends later than this after its limit, the process was suspended, for example by a debugger. */
 const maxOverrunMs = 5000
 
-/** From Node.js 22 on, V8 may drop a termination that arrives inside the inspector. A second one follows this late. */
+/** V8 may drop a termination that arrives inside the inspector. A second one follows this late. */
 const secondTerminationMs = 100
 const maxWaitMs = 1000
 

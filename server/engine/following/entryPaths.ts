@@ -3,7 +3,6 @@
  */
 import type { EventObject } from 'xstate'
 import type { Input, RunStep } from '../../../protocols/model/index.js'
-import { groupBy } from '../../common/wire/collections.js'
 import { nodeOf } from '../../common/wire/text/steps.js'
 import type { StateSpace } from '../properties/index.js'
 import {
@@ -71,7 +70,7 @@ export class EntryPaths {
 
   /** The paths from `state` that match a log entry, one for each distinct end state. */
   of(state: number, entry: RunStep): Path[] {
-    return [...groupBy(this.all(state, entry), (path) => path.at(-1)?.end).values()].map(([first]) => first)
+    return [...Map.groupBy(this.all(state, entry), (path) => path.at(-1)?.end).values()].map(([first]) => first)
   }
 
   /** As {@link of}, but with each action that leads to an end state, because a `step` property can tell them apart. */
@@ -210,7 +209,7 @@ export class EntryPaths {
     const senders = from === undefined ? nodes.map((_, index) => index) : [nodes.findIndex(({ id }) => id === from)]
     for (const sender of senders) {
       let before: Path = []
-      for (let at = state; ; ) {
+      for (let at = state; ;) {
         let head: PathStep | undefined
         this.expand(at, node, (action) => {
           if (head || action.kind !== ActionKind.lose || action.b < 0 || envelopes.all[action.a].from !== sender) return

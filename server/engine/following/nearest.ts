@@ -87,7 +87,7 @@ function* searchFrom(
   for (const first of queue) {
     if (best && similar.work > workLimit) break
     if (!first.before && space.initialCount > 1) space.judgeStart(first.state)
-    for (let branch = first; ; ) {
+    for (let branch = first; ;) {
       const { state, index, skipped, moves } = branch
       if (violates(space, moves)) return branch
       if (visited.has(`${state} ${index}`)) break

@@ -3,7 +3,6 @@
  * in one may still differ in their future verdicts.
  */
 import { instancesOf } from '../../../protocols/model/forEach.js'
-import { groupBy } from '../../common/wire/collections.js'
 import { type KnownProperty, propertiesOf, type StateSpace } from '../properties/index.js'
 import { vectorsOf } from '../semantics/index.js'
 
@@ -46,8 +45,8 @@ export class PendingGoals {
         .flat()
         .map((owes) => owes(states))
         .join()
-    return [...groupBy(runs, ({ states }) => states.at(-1)).values()].flatMap((meeting) =>
-      meeting.length === 1 ? meeting : [...groupBy(meeting, pendingIn).values()].map(([first]) => first),
+    return [...Map.groupBy(runs, ({ states }) => states.at(-1)).values()].flatMap((meeting) =>
+      meeting.length === 1 ? meeting : [...Map.groupBy(meeting, pendingIn).values()].map(([first]) => first),
     )
   }
 }

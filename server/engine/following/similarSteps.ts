@@ -120,7 +120,7 @@ export class SimilarSteps {
     const visited = new Set([state])
     let distance = Math.min(...now.map((match) => match.distance))
     const mayGoOn = () => visited.size < Math.min(limit, found.length > 0 ? maxStates.forCloser : maxStates.forAny)
-    for (let level: Way[] = [[]]; level.length > 0 && distance > 0 && mayGoOn(); ) {
+    for (let level: Way[] = [[]]; level.length > 0 && distance > 0 && mayGoOn();) {
       const next: Way[] = []
       const matches: Match[] = []
       for (const way of level) {

@@ -75,7 +75,7 @@ export function explain(sequential: Sequential, operations: readonly Operation[]
  */
 export function removeRanges(length: number, remove: (from: number, to: number) => boolean): void {
   for (let from = 0; from < length; from++) {
-    for (let most = length; from < most; ) {
+    for (let most = length; from < most;) {
       const to = Math.ceil((from + most) / 2)
       if (remove(from, to)) from = to
       else most = to - 1

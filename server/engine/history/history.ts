@@ -1,5 +1,4 @@
 import type { SequentialSpec } from '../../../protocols/model/index.js'
-import { groupBy } from '../../common/wire/collections.js'
 import { withPatches } from '../confinement/index.js'
 import { Sequential, tooManyOrders } from '../semantics/index.js'
 import { alternativesOf, conflictText, demandOf, explain } from './explain.js'
@@ -74,7 +73,7 @@ export function judge(
   operations: readonly Operation[],
   work = maxWork + workPerOperation * operations.length,
 ): HistoryReport {
-  const parts = [...groupBy(operations, ({ operation }) => sequential.keyOf(operation)).values()]
+  const parts = [...Map.groupBy(operations, ({ operation }) => sequential.keyOf(operation)).values()]
   const orders: Operation[][] = parts.map(() => [])
   const searches = new Map<number, Linearization | undefined>(parts.map((_, index) => [index, undefined]))
   let left = work

@@ -1,5 +1,4 @@
 import type { IsolationLevel, SequentialSpec, WeakPromise } from '../../../protocols/model/index.js'
-import { groupBy } from '../../common/wire/collections.js'
 import { listed } from '../../common/wire/text/amounts.js'
 import { operationText, valueText } from '../../common/wire/text/values.js'
 import type { TraceCycle } from '../../common/wire/trace/trace.js'
@@ -189,7 +188,7 @@ export function disagreementOf(
   late: (operation: Operation) => boolean,
 ): Violation | undefined {
   const known = operations.map((operation) => ({ operation, recorded: recorded(sequential, operation) }))
-  const parts = groupBy(known, (one) => sequential.keyOf(one.operation.operation))
+  const parts = Map.groupBy(known, (one) => sequential.keyOf(one.operation.operation))
   for (const part of parts.values()) {
     const isWrite = ({ recorded }: (typeof known)[number]) => sequential.accessOf(recorded.operation) === 'write'
     const writes = part.filter(isWrite)

@@ -5,7 +5,7 @@
  * without faults count, because a lifetime is often meant to repair a fault.
  */
 import type { Protocol } from '../../../protocols/model/index.js'
-import { distinctBy, getOrMake, groupBy } from '../../common/wire/collections.js'
+import { distinctBy, getOrMake } from '../../common/wire/collections.js'
 import { evaluate, unlessFailing } from '../confinement/index.js'
 import type { Model, VectorPair, Views } from '../semantics/index.js'
 import { faultlessEnds, hasLifetimes } from './runEnds.js'
@@ -56,7 +56,7 @@ function survey(name: string, predicate: Predicate, model: Model): Survey {
   const judge = new KeyJudge(name, predicate, views)
   const keysOf = (living: Living) => textOf(living.map((each) => Object.keys(each)))
   const left = states.flatMap((state) => withSingleKeys(livingIn(views.model, state)))
-  const byKeys = groupBy(distinctBy(left, textOf), keysOf)
+  const byKeys = Map.groupBy(distinctBy(left, textOf), keysOf)
   const wrong = new Set<string>()
   let isInDoubt = !isComplete
   for (const state of states) {
@@ -124,7 +124,7 @@ class KeyJudge {
       return Object.create(store, { context: { value: { ...store.context, values } } })
     }
     const view = views.of(configuration, network) as Record<string, readonly Store[]>
-    for (const [role, ids] of groupBy([...nodes.keys()], (node) => nodes[node].role))
+    for (const [role, ids] of Map.groupBy([...nodes.keys()], (node) => nodes[node].role))
       if (hasLifetimes(views.model, ids[0])) view[role] = view[role].map((store, at) => holding(store, ids[at]))
     const run = (): boolean => {
       reads.clear()

@@ -78,7 +78,7 @@ export class ContentOrder {
 
   /** Sorts a list in place. @param found all or some actions of a state, in the order of `Successors` */
   sorted<T extends { readonly action: CodedAction }>(found: T[]): readonly T[] {
-    for (let from = 0; from < found.length; ) {
+    for (let from = 0; from < found.length;) {
       let to = from + 1
       while (to < found.length && this.#areAlike(found[from].action, found[to].action)) to++
       if (to - from > 1) {

@@ -13,9 +13,9 @@ export function* shorterLists<T>(
 ): Generator<readonly T[], void> {
   const isForward = order === 'forward'
   const half = () => Math.ceil(best().length / 2)
-  for (let size = half(); size >= 1; ) {
+  for (let size = half(); size >= 1;) {
     const before = best()
-    for (let from = isForward ? 0 : before.length - size; from + size > 0 && from < best().length; ) {
+    for (let from = isForward ? 0 : before.length - size; from + size > 0 && from < best().length;) {
       const items = best()
       yield [...items.slice(0, Math.max(0, from)), ...items.slice(from + size)]
       if (!isForward) from = Math.min(from, best().length) - size

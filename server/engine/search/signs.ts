@@ -1,5 +1,5 @@
 /** Signs in a search of all states that messages make it large or endless. */
-import { countIn, groupBy, sumOf } from '../../common/wire/collections.js'
+import { countIn, sumOf } from '../../common/wire/collections.js'
 import { areEqual, mix } from '../interning/index.js'
 import { isDownForGood, type Model, type VectorPair } from '../semantics/index.js'
 import type { Search } from './search.js'
@@ -98,7 +98,7 @@ export function nodeWithDeadLetters(search: Search): string | undefined {
     return model.times ? `${from} ${event.type}` : content
   }
   const hasPile = (mailbox: number) => {
-    const equals = groupBy(envelopesIn(model, mailbox), likenessOf)
+    const equals = Map.groupBy(envelopesIn(model, mailbox), likenessOf)
     return [...equals.values()].some(({ length }) => length >= pile.letters)
   }
   // Whole levels do not depend on threads, but their order does.

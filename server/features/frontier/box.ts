@@ -17,9 +17,7 @@ type FaultKind = (typeof faultKinds)[number]
 
 /** Fault, input or timer that a budget limits. */
 type Kind =
-  | { readonly fault: FaultKind }
-  | { readonly role: string; readonly event: string }
-  | { readonly timer: string }
+  { readonly fault: FaultKind } | { readonly role: string; readonly event: string } | { readonly timer: string }
 
 /** Default largest budget of each fault that the protocol declares. */
 const defaultMost = 2

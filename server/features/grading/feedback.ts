@@ -1,6 +1,5 @@
 /** What a student gets back: a text, a page with the drawn counterexamples, or the results for Gradescope. */
 import { pageOf, placeOf } from '../../common/exchange/html.js'
-import { groupBy } from '../../common/wire/collections.js'
 import { markup } from '../../common/wire/text/markup.js'
 import { linesWithSigns } from '../../common/wire/text/printable.js'
 import type { Search } from './judge.js'
@@ -16,7 +15,9 @@ const searchesText = ({ searches = [] }: ScoredGrade): string =>
   searches.map(({ extent, protocol, text }) => `${extents[extent]}: ${protocol} · ${text}`).join('\n')
 
 const searchesSummary = ({ searches = [] }: ScoredGrade): string =>
-  [...groupBy(searches, ({ extent }) => extent)].map(([extent, own]) => `${extents[extent]}: ${own.length}`).join(' · ')
+  [...Map.groupBy(searches, ({ extent }) => extent)]
+    .map(([extent, own]) => `${extents[extent]}: ${own.length}`)
+    .join(' · ')
 
 const headOf = (graded: Graded): string => `${labelOf(graded)}: ${scoreText(graded)}`
 

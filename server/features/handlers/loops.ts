@@ -2,7 +2,6 @@
 import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import type { HistoryEntry, Recording } from '../../../protocols/model/roles/asyncRuntime.js'
 import { noSleeps } from '../../audits/advice/smallerModels.js'
-import { groupBy } from '../../common/wire/collections.js'
 import type { Hint } from '../../common/wire/hints.js'
 import type { LimitReport } from '../../common/wire/report.js'
 import { shortened } from '../../common/wire/text/amounts.js'
@@ -44,5 +43,5 @@ function repeatedCalls(history: readonly HistoryEntry[]): string[] {
     const shown = typeof first === 'string' && !first.includes('`') ? [shortened(first, maxArgumentChars)] : []
     return `${entry.service}.${entry.method}(${[...shown, ...(entry.args.length > shown.length ? ['…'] : [])].join(', ')})`
   })
-  return [...groupBy(calls, (call) => call)].flatMap(([call, { length }]) => (length >= min.calls ? call : []))
+  return [...Map.groupBy(calls, (call) => call)].flatMap(([call, { length }]) => (length >= min.calls ? call : []))
 }

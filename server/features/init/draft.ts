@@ -138,8 +138,7 @@ export interface Draft {
 }
 
 export type DraftAnswer =
-  | { readonly path: string; readonly draft: Draft }
-  | { readonly machines: readonly FileMachine[] }
+  { readonly path: string; readonly draft: Draft } | { readonly machines: readonly FileMachine[] }
 
 declare module '../../runtime/language/questions.js' {
   interface Questions {

@@ -1,6 +1,5 @@
 /** Renders the starter notebook of a machine. */
 
-import { groupBy } from '../../common/wire/collections.js'
 import type { Draft, Source } from './draft.js'
 import { written, writtenKey, writtenObject } from './reading/code.js'
 import { hasRunningClock, isTimed, lackingTime, pauseOptions, timingNotes, timingOption } from './timingText.js'
@@ -228,7 +227,7 @@ function nodeLines(draft: Draft): string[] {
   const missing = { ...draft.missing, guards: [...draft.missing.guards, ...openGuards] }
   const { values: input, notes } = inputOf(draft)
   const outcomes = sources.filter(({ kind }) => kind !== 'input' && kind !== 'event')
-  const actors = [...groupBy(outcomes, ({ name }) => name)].flatMap(([actor, own]) => actorLines(draft, actor, own))
+  const actors = [...Map.groupBy(outcomes, ({ name }) => name)].flatMap(([actor, own]) => actorLines(draft, actor, own))
   const effects = ignored?.flatMap(({ name, note }, at) => [
     ...commentLines('        ', [note === ignored[at - 1]?.note ? 'Likewise.' : note]),
     `        ${writtenKey(name)}: null,`,

@@ -3,7 +3,7 @@
 import { basename } from 'node:path'
 import ts from 'typescript'
 import type { CodeLens, Command } from 'vscode-languageserver/node'
-import { distinctBy, groupBy } from '../../common/wire/collections.js'
+import { distinctBy } from '../../common/wire/collections.js'
 import {
   type CheckProtocol,
   type ChosenProtocol,
@@ -302,7 +302,7 @@ function lensOf(all: readonly Said[]): Command | undefined {
 }
 
 function counted(results: readonly Said[]): string[] {
-  const groups = groupBy(results, ({ word, note }) => `${word} ${note}`)
+  const groups = Map.groupBy(results, ({ word, note }) => `${word} ${note}`)
   return [...groups.values()].map((group) => {
     const [{ word, note = '' }] = group
     return l10n.t('{0} in {1}', word, l10n.count(group.length, 'check')) + note

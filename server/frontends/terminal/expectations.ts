@@ -1,7 +1,6 @@
 /** Finds the `expect` options in a cell, and computes the edits that update them. */
 
 import ts from 'typescript'
-import { groupBy } from '../../common/wire/collections.js'
 import { Bindings } from '../../runtime/language/sideEffects/bindings.js'
 import { nodesIn, plainName, unwrapped } from '../../runtime/language/syntax.js'
 
@@ -153,7 +152,7 @@ class ExpectationWriter {
 
 /** The members that `expect` needs: one for each property, or in a table one for each row, with its properties inside. */
 function membersOf(unexpected: readonly Unexpected[]): (Unexpected & { readonly inner?: readonly Unexpected[] })[] {
-  return [...groupBy(unexpected, ({ row }) => row)].flatMap(([row, own]) => {
+  return [...Map.groupBy(unexpected, ({ row }) => row)].flatMap(([row, own]) => {
     if (row === undefined) return own
     const inner = own.map(({ property, value }) => ({ property, value }))
     return [{ property: row, value: Object.fromEntries(inner.map(({ property, value }) => [property, value])), inner }]
@@ -188,7 +187,7 @@ function added({ properties, end }: ts.ObjectLiteralExpression, member: string):
 
 /** Joins edits at the same place, because two members may be added to one object. */
 function joined(edits: readonly TextEdit[]): TextEdit[] {
-  return [...groupBy(edits, ({ start, end }) => `${start} ${end}`).values()].map((group) =>
+  return [...Map.groupBy(edits, ({ start, end }) => `${start} ${end}`).values()].map((group) =>
     group.reduce((a, b) => ({ ...b, text: `${a.text.trimEnd()}${b.text.startsWith(',') ? '' : ','}${b.text}` })),
   )
 }

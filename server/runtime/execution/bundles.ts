@@ -15,8 +15,8 @@ export function bundleOf(entry: string | URL): string {
 }
 
 /**
- * Node's `import()`, resolving from `folder`. Use it for modules outside the bundles: in Node.js 20, a bundle's own
- * `import()` fails if the bundle was started from V8's code cache (see `quickStart.ts`).
+ * Node's `import()`, resolving from `folder`. Use it for modules outside the bundles, because a bundle that starts from
+ * V8's code cache does not know its folder (see `quickStart.ts`).
  */
 export function importerIn(folder: string): (specifier: string) => Promise<Record<string, unknown>> {
   const script = new Script('(specifier) => import(specifier)', {

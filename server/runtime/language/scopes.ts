@@ -1,6 +1,5 @@
 /** The scoping rules of TypeScript, from the syntax alone: which names a node declares, and where they are visible. */
 import ts from 'typescript'
-import { groupBy } from '../../common/wire/collections.js'
 import type { Meaning } from './cell.js'
 import { boundNames, bySyntax, childrenOf, nodesIn, nodesOutside } from './syntax.js'
 
@@ -12,7 +11,7 @@ const emptyScope: Scope = new Map()
 /** Names that a node declares for the code within it. */
 export const scopeOf = bySyntax((node: ts.Node): Scope => {
   const names = [...extraNamesOf(node), ...childrenOf(node).flatMap(namesDeclaredBy)]
-  return names.length > 0 ? groupBy(names, ({ text }) => text) : emptyScope
+  return names.length > 0 ? Map.groupBy(names, ({ text }) => text) : emptyScope
 })
 
 /** Looks up an identifier from the innermost scope outwards, until `choose` accepts its declarations. */

@@ -158,7 +158,7 @@ export class Sample extends Strategy {
     }
     const [runs, leg] = [this.#runs, this.#legs.at(-1)!]
     runs.watch.ignored = Object.keys(this.#protocol.properties).filter((name) => !names.includes(name))
-    for (const end = leg.work + thresholds.portion; leg.work < end && !this.#isConfirming; ) {
+    for (const end = leg.work + thresholds.portion; leg.work < end && !this.#isConfirming;) {
       const work = names.length > 0 ? yield* this.#count(runs, names) : 0
       const workOfFix = this.#lostWork.isOpen ? yield* this.#seekLostWork() : 0
       if (work + workOfFix === 0) return

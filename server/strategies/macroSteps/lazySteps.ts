@@ -101,7 +101,7 @@ export class LazySteps {
     /** By effects: the slices that are found or covered. */
     const covered = new Map<number, Set<NodeSlice>>()
     const coveredFor = ({ effects }: LocalMove) => getOrMake(covered, effects, () => new Set<NodeSlice>())
-    for (let level: readonly (MacroStep | undefined)[] = [undefined]; level.length > 0; ) {
+    for (let level: readonly (MacroStep | undefined)[] = [undefined]; level.length > 0;) {
       const mayWait = reached.size <= laziness.maxSlices
       const waiting: MacroStep[] = []
       const ends: SmallStep[] = []

@@ -63,7 +63,7 @@ export class LiveMessages {
     const { size } = this.edges.configurations
     this.#updateBegan = this.#moment++
     for (const isForwards of [true, false]) {
-      for (let hasChanged = true; hasChanged; ) {
+      for (let hasChanged = true; hasChanged;) {
         hasChanged = false
         for (let at = 0; at < size; at++, this.swept++) {
           if (isForwards ? this.#spread(at) : this.#gather(size - 1 - at)) hasChanged = true

@@ -84,7 +84,7 @@ export class SetStore implements StateStore {
   covers(configuration: number, set: Int32Array, live: Rows, width: number): boolean {
     const mask = live.at(configuration, width)
     let previous = -1
-    for (let state = this.#heads.get(configuration) - 1; state >= 0; ) {
+    for (let state = this.#heads.get(configuration) - 1; state >= 0;) {
       const at = this.sets.at(state, width)
       const { words } = this.sets
       let lacked = 0

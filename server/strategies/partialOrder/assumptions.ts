@@ -4,7 +4,7 @@
  * to be the first. Then the states that took such an ample set have to be expanded again.
  */
 
-import { getOrMake, groupBy } from '../../common/wire/collections.js'
+import { getOrMake } from '../../common/wire/collections.js'
 import { runOnProxies } from '../../engine/confinement/index.js'
 import type { Finding } from '../../engine/properties/index.js'
 import { NumberedPairs } from '../../engine/search/reductions/numbered.js'
@@ -277,7 +277,7 @@ class PossibleStates {
       let depth = 0
       const view = this.#view(possible, (at, fact) => {
         if (at === node) facts.push(fact)
-        const groups = [...groupBy(possible[at], (local) => this.#valueOf(local, fact)).values()]
+        const groups = [...Map.groupBy(possible[at], (local) => this.#valueOf(local, fact)).values()]
         if (groups.length > 1) {
           choices[depth] ??= { group: 0, groups: groups.length }
           possible[at] = groups[choices[depth++].group]

@@ -83,7 +83,7 @@ export class Grain {
   /** Probes the states until it learns nothing new. Yields often. */
   *probe(): Generator<void, void> {
     // Stop once the common divisor of the time constants is 2 ms or less: that needs the finest tick anyway.
-    for (let known = ''; known !== this.#knowledge && this.ms > 2; ) {
+    for (let known = ''; known !== this.#knowledge && this.ms > 2;) {
       known = this.#knowledge
       const starts = pure(() => this.#probeStarts())
       const states = yield* statesOnGrain(this.search, starts, this.ms)

@@ -1,6 +1,5 @@
 /** Variants of a protocol in which a safety property may be easier to decide, and whose `holds` is true of it, too. */
 import { asynchronous, type Protocol } from '../../../protocols/model/index.js'
-import { groupBy } from '../../common/wire/collections.js'
 import type { Restriction } from '../../common/wire/report.js'
 import type { Variant } from '../../engine/checker/attempts/otherChecks.js'
 import { type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
@@ -17,7 +16,7 @@ export function variantsOf(model: Model): Variant[] {
   const ofSafety = all.filter(
     ([name, { decidedBy, isGoal }]) => decidedBy !== 'path' && !isGoal && !mayPend(model, name),
   )
-  const groups = groupBy(ofSafety, ([, property]) =>
+  const groups = Map.groupBy(ofSafety, ([, property]) =>
     isPlain(property) ? 'plain' : property.decidedBy === 'deadlock' ? 'deadlock' : property,
   )
   return [...groups.values()].flatMap((group) => {

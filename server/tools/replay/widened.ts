@@ -20,7 +20,6 @@ import {
 } from '../../../protocols/model/index.js'
 import { eventsFor } from '../../../protocols/model/roles/anyNode.js'
 import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
-import { groupBy } from '../../common/wire/collections.js'
 import { sourceOf } from '../../common/wire/text/expressions.js'
 import { nodeOf } from '../../common/wire/text/steps.js'
 import { fitsEvent, type WrittenInput } from '../../engine/following/index.js'
@@ -174,7 +173,7 @@ function inputsFor(protocol: Protocol, steps: readonly StepOf<'input'>[], isSimu
         max: isSimulated ? Math.max(0, input.max - fitting.length) : Math.max(input.max, fitting.length),
       }
     })
-    const alike = groupBy([...undeclared], (step) => sourceOf(eventOf(step))).values()
+    const alike = Map.groupBy([...undeclared], (step) => sourceOf(eventOf(step))).values()
     return [
       ...kept,
       ...[...alike].map((all): WrittenInput => ({ event: eventOf(all[0]), max: all.length, steps: all })),

@@ -2,7 +2,6 @@
 
 import type { Arrivals, Chaos, Distribution, Entry, NodeOptions, Workload } from '../../../protocols/model/index.js'
 import { assumptionText } from '../../common/wire/assumptions.js'
-import { groupBy } from '../../common/wire/collections.js'
 import { notSimulatedText } from '../../common/wire/simulation/simulatedText.js'
 import { listed, number, percent, plural, rounded } from '../../common/wire/text/amounts.js'
 import { countOfRole } from '../../common/wire/text/names.js'
@@ -64,7 +63,7 @@ export function worldOf(setting: Setting, tally: Tally): Record<'phrases' | 'war
 
 /** Named delays: `timeout 500 ms, pause1 and pause2 0 ms`. */
 function delayTexts(delays: { readonly [name: string]: Distribution }): string[] {
-  const byTime = groupBy(Object.keys(delays), (name) => timeText(delays[name]))
+  const byTime = Map.groupBy(Object.keys(delays), (name) => timeText(delays[name]))
   return [...byTime].map(([time, names]) => `${listed(names)} ${time}`)
 }
 
@@ -114,7 +113,7 @@ function timelineTexts(entries: readonly Entry[], account: Account): string[] {
     return { index, type: command.event.type, time: moment.time, isTaken: hits > 0 }
   })
   const shared = new Map<number, string[]>()
-  for (const [type, alike] of groupBy(inputs, ({ type }) => type)) {
+  for (const [type, alike] of Map.groupBy(inputs, ({ type }) => type)) {
     const times = alike.map(({ time }) => time).sort((a, b) => a - b)
     const taken = alike.filter(({ isTaken }) => isTaken).length
     const isSimultaneous = new Set(times).size < times.length

@@ -131,7 +131,7 @@ const bundles = fileURLToPath(new URL('bundles', import.meta.url))
 buildSync({
   entryPoints: [fileURLToPath(new URL('../contestant.js', import.meta.url))],
   outdir: bundles,
-  ...{ bundle: true, splitting: true, format: 'esm', platform: 'node', target: 'node20' },
+  ...{ bundle: true, splitting: true, format: 'esm', platform: 'node', target: 'node22' },
 })
 
 function contestant(name: string, { model, size }: Model, threads = 1): Measured {

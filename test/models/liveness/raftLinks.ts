@@ -66,7 +66,7 @@ const hasMajority = (setting: Setting, server: number): boolean => peersOf(setti
  */
 function settled(cluster: Cluster): Cluster {
   const servers = cluster.servers.map((server) => ({ ...server }))
-  for (let changed = true; changed; ) {
+  for (let changed = true; changed;) {
     changed = false
     for (const leader of all) {
       if (!servers[leader]!.leads) continue

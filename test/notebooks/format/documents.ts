@@ -1,7 +1,7 @@
 /**
  * Random documents and edits for the property tests of the format, with many unusual fences, line ends and characters.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { NotebookCell } from '../../../notebooks/format/index.js'
 
 const fragments = [
@@ -116,10 +116,7 @@ export const notebookText: fc.Arbitrary<string> = fc
 
 /** A document whose cells have words after their markers, among them `folded`. */
 export const foldedText: fc.Arbitrary<string> = fc
-  .tuple(
-    notebookText,
-    fc.infiniteStream(fc.constantFrom('', ' folded', '\tFolded ', ' x folded y', ' unfolded', ' $1')),
-  )
+  .tuple(notebookText, fc.iterator(fc.constantFrom('', ' folded', '\tFolded ', ' x folded y', ' unfolded', ' $1')))
   .map(([text, words]) => text.replace(/ts protocol/g, (marker) => marker + words.next().value))
 
 /** An edit of a notebook's cells by its author. */

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   decodeText,
   encodeText,
@@ -12,8 +12,8 @@ import { document, edited, edits, foldedText, notebookText } from './documents.j
 
 const lf = (text: string) => text.replace(/\r\n?/g, '\n')
 
-scaledTest('any text is written as it was read', () => {
-  fc.assert(
+scaledTest('any text is written as it was read', async () => {
+  await fc.assert(
     fc.property(fc.oneof(document, notebookText, foldedText, fc.string({ unit: 'binary' })), (text) => {
       assert.equal(serializeNotebook(parseNotebook(text)), text)
     }),
@@ -21,8 +21,8 @@ scaledTest('any text is written as it was read', () => {
   )
 })
 
-scaledTest('an editor that changes line ends and drops a byte order mark edits nothing', () => {
-  fc.assert(
+scaledTest('an editor that changes line ends and drops a byte order mark edits nothing', async () => {
+  await fc.assert(
     fc.property(notebookText, (text) => {
       const { cells, origin } = parseNotebook(text)
       const shown = cells.map((cell) => ({ ...cell, text: cell.text.replace(/^\uFEFF/, '').replaceAll('\n', '\r\n') }))
@@ -32,9 +32,9 @@ scaledTest('an editor that changes line ends and drops a byte order mark edits n
   )
 })
 
-scaledTest('the line of a cell is where its text begins in the file', () => {
+scaledTest('the line of a cell is where its text begins in the file', async () => {
   const counts = { compared: 0, skipped: 0 }
-  fc.assert(
+  await fc.assert(
     fc.property(notebookText, (text) => {
       const lines = lf(text.replace(/^\uFEFF/, '')).split('\n')
       for (const { text: cell, origin } of parseNotebook(text).cells) {
@@ -82,8 +82,8 @@ function represented(cells: readonly NotebookCell[]): { kind: string; text: stri
 
 const visible = (cells: readonly NotebookCell[]) => cells.map(({ kind, text }) => ({ kind, text }))
 
-scaledTest('edited cells are the same when they are read again', () => {
-  fc.assert(
+scaledTest('edited cells are the same when they are read again', async () => {
+  await fc.assert(
     fc.property(notebookText, edits, (text, changes) => {
       // An editor removes a byte order mark at the start of a cell, so the test ignores these marks.
       const { cells, origin } = parseNotebook(text.replaceAll('\uFEFF', ''))
@@ -99,8 +99,8 @@ scaledTest('edited cells are the same when they are read again', () => {
   )
 })
 
-scaledTest('code is kept to the letter, between any texts', () => {
-  fc.assert(
+scaledTest('code is kept to the letter, between any texts', async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.record({ kind: fc.constantFrom('code' as const, 'text' as const), text: document })),
       (cells) => {
@@ -120,9 +120,9 @@ scaledTest('code is kept to the letter, between any texts', () => {
   )
 })
 
-scaledTest('editing a code cell changes its own bytes only', () => {
+scaledTest('editing a code cell changes its own bytes only', async () => {
   const counts = { compared: 0, skipped: 0 }
-  fc.assert(
+  await fc.assert(
     fc.property(notebookText, fc.nat(), document, (text, pick, code) => {
       const { cells, origin } = parseNotebook(text)
       const codes = cells.filter(({ kind }) => kind === 'code')
@@ -143,10 +143,10 @@ scaledTest('editing a code cell changes its own bytes only', () => {
   assert.deepEqual(counts, effort({ compared: 372, skipped: 228 }, { compared: 1817, skipped: 1183 }))
 })
 
-scaledTest('folding or unfolding a cell changes one word, also if its code is edited', () => {
+scaledTest('folding or unfolding a cell changes one word, also if its code is edited', async () => {
   const withoutWord = (text: string) => text.replace(/[ \t]folded\b/gi, '')
   const counts = { folded: 0, unfolded: 0 }
-  fc.assert(
+  await fc.assert(
     fc.property(foldedText, fc.boolean(), (text, isEdited) => {
       const { cells, origin } = parseNotebook(text)
       for (const [index, cell] of cells.entries()) {
@@ -169,7 +169,7 @@ scaledTest('folding or unfolding a cell changes one word, also if its code is ed
 
 const lengthOf = (sum: number, { origin }: NotebookCell) => sum + (origin ? origin.raw.length + origin.after.length : 0)
 
-scaledTest('any bytes are text, and the same bytes again', () => {
+scaledTest('any bytes are text, and the same bytes again', async () => {
   const pieces = fc.oneof(
     fc.uint8Array({ maxLength: 12 }),
     fc.string({ unit: 'grapheme', maxLength: 6 }).map((text) => new TextEncoder().encode(text)),
@@ -182,7 +182,7 @@ scaledTest('any bytes are text, and the same bytes again', () => {
       [0xf0, 0x9f],
     ),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(pieces, { maxLength: 6 }), (parts) => {
       const bytes = Uint8Array.from(parts.flatMap((part) => [...part]))
       const text = decodeText(bytes)
@@ -193,10 +193,10 @@ scaledTest('any bytes are text, and the same bytes again', () => {
   )
 })
 
-test('text with lone surrogates is encoded, if only with replacement characters', () => {
+test('text with lone surrogates is encoded, if only with replacement characters', async () => {
   // U+DC80 to U+DCFF are left out, because they stand for bytes that are no UTF-8.
   const unit = fc.constantFrom('a', '한', '\uD800', '\uDBFF', '\uDC00', '\uDC7F', '\uDD00', '\uDFFF')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit }), (text) => assert.deepEqual(encodeText(text), new TextEncoder().encode(text))),
     { seed: 1 },
   )

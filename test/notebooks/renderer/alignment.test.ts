@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { alignmentOf } from '../../../notebooks/renderer/trace/reading/alignment.js'
 import { readingOf } from '../../../notebooks/renderer/trace/reading/reading.js'
 import type { Slot } from '../../../notebooks/renderer/trace/reading/slots.js'
@@ -9,8 +9,8 @@ import { doubleVote } from './samples/samples.js'
 
 const stepsIn = (slots: readonly Slot[]) => slots.filter(({ kind }) => kind === 'step').map(({ last }) => last)
 
-test('both sides have all their steps, in order and as many rows, and no row is empty on both', () => {
-  fc.assert(
+test('both sides have all their steps, in order and as many rows, and no row is empty on both', async () => {
+  await fc.assert(
     fc.property(anyTrace, anyTrace, (one, other) => {
       const { left, right } = alignmentOf(readingOf(one), readingOf(other))
       assert.equal(left.length, right.length)
@@ -30,8 +30,8 @@ test('both sides have all their steps, in order and as many rows, and no row is 
   )
 })
 
-test('a trace beside itself differs nowhere', () => {
-  fc.assert(
+test('a trace beside itself differs nowhere', async () => {
+  await fc.assert(
     fc.property(anyTrace, (trace) => {
       const { left, right, differing } = alignmentOf(readingOf(trace), readingOf({ ...trace }))
       assert.equal(differing.size, 0)

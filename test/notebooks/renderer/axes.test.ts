@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { frameOf } from '../../../notebooks/renderer/plots/charts/chartFrame.js'
 import type { Measure } from '../../../notebooks/renderer/textWidth.js'
 
 const measure: Measure = (text) => 7 * text.length
 const linear = { label: 'number', unit: '', scale: 'linear' } as const
 
-test('every number on an axis is inside of the drawing', () => {
-  fc.assert(
+test('every number on an axis is inside of the drawing', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 220, max: 1200 }),
       fc.nat(1e9),

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Causality, clockText } from '../../../notebooks/renderer/trace/reading/causality.js'
 import { orderText } from '../../../notebooks/renderer/trace/reading/orderText.js'
 import type { Trace } from '../../../server/common/wire/trace/trace.js'
@@ -23,8 +23,8 @@ function directCauses({ steps }: Trace, step: number): number[] {
   return [...(before ? [before] : []), ...(sender >= 0 ? [sender + 1] : [])]
 }
 
-test('the past of a step is what is reached by going from cause to cause', () => {
-  fc.assert(
+test('the past of a step is what is reached by going from cause to cause', async () => {
+  await fc.assert(
     fc.property(anyTrace, (trace) => {
       const causality = new Causality(trace)
       const pasts = new Map<number, Set<number>>()
@@ -38,8 +38,8 @@ test('the past of a step is what is reached by going from cause to cause', () =>
   )
 })
 
-test('a chain leads from cause to cause, and there is one exactly where one step is before the other', () => {
-  fc.assert(
+test('a chain leads from cause to cause, and there is one exactly where one step is before the other', async () => {
+  await fc.assert(
     fc.property(anyTrace, fc.nat(), fc.nat(), (trace, one, other) => {
       fc.pre(trace.steps.length > 1)
       const [first, second] = [one, other].map((any) => 1 + (any % trace.steps.length)).sort((a, b) => a - b)
@@ -56,9 +56,9 @@ test('a chain leads from cause to cause, and there is one exactly where one step
   )
 })
 
-test('what is before is after the other way round', () => {
+test('what is before is after the other way round', async () => {
   const mirrored = { same: 'same', before: 'after', after: 'before', concurrent: 'concurrent', apart: 'apart' } as const
-  fc.assert(
+  await fc.assert(
     fc.property(anyTrace, fc.nat(), fc.nat(), (trace, one, other) => {
       const [a, b] = [one, other].map((any) => any % (trace.steps.length + 1))
       const causality = new Causality(trace)
@@ -68,8 +68,8 @@ test('what is before is after the other way round', () => {
   )
 })
 
-test('what a node knows only grows, and never is more than what happened', () => {
-  fc.assert(
+test('what a node knows only grows, and never is more than what happened', async () => {
+  await fc.assert(
     fc.property(anyTrace, (trace) => {
       const causality = new Causality(trace)
       for (const { id } of trace.nodes) {

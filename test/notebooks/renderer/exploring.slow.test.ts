@@ -110,7 +110,7 @@ test('behind a collapsed place nothing is drawn that is reached through it alone
     // places that can be reached without the lines of the collapsed place
     const keyOf = (index: number) => whole.places[index]!.key
     const left = new Set([keyOf(0)])
-    for (let size = 0; size < left.size; ) {
+    for (let size = 0; size < left.size;) {
       size = left.size
       for (const { from, to } of whole.lines) if (keyOf(from) !== key && left.has(keyOf(from))) left.add(keyOf(to))
     }

@@ -1,7 +1,7 @@
 /** Changes that pictures mark, and the places of things on a ring. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { roughly } from '../../../notebooks/renderer/textWidth.js'
 import { overlap } from '../../../notebooks/renderer/trace/geometry/box.js'
 import { compared, comparedByPlace } from '../../../notebooks/renderer/trace/picture/compared.js'
@@ -18,9 +18,9 @@ test('items that came and went are marked where they are and were', () => {
   assert.equal(marked(comparedByPlace(['x', 'y', 'z'], ['x', 'q'], same)), 'x +q -z')
 })
 
-test('without the marks, a comparison has the items of both states', () => {
+test('without the marks, a comparison has the items of both states', async () => {
   const items = fc.array(fc.constantFrom('a', 'b', 'c'), { maxLength: 6 })
-  fc.assert(
+  await fc.assert(
     fc.property(items, items, (before, now) => {
       for (const compare of [compared, comparedByPlace]) {
         const all = compare(before, now, same)
@@ -36,8 +36,8 @@ test('without the marks, a comparison has the items of both states', () => {
   )
 })
 
-test('the things on a ring do not cover each other, and lie inside', () => {
-  fc.assert(
+test('the things on a ring do not cover each other, and lie inside', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 30 }),
       fc.integer({ min: 240, max: 900 }),

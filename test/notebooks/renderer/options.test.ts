@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { roughly } from '../../../notebooks/renderer/textWidth.js'
 import { toggled } from '../../../notebooks/renderer/toggled.js'
 import { layoutOf } from '../../../notebooks/renderer/trace/geometry/layout.js'
@@ -23,8 +23,8 @@ const shownSteps = (trace: Trace, options: Parameters<typeof viewOf>[1]) =>
     .slots.filter(({ kind, last }) => kind === 'step' && last > 0)
     .map(({ last }) => last)
 
-test('hidden nodes and messages have no lane, no arrow and no step of their own but the last', () => {
-  fc.assert(
+test('hidden nodes and messages have no lane, no arrow and no step of their own but the last', async () => {
+  await fc.assert(
     fc.property(anyTrace, fc.nat(), (trace, any) => {
       fc.pre(trace.nodes.length > 1 && trace.steps.length > 0)
       const node = trace.nodes[any % trace.nodes.length].id
@@ -80,8 +80,8 @@ test('lanes by a key of the context', () => {
   assert.equal(laneText(reading.states[4].nodes.server2), 'down')
 })
 
-test('toggling twice changes nothing', () => {
-  fc.assert(
+test('toggling twice changes nothing', async () => {
+  await fc.assert(
     fc.property(fc.uniqueArray(fc.nat(9)), fc.nat(9), (members, one) => {
       const set = new Set(members)
       assert.equal(toggled(set, one).has(one), !set.has(one))

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { slotNumber, slotOfSteps, slotsOf, slotText } from '../../../notebooks/renderer/trace/reading/slots.js'
 import { anyTrace } from './samples/anyTrace.js'
 
 const shownSteps = fc.uniqueArray(fc.nat(60)).map((steps) => new Set(steps))
 
-test('every step stands in exactly one row, and the rows are in order', () => {
-  fc.assert(
+test('every step stands in exactly one row, and the rows are in order', async () => {
+  await fc.assert(
     fc.property(anyTrace, shownSteps, (trace, shown) => {
       const slots = slotsOf(trace, (step) => shown.has(step))
       const numbers = slots.flatMap(({ first, last }) =>
@@ -25,8 +25,8 @@ test('every step stands in exactly one row, and the rows are in order', () => {
   )
 })
 
-test('a row joins only ticks, or steps that are hidden', () => {
-  fc.assert(
+test('a row joins only ticks, or steps that are hidden', async () => {
+  await fc.assert(
     fc.property(anyTrace, shownSteps, (trace, shown) => {
       for (const { kind, first, last } of slotsOf(trace, (step) => shown.has(step))) {
         for (let step = Math.max(1, first); step <= last; step++) {
@@ -42,8 +42,8 @@ test('a row joins only ticks, or steps that are hidden', () => {
   )
 })
 
-test('a loop begins and ends between rows', () => {
-  fc.assert(
+test('a loop begins and ends between rows', async () => {
+  await fc.assert(
     fc.property(anyTrace, shownSteps, fc.nat(60), (trace, shown, at) => {
       const loop = Math.min(at, trace.steps.length)
       const slots = slotsOf({ ...trace, loop }, (step) => shown.has(step))
@@ -53,8 +53,8 @@ test('a loop begins and ends between rows', () => {
   )
 })
 
-test('a row of several steps can be unfolded', () => {
-  fc.assert(
+test('a row of several steps can be unfolded', async () => {
+  await fc.assert(
     fc.property(anyTrace, shownSteps, (trace, shown) => {
       const folded = slotsOf(trace, (step) => shown.has(step))
       const opened = new Set(folded.map(({ first }) => first))

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { linksText } from '../../../notebooks/renderer/trace/geometry/partitions.js'
 import { moved } from '../../../notebooks/renderer/trace/navigation/moved.js'
 import { inFlightAt, journeysOf } from '../../../notebooks/renderer/trace/reading/journeys.js'
@@ -13,8 +13,8 @@ const traces = fc
   .tuple(fc.array(fc.nat(10_000), { maxLength: 60 }), fc.integer({ min: 1, max: 5 }))
   .map(([choices, server]) => wander(choices, { server }))
 
-test('the state after a step is the fold of the steps up to it', () => {
-  fc.assert(
+test('the state after a step is the fold of the steps up to it', async () => {
+  await fc.assert(
     fc.property(traces, (trace) => {
       const states = statesOf(trace)
       assert.equal(states.length, trace.steps.length + 1)
@@ -31,8 +31,8 @@ test('the state after a step is the fold of the steps up to it', () => {
   )
 })
 
-test('messages in flight are the sent ones without the delivered and the lost; a duplicate leaves a copy', () => {
-  fc.assert(
+test('messages in flight are the sent ones without the delivered and the lost; a duplicate leaves a copy', async () => {
+  await fc.assert(
     fc.property(traces, (trace) => {
       const journeys = journeysOf(trace)
       const network = new Set<string>()

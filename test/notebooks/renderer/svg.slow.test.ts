@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createMachine } from 'xstate'
 import { chartSvg, plotSvg, svgOf } from '../../../notebooks/renderer/svg/index.js'
 import { layoutOf } from '../../../server/common/charts/layout.js'
@@ -48,7 +48,7 @@ function parse(xml: string): { elements: Element[]; texts: string[] } {
 
 const colour = /^(#[0-9a-f]{6}|none|url\(#hatch\))$/
 
-test('a picture is well-formed, needs no style sheet, and contains every step', () => {
+test('a picture is well-formed, needs no style sheet, and contains every step', async () => {
   const known = [
     ...Object.values(furtherReports()).flatMap(({ properties }) =>
       Object.values(properties).flatMap(({ trace }) => (trace ? [trace] : [])),
@@ -72,7 +72,7 @@ test('a picture is well-formed, needs no style sheet, and contains every step', 
     assert.equal(paper.attributes.fill, palettes[theme]['editor-background'])
   }
   for (const trace of known) for (const theme of ['light', 'dark'] as const) judge(trace, theme)
-  fc.assert(fc.property(anyTrace, fc.constantFrom('light', 'dark'), judge), { seed: 1, numRuns: 30 })
+  await fc.assert(fc.property(anyTrace, fc.constantFrom('light', 'dark'), judge), { seed: 1, numRuns: 30 })
 })
 
 test('the protocol’s own picture of the last state stands below the diagram', () => {

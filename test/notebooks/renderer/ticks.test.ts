@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { slotNumber, slotsOf } from '../../../notebooks/renderer/trace/reading/slots.js'
 import { lengthText, mergedTicks, numbersText } from '../../../server/common/wire/trace/mergedTicks.js'
 import { statesOf } from '../../../server/common/wire/trace/presentState.js'
@@ -11,8 +11,8 @@ const traces = fc.array(fc.nat(10_000), { maxLength: 40 }).map((choices) => wand
 const timeIn = (trace: Trace) =>
   trace.steps.reduce((sum, { action }) => sum + (action.type === 'tick' ? action.milliseconds : 0), 0)
 
-test('time passes once between two other steps, as long as before, and leads to the same state', () => {
-  fc.assert(
+test('time passes once between two other steps, as long as before, and leads to the same state', async () => {
+  await fc.assert(
     fc.property(traces, (trace) => {
       const joined = mergedTicks(trace)
       const merged = { ...trace, steps: joined.map(({ step }) => step) }
@@ -33,8 +33,8 @@ test('time passes once between two other steps, as long as before, and leads to 
   )
 })
 
-test('a loop still begins at the same state', () => {
-  fc.assert(
+test('a loop still begins at the same state', async () => {
+  await fc.assert(
     fc.property(traces, fc.nat(40), (trace, at) => {
       const loop = Math.min(at, trace.steps.length)
       const joined = mergedTicks({ ...trace, loop })

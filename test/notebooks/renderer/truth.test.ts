@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { nearColumns, truthColumns } from '../../../notebooks/renderer/trace/reading/truth.js'
 import type { ExplainedExpression, ExplainedValue, Explanation } from '../../../server/common/wire/trace/explanation.js'
 import { valueIn } from '../../../server/common/wire/trace/explanation.js'
@@ -28,8 +28,8 @@ const explanations = fc
   .array(values, { maxLength: 5 })
   .map((all): Explanation => ({ text: '', state: 30, expressions: all.map(expressionOf), unfollowed: [] }))
 
-test('the columns cover all states once, and within one no value changes', () => {
-  fc.assert(
+test('the columns cover all states once, and within one no value changes', async () => {
+  await fc.assert(
     fc.property(explanations, (explanation) => {
       const columns = truthColumns(explanation, 30)
       assert.deepEqual(
@@ -58,8 +58,8 @@ test('a value lasts until the next one; states before the first value were not e
   )
 })
 
-test('near columns are as many as there may be, and the selected one is among them', () => {
-  fc.assert(
+test('near columns are as many as there may be, and the selected one is among them', async () => {
+  await fc.assert(
     fc.property(explanations, fc.nat(30), fc.integer({ min: 1, max: 12 }), (explanation, state, most) => {
       const columns = truthColumns(explanation, 30)
       const near = nearColumns(columns, state, most)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { fittingState, innermost, roughly } from '../../../notebooks/renderer/textWidth.js'
 import { widthOf } from '../../../server/common/charts/texts.js'
 import { changesText, eventText, nodeText, stateText, valueText } from '../../../server/common/wire/text/values.js'
@@ -11,7 +11,7 @@ test('a Korean text gets as much room as it needs', () => {
   for (const width of [roughly, widthOf]) assert.ok(width('투표대기') >= 4 * size && width('vote') < 4 * size)
 })
 
-test('values read as in the checker’s own texts', () => {
+test('values read as in the checker’s own texts', async () => {
   const value = {
     a: [1, 'x', null],
     s: { $set: [1, 2] },
@@ -25,7 +25,7 @@ test('values read as in the checker’s own texts', () => {
   assert.equal(changesText([{ path: 'timers', before: 'none', after: '100' }]), 'timers none → 100')
   for (const other of [-1.5, 1e21, 2n, true, null, undefined, [], {}, new Set([1]), new Map(), '1'])
     assert.notEqual(valueText(valueText(other)), valueText(other))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.jsonValue(), (any) => typeof valueText(any as JsonValue) === 'string'),
     { seed: 1 },
   )

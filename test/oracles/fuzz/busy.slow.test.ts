@@ -2,7 +2,7 @@
  * In most random protocols, little happens within the few levels that the reference searches. These are tiny, but most
  * events have an effect, and most searches are complete. So faults, time and fairness decide their verdicts.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type AnyStateMachine, assign, createMachine } from 'xstate'
 import { type Machines, type Protocol, protocol, send, synchronous } from '../../../protocols/model/index.js'
 import { effort, scaledTest } from '../../effort.js'
@@ -80,13 +80,12 @@ function protocolOf({ states, pings, inputs, fairness }: Drawn<typeof spec>, wor
 for (const [index, [name, world]] of Object.entries(worlds).entries()) {
   scaledTest(`the checker and the reference agree on tiny, busy protocols with ${name}`, async () => {
     const counts = new Counts({ compared: effort(6, 60) })
-    const agrees = fc.asyncProperty(spec, async (drawn) => {
+    const agrees = fc.property(spec, async (drawn) => {
       if (await agree(protocolOf(drawn, world), 2, 60)) counts.add('compared')
     })
     await counts.draw(agrees, {
       seed: seedOr(index),
-      unbiased: true,
-      includeErrorInReport: true,
+      plugins: [fc.unbiased()],
       endOnFailure: !shrinksFailures,
     })
   })

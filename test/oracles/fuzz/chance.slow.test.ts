@@ -1,5 +1,5 @@
 /** Few random protocols have a loop that luck can end. These are made of such loops, and the reference judges them, too. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type AnyStateMachine, setup } from 'xstate'
 import {
   choose,
@@ -98,25 +98,25 @@ scaledTest('the checker and the reference agree on what holds with probability 1
     'luck helps with skew': effort(1, 3),
     'no luck helps with skew': effort(0, 5),
   })
-  const agrees = fc.asyncProperty(spec, async (drawn) => {
+  const agrees = fc.property(spec, async (drawn) => {
     const found = (await agree(protocolOf(drawn), 2, 200))?.answer.properties
     if (found?.unlucky.verdict !== 'violated') return
     const outcome = outcomes[found.often.verdict]
     counts.add(outcome)
     if (drawn.timing.kind !== 'asynchronous' && drawn.timing.skew) counts.add(`${outcome} with skew`)
   })
-  await counts.draw(agrees, { seed: 1, unbiased: true, endOnFailure: true })
+  await counts.draw(agrees, { seed: 1, plugins: [fc.unbiased()], endOnFailure: true })
 })
 
 scaledTest('a finer tick takes back no violation with probability 1', async () => {
   const counts = new Counts({ 'no luck helps': effort(1, 40) })
   const timed = spec.filter(({ timing }) => timing.kind !== 'asynchronous' && !timing.drift)
-  const keeps = fc.asyncProperty(timed, async (drawn) => {
+  const keeps = fc.property(timed, async (drawn) => {
     const checkWith = (tick: number) =>
       check(protocolOf({ ...drawn, timing: { ...drawn.timing, tick } as Timing }), { states: 1500, threads: 1 })
     const coarse = await checkWith(10)
     assertNothingHidden(coarse, await checkWith(5), 'with a finer tick')
     if (coarse.properties.often.verdict === 'violated') counts.add('no luck helps')
   })
-  await counts.draw(keeps, { seed: 1, unbiased: true, endOnFailure: true })
+  await counts.draw(keeps, { seed: 1, plugins: [fc.unbiased()], endOnFailure: true })
 })

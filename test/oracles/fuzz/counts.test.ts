@@ -1,7 +1,7 @@
 /** A random trial draws until it has compared enough, and cannot pass otherwise. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Counts } from '../../seeded.js'
 
 test('seeds are drawn until every minimum is met', () => {
@@ -17,16 +17,16 @@ test('seeds are drawn until every minimum is met', () => {
 test('a property runs until the minimum is met', async () => {
   const counts = new Counts({ compared: 150 })
   let runs = 0
-  const property = fc.asyncProperty(fc.nat(), async () => counts.add(++runs % 2 ? 'skipped' : 'compared'))
+  const property = fc.property(fc.nat(), async () => counts.add(++runs % 2 ? 'skipped' : 'compared'))
   await counts.draw(property, { seed: 1 })
   assert.equal(runs, 300)
 })
 
-test('a trial that compares too little fails, and says what it has counted', () => {
+test('a trial that compares too little fails, and says what it has counted', async () => {
   const counts = new Counts({ compared: 1 })
   const property = fc.property(fc.nat(), () => counts.add('refused'))
-  assert.throws(
-    () => counts.draw(property, { seed: 1 }),
+  await assert.rejects(
+    async () => counts.draw(property, { seed: 1 }),
     /too few cases after 220 draws: 0 of 1 "compared"\. It has counted \{ refused: 220 \}/,
   )
   assert.throws(() => new Counts({ compared: 1 }).assertEnough(), /too few cases: 0 of 1 "compared"/)
@@ -36,11 +36,11 @@ test('a trial that demands nothing is refused', () => {
   assert.throws(() => new Counts({}), /has to compare something/)
 })
 
-test('a failure in the last case is reported, and shrunk', () => {
+test('a failure in the last case is reported, and shrunk', async () => {
   const counts = new Counts({ compared: 1 })
   const property = fc.property(fc.nat(), (number) => {
     counts.add('compared')
     return number < 7
   })
-  assert.throws(() => counts.draw(property, { seed: 1, unbiased: true }), /Counterexample: \[7\]/)
+  await assert.rejects(() => counts.draw(property, { seed: 1, plugins: [fc.unbiased()] }), /Counterexample: \[7\]/)
 })

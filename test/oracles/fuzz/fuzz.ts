@@ -1,5 +1,5 @@
 /** Random protocols, one seed after the other, until the checker and the reference disagree. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { shrinksFailures } from '../shrinking.js'
 import { type FuzzCase, fuzzCase, judge } from './fuzzCase.js'
 import { emptyTally, note, type Tally } from './tally.js'
@@ -24,7 +24,7 @@ export async function trySeed(
 ): Promise<{ tally: Tally; disagreement?: Disagreement }> {
   const tally = { ...emptyTally(), seeds: 1 }
   let failing: { smallest: FuzzCase; error: unknown; since: number } | undefined
-  const property = fc.asyncProperty(fuzzCase, async (tried) => {
+  const property = fc.property(fuzzCase, async (tried) => {
     if (failing && Date.now() - failing.since > shrinkingMs) return
     try {
       const answer = await judge(tried)
@@ -34,6 +34,13 @@ export async function trySeed(
       throw error
     }
   })
-  const { numShrinks } = await fc.check(property, { seed, numRuns: protocols, endOnFailure: !shrinksFailures })
-  return { tally, ...(failing && { disagreement: { seed, shrunk: numShrinks, ...failing } }) }
+  let shrunk = 0
+  await fc.assert(property, {
+    seed,
+    numRuns: protocols,
+    endOnFailure: !shrinksFailures,
+    noDefaultPlugins: true,
+    plugins: [() => ({ onAllRunsComplete: ({ numShrinks }) => void (shrunk = numShrinks) })],
+  })
+  return { tally, ...(failing && { disagreement: { seed, shrunk, ...failing } }) }
 }

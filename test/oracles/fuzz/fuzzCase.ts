@@ -1,5 +1,5 @@
 /** One case of the fuzz: a random protocol, and the way to check it. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { agree, type Expected } from '../reference/agreement.js'
 import { TooManyOrders } from '../reference/judging/histories.js'
 import { type ProtocolSpec, protocolOf, protocolSpec } from '../reference/random/randomProtocol.js'

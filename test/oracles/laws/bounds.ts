@@ -1,6 +1,6 @@
 /** What `within` means: where a counterexample may leave it, and what a `holds` says of more messages. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type PropertyKinds, type Protocol, protocol } from '../../../protocols/model/index.js'
 import { traitsOf as traitsOfKind } from '../../../server/common/wire/propertyKinds.js'
 import type { CheckReport, PropertyReport } from '../../../server/common/wire/report.js'

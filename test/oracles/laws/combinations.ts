@@ -1,6 +1,6 @@
 /** Laws on combinations of features that the generator draws too seldom. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Faults } from '../../../protocols/model/index.js'
 import type { CheckOptions } from '../../../server/engine/checker/index.js'
 import { withMidStep as withSplitSteps } from '../../../server/engine/semantics/index.js'
@@ -120,9 +120,9 @@ export async function tryCombination(name: string, compared: number): Promise<vo
   const [specs, compare] = combinations[name]!
   const counts = new Counts({ compared })
   let index = 0
-  const property = fc.asyncProperty(specs, async (spec) => {
+  const property = fc.property(specs, async (spec) => {
     const outcome = outcomeOf(async () => ((await compare(spec, index++)) ? 'compared' : undefined))
     counts.add(await outcome.catch(({ stack }) => assert.fail(`${stack}\n${literal(spec, '')}`)))
   })
-  await counts.draw(property, { seed: 1, unbiased: true, endOnFailure: true, includeErrorInReport: true })
+  await counts.draw(property, { seed: 1, plugins: [fc.unbiased()], endOnFailure: true })
 }

@@ -1,6 +1,6 @@
 /** Law 4: counterexamples replay in the order shown, what they blame matters, and their loops are fair. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Protocol, RunStep } from '../../../protocols/model/index.js'
 import { jsonlOf, recordedStart, recordedSteps } from '../../../server/common/exchange/recorded.js'
 import type { CheckReport } from '../../../server/common/wire/report.js'

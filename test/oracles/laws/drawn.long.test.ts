@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import ts from 'typescript'
 import { serialOf } from '../../../protocols/model/roles/serialProperty.js'
 import type { CheckReport } from '../../../server/common/wire/report.js'
@@ -23,7 +23,7 @@ const checker = program.getTypeChecker()
 const exported = checker.getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(entry)!)!)
 const typeNamed = (name: string) => checker.getDeclaredTypeOfSymbol(exported.find((each) => each.name === name)!)
 
-const specs = fc.sample(protocolSpec, { seed: 1, numRuns: 3000, unbiased: true })
+const specs = await fc.sample(fc.noBias(protocolSpec), { seed: 1, numRuns: 3000 })
 
 /** Options that a type allows and that none of the values has, such as `faults.crash.midStep is true`. */
 function neverDrawn(type: ts.Type, given: readonly unknown[], path: string): string[] {
@@ -69,14 +69,14 @@ test('every option of a protocol is drawn, with each of its words', () => {
   )
 })
 
-test('every kind of property is drawn', () => {
+test('every kind of property is drawn', async () => {
   const drawn = new Set<string>(
     specs.flatMap((spec, seed) =>
       withSurroundings(seed, spec).properties.map(({ kind, isForEach }) => (isForEach ? 'forEach' : kind)),
     ),
   )
   // `asIfSerial` refuses faults and plain machines, so `trials/serial.long.test.ts` draws protocols for it.
-  const [plan] = fc.sample(plans, { seed: 1, numRuns: 1 })
+  const [plan] = await fc.sample(plans, { seed: 1, numRuns: 1 })
   if (Object.values(serialProtocolOf(plan).properties).some(serialOf)) drawn.add('asIfSerial')
   const offered = typeNamed('PropertyKinds')
     .getProperties()

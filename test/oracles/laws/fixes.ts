@@ -1,6 +1,6 @@
 /** Law 2 for the check after an edit: an old bug changes no verdict, and no evidence is claimed against a bug that is still there. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../../server/common/wire/report.js'
 

@@ -4,7 +4,7 @@
  * several runs stand for each of them, with its own past.
  */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { RunStep } from '../../../protocols/model/index.js'
 import { recordedSteps } from '../../../server/common/exchange/recorded.js'
 import type { CheckReport } from '../../../server/common/wire/report.js'

@@ -1,6 +1,6 @@
 /** Laws 2 and 4 for the searches in good weather: neither fails, their runs are runs of the model, and their loops are fair. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../../server/common/wire/report.js'
 import type { Trace } from '../../../server/common/wire/trace/trace.js'

@@ -1,6 +1,6 @@
 /** The laws of verdicts, and their trial on the random protocols of a seed. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { maxTries } from '../../../server/strategies/rising/invariance.js'
 import { Counts, type Minimums } from '../../seeded.js'
 import { literal } from '../fuzz/source.js'
@@ -130,7 +130,7 @@ export async function tryLaw(name: LawName, seed: number, minimums?: Minimums): 
   // Message sets need an unordered network, which excludes connections.
   const specs = drawn.map((spec) => variedBy(seed, withSurroundings(seed, spec), name !== 'messageSets'))
   const trials = fc.record({ spec: specs, choice: fc.noShrink(fc.nat(2 ** 20)) })
-  const property = fc.asyncProperty(trials, async (trial) => {
+  const property = fc.property(trials, async (trial) => {
     if (broken && Date.now() - broken.since > shrinkingMs) return
     try {
       const what = await outcomeOf(() => law.verify(trial))
@@ -147,9 +147,11 @@ export async function tryLaw(name: LawName, seed: number, minimums?: Minimums): 
   })
   // Each law gets other protocols for a seed. A fixed factor keeps them when a law is added.
   const own = seed * 10 + Object.keys(laws).indexOf(name)
-  await counts.draw(property, { seed: own, unbiased: true, endOnFailure: !shrinksFailures }).catch((error) => {
-    if (!broken) throw error
-  })
+  await counts
+    .draw(property, { seed: own, plugins: [fc.unbiased()], endOnFailure: !shrinksFailures })
+    .catch((error) => {
+      if (!broken) throw error
+    })
   return { protocols, outcomes, ...(broken && { broken: reportOf(name, seed, broken) }) }
 }
 

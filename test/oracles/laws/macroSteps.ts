@@ -1,5 +1,5 @@
 /** Laws 2 and 4 for macro steps: they reach all that properties read, keep all verdicts on liveness, and find real runs. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Protocol } from '../../../protocols/model/index.js'
 import { only } from '../../../server/engine/checker/attempts/attempt.js'
 import { inTask, pure, restartFor } from '../../../server/engine/confinement/index.js'

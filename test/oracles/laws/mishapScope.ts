@@ -1,6 +1,6 @@
 /** A scope is exact: when a search has completed k mishaps, it has visited just the states of the runs with at most k. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { MishapCounts } from '../../../server/common/wire/established.js'
 import { inTask, pure } from '../../../server/engine/confinement/index.js'

@@ -1,6 +1,6 @@
 /** Law 3 for the runs that store nothing: the semantics can take each of them, and gets to the same state. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Protocol } from '../../../protocols/model/index.js'
 import { only } from '../../../server/engine/checker/attempts/attempt.js'
 import { inTask, pure } from '../../../server/engine/confinement/index.js'

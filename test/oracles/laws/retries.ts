@@ -3,7 +3,7 @@
  * a protocol of the usual generator, which has every feature, and some that are made to retry.
  */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Protocol } from '../../../protocols/model/index.js'
 import { only } from '../../../server/engine/checker/attempts/attempt.js'
 import { inTask, pure } from '../../../server/engine/confinement/index.js'
@@ -54,7 +54,7 @@ export async function compareRetrying(
   kind: keyof typeof specs = 'retrying',
   hasDefaults = false,
 ): Promise<string | undefined> {
-  const [drawn] = fc.sample(specs[kind], { seed, numRuns: 1, unbiased: true })
+  const [drawn] = await fc.sample(fc.noBias(specs[kind]), { seed, numRuns: 1 })
   const spec = hasDefaults ? withLosses(drawn, undefined, undefined) : drawn
   const declared = await unlessRefused(async () => retryingProtocol(spec))
   const links = declared && (await searched(declared, seed))

@@ -5,7 +5,7 @@ import { Call } from './term.js'
 export function smallest<T>(term: T, shows: (term: T) => boolean): T {
   let found = term
   // Candidates that have just failed mostly fail again, so they are tried again only at the end.
-  for (let from = 0; ; ) {
+  for (let from = 0; ;) {
     const candidates = [...smallerThan(found)] as T[]
     const place = first(candidates, from, shows)
     if (place === undefined && from === 0) return found

@@ -49,7 +49,7 @@ test('in the long run, each strategy has the share of its weight, and nobody sta
   for (const [column, values] of (['bounded', 'endless'] as const).entries()) {
     const work: Record<string, number> = Object.fromEntries(strategies.map(({ name }) => [name, 0]))
     const full = 200
-    for (let name = ''; (name = next(profileOf(full, { values }), work)) !== 'full'; ) work[name]++
+    for (let name = ''; (name = next(profileOf(full, { values }), work)) !== 'full';) work[name]++
     for (const { name, weights, headStart } of strategies)
       assert.equal(work[name], Math.floor(full * weights[column]) + (headStart?.[column] ?? 0), name)
   }

@@ -42,7 +42,8 @@ export const installClients = () => createRequire(path.join(clientsFolder(), 'pa
 export const toolchains = modules(path.join(repository, 'test/system/package/toolchains'), 'Yarn, Bun and Deno', 245)
 export const installToolchains = () => installed(toolchains)
 
-export const laterNodeVersions = ['22.22.3', '24.16.0', '26.10.0']
+/** The versions of Node.js that VS Code brings along, the oldest first. */
+export const editorNodeVersions = ['22.22.3', '24.16.0']
 /** @returns the folder of the executable */
 export const installNode = (version) => binOf(nodeProgram(version))
 

@@ -51,6 +51,6 @@ export async function scrollTo(page, target) {
     if (top >= toolbarsPx && top < height / 2) return true
     await page.mouse.wheel(0, top - toolbarsPx - 20)
     // A webview moves later than the cells, and not at all if the turn was lost.
-    for (const end = Date.now() + 5000; Date.now() < end && (await topOf()) === top; ) await delay(50)
+    for (const end = Date.now() + 5000; Date.now() < end && (await topOf()) === top;) await delay(50)
   })
 }

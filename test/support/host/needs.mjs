@@ -8,7 +8,7 @@ import { tools } from '../../../scripts/tools/tools.mjs'
 import { codeServer } from '../../../scripts/vscode/install.mjs'
 import { newestServer, nodeOfNewestServer } from '../../../scripts/vscode/newest.mjs'
 import { chromium } from './chromium.mjs'
-import { actionlint, cadical, clients, laterNodeVersions, mermaid, postgres, redis, toolchains } from './install.mjs'
+import { actionlint, cadical, clients, editorNodeVersions, mermaid, postgres, redis, toolchains } from './install.mjs'
 import { wineInstallations } from './wine.mjs'
 
 const newest = [nodeOfNewestServer, newestServer]
@@ -36,7 +36,7 @@ export const needs = {
   cadical: { installs: [cadical], call: /installCadical\(/ },
   wine: { installs: process.platform === 'win32' ? [] : wineInstallations, call: /nodeUnderWine\(/ },
   // They repeat the tests of the installed package, which start a cluster.
-  nodes: { installs: [...laterNodeVersions.map(nodeProgram), redis], call: /installNode\(/ },
+  nodes: { installs: [...editorNodeVersions.map(nodeProgram), redis], call: /installNode\(/ },
   toolchains: { installs: [toolchains], call: /installToolchains\(/ },
   openssl: { installs: [openssl], call: /Sync\('openssl'/, onlyLong: true },
   actionlint: { installs: [actionlint], call: /installActionlint\(/ },

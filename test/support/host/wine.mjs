@@ -6,7 +6,7 @@ import { findOnPath, repository } from '../../../scripts/locations.mjs'
 import { compilerFor } from '../../../scripts/nativeCompiler.mjs'
 import { nodeArchive, program } from '../../../scripts/programs.mjs'
 
-const version = '20.20.0'
+const version = '26.10.0'
 /** Wine's installation of Windows. */
 const prefix = path.join(repository, '.programs', 'wine')
 const nodeFolder = 'C:\\Program Files\\nodejs'

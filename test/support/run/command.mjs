@@ -1,12 +1,7 @@
-import path from 'node:path'
-import spawn from 'cross-spawn'
+import { spawn } from 'cross-spawn'
 import { repository } from '../../../scripts/locations.mjs'
 
 const maxFailureLines = 20
-const preloaded = JSON.stringify(path.join(import.meta.dirname, 'optimiseLater.cjs'))
-
-/** Environment variables that save CPU time in short-lived processes. */
-export const optimisingLater = { NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ''} --require ${preloaded}` }
 
 /**
  * Runs a command of the tests in the repository.

@@ -7,7 +7,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { downloadAndUnzipVSCode, resolveCliPathFromVSCodeExecutablePath, runTests } from '@vscode/test-electron'
-import spawn from 'cross-spawn'
+import { spawn, spawnSync } from 'cross-spawn'
 import { isLong } from '../../../out/test/effort.js'
 import { repository, scratchFolder } from '../../../scripts/locations.mjs'
 import { filesOfRaft } from '../../../scripts/ownFolder.mjs'
@@ -68,7 +68,7 @@ async function findExecutable() {
 
 function install(executable, vsix, args) {
   const cli = executable === browserVSCode ? executable : resolveCliPathFromVSCodeExecutablePath(executable)
-  const { status } = spawn.sync(cli, [...args.slice(1), '--install-extension', vsix, '--force'], { stdio: 'inherit' })
+  const { status } = spawnSync(cli, [...args.slice(1), '--install-extension', vsix, '--force'], { stdio: 'inherit' })
   if (status !== 0) throw new Error(`${vsix} could not be installed`)
 }
 

@@ -8,7 +8,7 @@ import { spec } from 'node:test/reporters'
 import { parseArgs } from 'node:util'
 import { reserveCertificates } from '../../../scripts/install.mjs'
 import { compiledFile, writeBatch } from './batches.mjs'
-import { optimisingLater, tell, tellFailure } from './command.mjs'
+import { tell, tellFailure } from './command.mjs'
 import { runWatched } from './watchdog.mjs'
 
 const options = { title: { type: 'string', multiple: true } }
@@ -20,10 +20,7 @@ const isBatch = sources.length > 1
 os.setPriority(Math.max(os.getPriority(), os.constants.priority.PRIORITY_BELOW_NORMAL))
 
 // Extra certificates triple the start of each of several hundred processes. Only installations need them.
-if (!sources[0].startsWith('test/system/package/')) {
-  reserveCertificates()
-  Object.assign(process.env, optimisingLater)
-}
+if (!sources[0].startsWith('test/system/package/')) reserveCertificates()
 
 const file = isBatch ? writeBatch(sources) : compiledFile(sources[0])
 const isFailure = ({ type, data }) =>

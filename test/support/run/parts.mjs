@@ -13,11 +13,10 @@
  * @property {(entries: string[]) => Part} [narrow] the same part with fewer files, if they can run without the others
  */
 import path from 'node:path'
-import { optimisingLater } from './command.mjs'
 import { folderOf, hasWindow, isInBrowser, isInEditor, nameOf } from './files.mjs'
 
 /** @returns {Part} a part without test files */
-export const step = (name, ...command) => ({ name, entries: [name], command, files: [], env: optimisingLater })
+export const step = (name, ...command) => ({ name, entries: [name], command, files: [] })
 
 function commandFor(files) {
   if (isInEditor(files[0])) return ['node', 'test/support/run/editorTests.mjs', path.basename(folderOf(files[0]))]

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import path from 'node:path'
 import { after } from 'node:test'
-import spawn from 'cross-spawn'
+import { spawnSync } from 'cross-spawn'
 import { repository, scratchFolder } from '../../../scripts/locations.mjs'
 import { compilerPackage, ownPlatform } from '../../../scripts/nativeCompiler.mjs'
 
@@ -15,7 +15,7 @@ export const file = (name) => path.join(project, name)
 process.env.XDG_CACHE_HOME = file('cache')
 
 export function run(command, ...args) {
-  const { stdout, stderr, status } = spawn.sync(command, args, { cwd: project, encoding: 'utf8' })
+  const { stdout, stderr, status } = spawnSync(command, args, { cwd: project, encoding: 'utf8' })
   return { code: status, out: stdout, errors: stderr }
 }
 

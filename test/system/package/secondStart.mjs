@@ -1,6 +1,6 @@
 /**
  * Starts each command of the installed package again over one cache. A second start runs from V8's code cache
- * (server/quickStart.ts), where Node.js 20 refuses a plain `import()`.
+ * (server/quickStart.ts), where a plain `import()` does not know its folder.
  */
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
-import { groupBy } from '../../../server/common/wire/collections.js'
 import { cli } from '../../bundles.js'
 import { longTest, test } from '../../effort.js'
 import { recordedFile, recordedText, releasesSince } from './releases.js'
@@ -16,7 +15,7 @@ function codeOf(release: string): string {
   return [notebook, ...imported].map((file) => recordedText(release, file)).join()
 }
 
-for (const alike of groupBy(releasesSince(first), codeOf).values()) {
+for (const alike of Map.groupBy(releasesSince(first), codeOf).values()) {
   // The first page has the most examples, and the later ones vary them.
   const declare = alike.includes(first) ? test : longTest
   declare(`${alike.join(', ')}: the examples of simulations exit with 0`, () => {

@@ -1,6 +1,5 @@
 /** Arrows of the messages, from the step that sends a message to the step in which it arrives. */
 
-import { groupBy } from '../../../../server/common/wire/collections.js'
 import type { Mishap } from '../../../../server/common/wire/trace/mishaps.js'
 import type { NodeId } from '../../../../server/common/wire/trace/trace.js'
 import { type Journey, overtakenOf } from '../reading/journeys.js'
@@ -80,7 +79,7 @@ export function arrowsOf(
   )
   arrived.sort((a, b) => a.to - b.to)
   // Messages that end in a folded row can have the same line, which has no room for a name for each.
-  const alike = groupBy(arrived, ({ x1, y1, x2, y2, kind, journey }) =>
+  const alike = Map.groupBy(arrived, ({ x1, y1, x2, y2, kind, journey }) =>
     JSON.stringify([x1, y1, x2, y2, kind, journey.message.type]),
   )
   const distinct = [...alike.values()].map(([first]) => first)
@@ -134,7 +133,7 @@ function withStubs(
     const [sender, receiver] = endsOf(journey, lanes)
     return sender && receiver ? [{ journey, sender, side: receiver.x < sender.x ? -1 : 1 }] : []
   })
-  const broadcasts = groupBy(leaving, ({ journey, sender, side }) =>
+  const broadcasts = Map.groupBy(leaving, ({ journey, sender, side }) =>
     JSON.stringify([
       journey.sent,
       sender.x,

@@ -1,7 +1,6 @@
 /** Lanes of the space-time diagram: one for each node, or for each run of a handler whose runs overlap. */
 
 import { colours, type Palette } from '../../../../server/common/wire/chart/stateColours.js'
-import { groupBy } from '../../../../server/common/wire/collections.js'
 import type { TraceState } from '../../../../server/common/wire/trace/presentState.js'
 import { type Runs, runsOf } from '../../../../server/common/wire/trace/runs.js'
 import type { NodeId, NodeState, Trace } from '../../../../server/common/wire/trace/trace.js'
@@ -38,7 +37,7 @@ export const gutter = 38
 
 /** The lanes of some nodes of a trace, role by role. */
 export const lanesOfNodes = (trace: Trace, nodes: Trace['nodes']): UnplacedLane[] =>
-  [...groupBy(nodes, ({ role }) => role).values()].flat().flatMap((node): UnplacedLane[] => {
+  [...Map.groupBy(nodes, ({ role }) => role).values()].flat().flatMap((node): UnplacedLane[] => {
     const runs = runsOf(trace, node.id)
     if (!runs) return [{ ...node, name: node.id }]
     return Array.from({ length: runs.count }, (_, at) => ({

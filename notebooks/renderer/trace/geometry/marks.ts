@@ -11,13 +11,7 @@ import { around, type Box } from './box.js'
 import { gutter, type Lane, type Lanes, type Stretch, takes } from './lanes.js'
 
 export type MarkKind =
-  | 'state'
-  | 'delivery'
-  | 'ignored'
-  | 'timer'
-  | 'input'
-  | 'byzantine'
-  | (TraceAction['type'] & NameAbout<'node'>)
+  'state' | 'delivery' | 'ignored' | 'timer' | 'input' | 'byzantine' | (TraceAction['type'] & NameAbout<'node'>)
 
 export interface Mark {
   /** Number of the step. */

@@ -1,5 +1,4 @@
 /** Layout of a ring: places of the cards, and of the arrows between them. */
-import { groupBy } from '../../../../server/common/wire/collections.js'
 import type { Ring } from '../../../../server/common/wire/trace/picture.js'
 import { type Measure, wrapped } from '../../textWidth.js'
 import { around, type Box, overlap, type Point } from '../geometry/box.js'
@@ -104,7 +103,7 @@ export function placedArrows(
   measure: Measure,
 ): PlacedArrow[] {
   const { centres, card } = layout
-  const groups = groupBy(arrows, ({ item }) => `${item.from} ${item.to}`)
+  const groups = Map.groupBy(arrows, ({ item }) => `${item.from} ${item.to}`)
   const taken = centres.map(({ x, y }) => around(x, y, card.width, card.height))
   return [...groups.values()].map((messages) => {
     const { from, to } = messages[0].item

@@ -39,7 +39,7 @@ export function slotsOf(
     if ((step < steps.length || storyOf(trace)) && !shown(step)) return 'folded'
     return steps[step - 1].action.type === 'tick' ? 'time' : 'step'
   }
-  for (let first = 1; first <= steps.length; ) {
+  for (let first = 1; first <= steps.length;) {
     const kind = kindOf(first)
     let last = first
     while (kind !== 'step' && last < steps.length && last !== loop && kindOf(last + 1) === kind) last++

@@ -1,4 +1,4 @@
-import { countIn, getOrMake, groupBy } from '../../../common/wire/collections.js'
+import { countIn, getOrMake } from '../../../common/wire/collections.js'
 import type { Growing } from '../../../common/wire/estimate.js'
 import type { LargePart, LargeParts, Size } from '../../../common/wire/largeParts.js'
 import { envelopesIn, type Search } from '../../../engine/search/index.js'
@@ -107,7 +107,7 @@ function suspected(model: Model, rests: Rests, part: PartName): Candidate {
 /** The types of messages that several nodes of one role send. A FIFO network itself reads the sender. */
 function sendersIn({ envelopes, nodes, mailboxes }: Model): Candidate['part'][] {
   if (mailboxes.discipline === 'fifo') return []
-  return [...groupBy(envelopes.all, ({ sent }) => sent.type)].flatMap(([name, all]) => {
+  return [...Map.groupBy(envelopes.all, ({ sent }) => sent.type)].flatMap(([name, all]) => {
     const senders = [...new Set(all.map(({ from }) => from))]
     const [role, ...others] = new Set(senders.map((node) => nodes[node].role))
     return senders.length > 1 && others.length === 0 ? { kind: 'sender', name, role, values: senders.length } : []

@@ -26,8 +26,7 @@ const maxSteps = 200
 
 /** A key of the contexts of a role, or a field of a type of messages. */
 export type PartName =
-  | { readonly role: string; readonly key: string }
-  | { readonly type: string; readonly field: string }
+  { readonly role: string; readonly key: string } | { readonly type: string; readonly field: string }
 
 interface SampledStep {
   readonly local: number

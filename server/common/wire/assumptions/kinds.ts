@@ -14,11 +14,7 @@ export type { AnyMessagesObstacle, ImpossibleFault } from '../caveats/kinds/mode
  * Later releases may add kinds. `nodes` are the roles and nodes that a fault may hit; without it, all.
  */
 export type Assumption =
-  | ModelAssumption
-  | MachineAssumption
-  | HandlerAssumption
-  | PropertyAssumption
-  | RetiredAssumption
+  ModelAssumption | MachineAssumption | HandlerAssumption | PropertyAssumption | RetiredAssumption
 
 export type AssumptionOf<Kind extends Assumption['kind']> = Extract<Assumption, { kind: Kind }>
 

@@ -1,5 +1,4 @@
 /** The phrases of which the texts of assumptions are made. */
-import { groupBy } from '../collections.js'
 import { listed, percent, plural, pluralOf } from '../text/amounts.js'
 import { countOfRole } from '../text/names.js'
 import type { ActorBehaviour, AnyMessagesObstacle, Assumption, AssumptionOf, ImpossibleFault } from './kinds.js'
@@ -94,7 +93,7 @@ export function clockBoundsText({ drift, faultyClocks, skew }: AssumptionOf<'tim
 
 /** How many inputs a run has at most, and which it never has: `≤ 1 “propose”, no “remove”`. Empty without such a bound. */
 export function boundedInputsText(all: readonly Assumption[]): string {
-  const byType = groupBy(
+  const byType = Map.groupBy(
     all.filter((each) => each.kind === 'inputs'),
     ({ type }) => type,
   )

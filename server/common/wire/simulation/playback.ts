@@ -61,6 +61,4 @@ export type LiveRequest = {
 
 /** `fault`: a machine or a property has failed. `gone`: the kernel does not have the run. */
 export type LiveAnswer<Do extends keyof LiveRequests = keyof LiveRequests> =
-  | LiveRequests[Do]['answer']
-  | { readonly fault: string }
-  | { readonly gone: true }
+  LiveRequests[Do]['answer'] | { readonly fault: string } | { readonly gone: true }

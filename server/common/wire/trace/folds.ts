@@ -1,5 +1,5 @@
 /** Says what the folded steps of an abridged trace consist of. */
-import { groupBy, sumOf } from '../collections.js'
+import { sumOf } from '../collections.js'
 import { moment } from '../text/amounts.js'
 import { l10n } from '../text/l10n.js'
 import { messagesOf } from './actions.js'
@@ -21,8 +21,8 @@ export function foldText(trace: Trace, first: number, last: number): string {
     'message' in action
       ? messagesOf(trace).get(action.message)!.type
       : (sent[0]?.type ?? Object(action).timer?.replace(/^\d/, 'after $&') ?? Object(action).event?.type ?? action.type)
-  const byName = [...groupBy(steps, nameOf)]
-  const timers = groupBy(
+  const byName = [...Map.groupBy(steps, nameOf)]
+  const timers = Map.groupBy(
     steps.filter(({ action }) => action.type === 'timer'),
     ({ action }) => JSON.stringify(action),
   )

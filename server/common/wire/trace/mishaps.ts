@@ -1,6 +1,6 @@
 /** What went wrong in a counterexample: its faults, late messages and early timeouts. */
 import { actionTraits } from '../actionKinds.js'
-import { getOrMake, groupBy } from '../collections.js'
+import { getOrMake } from '../collections.js'
 import { timeSpan } from '../text/amounts.js'
 import { l10n } from '../text/l10n.js'
 import { stepClause } from '../text/steps.js'
@@ -30,7 +30,7 @@ export function causeLines(trace: Trace): string[] {
   }
   const stepsOf = (same: readonly Mishap[]) =>
     same.length === 1 ? l10n.t('step {0}', same[0].step) : l10n.t('steps {0}', same.map(({ step }) => step).join(', '))
-  const texts = [...groupBy(namedMishaps(trace), ({ text }) => text)].map(
+  const texts = [...Map.groupBy(namedMishaps(trace), ({ text }) => text)].map(
     ([text, same]) => `${text} (${stepsOf(same)})`,
   )
   const named = texts.join('; ') + (mishapsOf(trace).length > maxNamed ? '; …' : '')
@@ -41,7 +41,7 @@ export function causeLines(trace: Trace): string[] {
 export function mishapsOf(trace: Trace): Mishap[] {
   if (trace.purpose !== 'violation' || trace.services || trace.part || trace.steps[0]?.time !== undefined) return []
   const messages = messagesOf(trace)
-  const lateByStep = groupBy([...messages.values()], ({ lateFor }) => lateFor)
+  const lateByStep = Map.groupBy([...messages.values()], ({ lateFor }) => lateFor)
   const firstArrivals = new Map<string, number>()
   return trace.steps.flatMap(({ action, sent }, index) => {
     const step = index + 1

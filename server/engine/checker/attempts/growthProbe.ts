@@ -35,10 +35,7 @@ export class GrowthProbe {
   /** Catches up after a search that was too short for it. */
   async complete(clock: Clock, maxWork: number, portion: number): Promise<void> {
     const isOwed = () => this.work < Math.max(maxWork, this.rises.isClimbing ? afterLimit.climbing * portion : 0)
-    for (
-      let before = -1;
-      isOwed() && !this.isDone && this.work > before && this.rises.records <= afterLimit.records;
-    ) {
+    for (let before = -1; isOwed() && !this.isDone && this.work > before && this.rises.records <= afterLimit.records;) {
       before = this.work
       await this.step(clock, portion)
     }

@@ -90,7 +90,7 @@ export class Searches {
   async run(attempt: Attempt, portfolio?: Portfolio): Promise<CheckReport> {
     const { earlier, isMain } = attempt
     if (isMain) this.#progress.answer = portfolio ?? {}
-    for (let searched = attempt, timeouts = 0; ; ) {
+    for (let searched = attempt, timeouts = 0; ;) {
       const options = {
         ...searchOptionsOf(searched),
         ...(isMain && attempt.options.order === 'hunt' && { firstRuns: earlier?.suspects }),

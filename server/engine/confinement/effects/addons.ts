@@ -30,7 +30,7 @@ export function interceptAddons(check: (what: string, addon: string) => void): v
 
 let isSqliteIntercepted = false
 
-/** Treats the SQLite of Node.js 22 and later as an addon, once the program has loaded it. Loading it prints a warning. */
+/** Treats the SQLite of Node.js as an addon, once the program has loaded it. Loading it prints a warning. */
 export function interceptSqlite(check: (what: string, addon: string) => void): void {
   const { moduleLoadList = [] } = process as { moduleLoadList?: readonly string[] }
   if (isSqliteIntercepted || !moduleLoadList.includes('NativeModule sqlite')) return

@@ -66,7 +66,7 @@ export class Graph<Label> {
   #shortestCycle(start: number): Edge<Label>[] {
     const reachedBy = new Map<number, Edge<Label>>()
     const edgesOf = (from: number) => this.targets[from].map((to, at) => ({ from, to, label: this.#labels[from][at] }))
-    for (let level = edgesOf(start); !reachedBy.has(start); ) {
+    for (let level = edgesOf(start); !reachedBy.has(start);) {
       const [near, far] = [level.filter(isFree), level.filter((edge) => !isFree(edge))]
       level = near.length > 0 ? far : []
       const queue = near.length > 0 ? near : far

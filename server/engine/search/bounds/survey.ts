@@ -4,7 +4,7 @@
  * bound for each transition that was tried, and expands only the nodes that can take a missing one.
  */
 import type { BoundReport } from '../../../common/wire/bounds.js'
-import { getOrMake, groupBy } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/wire/collections.js'
 import { guaranteesOf } from '../../../common/wire/guarantees.js'
 import type { ReductionReport } from '../../../common/wire/report.js'
 import { branchText } from '../../../common/wire/text/transitions.js'
@@ -193,7 +193,7 @@ export class Survey {
       const transitions = (kind.hidden ? [] : step.transitions).map(
         (each) => `${role}: ${branchText(transitionId(each))}`,
       )
-      const sent = [...groupBy(step.sent, (envelope) => envelopes.all[envelope].sent.type)].map(
+      const sent = [...Map.groupBy(step.sent, (envelope) => envelopes.all[envelope].sent.type)].map(
         ([type, { length }]) => `${role}: sending ${kind.hidden && length > 1 ? `${length} × ` : ''}${type}`,
       )
       return { transitions, all: [...transitions, ...sent] }

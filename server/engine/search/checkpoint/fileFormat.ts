@@ -11,7 +11,7 @@ const versionsWithoutChecksums = [6, 7]
 const magic = Buffer.from('protocol-notebook checkpoint\n')
 /** Number of words that are written or read at once. */
 const pieceWords = 1 << 20
-/** The checksum only has to detect accidental damage. CRC-32 would do, but Node.js 20.12 lacks it. */
+/** The checksum only has to detect accidental damage. */
 const checksum = { algorithm: 'sha1', bytes: 20 }
 
 /** Fields of the header that say how to read the rest. */
@@ -86,7 +86,7 @@ export async function writeContent(handle: FileHandle, header: object, arrays: r
 export function readContent<Header>(descriptor: number): { header: Header & Layout; arrays: Words[] } {
   const { size } = fstatSync(descriptor)
   const readInto = <Bytes extends Uint8Array>(bytes: Bytes, position: number): Bytes => {
-    for (let at = 0; at < bytes.length; ) {
+    for (let at = 0; at < bytes.length;) {
       const count = readSync(descriptor, bytes, at, bytes.length - at, position + at)
       if (count === 0) throw incomplete()
       at += count

@@ -144,7 +144,7 @@ export class MoveLists {
       numbers.room = room[index]
     })
     const [width, nodes] = [this.#locals.length, this.#mailboxes.length]
-    for (let at = 0; at < journal.length; ) {
+    for (let at = 0; at < journal.length;) {
       const entry = journal[at++]
       if (entry >= firstCustomKind) {
         const operands = journal.slice(at + 1, at + 1 + journal[at])

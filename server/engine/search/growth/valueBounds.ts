@@ -1,7 +1,6 @@
 /** Conditions for a `within` that lets the growing values rise a given number of times. */
 import { compileFunction } from 'node:vm'
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { groupBy } from '../../../common/wire/collections.js'
 import { unlessThrown } from '../../../common/wire/errors.js'
 import type { Growing } from '../../../common/wire/estimate.js'
 import { baseName, type Rung } from '../../../common/wire/hints.js'
@@ -68,7 +67,7 @@ export class ValueBounds {
 
   /** One for each role. */
   conditions(rises: number): Condition[] {
-    return [...groupBy(this.#sites, ({ role }) => role)].map(([role, own]) => ({
+    return [...Map.groupBy(this.#sites, ({ role }) => role)].map(([role, own]) => ({
       member: role,
       test: `.every(({ context }) => ${own.map((site) => site.testUpTo(this.#limitOf(site, rises))).join(' && ')})`,
     }))
@@ -95,7 +94,7 @@ export class ValueBounds {
   }
 
   #byName(sizeOf: (site: Site) => number, join: typeof Math.max): Rung['limits'] {
-    const named = [...groupBy(this.#sites, ({ name }) => name)]
+    const named = [...Map.groupBy(this.#sites, ({ name }) => name)]
     return Object.fromEntries(named.map(([name, alike]) => [name, join(...alike.map(sizeOf))]))
   }
 }

@@ -134,7 +134,7 @@ function* avoiding(
     if (own.length + awaited.length === 0) return avoids({ to: state, settled: [] })
     return own.every(avoids) && (awaited.length === 0 || awaited.some(avoids))
   }
-  for (let before = -1; before !== kept.size; ) {
+  for (let before = -1; before !== kept.size;) {
     yield
     before = kept.size
     for (const place of places.toReversed()) if (kept.has(place.state) && !isKept(place)) kept.delete(place.state)

@@ -53,7 +53,7 @@ export function* endComponentsIn(
 ): Generator<void, FairComponents<FairGraph>> {
   const positions = yield* Positions.of(fair, draws)
   const isWantedThere: SetTest = (some) => isWanted(Array.from(some, (position) => positions.stateOf(position)))
-  for (let isStable = false; !isStable; ) {
+  for (let isStable = false; !isStable;) {
     const finer = new FairComponents(positions)
     yield* finer.find((position) => positions.parts[position] !== 0, isWantedThere)
     isStable = positions.refine(finer)

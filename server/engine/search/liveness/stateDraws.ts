@@ -1,6 +1,6 @@
 /** What chance decides in the states of a search: coins, and the timers with a random delay. */
 
-import { getOrMake, groupBy } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/wire/collections.js'
 import { codeOf } from '../../properties/index.js'
 import {
   ActionKind,
@@ -110,7 +110,7 @@ export class StateDraws implements TimedDraws {
 
   #forks(state: number, actions: readonly CodedAction[]): Fork[] {
     if (actions.every(({ b }) => outcomeIn(b) === 0)) return []
-    const ofSteps = groupBy([...actions.entries()], ([, { kind, a, b }]) => `${kind} ${a} ${indexIn(b)} ${b < 0}`)
+    const ofSteps = Map.groupBy([...actions.entries()], ([, { kind, a, b }]) => `${kind} ${a} ${indexIn(b)} ${b < 0}`)
     return [...ofSteps.values()]
       .filter(({ length }) => length > 1)
       .map((own) => own.map(([edge, action]) => ({ edge, choices: this.#stepOf(state, action)!.choices! })))
@@ -173,7 +173,7 @@ const fires = ({ kind, a, b }: CodedAction, { node, place }: Pick<Open, 'node' |
 export function forkOf(outcomes: readonly Outcome[], depth: number): Fork {
   const [{ edge, choices }] = outcomes
   if (depth === choices.length) return edge
-  const branches = [...groupBy(outcomes, (outcome) => outcome.choices[depth].index).values()]
+  const branches = [...Map.groupBy(outcomes, (outcome) => outcome.choices[depth].index).values()]
   return { isChance: choices[depth].isChance === true, branches: branches.map((branch) => forkOf(branch, depth + 1)) }
 }
 

@@ -1,5 +1,4 @@
 /** The kinds of events that nothing in a run brings about, apart from timers: inputs, faults, and their ends. */
-import { groupBy } from '../../../common/wire/collections.js'
 import { slot } from '../../semantics/index.js'
 import type { Random } from '../random.js'
 import { weights } from './rates.js'
@@ -42,7 +41,7 @@ export function causesIn(world: World, random: Random): Cause[] {
     isPossible,
     take,
   })
-  const ofInputs = [...groupBy(inputs.keys(), (input) => inputs[input].budget)].map(([budget, own]): Cause => {
+  const ofInputs = [...Map.groupBy(inputs.keys(), (input) => inputs[input].budget)].map(([budget, own]): Cause => {
     const receivers = everyNode.filter((node) => nodes[node].role === inputs[own[0]].role)
     const take = () => any(receivers, (node) => any(own, (input) => world.give(node, input)))
     return { weights: weights.usual, budget, isPossible: () => world.has(budget), take }

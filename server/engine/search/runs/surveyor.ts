@@ -4,7 +4,7 @@
  * often, and further runs go on from near there. All of this is a guess, on which no verdict rests.
  */
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
-import { getOrMake, groupBy, runToEnd } from '../../../common/wire/collections.js'
+import { getOrMake, runToEnd } from '../../../common/wire/collections.js'
 import { unlessThrown } from '../../../common/wire/errors.js'
 import type { Growing } from '../../../common/wire/estimate.js'
 import { ActionKind, isDelivery, Model, type Step } from '../../semantics/index.js'
@@ -173,7 +173,9 @@ export class Surveyor implements Onlooker {
       const before = Math.max(...counts.slice(0, -late.length).map(({ inFlight }) => inFlight))
       const senders = late.flatMap(({ sender, inFlight }) => (sender && inFlight > before ? sender : []))
       if (senders.length < 3) continue
-      const [[timer]] = [...groupBy(senders, (name) => name).values()].sort((one, other) => other.length - one.length)
+      const [[timer]] = [...Map.groupBy(senders, (name) => name).values()].sort(
+        (one, other) => other.length - one.length,
+      )
       const sizes = world.network.inboxes.map(({ length }) => length)
       const largest = Math.max(...sizes)
       const { role } = this.model.nodes[sizes.indexOf(largest)]

@@ -29,7 +29,7 @@ export class RecordFiles {
       const more = Math.max(0, position + record.length - open.bytes)
       if (this.#bytes + more > RecordFiles.roomBytes) throw new Error('no room is left')
       // Loop on partial writes. If the disk is full, the next call throws the reason.
-      for (let at = 0; at < record.length; )
+      for (let at = 0; at < record.length;)
         at += unguarded(() => writeSync(open.descriptor, record, at, record.length - at, position + at))
       open.bytes += more
       this.#bytes += more

@@ -4,7 +4,7 @@
  * only if machines and properties ignore them.
  */
 import type { EventObject } from 'xstate'
-import { getOrMake, groupBy } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/wire/collections.js'
 import type { Model } from '../../semantics/index.js'
 import type { Permutation, SymmetricNodes } from './symmetricNodes.js'
 
@@ -39,7 +39,7 @@ export class RenamedInputs {
     const { inputs, surroundings } = model
     this.named = inputs.map(({ event }) => values.nodesIn(event))
     const naming = [...inputs.keys()].filter((input) => this.named[input].length > 0)
-    this.#byKey = groupBy(naming, (input) => this.#keyOf(input))
+    this.#byKey = Map.groupBy(naming, (input) => this.#keyOf(input))
     const kindOf = (input: number): string => `${inputs[input].role} ${inputs[input].event.type}`
     const lopsided = new Set(
       naming.filter((input) => generators.some((to) => this.#counterpart(input, to) === undefined)).map(kindOf),

@@ -1,5 +1,4 @@
 /** Nodes that can be exchanged with each other: the nodes of each symmetric role. */
-import { groupBy } from '../../../common/wire/collections.js'
 import type { Model } from '../../semantics/index.js'
 import { symmetricRoles } from '../reductions/refusal.js'
 import { factorial } from './candidates.js'
@@ -56,7 +55,7 @@ export class SymmetricNodes {
     for (const nodes of this.classes) {
       const places = nodes.map((node) => to[node])
       // Sorts `places` by exchanges. In reverse order, these exchanges give the permutation.
-      for (let sorted = false; !sorted; ) {
+      for (let sorted = false; !sorted;) {
         sorted = true
         for (let i = 1; i < nodes.length; i++) {
           const [a, b] = [places.indexOf(nodes[i - 1]), places.indexOf(nodes[i])]
@@ -92,7 +91,7 @@ export const moved = (to: Permutation): number[] => to.flatMap((other, node) => 
  */
 export function setsOf({ classes }: SymmetricNodes, parts: readonly (readonly number[])[]): number[][][] {
   return classes.map((members) => {
-    const sets = groupBy(members, (node) => {
+    const sets = Map.groupBy(members, (node) => {
       let key = 0
       for (const cells of parts) key = cellsAtMost * key + cells.findIndex((cell) => (cell & (1 << node)) !== 0) + 1
       return key

@@ -1,5 +1,5 @@
 import { ProtocolError } from '../../../../protocols/model/index.js'
-import { getOrMake, groupBy } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/wire/collections.js'
 import { nothingOpen, unexplained } from '../linearizability/linearizations.js'
 import type { Recorded, Sequential } from '../linearizability/sequential.js'
 import { accessesOf } from './accesses.js'
@@ -162,7 +162,7 @@ export class Histories {
   #byPart(entries: readonly Entry[]): readonly Entry[] {
     const { sequential } = this
     const keyOf = ({ operation }: Entry) => sequential.keyOf(sequential.operationAt(operation))
-    return [...groupBy(entries, keyOf)].sort(([a], [b]) => (a < b ? -1 : 1)).flatMap(([, part]) => part)
+    return [...Map.groupBy(entries, keyOf)].sort(([a], [b]) => (a < b ? -1 : 1)).flatMap(([, part]) => part)
   }
 
   /** Transactions may take effect in any order, so all completed ones are merged into one session. */

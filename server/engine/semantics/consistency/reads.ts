@@ -95,7 +95,7 @@ class Ordering {
 
   /** Propagates the vector clocks, which makes the order transitive. */
   #spread(): void {
-    for (let changes = true; changes; ) {
+    for (let changes = true; changes;) {
       changes = false
       for (const { chain, position, before, clock } of this.#places.values()) {
         const last = position > 0 ? [this.#chains[chain][position - 1]] : []

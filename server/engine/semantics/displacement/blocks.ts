@@ -14,7 +14,7 @@ export function blocksOf(times: readonly number[], now: number, horizon: number)
   if (horizon === Number.POSITIVE_INFINITY) return noBlocks
   let blocks: Block[] | undefined
   // A state has few times, so finding each next one is faster than sorting.
-  for (let next = now; ; ) {
+  for (let next = now; ;) {
     let time = Number.NEGATIVE_INFINITY
     for (let at = 0; at < times.length; at++) if (times[at] < next && times[at] > time) time = times[at]
     if (time === Number.NEGATIVE_INFINITY) return blocks ?? noBlocks

@@ -1,6 +1,6 @@
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { bug } from '../../../../protocols/model/refusal.js'
-import { getOrMake, groupBy, isSubsequence } from '../../../common/wire/collections.js'
+import { getOrMake, isSubsequence } from '../../../common/wire/collections.js'
 import type { Sequential } from './sequential.js'
 
 /** State of a history that violates its consistency model. Later operations cannot repair it. */
@@ -238,7 +238,7 @@ const textOf = ({ state, results, abandoned }: Possibility): string => `${state}
 
 /** Possibilities that no other one subsumes, sorted by their string keys. */
 function uncovered(all: readonly Possibility[]): readonly Possibility[] {
-  return [...groupBy(all, (possibility) => `${possibility.state}/${possibility.results.join()}`).values()]
+  return [...Map.groupBy(all, (possibility) => `${possibility.state}/${possibility.results.join()}`).values()]
     .flatMap((group) => group.filter((one) => !group.some((other) => other !== one && covers(other, one))))
     .sort(byText)
 }

@@ -192,7 +192,7 @@ export class RunningNode {
   #deliver(): Reaction[] {
     const reactions: Reaction[] = []
     const isFifo = this.protocol.network.order === 'fifo'
-    for (let at = 0; at < this.#waiting.length; ) {
+    for (let at = 0; at < this.#waiting.length;) {
       const event = this.#waiting[at]
       const isBehind = isFifo && this.#waiting.slice(0, at).some(({ from }) => from === event.from)
       const reaction = isBehind ? undefined : this.#handle(event)

@@ -1,5 +1,4 @@
 /** Chooses the steps of a long counterexample that fit on one screen. The others are folded, but not called needless. */
-import { groupBy } from '../../../common/wire/collections.js'
 import { actsOn } from '../../../common/wire/trace/actions.js'
 import { keyOfChange } from '../../../common/wire/trace/changes.js'
 import { mergedTicks } from '../../../common/wire/trace/mergedTicks.js'
@@ -62,7 +61,7 @@ function rareWrites({ steps }: Trace): number[] {
       own.flatMap((change) => (change.decides ? { key: `${node} ${keyOfChange(change)}`, step: index + 1 } : [])),
     ),
   )
-  const rare = [...groupBy(writes, ({ key }) => key).values()].filter(({ length }) => length <= maxRareWrites)
+  const rare = [...Map.groupBy(writes, ({ key }) => key).values()].filter(({ length }) => length <= maxRareWrites)
   return rare.flatMap((own) => own.map(({ step }) => step)).sort((a, b) => b - a)
 }
 

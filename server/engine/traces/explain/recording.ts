@@ -2,7 +2,7 @@
  * Runs the instrumented copy of a function, and records the values of its expressions and of those in the functions
  * that it calls.
  */
-import { appendTo, groupBy } from '../../../common/wire/collections.js'
+import { appendTo } from '../../../common/wire/collections.js'
 import { shortened } from '../../../common/wire/text/amounts.js'
 import { codeText, itemText } from '../../../common/wire/text/values.js'
 import { isFunction, isNative } from '../../code/functions.js'
@@ -64,7 +64,7 @@ export class Recording {
 
   /** Indices of all sub-expressions in source order, each before the expressions nested in it. */
   inOrder(): number[] {
-    const children = groupBy(this.rows.keys(), (row) => this.rows[row].parent)
+    const children = Map.groupBy(this.rows.keys(), (row) => this.rows[row].parent)
     const below = (row: number): number[] => (children.get(row) ?? []).flatMap((child) => [child, ...below(child)])
     return below(-1)
   }

@@ -1,6 +1,5 @@
 /** Formats names and values for a reason. */
 
-import { groupBy } from '../../../common/wire/collections.js'
 import { listed, number, plural, shortened } from '../../../common/wire/text/amounts.js'
 import { codedErrorText, stateText, valueText } from '../../../common/wire/text/values.js'
 import type { InnerNodeView } from '../../semantics/index.js'
@@ -47,7 +46,7 @@ export const few = (names: readonly string[], last = 'and'): string =>
 
 /** Groups items by the key that `textOf` returns, in order of first occurrence. */
 export function groupsOf<T>(items: readonly T[], textOf: (item: T) => string): T[][] {
-  return [...groupBy(items, textOf).values()]
+  return [...Map.groupBy(items, textOf).values()]
 }
 
 // Short names for the state of a node. For parallel states, only the relevant regions are named.

@@ -1,6 +1,5 @@
 /** Words the rules that a counterexample names. */
 
-import { groupBy } from '../../../common/wire/collections.js'
 import { listed, shortened } from '../../../common/wire/text/amounts.js'
 import { isStateless, itemText, stateText } from '../../../common/wire/text/values.js'
 import { actsOn } from '../../../common/wire/trace/actions.js'
@@ -121,7 +120,7 @@ class Effects {
       : []
     // A field that only copies a value of its own name is worth telling if a test has chosen that.
     const branches = examined.conditions.some(({ of, isValue }) => !of && !isValue)
-    const types = [...groupBy(sent, ({ type }) => type).values()].map(([{ type, event, deciding = [] }]) => {
+    const types = [...Map.groupBy(sent, ({ type }) => type).values()].map(([{ type, event, deciding = [] }]) => {
       const [field] = deciding.filter((name) => {
         const written = this.#expressionOf(name, 'field')
         return written && (branches || !written.text.endsWith(`.${name}\``))

@@ -3,7 +3,6 @@
  * conditions and messages, and prefers the steps on that way which act on something late, lost or outdated. No
  * experiment can tell which rule the author would change, so this is a ranking. What it says of a step is exact.
  */
-import { groupBy } from '../../../common/wire/collections.js'
 import { actsOn, messagesOf } from '../../../common/wire/trace/actions.js'
 import { keyOfChange, placesOf } from '../../../common/wire/trace/changes.js'
 import { evidenceOf, keyOfPath, peersOf } from '../../../common/wire/trace/notes/evidence.js'
@@ -70,7 +69,7 @@ type Signs = { readonly [sign in keyof typeof weights]?: boolean | undefined }
 export function suspectRules(trace: Trace, examined: ExaminedSteps, isStuck: boolean): SuspectRule[] {
   const ranking = new Ranking(trace, examined, isStuck)
   const ranked = ranking.all().sort((one, other) => other.score - one.score || other.step - one.step)
-  const best = [...groupBy(ranked, (each) => ranking.ruleOf(each)).values()].map(([first, ...others]) => ({
+  const best = [...Map.groupBy(ranked, (each) => ranking.ruleOf(each)).values()].map(([first, ...others]) => ({
     ...first,
     alike: others
       .map(({ step }) => step)

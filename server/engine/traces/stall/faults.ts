@@ -1,6 +1,6 @@
 /** The faults that may have caused a stall: those that the rest of the run does not make up for. */
 import { actionTraits } from '../../../common/wire/actionKinds.js'
-import { appendTo, groupBy } from '../../../common/wire/collections.js'
+import { appendTo } from '../../../common/wire/collections.js'
 import { stepClause } from '../../../common/wire/text/steps.js'
 import { actionName, messagesOf, writtenStep } from '../../../common/wire/trace/actions.js'
 import type { Trace, TraceAction, TraceMessage, TraceStep } from '../../../common/wire/trace/trace.js'
@@ -70,7 +70,7 @@ export function unheardMessages(trace: Trace, isMissed: IsMissed): Fault[] {
       isMissed(message, index + 1) && !lost.has(message.id) ? { message, at: index + 1 } : [],
     ),
   )
-  return [...groupBy(missed, ({ message }) => contentOf(message)).values()]
+  return [...Map.groupBy(missed, ({ message }) => contentOf(message)).values()]
     .map(([{ message, at }]) => ({
       step: arrivals.get(message.id) ?? at,
       text: `${nameOf(message)} ${arrivals.has(message.id) ? 'arrives, but is ignored' : 'is sent, but never arrives'}`,

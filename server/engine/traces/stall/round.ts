@@ -2,7 +2,6 @@
  * Finds one round of what a simulated run keeps doing. Such a run never repeats exactly, because its delays and faults
  * are random. So a round is the shortest stretch that has every kind of step that keeps recurring.
  */
-import { groupBy } from '../../../common/wire/collections.js'
 import { messagesOf } from '../../../common/wire/trace/actions.js'
 import type { Trace, TraceStep } from '../../../common/wire/trace/trace.js'
 import { ownChanges, type Recurs } from './progress.js'
@@ -24,7 +23,7 @@ export function roundAfter(trace: Trace, after: number, recurs: Recurs): Round |
   const kinds = kindsOf(trace)
   const last = after + maxSearchedSteps
   const later = Array.from(trace.steps.slice(after), (_, index) => after + index + 1)
-  const byKind = [...groupBy(later, (step) => kinds[step - 1]).values()]
+  const byKind = [...Map.groupBy(later, (step) => kinds[step - 1]).values()]
   const recurring = byKind.filter((steps) => recurs(steps) && steps[0] <= last)
   if (recurring.length === 0) return undefined
   const most = Math.max(...recurring.map(({ length }) => length))

@@ -1,5 +1,4 @@
 /** Explains a run that gets nowhere: its last progress, the faults that may have ended it, and what repeats instead. */
-import { groupBy } from '../../../common/wire/collections.js'
 import { listed, moment, plural } from '../../../common/wire/text/amounts.js'
 import { stateText } from '../../../common/wire/text/values.js'
 import { messagesOf } from '../../../common/wire/trace/actions.js'
@@ -106,7 +105,7 @@ function withOutages(
     return !cause || cause.end !== undefined
   })
   const near = nearest(trace, telling, progress).filter(({ step }) => !outages.some((outage) => outage.step === step))
-  const byCause = groupBy(near, (fault) => causeOf(fault) ?? fault)
+  const byCause = Map.groupBy(near, (fault) => causeOf(fault) ?? fault)
   return [...outages, ...[...byCause.values()].map(([first]) => first)].sort((a, b) => a.step - b.step)
 }
 
@@ -149,7 +148,7 @@ function onsetText(trace: Trace, progress: Progress | undefined, faults: readonl
     `${text} (step ${step}${end && trace.steps[step - 1].action.type === 'partition' ? `, until step ${end}` : ''})`
   if (!progress) return faults.length > 0 ? `Before any progress, ${listed(faults.map(clauseOf))}.` : ''
   const lead = `The last progress is in ${stepText(trace, progress.step)}, where ${changeText(trace, progress)}.`
-  const byTime = groupBy(faults, ({ step }) => (step < progress.step ? 'Before that' : 'Afterwards'))
+  const byTime = Map.groupBy(faults, ({ step }) => (step < progress.step ? 'Before that' : 'Afterwards'))
   return [lead, ...[...byTime].map(([when, own]) => `${when}, ${listed(own.map(clauseOf))}.`)].join(' ')
 }
 

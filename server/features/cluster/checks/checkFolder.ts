@@ -1,7 +1,6 @@
 /** The folder of one check in the store: shards and pages, which never change, and the checkpoint. */
 import { createHash, createHmac } from 'node:crypto'
 import { ProtocolError } from '../../../../protocols/model/index.js'
-import { groupBy } from '../../../common/wire/collections.js'
 import type { Store } from './tasks.js'
 
 /** Folder of all checks. Nothing outside of it is read or removed. */
@@ -78,7 +77,7 @@ export class CheckFolder {
   async removeAbandoned(): Promise<void> {
     const failure = 'Folders of abandoned checks could not be removed'
     const all = await this.store.list(root).catch(({ message }) => this.warn(failure, message))
-    const folders = groupBy(all ?? [], ({ name }) => name.split('/', 2).join('/'))
+    const folders = Map.groupBy(all ?? [], ({ name }) => name.split('/', 2).join('/'))
     for (const [path, files] of folders) {
       const isAbandoned = files.every(({ modified }) => Date.now() - modified > lifetime)
       if (isAbandoned && path !== this.path) await this.#orWarn(failure, () => this.#removeFiles(path, files))

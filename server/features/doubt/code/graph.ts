@@ -55,7 +55,7 @@ export class CodeGraph {
     this.#add(root, [])
     walk(this.parts.keys(), (value, follow) => this.#read(value, follow))
     for (const value of changedBy(this.parts)) this.copied.add(value)
-    for (let known = 0; known < this.copied.size; ) {
+    for (let known = 0; known < this.copied.size;) {
       known = this.copied.size
       for (const [value, { children }] of this.parts)
         if ([...children].some((child) => this.copied.has(child))) this.copied.add(value)

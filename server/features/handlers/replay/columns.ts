@@ -3,7 +3,7 @@ import type { Protocol } from '../../../../protocols/model/index.js'
 import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import type { ColumnUse, ValueType } from '../../../../protocols/model/roles/asyncRuntime.js'
 import { nearest } from '../../../../protocols/model/validation/nearest.js'
-import { getOrMake, groupBy } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/wire/collections.js'
 import type { Untested } from '../../../common/wire/untested.js'
 import { membersReadBy } from '../../../engine/confinement/outside/realClients.js'
 import type { Substitutions } from '../../../engine/confinement/substitutions.js'
@@ -39,7 +39,7 @@ export const columnUsesOf = (
 ): PlacedUse[] => nodes.flatMap(({ stepper }) => [...(noted.get(stepper.substitutions)?.values() ?? [])])
 
 export const columnFaults = (uses: readonly PlacedUse[], protocol: Protocol): ColumnFault[] =>
-  [...groupBy(uses, ({ store, table }) => `${store} ${table}`).values()]
+  [...Map.groupBy(uses, ({ store, table }) => `${store} ${table}`).values()]
     .flatMap((ofTable) => new TableUses(ofTable, protocol).faults())
     .sort((one, other) => Number(one.needsAllRows) - Number(other.needsAllRows))
 

@@ -1,5 +1,5 @@
 /** Compares an outcome with the serial ones. */
-import { getOrMake, groupBy } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/wire/collections.js'
 import { type Outcome, precedes, type Run } from './outcome.js'
 import { type SerialOrders, type SerialOutcome, turnsOf } from './search.js'
 import { areAlike, compound, type Term } from './terms.js'
@@ -21,7 +21,7 @@ export class Comparison {
   readonly #successes = new Map<string, Map<string, readonly string[]>>()
 
   constructor(readonly orders: SerialOrders) {
-    this.#serial = groupBy(orders.outcomes, ({ runs, held }) => skeletonOf(runs, held))
+    this.#serial = Map.groupBy(orders.outcomes, ({ runs, held }) => skeletonOf(runs, held))
     for (const outcome of orders.outcomes) {
       const { runs, order, before, hasLapses } = outcome
       const last = runs.findLast(({ node }) => node === order.at(-1))

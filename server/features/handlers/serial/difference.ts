@@ -1,5 +1,5 @@
 /** Says how an outcome differs from the nearest serial one. */
-import { groupBy, sumOf } from '../../../common/wire/collections.js'
+import { sumOf } from '../../../common/wire/collections.js'
 import { listed, number, plural, shortened } from '../../../common/wire/text/amounts.js'
 import { eventText, valueText } from '../../../common/wire/text/values.js'
 import type { Untested } from '../../../common/wire/untested.js'
@@ -111,7 +111,7 @@ function nameOf(run: Run, all: readonly Run[]): string | undefined {
 }
 
 function resultsText(runs: readonly Run[]): string {
-  const groups = [...groupBy(runs, (run) => endText(run, 'returned', 'threw'))]
+  const groups = [...Map.groupBy(runs, (run) => endText(run, 'returned', 'threw'))]
   if (groups.length === 1 && runs.length > 1)
     return `${runs.length === 2 ? 'Both' : `All ${runs.length}`} runs ${groups[0][0]}`
   const texts = groups.map(([text, group]) => {

@@ -293,7 +293,7 @@ export class GrowingRun {
   /** Index of the oldest batch of entries (`Stretch`) needed to cover the last `reach` entries. */
   #firstWithin(reach: number): number {
     let first = this.#stretches.length
-    for (let left = reach; left > 0 && first > 0; ) left -= this.#stretches[--first].entries.length
+    for (let left = reach; left > 0 && first > 0;) left -= this.#stretches[--first].entries.length
     return first
   }
 

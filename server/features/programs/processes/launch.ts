@@ -13,7 +13,7 @@ import {
 import { readFileSync } from 'node:fs'
 import { win32 } from 'node:path'
 import { promisify } from 'node:util'
-import spawn from 'cross-spawn'
+import { spawn } from 'cross-spawn'
 import { sumOf } from '../../../common/wire/collections.js'
 import { unlessThrown } from '../../../common/wire/errors.js'
 

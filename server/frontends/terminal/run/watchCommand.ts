@@ -32,7 +32,7 @@ export async function runAndWatch(command: RunCommand, options: CommandLineOptio
   watched.renew(notebooksNow(command))
   const first = chosenNotebooks(command)
   if (typeof first === 'string') return run(command, options)
-  for (let due = first; !signal.aborted; ) {
+  for (let due = first; !signal.aborted;) {
     const over = new AbortController()
     const untilOver = AbortSignal.any([signal, over.signal])
     const outdated = lookUntilFound(withNewCode, untilOver).finally(() => over.abort())
@@ -65,7 +65,7 @@ function notebooksNow(command: RunCommand): string[] {
 
 /** Polls until `look` finds something. @returns an empty list if the signal aborts first */
 async function lookUntilFound(look: () => string[], signal: AbortSignal): Promise<string[]> {
-  for (let tookMs = 0; await pause(Math.max(pauseMs, tookMs / lookingShare), signal); ) {
+  for (let tookMs = 0; await pause(Math.max(pauseMs, tookMs / lookingShare), signal);) {
     const start = performance.now()
     const found = look()
     if (found.length > 0) return found

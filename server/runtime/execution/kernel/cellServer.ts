@@ -168,7 +168,7 @@ export class CellServer {
 
   /** Waits for the calls of all cells, also for those that pending work has yet to make. */
   async #awaitAllCalls(run: CellRun): Promise<void> {
-    for (let begun = -1; begun < this.#begunCalls; ) {
+    for (let begun = -1; begun < this.#begunCalls;) {
       begun = this.#begunCalls
       await Promise.all(this.#openCalls.keys())
       await run.end()

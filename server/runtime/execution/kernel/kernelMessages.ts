@@ -33,8 +33,7 @@ export interface FileGlobals {
 
 /** A kernel's request to resolve an import, or to compile a resolved file. */
 export type Question =
-  | { readonly specifier: string; readonly importer: string; readonly isLazy?: boolean }
-  | { readonly source: string }
+  { readonly specifier: string; readonly importer: string; readonly isLazy?: boolean } | { readonly source: string }
 
 export interface Meaning {
   readonly found: Found

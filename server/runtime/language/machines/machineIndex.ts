@@ -11,7 +11,6 @@
  * protocols, `place.ts` for places, and `messages.ts` for senders and receivers of messages.
  */
 import ts from 'typescript'
-import { groupBy } from '../../../common/wire/collections.js'
 import type { CellSource } from '../cell.js'
 import { runFunctions } from '../cellFacts.js'
 import { bySyntax, nodesIn, operatorOf, plainName } from '../syntax.js'
@@ -276,7 +275,7 @@ export function groupsOf({ machines, parts, protocols }: MachineIndex): Group[] 
     const whole = machines.find((machine) => machine.setup === setup)
     if (whole) parents.set(key, find(whole.origin.key))
   }
-  return [...groupBy(origins.values(), ({ key }) => find(key))].map(([key, machines]) => ({
+  return [...Map.groupBy(origins.values(), ({ key }) => find(key))].map(([key, machines]) => ({
     key,
     machines,
     protocols: protocols.filter((protocol) => keysOf(protocol).map(find)[0] === key),

@@ -1,6 +1,5 @@
 /** Draws a state with its neighbours: states that lead to it on the left, states that it leads to on the right. */
 
-import { groupBy } from '../../../common/wire/collections.js'
 import { shortened } from '../../../common/wire/text/amounts.js'
 import { markup } from '../../../common/wire/text/markup.js'
 import type { StateNode } from './machine.js'
@@ -65,7 +64,7 @@ export function stateChart(state: StateNode, { entered, left, initial }: Neighbo
 
 /** One row per neighbouring state: its name, the label of one transition, and a count of its other transitions. */
 function gathered(neighbours: readonly Neighbour[]): { readonly name: string; readonly label: string }[] {
-  return [...groupBy(neighbours, ({ state }) => state)].map(([state, own]) => {
+  return [...Map.groupBy(neighbours, ({ state }) => state)].map(([state, own]) => {
     const unique = [...new Set(own.map(({ label }) => label))]
     const more = unique.length > 1 ? ` +${unique.length - 1}` : ''
     return { name: captionOf(state), label: shortened(unique[0] ?? '', 30) + more }

@@ -5,17 +5,10 @@
 import { runInNewContext } from 'node:vm'
 
 /** What every supported Node.js has. */
-export const baseLib = 'lib.es2023.d.ts'
+export const baseLib = 'lib.es2024.d.ts'
 
 /** Later declarations, each with the one of its members that V8 got last. */
 const witnesses = {
-  'es2024.arraybuffer': 'ArrayBuffer.prototype.transfer',
-  'es2024.collection': 'Map.groupBy',
-  'es2024.object': 'Object.groupBy',
-  'es2024.promise': 'Promise.withResolvers',
-  'es2024.regexp': 'RegExp.prototype.unicodeSets',
-  'es2024.sharedmemory': 'SharedArrayBuffer.prototype.grow',
-  'es2024.string': 'String.prototype.isWellFormed',
   'es2025.collection': 'Set.prototype.union',
   'es2025.float16': 'Float16Array',
   'es2025.intl': 'Intl.DurationFormat',
@@ -42,8 +35,7 @@ function has(owner: object, [key, ...rest]: readonly string[]): boolean {
 const nodeTypes = [
   { major: 26, folder: '@types-26' },
   { major: 24, folder: '@types-24' },
-  { major: 22, folder: '@types-22' },
-  { major: 20, folder: '@types' },
+  { major: 22, folder: '@types' },
 ]
 
 /**

@@ -1,6 +1,6 @@
 /** The kept states as a graph for fair paths. Its labels are those of all actions but deliveries; see `recurrence.ts`. */
 import type { Fairness } from '../../../../protocols/model/index.js'
-import { getOrMake, groupBy } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/wire/collections.js'
 import type { Draws, Fork } from '../../../engine/search/liveness/endComponents.js'
 import type { FairGraph } from '../../../engine/search/liveness/fairGraph.js'
 import { FairLabels } from '../../../engine/search/liveness/fairLabels.js'
@@ -103,7 +103,7 @@ export class LinkGraph implements FairGraph, Pick<Draws, 'openIn' | 'at'> {
   at(state: number): ReturnType<Draws['at']> {
     const edges = this.states[state].edges!
     const drawn = [...edges.entries()].filter(([, { move }]) => move.step?.choices?.some(({ isChance }) => isChance))
-    const steps = groupBy(drawn, ([, { move, left }]) => `${move.kind} ${move.a} ${indexIn(move.b)} ${left?.id}`)
+    const steps = Map.groupBy(drawn, ([, { move, left }]) => `${move.kind} ${move.a} ${indexIn(move.b)} ${left?.id}`)
     const forks = [...steps.values()].map(
       (own): Fork =>
         forkOf(

@@ -3,7 +3,7 @@
  * Four rules remove what no fair run does infinitely often. `docs/internals/retries.md` says why they are sound.
  */
 import type { Fairness } from '../../../../protocols/model/index.js'
-import { getOrMake, groupBy } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/wire/collections.js'
 import { endComponentsIn } from '../../../engine/search/liveness/endComponents.js'
 import { FairComponents, type SetTest } from '../../../engine/search/liveness/fairComponents.js'
 import { FairLabels } from '../../../engine/search/liveness/fairLabels.js'
@@ -57,7 +57,7 @@ export class Recurrence {
       const fair = new FairComponents(graph)
       yield* fair.find((state) => among.has(graph.states[state]), isWanted)
       const found = this.fairness.chance === 'fair' ? yield* endComponentsIn(fair, graph, isWanted) : fair
-      const components = groupBy(among, ({ id }) => found.of[id])
+      const components = Map.groupBy(among, ({ id }) => found.of[id])
       for (const state of components.get(0) ?? []) among.delete(state)
       components.delete(0)
       const removals: Removal[] = []
@@ -71,7 +71,7 @@ export class Recurrence {
         removals.push(removal)
       }
       const keeping = removals.flatMap(({ keeping }) => keeping)
-      for (const own of groupBy(keeping, ({ head }) => head).values()) {
+      for (const own of Map.groupBy(keeping, ({ head }) => head).values()) {
         const part = own.flatMap(({ states }) => states)
         if (yield* this.#mayStayInPart(part, forbidden)) return true
       }
@@ -96,7 +96,7 @@ export class Recurrence {
   *#removalIn(component: Component): Generator<void, Removal | undefined> {
     const { states, edges } = component
     const flushed = new Set(edges.flatMap((edge) => edge.flushed))
-    const waiting = groupBy(this.#waitingIn(states), (head) => this.table.channelOf(head))
+    const waiting = Map.groupBy(this.#waitingIn(states), (head) => this.table.channelOf(head))
     const deadIf = this.#rulesIn(component)
     const dead = deadIf((channel) => !flushed.has(channel) && !waiting.has(channel), true)
     yield

@@ -45,7 +45,7 @@ export function* checkProof(proof: Proof, meter: Meter): Work {
 /** If all the literals are false, does unit propagation make one of the premises false? */
 function isImplied(literals: readonly number[], premises: readonly Clause[]): boolean {
   const falsified = new Set(literals)
-  for (let size = -1; size < falsified.size; ) {
+  for (let size = -1; size < falsified.size;) {
     size = falsified.size
     for (const premise of premises) {
       const open = premise.literals.filter((literal) => !falsified.has(literal))

@@ -18,7 +18,7 @@ export function interleave({ nodes, signals }: Tables, paths: readonly (readonly
   const isThere = signals.map((signal) => !isMessage(signal))
   const rests = paths.map((path) => path.toReversed())
   const run: TableRun[number][] = []
-  for (let length = none; length < run.length; ) {
+  for (let length = none; length < run.length;) {
     length = run.length
     for (const [node, { causes, lists, sent }] of nodes.entries()) {
       const edge = rests[node].at(-1)

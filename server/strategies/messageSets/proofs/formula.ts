@@ -1,5 +1,5 @@
 /** The first clauses about a run to a goal: all that is known before any node is asked. */
-import { getOrMake, groupBy } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/wire/collections.js'
 import type { Diagram, Goal, Pair } from './goals/classes.js'
 import { type Lemma, no, type Reason, yes } from './proof.js'
 import type { Solver } from './solver/solver.js'
@@ -95,7 +95,7 @@ export class Formula {
 
   /** @returns variables, each of which implies one of the pairs that differ only in their second class */
   #statePairs(pairs: readonly Pair[]): number[] {
-    const groups = groupBy(pairs, (pair) => pair.slice(0, 3).join())
+    const groups = Map.groupBy(pairs, (pair) => pair.slice(0, 3).join())
     return [...groups.values()].map((group) => {
       const variable = this.solver.addVariable()
       const [[node, end]] = group

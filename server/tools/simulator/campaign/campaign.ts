@@ -138,7 +138,7 @@ export class Campaign {
     const [first] = await this.#own.run([{ number: 0, seed: this.#seed }])
     this.#pace = (now() - before) / 1000
     let goesOn = this.#take(first) && !this.options.signal?.aborted
-    for (let from = 1; goesOn && from < this.#runs; ) {
+    for (let from = 1; goesOn && from < this.#runs;) {
       const left = this.#runs - from
       const plans = this.#guidance
         ? this.#guidance.next(from, Math.min(left, generation - (from % generation)))

@@ -6,7 +6,7 @@
 import { omit } from 'es-toolkit'
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { actionTraits } from '../../../common/wire/actionKinds.js'
-import { countIn, groupBy } from '../../../common/wire/collections.js'
+import { countIn } from '../../../common/wire/collections.js'
 import type { Cause, ShorterRun } from '../../../common/wire/simulation/campaign.js'
 import { mapMessages, messagesOf } from '../../../common/wire/trace/actions.js'
 import type { Trace, TraceStep } from '../../../common/wire/trace/trace.js'
@@ -212,7 +212,7 @@ function shapeOf({ network }: Protocol, { small }: Shrunk): string {
 
 /** @returns groups of values with equal keys, the largest first; groups of equal size keep their order */
 function grouped<T>(all: readonly T[], keyOf: (each: T) => string): T[][] {
-  return [...groupBy(all, keyOf).values()].sort((a, b) => b.length - a.length)
+  return [...Map.groupBy(all, keyOf).values()].sort((a, b) => b.length - a.length)
 }
 
 function smallestOf(group: readonly Shrunk[]): Shrunk {

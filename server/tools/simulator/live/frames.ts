@@ -1,5 +1,5 @@
 /** Reads the frames of the stage from a run. Reading changes nothing in the run. */
-import { countIn, groupBy } from '../../../common/wire/collections.js'
+import { countIn } from '../../../common/wire/collections.js'
 import type { CastNode, Frame, FrameMessage, FrameNode } from '../../../common/wire/simulation/frame.js'
 import { number, shortened } from '../../../common/wire/text/amounts.js'
 import { toJson } from '../../../common/wire/text/json.js'
@@ -26,7 +26,7 @@ export class Frames {
   readonly #places: number[] = []
 
   constructor(all: readonly { readonly id: string; readonly role: string }[]) {
-    const roles = [...groupBy([...all.keys()], (node) => all[node].role).values()]
+    const roles = [...Map.groupBy([...all.keys()], (node) => all[node].role).values()]
     const isGroup = (nodes: readonly number[]) => all.length > maxNodes.inAll && nodes.length > maxNodes.ofRole
     this.#members = roles.flatMap((nodes) => (isGroup(nodes) ? [nodes] : nodes.map((node) => [node])))
     this.nodes = this.#members.map((members, place) => {
@@ -125,7 +125,7 @@ function endOf(value: unknown): string {
 }
 
 function groupOf(run: Run, members: readonly number[]): FrameNode {
-  const byState = [...groupBy(members, (node) => stateOf(run, node).state || 'up')]
+  const byState = [...Map.groupBy(members, (node) => stateOf(run, node).state || 'up')]
   byState.sort(([, one], [, other]) => other.length - one.length)
   const idOf = (node: number | undefined) => run.memory.model.nodes[node ?? -1]?.id
   return {

@@ -98,7 +98,7 @@ export function playbackOf(live: LiveRun, session: string): Playback {
   const packing = new Packing()
   const frames: Frame[] = []
   const packed: number[] = []
-  for (let at: number | undefined = 0; at !== undefined && frames.length < maxRecorded.frames; ) {
+  for (let at: number | undefined = 0; at !== undefined && frames.length < maxRecorded.frames;) {
     const frame = live.show({ at, interventions })
     frames.push(frame)
     // Packing does not know `undefined`.

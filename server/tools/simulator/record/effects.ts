@@ -3,8 +3,7 @@ import { getOrMake } from '../../../common/wire/collections.js'
 
 /** Entries, recorded faults and workloads go by their index, the others by name. */
 export type Subject =
-  | `${'entry' | 'recorded' | 'workload'} ${number}`
-  | `${'chaos' | 'fault' | 'input' | 'stalled client'} ${string}`
+  `${'entry' | 'recorded' | 'workload'} ${number}` | `${'chaos' | 'fault' | 'input' | 'stalled client'} ${string}`
 
 export interface Effect {
   /** How often the subject was due, and how often it then took effect. */

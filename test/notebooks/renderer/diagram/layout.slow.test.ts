@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { fitting, roughly } from '../../../../notebooks/renderer/textWidth.js'
 import { everywhere } from '../../../../notebooks/renderer/trace/geometry/box.js'
 import type { Label } from '../../../../notebooks/renderer/trace/geometry/labels.js'
@@ -34,8 +34,8 @@ const layouts = new Map<string, ReturnType<typeof layout>>()
 const sharedLayout = (trace: Trace, width: number) =>
   getOrMake(layouts, JSON.stringify([trace, width]), () => layout(trace, width))
 
-test('every arrival has an arrow from the row of the sending to the row of the arrival', () => {
-  fc.assert(
+test('every arrival has an arrow from the row of the sending to the row of the arrival', async () => {
+  await fc.assert(
     fc.property(traces, widths, (trace, width) => {
       const { arrows } = sharedLayout(trace, width)
       const sentIn = new Map(trace.steps.flatMap(({ sent }, index) => sent.map(({ id }) => [id, index + 1] as const)))
@@ -69,8 +69,8 @@ test('messages of one type share an arrow if folded rows give them the same line
   assert.equal(arrows.filter(({ kind }) => kind === 'delivered').length, distinct)
 })
 
-test('an arrow begins at its sender and ends at its receiver, going down', () => {
-  fc.assert(
+test('an arrow begins at its sender and ends at its receiver, going down', async () => {
+  await fc.assert(
     fc.property(traces, widths, (trace, width) => {
       const { arrows, lanes, marks, rows } = sharedLayout(trace, width)
       for (const { journey, kind, from, to, x1, y1, x2, y2 } of arrows) {
@@ -106,8 +106,8 @@ test('the places of labels do not depend on the part that was visible first', ()
   }
 })
 
-test('nodes that are down, and only they, are drawn as down', () => {
-  fc.assert(
+test('nodes that are down, and only they, are drawn as down', async () => {
+  await fc.assert(
     fc.property(traces, widths, (trace, width) => {
       const { stretches, slots } = sharedLayout(trace, width)
       for (const { id } of trace.nodes) {
@@ -141,8 +141,8 @@ test('the double vote shows each fate of a message and every label', () => {
   )
 })
 
-test('the text about a loop is below the last row, free of labels', () => {
-  fc.assert(
+test('the text about a loop is below the last row, free of labels', async () => {
+  await fc.assert(
     fc.property(traces, widths, fc.nat(40), (trace, width, any) => {
       const loop = any % (trace.steps.length + 1)
       const { labels, loop: told, slots, rows, height } = layout({ ...trace, loop }, width)
@@ -176,8 +176,8 @@ test('a trace without steps, and a step about a message that was never sent', ()
   assert.equal(layout(stray, 400).marks.filter(({ step }) => step === 1).length, 1)
 })
 
-test('texts are cut to their width', () => {
-  fc.assert(
+test('texts are cut to their width', async () => {
+  await fc.assert(
     fc.property(fc.string(), fc.nat(300), (text, width) => {
       const cut = fitting(text, width, roughly)
       assert.ok(cut === '' || roughly(cut) <= width)
@@ -187,9 +187,9 @@ test('texts are cut to their width', () => {
   )
 })
 
-test('a line crosses a box where one of its points lies inside', () => {
+test('a line crosses a box where one of its points lies inside', async () => {
   const coordinate = fc.integer({ min: -50, max: 50 })
-  fc.assert(
+  await fc.assert(
     fc.property(coordinate, coordinate, coordinate, coordinate, coordinate, coordinate, (x1, y1, x2, y2, x, y) => {
       const box = { x, y, width: 20, height: 10 }
       const inside = Array.from({ length: 201 }, (_, index) => index / 200).some((share) => {

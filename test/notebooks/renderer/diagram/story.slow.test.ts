@@ -1,7 +1,7 @@
 /** The diagram tells the story by itself: what it says, and that all of it can be read. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createMachine } from 'xstate'
 import { roughly } from '../../../../notebooks/renderer/textWidth.js'
 import { headsHeight } from '../../../../notebooks/renderer/trace/geometry/layout.js'
@@ -22,16 +22,16 @@ const wanderings = fc
   .map(([choices, server, client]) => wander(choices, client ? { server, client } : { server }))
 
 /** Checks the drawings of all samples in three widths, and of random traces in any width. */
-function forAllDrawings(judge: (drawing: ReturnType<typeof drawn>) => void): void {
+async function forAllDrawings(judge: (drawing: ReturnType<typeof drawn>) => void): Promise<void> {
   for (const trace of samples) for (const width of [400, 600, 1200]) judge(drawn(trace, width))
-  fc.assert(
+  await fc.assert(
     fc.property(wanderings, fc.integer({ min: 1, max: 2000 }), (trace, width) => judge(drawn(trace, width))),
     { seed: 1, numRuns: 60 },
   )
 }
 
-test('labels cover nothing, stay with their own arrows and lanes, and have room for all their text', () => {
-  forAllDrawings((drawing) => {
+test('labels cover nothing, stay with their own arrows and lanes, and have room for all their text', async () => {
+  await forAllDrawings((drawing) => {
     assertLegible(drawing)
     for (const { lines, box } of drawing.labels) assert.ok(lines.every(({ text }) => roughly(text) < box.width))
   })

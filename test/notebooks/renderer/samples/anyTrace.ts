@@ -1,5 +1,5 @@
 /** A random well-formed trace of one to four servers and up to three clients. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { wander } from './wanderings.js'
 
 export const anyTrace = fc

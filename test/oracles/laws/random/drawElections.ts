@@ -1,5 +1,5 @@
 /** Protocols whose terms rise without end, which nothing declares or bounds. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { asynchronous, synchronous } from '../../../../protocols/model/index.js'
 import { claim } from './drawProperties.js'
 import { type ActionSpec, places, type Rule } from './machines.js'

@@ -1,5 +1,5 @@
 /** Draws machines and their kind of data. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Role, uniform } from '../../../../protocols/model/index.js'
 import { sometimes } from '../../reference/random/randomMachine.js'
 import type { DataSpec } from './data.js'

@@ -1,5 +1,5 @@
 /** Draws conditions and properties. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Action } from '../../../../protocols/model/index.js'
 import { sometimes } from '../../reference/random/randomMachine.js'
 import { monitorSpec } from '../../reference/random/randomMonitor.js'

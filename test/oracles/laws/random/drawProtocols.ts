@@ -2,7 +2,7 @@
  * Draws protocols with every option of the library. Drawing is kept apart from building, because the digest of a
  * checkpoint reads the variables of each module that a machine's functions come from.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Faults, type Membership, type Timing, uniform } from '../../../../protocols/model/index.js'
 import { sometimes } from '../../reference/random/randomMachine.js'
 import { fairness } from '../../reference/random/randomProperties.js'

@@ -76,8 +76,7 @@ export type ActionSpec =
   | { readonly do: 'restart' | 'set' | 'cancel'; readonly type: string; readonly delay: Delay }
 
 export type GuardSpec =
-  | { readonly if: 'data'; readonly test: number }
-  | { readonly if: 'voted' | 'voted first' | 'toss' }
+  { readonly if: 'data'; readonly test: number } | { readonly if: 'voted' | 'voted first' | 'toss' }
 
 export interface Rule {
   /** `undefined`: in every state. */

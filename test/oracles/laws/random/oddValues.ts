@@ -1,5 +1,5 @@
 /** Plain values that JSON, our tags in it, or source text could confuse with others. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 export const oddValues: readonly unknown[] = [
   ...[0, -0, 1e21, Number.NaN, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY, 'NaN', '-Infinity', '0'],

@@ -3,7 +3,7 @@
  * whose messages may be unfair. Some are streams, in which one node talks and the other counts what it hears. Their
  * properties ask about every pair of states, so they notice one missing run.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createMachine } from 'xstate'
 import {
   type Budget,

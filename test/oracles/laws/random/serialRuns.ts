@@ -1,5 +1,5 @@
 /** Random handlers for `asIfSerial()`: short programs that read, write, lock and choose. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { choose, fromAsync, protocol, service } from '../../../../server/api.js'
 
 export type Key = 'x' | 'y'

@@ -1,5 +1,5 @@
 /** Random services and scenarios as plain data, which a failure prints. Times are in milliseconds. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 export const duration = 2000
 /** Length of the queue of a client that has a service time. */

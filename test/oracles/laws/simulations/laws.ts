@@ -1,5 +1,5 @@
 /** The laws of simulations: a figure is true, or it is not shown. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { seedOr } from '../../../seeded.js'
 import { type Case, cases, closedLoad, openLoad } from './cases.js'
 import { declaredTakesEffect } from './effects.js'

@@ -1,6 +1,6 @@
 /** The law of open obligations, on a job that goes through random stages, and on random services under load. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createMachine } from 'xstate'
 import { type Protocol, protocol } from '../../../../protocols/model/index.js'
 import type { Judgement } from '../../../../server/common/wire/simulation/simulation.js'

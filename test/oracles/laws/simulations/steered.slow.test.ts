@@ -3,7 +3,7 @@
  * run exactly. If the view says that the model declares all of it, a check denies none of its violations.
  */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { fromJson } from '../../../../server/common/wire/text/json.js'
 import { Random } from '../../../../server/engine/search/index.js'
@@ -31,7 +31,7 @@ async function steered(model: Protocol, world: object, seed: number) {
 scaledTest('a steered run can be gone back in, and simulate repeats it', async () => {
   const count = effort(40, 1000)
   const kinds = new Set<string>()
-  for (const [seed, drawn] of fc.sample(protocolSpec, { seed: seedOr(1), numRuns: count }).entries()) {
+  for (const [seed, drawn] of (await fc.sample(protocolSpec, { seed: seedOr(1), numRuns: count })).entries()) {
     const plain = forSimulation(variedBy(seed, drawn))
     const spec = seed % 2 ? withHeartbeat(plain) : plain
     const { network } = declaredWorld(spec, seed)

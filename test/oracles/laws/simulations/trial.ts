@@ -1,6 +1,6 @@
 /** Tries a law on random services, and compares figures. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Simulation, simulate } from '../../../../server/tools/simulator/simulate.js'
 import { effort, isLong } from '../../../effort.js'
 import { Counts, type Minimums } from '../../../seeded.js'
@@ -42,12 +42,12 @@ export function tryLaw<T>(
 ): Promise<void> {
   const scaled = Object.entries(minimums).map(([name, count]) => [name, effort(count, 20 * count)])
   const counts = new Counts(Object.fromEntries(scaled))
-  const property = fc.asyncProperty(drawn, async (value) => {
+  const property = fc.property(drawn, async (value) => {
     for (const [name, isSeen] of Object.entries(await owning('soon', () => law(value))))
       counts.add(name, Number(isSeen))
     counts.add('compared')
   })
-  return counts.draw(property, { seed, unbiased: true, includeErrorInReport: true, endOnFailure: !isLong })
+  return counts.draw(property, { seed, plugins: [fc.unbiased()], endOnFailure: !isLong })
 }
 
 export const rounding = 1e-6

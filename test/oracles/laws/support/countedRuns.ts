@@ -2,7 +2,7 @@
  * The runs with few mishaps, as `docs/mishaps.md` defines them. This lists all actions of each state, and asks what each
  * costs. It shares the semantics with the search, and nothing of `strategies/hunts`.
  */
-import { getOrMake, groupBy } from '../../../../server/common/wire/collections.js'
+import { getOrMake } from '../../../../server/common/wire/collections.js'
 import type { MishapCounts } from '../../../../server/common/wire/established.js'
 import { envelopesIn } from '../../../../server/engine/search/vectorPairs.js'
 import {
@@ -82,7 +82,7 @@ export class CountedRuns {
   /** Yields when {@link states} has those of all runs with at most 0, 1, 2 ... mishaps. Ends if they are too many. */
   *levels(counted: keyof MishapCounts, maxRuns: number): Generator<void, void> {
     const seen = new Set<string>()
-    for (let open = this.#starts(); open.length > 0; ) {
+    for (let open = this.#starts(); open.length > 0;) {
       const level: Run[] = []
       for (const run of open) {
         const key = JSON.stringify({ ...run, state: textOf(run.state) })
@@ -240,7 +240,7 @@ export class CountedRuns {
   #lies(run: Run, node: number): Run[] {
     const { lies, envelopes } = this.model
     const own = lies.filter(({ to }) => to === node)
-    const groups = groupBy(own, ({ envelope }) => JSON.stringify(envelopes.all[envelope].sent))
+    const groups = Map.groupBy(own, ({ envelope }) => JSON.stringify(envelopes.all[envelope].sent))
     const tell = (before: Run, lie: (typeof lies)[number]): Run[] => {
       const sending = this.#possible(before, 'byzantine').filter(({ b }) => lies[b] === lie)
       if (sending.length === 0) return [before]

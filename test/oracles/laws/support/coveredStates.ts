@@ -1,6 +1,5 @@
 /** Asserts that the links stand for every real state. It reads a link as a regular expression, and not as they do. */
 import assert from 'node:assert/strict'
-import { groupBy } from '../../../../server/common/wire/collections.js'
 import { directSearch, envelopesIn, pairOf, type Search } from '../../../../server/engine/search/index.js'
 import { slot } from '../../../../server/engine/semantics/index.js'
 import type { LinkState, LinkStore } from '../../../../server/strategies/messageSets/links/linkStore.js'
@@ -21,7 +20,7 @@ export function assertCoversRealStates(links: Search, states: number): void {
       vector.with(model.nodes.length, 0),
       model.surroundings.contentOf(vector[model.nodes.length]!).with(slot.loss, 0),
     ])
-  const kept = groupBy(
+  const kept = Map.groupBy(
     store.all.filter(({ coveredBy }) => !coveredBy),
     ({ configuration }) => keyOf(configuration.vector),
   )
@@ -30,7 +29,7 @@ export function assertCoversRealStates(links: Search, states: number): void {
   for (let state = 0; state < real.states.size; state++) {
     const { configuration, network } = pairOf(real, state)
     const messages = [...network].flatMap((mailbox) => envelopesIn(model, mailbox))
-    const queues = groupBy(messages, (message) => store.draft.table.channelOf(message))
+    const queues = Map.groupBy(messages, (message) => store.draft.table.channelOf(message))
     const standsFor = ({ network: own }: LinkState) =>
       [...queues.keys()].every((channel) => own.some((link) => link.channel === channel)) &&
       own.every((link) => patternOf(link).test(textOf(queues.get(link.channel) ?? [])))

@@ -1,7 +1,7 @@
 /** What the tests of all laws share: their form, a small check, and the comparison of verdicts. */
 import assert from 'node:assert/strict'
 import { isDeepStrictEqual } from 'node:util'
-import type fc from 'fast-check'
+import type * as fc from 'fast-check'
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import { untestedFields } from '../../../../server/common/wire/caveats.js'
 import type { CheckReport, PropertyReport } from '../../../../server/common/wire/report.js'

@@ -1,7 +1,7 @@
 /** Random protocols seldom overtake a notice, so these machines do little else than connect again. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createMachine } from 'xstate'
 import { protocol, send } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/engine/checker/check.js'
@@ -38,7 +38,7 @@ const drawn = fc.record({
 
 test('overlap agrees with the reference, and hides no violation', async () => {
   const counts = new Counts({ compared: 40, overtaken: 15 })
-  const property = fc.asyncProperty(drawn, async ({ tables, breaks, overlap, deliveries }) => {
+  const property = fc.property(drawn, async ({ tables, breaks, overlap, deliveries }) => {
     const apart = protocol({
       name: 'reconnecting',
       nodes: { a: { machine: machineOf(tables[0], 'b1', ['x']) }, b: { machine: machineOf(tables[1], 'a1', []) } },

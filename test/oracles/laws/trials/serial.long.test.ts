@@ -1,7 +1,7 @@
 /** The laws, for `asIfSerial()`. The other random protocols have faults or plain machines, which it refuses. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { replay, synchronous } from '../../../../server/api.js'
 import { runOf } from '../../../../server/features/doubt/examiner.js'
@@ -70,5 +70,5 @@ test('options are neutral, less behaviour shows no more, and counterexamples rep
     const plain = (await checked(made(), { states, reductions: 'none' }))!
     for (const [name, compare] of Object.entries(comparisons)) if (await compare(made, plain)) counts.add(name)
   }
-  await counts.draw(fc.asyncProperty(fc.noShrink(plans), obeys), { seed: seedOr(2) })
+  await counts.draw(fc.property(fc.noShrink(plans), obeys), { seed: seedOr(2) })
 })

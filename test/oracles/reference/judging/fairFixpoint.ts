@@ -154,7 +154,7 @@ function forEver(
 /** States from which a path inside of a set reaches `goal`. */
 function reaching(moves: readonly Move[][], within: ReadonlySet<number>, goal: ReadonlySet<number>): Set<number> {
   const reached = new Set(goal)
-  for (let size = -1; size !== reached.size; ) {
+  for (let size = -1; size !== reached.size;) {
     size = reached.size
     for (const state of within) {
       if (moves[state]!.some(({ to }) => to !== undefined && reached.has(to))) reached.add(state)

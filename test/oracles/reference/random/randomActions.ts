@@ -1,5 +1,5 @@
 /** Random actions and guards over a context of small counters and collections, as plain data and as XState. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   and,
   assign,

@@ -1,5 +1,5 @@
 /** Random small statecharts: as plain data, which shrinks and prints well, and as XState machines. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type AnyStateMachine, setup } from 'xstate'
 import { choose } from '../../../../protocols/model/index.js'
 import {

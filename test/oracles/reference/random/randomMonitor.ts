@@ -1,5 +1,5 @@
 /** Random monitors of the event that random machines emit: `seen`, with a small number `k`. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type AnyStateMachine, assign, createMachine, type EventObject, type MachineContext } from 'xstate'
 import type { MonitorInput } from '../../../../protocols/model/index.js'
 

@@ -1,5 +1,5 @@
 /** Random properties of every kind, and the conditions that they are made of. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { AnyStateMachine } from 'xstate'
 import { register } from '../../../../protocols/library/index.js'
 import type {

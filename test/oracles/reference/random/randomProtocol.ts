@@ -1,5 +1,5 @@
 /** Random small protocols: machines, network, faults and inputs, with random properties. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { AnyStateMachine } from 'xstate'
 import {
   type Capacity,

@@ -1,5 +1,5 @@
 /** Random abstract machines, and mappings of random protocols to them. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   type AnyStateMachine,
   assign,

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { check } from '../../../../server/api.js'
 import { type Plan, plans, protocolOf } from '../../../oracles/laws/random/serialRuns.js'
 import { Counts, seedOr } from '../../../seeded.js'
@@ -23,5 +23,5 @@ test('the verdict on random handlers is that of all interleavings against all pe
     assert.equal(verdict, expected === 'race' || expected === 'hang' ? 'violated' : 'holds')
     counts.add(expected)
   }
-  await counts.draw(fc.asyncProperty(plans, agrees), { seed: seedOr(1) })
+  await counts.draw(fc.property(plans, agrees), { seed: seedOr(1) })
 })

@@ -28,9 +28,7 @@ export type Statement = { table: Table } & (
 )
 
 export type Operation =
-  | Statement
-  | { kind: 'begin'; isolation: TransactionIsolation }
-  | { kind: 'commit' | 'rollback' | 'disconnect' }
+  Statement | { kind: 'begin'; isolation: TransactionIsolation } | { kind: 'commit' | 'rollback' | 'disconnect' }
 
 /** Rows, or the code of an error. */
 export type Result = Item[] | string

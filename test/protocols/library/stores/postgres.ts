@@ -175,7 +175,7 @@ export class Postgres<Operation extends { readonly kind: string }, Result> {
   /** Asks the server until each busy client waits, perhaps through others, for an idle one. */
   async #settle(busy: Set<number>): Promise<void> {
     // One reading is not atomic, so two must agree.
-    for (let before = ''; busy.size > 0; ) {
+    for (let before = ''; busy.size > 0;) {
       const pids = [...busy].map((client) => this.#connections[client].processID)
       const sql = `select ${pids.map((pid) => `pg_blocking_pids(${pid}) as "${pid}"`)}`
       const [blockers] = (await this.#watcher.query<Record<number, number[]>>(sql)).rows

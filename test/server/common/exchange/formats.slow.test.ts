@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { svgOf } from '../../../../notebooks/renderer/svg/index.js'
 import { fileNameOf, written } from '../../../../server/common/exchange/formats.js'
 import { type ItfTrace, type ItfValue, itfOf, momentsOf } from '../../../../server/common/exchange/itf.js'
@@ -19,7 +19,7 @@ async function everyTrace(judge: (trace: Trace) => void): Promise<void> {
   const found = tracesOfReport(await checked())
   assert.equal(found.length, 3)
   for (const { trace } of found) judge(trace)
-  fc.assert(fc.property(anyTrace, judge), { seed: 1, numRuns: 100 })
+  await fc.assert(fc.property(anyTrace, judge), { seed: 1, numRuns: 100 })
 }
 
 test('ITF: a reader by the rules of ADR-015 gets every state back', async () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { regressionCell } from '../../../../server/common/exchange/regression.js'
 import { tracesOfReport } from '../../../../server/common/wire/outputTraces.js'
 import type { CheckReport } from '../../../../server/common/wire/report.js'
@@ -33,7 +33,7 @@ test('the regression cell of a trace repeats its steps, and fails if they are a 
   }
 })
 
-test('a written value is the same when it is read again', () => {
+test('a written value is the same when it is read again', async () => {
   const plain = fc.letrec((tie) => ({
     value: fc.oneof(
       { maxDepth: 3 },
@@ -52,7 +52,7 @@ test('a written value is the same when it is read again', () => {
       ),
     ),
   })).value
-  fc.assert(
+  await fc.assert(
     fc.property(plain, (value) => {
       const read = new Function(`return (${literal(toJson(value))})`)()
       assert.deepEqual(toJson(read), toJson(value))

@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { Ajv2020 } from 'ajv/dist/2020.js'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { written } from '../../../../server/common/exchange/formats.js'
 import { tracesOfReport } from '../../../../server/common/wire/outputTraces.js'
 import type { CheckReport } from '../../../../server/common/wire/report.js'
@@ -101,7 +101,7 @@ test('every exported ITF and OTLP file fits its schema', async () => {
     }
   }
   for (const { trace } of tracesOfReport(report)) judge(trace)
-  fc.assert(fc.property(anyTrace, judge), { seed: 1, numRuns: 50 })
+  await fc.assert(fc.property(anyTrace, judge), { seed: 1, numRuns: 50 })
 })
 
 test('the schemas refuse wrong files', () => {

@@ -1,5 +1,5 @@
 /** Traces to test the formats with: counterexamples of a check, and random traces. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { assign, setup } from 'xstate'
 import { type Message, protocol, reply, send } from '../../../../protocols/model/index.js'
 import type { CheckReport } from '../../../../server/common/wire/report.js'

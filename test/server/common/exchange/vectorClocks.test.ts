@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 import { clockedEvents, happensBefore, networkHost } from '../../../../server/common/wire/trace/vectorClocks.js'
 import { anyTrace } from './traces.js'
 
-test('vector clocks agree with reachability in the graph of local order and messages', () => {
-  fc.assert(
+test('vector clocks agree with reachability in the graph of local order and messages', async () => {
+  await fc.assert(
     fc.property(anyTrace, (trace) => {
       const events = clockedEvents(trace)
       const reaches = reachable(trace)
@@ -22,8 +22,8 @@ test('vector clocks agree with reachability in the graph of local order and mess
   )
 })
 
-test('the vector clocks of nodes contain no events of the network', () => {
-  fc.assert(
+test('the vector clocks of nodes contain no events of the network', async () => {
+  await fc.assert(
     fc.property(anyTrace, (trace) => {
       for (const { host, clock } of clockedEvents(trace)) {
         if (host !== networkHost) assert.equal(clock[networkHost], undefined)

@@ -1,7 +1,7 @@
 /** Plots show the measured values, and name the available ones if a value was not measured. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { plot, plotsOf } from '../../../../server/common/plots/index.js'
 import { plotsText } from '../../../../server/common/text/index.js'
 import { number } from '../../../../server/common/wire/text/amounts.js'
@@ -9,9 +9,9 @@ import { outputOf } from '../../../../server/runtime/execution/kernel/display.js
 import { HdrHistogram } from '../../../../server/tools/simulator/metrics/histogram.js'
 import { histogramOf, simulationOf, sweepOf } from './samples.js'
 
-test('a distribution gives the share of values that are not greater than a value', () => {
+test('a distribution gives the share of values that are not greater than a value', async () => {
   const values = fc.array(fc.integer({ min: 1, max: 300 }), { minLength: 1, maxLength: 200 })
-  fc.assert(
+  await fc.assert(
     fc.property(values, fc.integer({ min: 1, max: 300 }), (all, value) => {
       const [{ x, y }] = plot.cdf(simulationOf([histogramOf('latency', all)])).curves
       const percent = y[x.findLastIndex((each) => each <= value)] ?? 0
@@ -22,9 +22,9 @@ test('a distribution gives the share of values that are not greater than a value
   )
 })
 
-test('the steps of a percentile plot are drawn at the value of the nearest rank', () => {
+test('the steps of a percentile plot are drawn at the value of the nearest rank', async () => {
   const values = fc.array(fc.integer({ min: 1, max: 30 }), { minLength: 1, maxLength: 200 })
-  fc.assert(
+  await fc.assert(
     fc.property(values, (all) => {
       const [{ drawn, x, y }] = plot.percentiles(simulationOf([histogramOf('latency', all)])).curves
       assert.equal(drawn, 'steps')
@@ -59,13 +59,13 @@ test('the table of a few different values has the share up to which each reaches
   assert.match(plotsText({ type: 'plots', version: 1, plots }), /p20 +1\n +p80 +7\n +p90 +9$/)
 })
 
-test('the line of best trade-offs has exactly the points that no other point beats in both quantities', () => {
+test('the line of best trade-offs has exactly the points that no other point beats in both quantities', async () => {
   const points = fc.uniqueArray(fc.tuple(fc.integer({ min: 1, max: 30 }), fc.integer({ min: 1, max: 30 })), {
     minLength: 1,
     maxLength: 12,
     selector: String,
   })
-  fc.assert(
+  await fc.assert(
     fc.property(points, (all) => {
       const report = sweepOf(
         'latency p99',
@@ -271,13 +271,13 @@ test('bars show an own number for each name, alone or in groups', () => {
   )
 })
 
-test('a sweep has any percentile of a histogram, if one value at least lies beyond it', () => {
+test('a sweep has any percentile of a histogram, if one value at least lies beyond it', async () => {
   const at = (values: readonly number[], name: string) => {
     const sweep = sweepOf('latency mean', [[1, 1]])
     const points = sweep.points.map((point) => ({ ...point, histograms: [histogramOf('time under way', values)] }))
     return plot.sweep({ ...sweep, points }, name)
   }
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(fc.integer({ min: 1, max: 99 }), { minLength: 10 }),
       fc.integer({ min: 10, max: 90 }),

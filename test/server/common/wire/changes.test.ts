@@ -1,7 +1,7 @@
 /** Differences between values, as texts for users. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { changesText } from '../../../../server/common/wire/text/values.js'
 import { changesBetween } from '../../../../server/common/wire/trace/changes.js'
 import type { JsonValue } from '../../../../server/common/wire/trace/trace.js'
@@ -48,11 +48,11 @@ test('changes are followed into Maps; a Set gains and loses', () => {
   )
 })
 
-test('removing and adding the reported items turns the old list into the new one', () => {
+test('removing and adding the reported items turns the old list into the new one', async () => {
   const items = fc.array(fc.integer({ min: 0, max: 4 }), { maxLength: 8 })
   const counted = (all: readonly JsonValue[]) => [...all].map(String).sort()
   const counts = { compared: 0, skipped: 0 }
-  fc.assert(
+  await fc.assert(
     fc.property(items, items, (before, after) => {
       for (const { taken, put } of changesBetween(before, after, 'all')) {
         counts[taken && put ? 'compared' : 'skipped']++

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { pathToFileURL } from 'node:url'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { documentName, fileAddress, filePath } from '../../../../server/common/wire/editor/fileAddress.js'
 import { fileKey } from '../../../../server/runtime/language/fileKey.js'
 
@@ -24,7 +24,7 @@ test('a file has one address, on every system', () => {
   }
 })
 
-test('every other spelling of a path or an address means the same file', () => {
+test('every other spelling of a path or an address means the same file', async () => {
   const spellings = [
     [
       'c:\\project\\lamp.ts',
@@ -40,7 +40,7 @@ test('every other spelling of a path or an address means the same file', () => {
   for (const [path, ...others] of spellings)
     for (const other of others) assert.equal(fileKey(other), fileKey(path), other)
   const counts = { compared: 0, skipped: 0 }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.string({ unit: 'grapheme', minLength: 1 }), { minLength: 1 }), (names) => {
       const path = `/${names.map((name) => name.replace(/[\0/]/g, '_')).join('/')}`
       const isPlain = !/^\/[a-z]:|\/\.{1,2}(\/|$)|\\/i.test(path)

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Packing, unpacked } from '../../../../server/common/wire/simulation/parts.js'
 
-test('values come back from their parts, and a value that is added again takes no room', () => {
+test('values come back from their parts, and a value that is added again takes no room', async () => {
   const value = fc.jsonValue().map((any) => JSON.parse(JSON.stringify(any)))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(value), (values) => {
       const packing = new Packing()
       const indices = values.map((each) => packing.add(each))

@@ -3,7 +3,7 @@
  * same verdicts, and the reference must be able to replay the traces. `npm run fuzz` tries more protocols.
  */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { check } from '../../../../server/engine/checker/check.js'
 import { effort, longTest, scaledTest } from '../../../effort.js'
 import { agree, countedByCheck } from '../../../oracles/reference/agreement.js'
@@ -19,7 +19,7 @@ const states = 100
 
 scaledTest('the checker agrees with the reference on random protocols', async () => {
   const counts = new Counts({ compared: effort(7, 145) })
-  const property = fc.asyncProperty(protocolSpec, fc.constantFrom(2, 3, 4), async (spec, inFlight) => {
+  const property = fc.property(protocolSpec, fc.constantFrom(2, 3, 4), async (spec, inFlight) => {
     const expected = await agree(protocolOf(spec), inFlight, states)
     counts.add(expected ? 'compared' : 'refused')
   })
@@ -66,7 +66,7 @@ const faulty = [
 for (const [name, vary, compared] of faulty) {
   longTest(`the checker agrees with the reference on ${name}`, async () => {
     const counts = new Counts({ compared })
-    const property = fc.asyncProperty(protocolSpec, fc.nat(59), async (spec, choice) => {
+    const property = fc.property(protocolSpec, fc.nat(59), async (spec, choice) => {
       counts.add((await agree(protocolOf(vary(spec, choice)), 4, states)) ? 'compared' : 'refused')
     })
     await counts.draw(property, { seed, endOnFailure: true })
@@ -74,7 +74,7 @@ for (const [name, vary, compared] of faulty) {
 }
 
 scaledTest('a limit of states keeps so many, and what it finds is true', async () => {
-  const property = fc.asyncProperty(protocolSpec, fc.integer({ min: 1, max: 40 }), async (spec, most) => {
+  const property = fc.property(protocolSpec, fc.integer({ min: 1, max: 40 }), async (spec, most) => {
     const protocol = protocolOf({ ...spec, within: undefined })
     const limits = { inFlight: 3, states: most }
     const { answer } = countedByCheck(protocol, limits, search(protocol, limits))

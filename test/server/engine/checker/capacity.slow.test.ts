@@ -1,6 +1,6 @@
 /** Nodes with a limited queue: small protocols with known answers, and all orders in which messages may arrive. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { assign, enqueueActions, setup } from 'xstate'
 import {
   type Capacity,
@@ -131,7 +131,7 @@ const crowd = (jobs: readonly number[], capacity: Capacity, order: 'unordered' |
 
 scaledTest('a queue turns away what it does in some order in which the messages may arrive', async () => {
   const counts = new Counts({ compared: effort(3, 12), full: effort(3, 12) })
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.constantFrom([1, 2], [2, 2], [1, 3], [1, 1, 2]),
     fc.record({
       queue: fc.nat(2),

@@ -1,7 +1,7 @@
 /** Compares the number of steps of each transition with a separate walk over all states. */
 
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { exercisedBy } from '../../../../server/audits/vacuity/exercised.js'
 import { pure } from '../../../../server/engine/confinement/index.js'
@@ -82,9 +82,9 @@ function countedByHand(protocol: Protocol): Map<string, number> {
   return counts
 }
 
-scaledTest('each transition is counted once for each local state and what came to it there', () => {
+scaledTest('each transition is counted once for each local state and what came to it there', async () => {
   const counts = new Counts({ compared: effort(4, 20) })
-  counts.draw(
+  await counts.draw(
     fc.property(protocolSpec, (spec) => {
       // The walk ignores `within` and the local states that ticks make, so the protocol has neither.
       // A history in which more and more operations never end takes minutes, and counts no transition.

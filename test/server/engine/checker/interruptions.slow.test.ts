@@ -272,7 +272,7 @@ for (const isSystematic of [false, true]) {
         const search = searchOf(model, options, planOf(model, options))
         let most = 0
         // The random runs have most turns, and intern nothing.
-        for (let hasEnded = false; !hasEnded && search.generated < 20_000 && search.schedule.work! < 8_000_000; ) {
+        for (let hasEnded = false; !hasEnded && search.generated < 20_000 && search.schedule.work! < 8_000_000;) {
           const [{ visits }, { computed }] = [model.values, model.localStates]
           hasEnded = search.run(now, 0)
           assert.ok(model.localStates.computed - computed <= 8)

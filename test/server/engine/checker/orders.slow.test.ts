@@ -1,6 +1,6 @@
 /** Searches in other orders than breadth first: their traces are runs, and they report nothing else as decided. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createMachine } from 'xstate'
 import { ProtocolError, protocol } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/engine/checker/check.js'
@@ -17,7 +17,7 @@ scaledTest(
   'depth-first visits the same states, comes to the same verdicts, and its traces can be followed',
   async () => {
     const counts = new Counts({ compared: effort(2, 37), onlyReplayed: effort(2, 39) })
-    const property = fc.asyncProperty(protocolSpec, async (spec) => {
+    const property = fc.property(protocolSpec, async (spec) => {
       const protocol = protocolOf(spec)
       const options = { inFlight: 3, states: 400, complete: true } as const
       try {
@@ -47,7 +47,7 @@ scaledTest(
 
 scaledTest('a walk never says that something holds, and what it finds can be followed', async () => {
   const counts = new Counts({ compared: effort(1, 17), onlyReplayed: effort(1, 21) })
-  const property = fc.asyncProperty(
+  const property = fc.property(
     protocolSpec,
     fc.constantFrom('random' as const, 'priority' as const),
     fc.nat(),

@@ -1,7 +1,7 @@
 /** Compares the judgement of recorded histories with all orders of their operations. */
 import assert from 'node:assert/strict'
 import { isDeepStrictEqual } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { kvMap, queue, register } from '../../../../protocols/library/index.js'
 import type { SequentialSpec } from '../../../../protocols/model/index.js'
 import { CanonicalValues } from '../../../../server/engine/confinement/index.js'
@@ -18,9 +18,9 @@ import { effort, scaledTest, test } from '../../../effort.js'
 import { Counts, seedOr } from '../../../seeded.js'
 import { hasOrder, randomHistory } from './randomHistory.js'
 
-scaledTest('random histories: the same verdict as all orders, an order that fits, a conflict that is one', () => {
+scaledTest('random histories: the same verdict as all orders, an order that fits, a conflict that is one', async () => {
   const counts = new Counts({ holds: effort(443, 2147), violated: effort(357, 1853) })
-  counts.draw(
+  await counts.draw(
     fc.property(randomHistory, ({ spec, events }) => {
       const operations = operationsOf(events)
       const report = checkHistory(spec, events)

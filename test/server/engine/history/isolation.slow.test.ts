@@ -73,7 +73,7 @@ function historyOf({ spec, write, size, keyOf, stale, repeats }: Database, start
   }
   const events: HistoryEvent[] = []
   const open = new Map<string, { operation: Single[]; result?: unknown[] }>()
-  for (let begun = 0, values = 0; begun < size || open.size > 0; ) {
+  for (let begun = 0, values = 0; begun < size || open.size > 0;) {
     const process = `c${below(5)}`
     const one = open.get(process)
     if (one?.result) {

@@ -1,5 +1,5 @@
 /** Small random histories of operations, and a slow way to judge one: to try all orders of its operations. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { compareAndSet, kvMap, queue, register } from '../../../../protocols/library/index.js'
 import type { SequentialSpec } from '../../../../protocols/model/index.js'
 import type { HistoryEvent } from '../../../../server/engine/history/index.js'

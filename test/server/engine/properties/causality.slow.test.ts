@@ -1,6 +1,6 @@
 /** Pairs of observations of which one happened before the other, in checks and simulations. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { assign, createMachine, emit, setup } from 'xstate'
 import {
   type Message,
@@ -196,7 +196,7 @@ function twoWays({ does, isFifo, faults, relation }: World) {
 scaledTest('random nodes are judged as if each message said what happened before it', async () => {
   const counts = new Counts({ holds: effort(8, 83), violated: effort(2, 37) })
   await counts.draw(
-    fc.asyncProperty(world, async (drawn) => {
+    fc.property(world, async (drawn) => {
       const { told, open } = twoWays(drawn)
       const limits = { states: 4000 }
       const [one, other] = [await check(told, limits), await check(open, limits)]

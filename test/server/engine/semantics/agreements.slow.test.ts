@@ -1,6 +1,6 @@
 /** Eventual consistency of recorded answers, compared with all orders of the writes. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { kvMap } from '../../../../protocols/library/index.js'
 import { CanonicalValues } from '../../../../server/engine/confinement/index.js'
 import { disagreementOf, type HistoryEvent, operationsOf } from '../../../../server/engine/history/index.js'
@@ -35,9 +35,9 @@ function after(histories: Agreements, start: number, events: readonly HistoryEve
 
 scaledTest(
   'random runs: mistakes stop if and only if one order of the writes explains the answers that are repeated',
-  () => {
+  async () => {
     const counts = new Counts({ agree: effort(26, 133), disagree: effort(174, 867) })
-    counts.draw(
+    await counts.draw(
       fc.property(run, ({ writes, reads }) => {
         const first = writes.flatMap(({ process, key, value, isAnswered }): HistoryEvent[] => [
           { process, type: 'invoke', operation: { type: 'put', key, value } },

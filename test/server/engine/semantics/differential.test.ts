@@ -3,7 +3,7 @@
  * the product. Both must have the same snapshots and the same effects in the same order.
  */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   type AnyActorRef,
   type AnyMachineSnapshot,
@@ -50,7 +50,7 @@ interface Life {
   fire(timer: string): Shown
 }
 
-scaledTest('a run step by step is the run of a real actor', () => {
+scaledTest('a run step by step is the run of a real actor', async () => {
   const property = fc.property(machineSpec, fc.array(happening, { minLength: 5, maxLength: 20 }), (spec, run) => {
     const machine = machineOf(spec)
     const real = realLife(machine)
@@ -69,7 +69,7 @@ scaledTest('a run step by step is the run of a real actor', () => {
     }
   })
   const seed = seedOr(20261121)
-  fc.assert(property, { seed, numRuns: effort(50, 500) })
+  await fc.assert(property, { seed, numRuns: effort(50, 500) })
 })
 
 const keyOfSnapshot = ({ value, context, historyValue, status, output }: AnyMachineSnapshot) =>

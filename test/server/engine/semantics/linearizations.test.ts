@@ -1,6 +1,6 @@
 /** Compares the judgement of linearizability after each event with all orders of the operations so far. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { register } from '../../../../protocols/library/index.js'
 import type { SequentialSpec } from '../../../../protocols/model/index.js'
 import { CanonicalValues } from '../../../../server/engine/confinement/index.js'
@@ -17,8 +17,8 @@ const move = (engine: Linearizations, state: number, event: HistoryEvent) =>
     ? engine.invoke(state, event.process, event.operation)
     : engine.respond(state, event.process, event.result)
 
-scaledTest('after every event of a random history the verdict is that of all orders', () => {
-  fc.assert(
+scaledTest('after every event of a random history the verdict is that of all orders', async () => {
+  await fc.assert(
     fc.property(randomHistory, ({ spec, events }) => {
       const engine = engineFor(spec)
       let state = engine.initial
@@ -34,8 +34,8 @@ scaledTest('after every event of a random history the verdict is that of all ord
 
 scaledTest(
   'histories that differ in the order of adjacent invocations, or of adjacent responses, have one state',
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(randomHistory, fc.nat(), ({ spec, events }, at) => {
         const index = at % Math.max(1, events.length - 1)
         const [first, second] = events.slice(index, index + 2)

@@ -3,7 +3,7 @@
  * verified.
  */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { assign, raise, setup } from 'xstate'
 import { protocol, synchronous } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/engine/checker/check.js'
@@ -50,11 +50,11 @@ test('timers that say different things are as many actions, unless their turns a
   assert.deepEqual([inTurn.distinct, inTurn.generated], [6, 6])
 })
 
-scaledTest('what a step says of its timers leads from the list before it to the one after it', () => {
+scaledTest('what a step says of its timers leads from the list before it to the one after it', async () => {
   const delays = fc.uniqueArray(fc.nat(99), { maxLength: 4 })
   const places = fc.nat(12).chain((before) => fc.shuffledSubarray(Array.from({ length: before }, (_, place) => place)))
-  fc.assert(
-    fc.property(places, delays, fc.nat(3), fc.infiniteStream(fc.nat(20)), (left, set, more, spots) => {
+  await fc.assert(
+    fc.property(places, delays, fc.nat(3), fc.iterator(fc.nat(20)), (left, set, more, spots) => {
       const before = Math.max(-1, ...left) + 1 + more
       const after: Pending[] = left.map((from) => ({ from, timer: {} as Timer }))
       set.forEach((delay, order) => {

@@ -1,6 +1,6 @@
 /** Compares the promises that are weaker than linearizability with all orders of small random histories. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { kvMap, register } from '../../../../protocols/library/index.js'
 import type { SequentialSpec, WeakPromise } from '../../../../protocols/model/index.js'
 import { CanonicalValues } from '../../../../server/engine/confinement/index.js'
@@ -69,61 +69,67 @@ const order: readonly [stronger: WeakPromise | 'linearizable', weaker: WeakPromi
 ]
 const promises = [...new Set(order.map(([, weaker]) => weaker))]
 
-scaledTest('random histories: each promise is judged as all orders say, and stronger ones imply weaker ones', () => {
-  const counts = new Counts({
-    'causallyConsistent false': effort(35, 154),
-    'causallyConsistent true': effort(265, 1346),
-    'causallyConsistent, not sequentiallyConsistent': effort(1, 5),
-    'monotonicReads false': effort(16, 58),
-    'monotonicReads true': effort(284, 1442),
-    'monotonicReads, not causallyConsistent': effort(19, 96),
-    'readYourWrites false': effort(28, 117),
-    'readYourWrites true': effort(272, 1383),
-    'readYourWrites, not causallyConsistent': effort(7, 37),
-    'sequentiallyConsistent false': effort(36, 159),
-    'sequentiallyConsistent true': effort(264, 1341),
-    'sequentiallyConsistent, not linearizable': effort(30, 133),
-  })
-  counts.draw(
-    fc.property(readsAndWrites, ({ spec, events }) => {
-      const operations = operationsOf(events)
-      const kept = new Map<string, boolean>([['linearizable', isLinearizable(spec, operations)]])
-      for (const promise of promises) {
-        const expected = keeps(promise, spec, operations)
-        kept.set(promise, expected)
-        counts.add(`${promise} ${expected}`)
-        const violation = violationOf(promise, sequentialOf(spec), operations)
-        assert.equal(violation === undefined, expected, promise)
-        for (const { process } of violation?.conflict ?? []) assert.ok(violation?.text.includes(process))
-      }
-      for (const [stronger, weaker] of order) {
-        assert.ok(!kept.get(stronger) || kept.get(weaker), `${stronger} implies ${weaker}`)
-        if (kept.get(weaker) && !kept.get(stronger)) counts.add(`${weaker}, not ${stronger}`)
-      }
-    }),
-    { seed: seedOr(1) },
-  )
-})
+scaledTest(
+  'random histories: each promise is judged as all orders say, and stronger ones imply weaker ones',
+  async () => {
+    const counts = new Counts({
+      'causallyConsistent false': effort(35, 154),
+      'causallyConsistent true': effort(265, 1346),
+      'causallyConsistent, not sequentiallyConsistent': effort(1, 5),
+      'monotonicReads false': effort(16, 58),
+      'monotonicReads true': effort(284, 1442),
+      'monotonicReads, not causallyConsistent': effort(19, 96),
+      'readYourWrites false': effort(28, 117),
+      'readYourWrites true': effort(272, 1383),
+      'readYourWrites, not causallyConsistent': effort(7, 37),
+      'sequentiallyConsistent false': effort(36, 159),
+      'sequentiallyConsistent true': effort(264, 1341),
+      'sequentiallyConsistent, not linearizable': effort(30, 133),
+    })
+    await counts.draw(
+      fc.property(readsAndWrites, ({ spec, events }) => {
+        const operations = operationsOf(events)
+        const kept = new Map<string, boolean>([['linearizable', isLinearizable(spec, operations)]])
+        for (const promise of promises) {
+          const expected = keeps(promise, spec, operations)
+          kept.set(promise, expected)
+          counts.add(`${promise} ${expected}`)
+          const violation = violationOf(promise, sequentialOf(spec), operations)
+          assert.equal(violation === undefined, expected, promise)
+          for (const { process } of violation?.conflict ?? []) assert.ok(violation?.text.includes(process))
+        }
+        for (const [stronger, weaker] of order) {
+          assert.ok(!kept.get(stronger) || kept.get(weaker), `${stronger} implies ${weaker}`)
+          if (kept.get(weaker) && !kept.get(stronger)) counts.add(`${weaker}, not ${stronger}`)
+        }
+      }),
+      { seed: seedOr(1) },
+    )
+  },
+)
 
-scaledTest('random histories: judged while they grow, they break a promise as soon as a part of them does', () => {
-  fc.assert(
-    fc.property(readsAndWrites, fc.constantFrom(...promises), ({ spec, events }, promise) => {
-      const histories = new Histories(promise, sequentialOf(spec))
-      let state = histories.initial
-      let isKept = true
-      events.forEach((event, index) => {
-        isKept &&= keeps(promise, spec, operationsOf(events.slice(0, index + 1)))
-        if (state === unexplained) return
-        state =
-          event.type === 'invoke'
-            ? histories.invoke(state, event.process, event.operation)
-            : histories.respond(state, event.process, event.result)
-        assert.equal(state !== unexplained, isKept, `${promise} after event ${index + 1}`)
-      })
-    }),
-    { numRuns: trials(1500), seed: seedOr(2) },
-  )
-})
+scaledTest(
+  'random histories: judged while they grow, they break a promise as soon as a part of them does',
+  async () => {
+    await fc.assert(
+      fc.property(readsAndWrites, fc.constantFrom(...promises), ({ spec, events }, promise) => {
+        const histories = new Histories(promise, sequentialOf(spec))
+        let state = histories.initial
+        let isKept = true
+        events.forEach((event, index) => {
+          isKept &&= keeps(promise, spec, operationsOf(events.slice(0, index + 1)))
+          if (state === unexplained) return
+          state =
+            event.type === 'invoke'
+              ? histories.invoke(state, event.process, event.operation)
+              : histories.respond(state, event.process, event.result)
+          assert.equal(state !== unexplained, isKept, `${promise} after event ${index + 1}`)
+        })
+      }),
+      { numRuns: trials(1500), seed: seedOr(2) },
+    )
+  },
+)
 
 /** Operations one after the other, such as `a: x=1` for a write and `b: x→1` for a read. */
 const story = (text: string): HistoryEvent[] =>

@@ -1,6 +1,6 @@
 /** Compares serializability and snapshot isolation with all orders of small random transactions. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { kvMap } from '../../../../protocols/library/index.js'
 import { CanonicalValues } from '../../../../server/engine/confinement/index.js'
 import { type HistoryEvent, operationsOf, violationOf } from '../../../../server/engine/history/index.js'
@@ -40,14 +40,14 @@ const randomTransactions = fc
     ),
   ])
 
-scaledTest('random transactions: judged as all orders of begins and commits say', () => {
+scaledTest('random transactions: judged as all orders of begins and commits say', async () => {
   const counts = new Counts({
     'false,false,false': effort(86, 428),
     'false,false,true': effort(15, 86),
     'false,true,true': effort(5, 11),
     'true,true,true': effort(54, 275),
   })
-  counts.draw(
+  await counts.draw(
     fc.property(randomTransactions, (events) => {
       const operations = operationsOf(events)
       const kept = promises.map((promise) => {

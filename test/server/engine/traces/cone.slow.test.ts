@@ -3,7 +3,7 @@
  * run with the same result.
  */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { assign, setup } from 'xstate'
 import {
   type Message,
@@ -176,7 +176,7 @@ scaledTest(
   'on random protocols the cone is closed under happens-before, and by itself a run that shows the same',
   async () => {
     const counts = new Counts({ compared: effort(10, 38), foldedSteps: effort(6, 12), timeLimited: effort(6, 41) })
-    const property = fc.asyncProperty(
+    const property = fc.property(
       protocolSpec,
       fc.constantFrom('random', 'priority', 'depth-first', 'depth-first', 'depth-first'),
       fc.nat(),

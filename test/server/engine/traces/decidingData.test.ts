@@ -1,6 +1,6 @@
 /** A counterexample shows the values that decide it, and a long one fits on a screen. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { and, assign, createMachine, enqueueActions, setup } from 'xstate'
 import { check, type Protocol, protocol, reply, send, synchronous } from '../../../../server/api.js'
 import { rowsOf } from '../../../../server/common/text/traceRows.js'
@@ -116,26 +116,22 @@ const leasing = (beatMs: number, leaseMs: number): Protocol =>
   }) as unknown as Protocol
 
 scaledTest('rounds that repeat are folded with their number and duration, and the rest fits on a screen', async () => {
-  const property = fc.asyncProperty(
-    fc.constantFrom(20, 30, 50),
-    fc.integer({ min: 12, max: 60 }),
-    async (beatMs, beats) => {
-      const trace = await traceOf(leasing(beatMs, beats * beatMs + 10))
-      const rows = rowsOf(trace, false)
-      assert.ok(rows.length <= 15, `${rows.length} rows`)
-      assert.deepEqual(
-        rows.map(({ first }) => first),
-        [1, ...rows.slice(0, -1).map(({ last }) => last + 1)],
-      )
-      assert.equal(rows.at(-1)!.first, trace.steps.length)
-      assert.ok(rows.some(({ folded, step }) => !folded && step.action.type === 'input'))
-      const { first, last, folded } = rows.find(({ folded }) => folded?.includes('rounds'))!
-      const count = (type: string) =>
-        trace.steps.slice(first - 1, last).filter(({ action }) => action.type === type).length
-      const [, rounds, amount, unit] = /^(\d+) rounds of ping, ([\d.]+) (m?s)$/.exec(folded!)!
-      assert.equal(Number(rounds), count('timer'))
-      assert.equal(Math.round(Number(amount) * (unit === 's' ? 1000 : 1)), 10 * count('tick'))
-    },
-  )
+  const property = fc.property(fc.constantFrom(20, 30, 50), fc.integer({ min: 12, max: 60 }), async (beatMs, beats) => {
+    const trace = await traceOf(leasing(beatMs, beats * beatMs + 10))
+    const rows = rowsOf(trace, false)
+    assert.ok(rows.length <= 15, `${rows.length} rows`)
+    assert.deepEqual(
+      rows.map(({ first }) => first),
+      [1, ...rows.slice(0, -1).map(({ last }) => last + 1)],
+    )
+    assert.equal(rows.at(-1)!.first, trace.steps.length)
+    assert.ok(rows.some(({ folded, step }) => !folded && step.action.type === 'input'))
+    const { first, last, folded } = rows.find(({ folded }) => folded?.includes('rounds'))!
+    const count = (type: string) =>
+      trace.steps.slice(first - 1, last).filter(({ action }) => action.type === type).length
+    const [, rounds, amount, unit] = /^(\d+) rounds of ping, ([\d.]+) (m?s)$/.exec(folded!)!
+    assert.equal(Number(rounds), count('timer'))
+    assert.equal(Math.round(Number(amount) * (unit === 's' ? 1000 : 1)), 10 * count('tick'))
+  })
   await fc.assert(property, { numRuns: effort(4, 60), seed: seedOr(20270103) })
 })

@@ -3,7 +3,7 @@
  * nodes.
  */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Action, Property, Protocol } from '../../../../protocols/model/index.js'
 import type { TraceAction } from '../../../../server/common/wire/trace/trace.js'
 import { check } from '../../../../server/engine/checker/check.js'
@@ -75,7 +75,7 @@ const actorOf = (action: Action | TraceAction): string | undefined => ('node' in
 
 scaledTest('no run as short has fewer faults, or as many and fewer nodes', async () => {
   const counts = new Counts({ compared: effort(2, 26), withFaults: effort(2, 11) })
-  const property = fc.asyncProperty(protocolSpec, fc.constantFrom(2, 3), async (spec, inFlight) => {
+  const property = fc.property(protocolSpec, fc.constantFrom(2, 3), async (spec, inFlight) => {
     const protocol = protocolOf(spec)
     const report = await check(protocol, { inFlight, states: 300 }).catch(() => undefined)
     if (!report) return counts.add('refused')
@@ -98,7 +98,7 @@ scaledTest('no run as short has fewer faults, or as many and fewer nodes', async
 
 longTest('no stem of a lasso as short has fewer faults, or as many and fewer nodes', async () => {
   const counts = new Counts({ compared: 8, withFaults: 3 })
-  const property = fc.asyncProperty(protocolSpec, async (spec) => {
+  const property = fc.property(protocolSpec, async (spec) => {
     const kinds = ['leadsTo', 'eventually', 'stabilizes', 'infinitelyOften'] as const
     const properties = spec.properties.map((each, index) => ({ ...each, kind: kinds[index % kinds.length]! }))
     const protocol = protocolOf({ ...spec, timing: undefined, properties })

@@ -3,7 +3,7 @@
  * faults and whatever the headline names, and stresses just what the line of causes names.
  */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { assign, createMachine, emit } from 'xstate'
 import { type PropertyKinds, type Protocol, protocol, reply, send } from '../../../../protocols/model/index.js'
 import { plainLayout } from '../../../../server/common/text/style.js'
@@ -145,7 +145,7 @@ scaledTest('on random protocols, a check folds only what the run can do without'
     heal: least,
     crash: least,
   })
-  const property = fc.asyncProperty(looseNodes, async (spec) => {
+  const property = fc.property(looseNodes, async (spec) => {
     const subject = protocolOf(spec)
     // Depth-first runs take detours, which shortest runs do not.
     const { properties } = await check(subject, { order: 'depth-first', threads: 1 })
@@ -163,7 +163,7 @@ scaledTest(
   'on random protocols, a simulation folds nothing, and its shorter run obeys the conditions of inputs',
   async () => {
     const counts = new Counts({ compared: effort(30, 300), conditional: effort(3, 30) })
-    const property = fc.asyncProperty(looseNodes, async (spec) => {
+    const property = fc.property(looseNodes, async (spec) => {
       const subject = protocolOf(spec)
       const waiting = roles.flatMap((name, index) => (spec.nodes[index]!.waitsFor === 'none' ? [] : `${name}1`))
       const { properties } = await simulate(subject, { threads: 1, only: ['state', 'step', 'quiet', 'forbidden'] })
@@ -226,7 +226,7 @@ scaledTest(
   async () => {
     const least = effort(3, 20)
     const counts = new Counts({ namedInFlight: effort(20, 200), late: least, lateForCrash: least, again: least })
-    const property = fc.asyncProperty(elections, async (spec) => {
+    const property = fc.property(elections, async (spec) => {
       const subject = electionOf(spec)
       const { properties } = await check(subject, { threads: 1 })
       for (const trace of Object.values(properties).flatMap(({ trace }) => trace ?? [])) {

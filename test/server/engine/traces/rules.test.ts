@@ -1,7 +1,7 @@
 /** A counterexample names the rule that has let it happen, or that keeps it stuck, with its values and its line. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { assign, createMachine, enqueueActions } from 'xstate'
 import { check, choose, type Protocol, protocol, reply, send } from '../../../../server/api.js'
 import type { Trace, TraceRule } from '../../../../server/common/wire/trace/trace.js'
@@ -75,7 +75,7 @@ function chain(length: number, wrong: number, form: object, first: number): obje
 }
 
 scaledTest('a planted rule is named first, with its values and its line, however it is written', async () => {
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.integer({ min: 1, max: 3 }),
     fc.nat(),
     fc.integer({ min: 1, max: 50 }),

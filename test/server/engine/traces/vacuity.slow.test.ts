@@ -1,6 +1,6 @@
 /** Warnings about inputs, messages and conditions that never occurred. There must be none if the search cannot know. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { setup } from 'xstate'
 import {
   broadcast,
@@ -138,7 +138,7 @@ const conditions: ((view: AnyView) => boolean)[] = [
 
 scaledTest('on random protocols, the conditions reported as never true are those of the reference', async () => {
   const counts = new Counts({ neverTrue: effort(3, 17), sometimesTrue: effort(1, 8) })
-  const property = fc.asyncProperty(protocolSpec, fc.nat(4), async (spec, n) => {
+  const property = fc.property(protocolSpec, fc.nat(4), async (spec, n) => {
     const random = protocolOf(spec)
     const isAsked = conditions[n]!
     const claiming = (properties: (kinds: Kinds) => object) => random.with({ properties } as never)

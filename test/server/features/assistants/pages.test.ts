@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { maxAnswerCharacters, Pages } from '../../../../server/features/assistants/pages.js'
 import { effort, scaledTest, test } from '../../../effort.js'
 
@@ -10,11 +10,11 @@ interface Answer {
   readonly rest?: string
 }
 
-scaledTest('the pages of an answer stay within the limit, lose nothing, and say what they continue', () => {
+scaledTest('the pages of an answer stay within the limit, lose nothing, and say what they continue', async () => {
   const text = (max: number) =>
     fc.tuple(fc.constantFrom('a', '"\n', '😀', '\0'), fc.nat(max)).map(([unit, count]) => unit.repeat(count))
   const checks = fc.array(fc.array(fc.oneof(text(100), text(4000))))
-  fc.assert(
+  await fc.assert(
     fc.property(checks, text(15_000), (lists, text) => {
       const pages = new Pages()
       const checks = lists.map((holds, index) => ({ protocol: `P${index}`, holds }))

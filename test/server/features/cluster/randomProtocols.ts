@@ -1,6 +1,6 @@
 /** Compares a check on many machines with that of one machine, on a random protocol. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import { type CheckOptions, check } from '../../../../server/engine/checker/index.js'
 import { pure } from '../../../../server/engine/confinement/index.js'
@@ -28,7 +28,7 @@ export async function compareOn(
   seed: number,
   changed = (protocol: Protocol, _limits: Limits) => protocol,
 ): Promise<number | undefined> {
-  const [{ spec, inFlight, states, complete, partitions }] = fc.sample(randomCase, { seed, numRuns: 1 })
+  const [{ spec, inFlight, states, complete, partitions }] = await fc.sample(randomCase, { seed, numRuns: 1 })
   const machines = new NearMachines()
   try {
     const random = protocolOf({ ...spec, condition: undefined, capacity: undefined })

@@ -1,7 +1,7 @@
 /** Compares minimal budgets with a separate check of every budget, and tests the result if a limit cuts. */
 
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { assign, setup } from 'xstate'
 import { type Message, type Protocol, ProtocolError, protocol, reply, send } from '../../../../protocols/model/index.js'
 import { frontierText } from '../../../../server/common/text/index.js'
@@ -171,7 +171,7 @@ async function everyPoint(random: Protocol, limits: { readonly inFlight: number;
 
 scaledTest('agrees with a check of each combination on random protocols', async () => {
   const counts = new Counts({ compared: effort(1, 9), verdicts: effort(4, 172) })
-  const property = fc.asyncProperty(protocolSpec, async (spec) => {
+  const property = fc.property(protocolSpec, async (spec) => {
     const random = protocolOf(spec)
     if (Object.keys(random.properties).length === 0) return counts.add('noProperties')
     const limits = { inFlight: 3, states: 300 }

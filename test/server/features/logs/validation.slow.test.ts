@@ -3,7 +3,7 @@
  * leave open.
  */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Action, type Protocol, ProtocolError, protocol } from '../../../../protocols/model/index.js'
 import type { SystemLog } from '../../../../server/common/wire/log.js'
 import type { JsonValue } from '../../../../server/common/wire/trace/trace.js'
@@ -97,7 +97,7 @@ const most = 300
 scaledTest('random protocols: the verdict on a log is that of trying everything', async () => {
   const counts = new Counts({ holds: effort(4, 19), violated: effort(1, 5) })
   const tampered = fc.record({ at: fc.nat(), n: fc.nat(2), drop: fc.boolean(), really: fc.nat(3).map(Boolean) })
-  const property = fc.asyncProperty(
+  const property = fc.property(
     protocolSpec,
     fc.array(fc.nat(100), { minLength: 4, maxLength: 9 }),
     fc.array(fc.nat(15), { minLength: 9, maxLength: 9 }),

@@ -19,7 +19,7 @@ interface Operator {
 /** Parses a module. @throws Error that names the first place that is not TLA+ */
 export async function parsed(text: string): Promise<Node> {
   await Parser.init()
-  const grammar = toolFile('development', 'tree-sitter-wasms/out/tree-sitter-tlaplus.wasm')
+  const grammar = toolFile('development', '@tlaplus/tree-sitter-tlaplus/tree-sitter-tlaplus.wasm')
   const parser = new Parser()
   parser.setLanguage(await Language.load(readFileSync(grammar)))
   const tree = parser.parse(text)

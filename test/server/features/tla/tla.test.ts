@@ -7,7 +7,7 @@ import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { assign, createMachine } from 'xstate'
 import {
   anyNode,
@@ -97,7 +97,7 @@ for (const protocol of [diningPhilosophers(3), twoPhaseCommit(3)] as unknown as 
 scaledTest('the modules of random protocols agree with the checker', async () => {
   const counts = new Counts({ compared: effort(4, 17) })
   let compared = 0
-  const property = fc.asyncProperty(protocolSpec, async (drawn) => {
+  const property = fc.property(protocolSpec, async (drawn) => {
     const spec = compared % 3 === 0 ? withChoices(drawn) : drawn
     const { loss: _, ...faults } = { loss: undefined, ...spec.faults }
     const protocol = protocolOf({

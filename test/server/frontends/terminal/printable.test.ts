@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { printableJson } from '../../../../server/common/wire/text/printable.js'
 import { Terminal } from '../../../../server/frontends/terminal/terminal.js'
 import { effort, scaledTest } from '../../../effort.js'
@@ -7,8 +7,8 @@ import { effort, scaledTest } from '../../../effort.js'
 const unit = fc.constantFrom(':', '::', 'error::', '#', '##', 'vso', '[', ' ', '\n', '\r', '\x1b[2J', '\x9b', '\u202e')
 const obeyed = /^\s*::error|##(?:vso)?\[|[^\P{Cc}\n]|\u202e/mu
 
-scaledTest("a user's text commands no terminal and no CI service, however it is cut into pieces", () => {
-  fc.assert(
+scaledTest("a user's text commands no terminal and no CI service, however it is cut into pieces", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.string({ unit, maxLength: 4 })), (pieces) => {
       const printed = { out: '', errors: '' }
       const to = (stream: keyof typeof printed) => ({ write: (text: string) => (printed[stream] += text) })

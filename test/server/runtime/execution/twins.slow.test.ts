@@ -6,7 +6,7 @@ import assert from 'node:assert/strict'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import ts from 'typescript'
 import { readAction } from '../../../../server/engine/code/effects/reader.js'
 import {
@@ -158,9 +158,9 @@ function isLarge(x: { n: number }): boolean { return x.n > 2 }
 `
 const inText = `const double = (x) => x * 2; const isLarge = (x) => x.n > 2;`
 
-scaledTest('a twin returns the value of its function, and reports the value of each part', () => {
+scaledTest('a twin returns the value of its function, and reports the value of each part', async () => {
   const counts = { compared: 0, skipped: 0 }
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(body, { minLength: 20, maxLength: 20 }),
       fc.array(state, { minLength: 4, maxLength: 4 }),
@@ -192,7 +192,13 @@ scaledTest('a twin returns the value of its function, and reports the value of e
         }
       },
     ),
-    { seed: 20261121, numRuns: trials(4), endOnFailure: true, includeErrorInReport: true },
+    {
+      seed: 20261121,
+      numRuns: trials(4),
+      endOnFailure: true,
+      noDefaultPlugins: true,
+      plugins: [fc.defaultReporter({ includeErrorInReport: true })],
+    },
   )
   assert.deepEqual(counts, effort({ compared: 212, skipped: 479 }, { compared: 675, skipped: 4319 }))
 })

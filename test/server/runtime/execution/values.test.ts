@@ -134,8 +134,8 @@ test('showing a value runs no code of its author', () => {
   assert.equal(shown(lazy).text, '{ type: [Getter], version: [Getter], root: [Getter] }')
   assert.equal(shown([new Queue([1])]).text, '[ Queue(1) { 1 } ]')
   assert.equal(shown(Object.defineProperty([], 0, { get: ran })).text, '[ [Getter] ]')
-  assert.equal(shown(new Proxy({ a: 1 }, traps)).text, '{ a: 1 }')
-  assert.equal(shown([new Proxy({ a: 1 }, traps)]).text, '[ { a: 1 } ]')
+  assert.equal(shown(new Proxy({ a: 1 }, traps)).text, 'Proxy({ a: 1 })')
+  assert.equal(shown([new Proxy({ a: 1 }, traps)]).text, '[ Proxy({ a: 1 }) ]')
 })
 
 test('cycles end, and the display of a huge value is small', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import ts from 'typescript'
 import { analyseCells, type LinkedCell, moduleText, parseCell } from '../../../../server/runtime/language/cells.js'
 import { effort, longTest, scaledTest, test, trials } from '../../../effort.js'
@@ -249,9 +249,9 @@ switch (a?.b!.c) { case 1: let q = 2; default: var v = q as unknown as number sa
 export { f as g }; export default async () => { try { throw 0 } catch { } finally { await 1 } }
 `
 
-scaledTest('parts of valid code never cause an exception, and appended code is always parsed on its own', () => {
+scaledTest('parts of valid code never cause an exception, and appended code is always parsed on its own', async () => {
   const counts = { compared: 0, skipped: 0 }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(valid.length), fc.nat(valid.length), fc.string({ maxLength: 3 }), (i, j, noise) => {
       const text = valid.slice(Math.min(i, j), Math.max(i, j)) + noise
       const cells = analyseCells([

@@ -15,7 +15,7 @@ export const searchesForBugs = { mishaps: { member: 'deviations' }, runs: { memb
 
 /** Begins again whenever a run meets an incident for which the protocol was not prepared. */
 export async function withIncidents<T>(declared: Protocol, search: (protocol: Protocol) => Promise<T>): Promise<T> {
-  for (let incidents: readonly Incident[] = ['manyIds', 'freshIds']; ; ) {
+  for (let incidents: readonly Incident[] = ['manyIds', 'freshIds']; ;) {
     try {
       return await heedingInvariants(() => holdingPatches(() => search(prepared(declared, declared, incidents))))
     } catch (error) {

@@ -1,6 +1,6 @@
 /** Loops with piles in random protocols that retry, as the reference judges them. */
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { only } from '../../../../server/engine/checker/attempts/attempt.js'
 import { intermittentSpec, retryingProtocol } from '../../../oracles/laws/random/retrying.js'
 import { unlessRefused } from '../../../oracles/laws/support/law.js'
@@ -11,7 +11,7 @@ import { searchAlone, searchesForBugs } from './alone.js'
 test('a loop in which messages pile up repeats fairly in the reference', async () => {
   const counts = new Counts({ kept: 6, crashing: 3 })
   for (const seed of counts.seeds(0)) {
-    const [spec] = fc.sample(intermittentSpec, { seed, numRuns: 1, unbiased: true })
+    const [spec] = await fc.sample(fc.noBias(intermittentSpec), { seed, numRuns: 1 })
     // The reference knows no `midStep`.
     if (spec.faults.crash?.midStep) continue
     const fairness = { ...spec.fairness, ...(seed % 2 === 0 && { deliveries: 'weak' as const }) }

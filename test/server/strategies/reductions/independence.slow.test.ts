@@ -1,7 +1,7 @@
 /** Partial-order reduction of many small protocols: what is reachable in full is reachable in the reduced search. */
 
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { pure, restartFor } from '../../../../server/engine/confinement/index.js'
 import { coreSearch, directSearch } from '../../../../server/engine/search/assemble.js'
 import { Model } from '../../../../server/engine/semantics/index.js'
@@ -43,19 +43,19 @@ function textOf({ nodes, localStates, mailboxes, envelopes }: Model, configurati
   )
 }
 
-scaledTest('small random protocols: the same findings and the same stuck states', () => {
-  compare(tables, effort({ compared: 7, smaller: 6 }, { compared: 202, smaller: 114 }))
+scaledTest('small random protocols: the same findings and the same stuck states', async () => {
+  await compare(tables, effort({ compared: 7, smaller: 6 }, { compared: 202, smaller: 114 }))
 })
 
-longTest('the same for machines that count, whose sets come from the links of a fifo network', () => {
+longTest('the same for machines that count, whose sets come from the links of a fifo network', async () => {
   const counting = tables.map((spec): Tables => {
     const machines = spec.machines.map((machine) => ({ ...machine, counts: true }))
     return { ...spec, order: 'fifo', machines }
   })
-  compare(counting, { compared: 184, smaller: 81 })
+  await compare(counting, { compared: 184, smaller: 81 })
 })
 
-function compare(specs: fc.Arbitrary<Tables>, minimums: Minimums): void {
+async function compare(specs: fc.Arbitrary<Tables>, minimums: Minimums): Promise<void> {
   const counts = new Counts(minimums)
   const seen = { plain: 0, reduced: 0 }
   const property = fc.property(specs, (spec) => {
@@ -70,7 +70,7 @@ function compare(specs: fc.Arbitrary<Tables>, minimums: Minimums): void {
     if (reduced.states < full.states) counts.add('smaller')
     seen.reduced += reduced.states
   })
-  counts.draw(property, { seed, includeErrorInReport: true })
+  await counts.draw(property, { seed })
   assert.ok(seen.reduced < 1.1 * seen.plain, `the core leaves ${seen.reduced} states, the plain search ${seen.plain}`)
 }
 

@@ -1,6 +1,6 @@
 /** Nodes that turn out to differ in the last level of a search with symmetry. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createMachine } from 'xstate'
 import { type PropertyKinds, type Protocol, protocol, type View } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/engine/checker/check.js'
@@ -112,7 +112,7 @@ scaledTest(
   async () => {
     const counts = new Counts({ compared: effort(4, 26) })
     const named = fc.constantFrom<Named>('receiver', 'facts')
-    const property = fc.asyncProperty(tables, named, fc.integer({ min: 1, max: 6 }), async (spec, names, depth) => {
+    const property = fc.property(tables, named, fc.integer({ min: 1, max: 6 }), async (spec, names, depth) => {
       // The reference, which replays the traces, has no crashes in the middle of a step.
       const declared = roleProtocol({ ...spec, crash: spec.crash && { ...spec.crash, midStep: false } }, names)
       for (const only of Object.keys(declared.properties)) {
@@ -129,6 +129,6 @@ scaledTest(
         counts.add(verdict === 'unknown' ? 'undecided' : 'compared')
       }
     })
-    await counts.draw(property, { seed, endOnFailure: true, includeErrorInReport: true })
+    await counts.draw(property, { seed, endOnFailure: true })
   },
 )

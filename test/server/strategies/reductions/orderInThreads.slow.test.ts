@@ -1,6 +1,6 @@
 /** Partial-order reduction in the core: the same states, counts and traces for any number of threads. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { Components } from '../../../../server/engine/search/core/components.js'
 import { effort, longTest, scaledTest } from '../../../effort.js'
@@ -15,14 +15,14 @@ const reductions = { partialOrder: true }
 
 scaledTest('random protocols have the same result in two threads as in one', async () => {
   const counts = new Counts({ compared: effort(2, 11) })
-  const property = fc.asyncProperty(tables, fc.boolean(), async (spec, complete) => {
+  const property = fc.property(tables, fc.boolean(), async (spec, complete) => {
     const declared = tableProtocol(spec)
     const wanted = { reductions, limits: { inFlight: 5, depth: 8 }, complete }
     const alone = await searchedReduced(declared, { ...wanted, threads: 1 })
     assert.deepEqual(await searchedReduced(declared, { ...wanted, threads: 2 }), alone)
     counts.add(typeof alone === 'string' ? 'refused' : 'compared')
   })
-  await counts.draw(property, { seed, endOnFailure: true, includeErrorInReport: true })
+  await counts.draw(property, { seed, endOnFailure: true })
 })
 
 longTest('wide levels are sampled in samples, and keys are repacked meanwhile', async (t) => {

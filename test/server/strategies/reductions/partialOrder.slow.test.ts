@@ -4,7 +4,7 @@
  */
 
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { assign, createMachine, setup } from 'xstate'
 import {
   type Message,
@@ -52,7 +52,7 @@ scaledTest('random protocols: the same verdicts and the same stuck states, real 
     'reachable violated': effort(2, 20),
     smaller: effort(3, 87),
   })
-  const property = fc.asyncProperty(protocolSpec, async (spec) => {
+  const property = fc.property(protocolSpec, async (spec) => {
     const declared = protocolOf(reorderable(spec))
     const full = await check(declared, { complete: true, states: most, inFlight: 4 }).catch(() => undefined)
     if (!full?.statistics.complete) return counts.add(full ? 'tooLarge' : 'invalid')

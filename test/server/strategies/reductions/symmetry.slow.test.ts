@@ -3,7 +3,7 @@
  * reasons for refusals.
  */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { assign, emit, setup } from 'xstate'
 import {
   broadcast,
@@ -50,7 +50,7 @@ for (const [index, orbits] of [12, 34, 80, 166, 314, 553, 920].entries()) {
 
 scaledTest('random protocols: as many orbits as brute force finds, the same verdicts, real runs', async () => {
   const counts = new Counts({ compared: effort(3, 26), smaller: effort(3, 23) })
-  const property = fc.asyncProperty(protocolSpec, async (spec) => {
+  const property = fc.property(protocolSpec, async (spec) => {
     const declared = protocolOf(interchangeable(spec))
     const states = 300
     const brute = orbitsOf(declared, ['peers', 'all'], states)
@@ -160,7 +160,7 @@ longTest('of interchangeable nodes one is followed, and all are counted', async 
     properties: { ...declared.properties, followed: { kind: 'step', predicate: () => true } },
   })
   assert.equal((await sizeOf(twoPhaseCommit(4) as unknown as Protocol))?.generated, 869)
-  const property = fc.asyncProperty(protocolSpec, async (spec) => {
+  const property = fc.property(protocolSpec, async (spec) => {
     const declared = protocolOf(interchangeable(spec))
     try {
       const size = await sizeOf(declared)

@@ -1,7 +1,7 @@
 /** Symmetry in the core: the orbits of the plain search, and the same states, counts and traces for any number of threads. */
 
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type PropertyKinds, type Protocol, protocol, type View } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/engine/checker/check.js'
 import { now, pure } from '../../../../server/engine/confinement/index.js'
@@ -45,24 +45,24 @@ async function assertAsPlain(declared: Protocol, limits: Limits = {}) {
 
 scaledTest('random protocols have the orbits of the plain search, in one thread and in three', async () => {
   const counts = new Counts({ compared: effort(1, 5) })
-  const property = fc.asyncProperty(protocolSpec, async (spec) => {
+  const property = fc.property(protocolSpec, async (spec) => {
     const declared = protocolOf(interchangeable({ ...spec, condition: undefined }))
     const result = await assertAsPlain(declared, { inFlight: 4, depth: 5 })
     counts.add(result ? 'compared' : 'refused')
   })
-  await counts.draw(property, { seed, endOnFailure: true, includeErrorInReport: true })
+  await counts.draw(property, { seed, endOnFailure: true })
 })
 
 longTest('with partial order, random protocols have the same result in two threads as in one', async () => {
   const counts = new Counts({ compared: 12 })
-  const property = fc.asyncProperty(tables, fc.boolean(), async (spec, complete) => {
+  const property = fc.property(tables, fc.boolean(), async (spec, complete) => {
     const declared = roleProtocol(spec, undefined)
     const wanted = { reductions: both, limits: { inFlight: 5, depth: 8 }, complete }
     const alone = await searchedReduced(declared, { ...wanted, threads: 1 })
     assert.deepEqual(await searchedReduced(declared, { ...wanted, threads: 2 }), alone)
     counts.add(typeof alone === 'string' ? 'refused' : 'compared')
   })
-  await counts.draw(property, { seed, endOnFailure: true, includeErrorInReport: true })
+  await counts.draw(property, { seed, endOnFailure: true })
 })
 
 longTest('Raft has the same orbits while keys are repacked piece by piece', async (t) => {

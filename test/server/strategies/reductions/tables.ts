@@ -2,7 +2,7 @@
  * Small random protocols whose machines are tables: in each state, a message, a timer or an input leads to another
  * state, marks the context and sends messages. Many of their steps are independent, and many only seem so.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type AnyStateMachine, assign, createMachine } from 'xstate'
 import { broadcast, type Protocol, protocol, send } from '../../../../protocols/model/index.js'
 

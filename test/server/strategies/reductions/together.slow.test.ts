@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { setup } from 'xstate'
 import { type PropertyKinds, type Protocol, protocol, send, type View } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/engine/checker/check.js'
@@ -81,7 +81,7 @@ for (const engine of [directSearch, coreSearch]) {
   const Both = reducedBy(engine, { symmetry: true, partialOrder: true })
   scaledTest(
     `${engine.name}, small random protocols with equal nodes: the same findings and the same stuck states`,
-    () => {
+    async () => {
       const counts = new Counts({ compared: effort(4, 184), smaller: effort(4, 135), smallest: effort(4, 49) })
       const named = fc.constantFrom<(Named | undefined)[]>(
         undefined,
@@ -112,7 +112,7 @@ for (const engine of [directSearch, coreSearch]) {
         assert.deepEqual(both.stuck, full.stuck)
         assert.equal(both.isCut, full.isCut)
       })
-      counts.draw(property, { seed, includeErrorInReport: true })
+      await counts.draw(property, { seed })
     },
   )
 }
@@ -121,7 +121,7 @@ const both = { symmetry: true, partialOrder: true } as const
 
 longTest('random protocols with timers, crashes and partitions: the same verdicts, real runs', async () => {
   const counts = new Counts({ compared: 128, smaller: 119 })
-  const property = fc.asyncProperty(protocolSpec, async (spec) => {
+  const property = fc.property(protocolSpec, async (spec) => {
     const declared = protocolOf(interchangeable(reorderable(spec)))
     const full = await check(declared, { complete: true, states: 3000, inFlight: 4 }).catch(() => undefined)
     if (!full?.statistics.complete) return counts.add(full ? 'tooLarge' : 'invalid')

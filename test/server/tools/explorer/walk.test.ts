@@ -1,6 +1,6 @@
 /** Walks by hand: compared with the reference search on random protocols, and tested step by step on a small one. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { assign, setup } from 'xstate'
 import { branchRows } from '../../../../notebooks/renderer/explore/branches/branchRows.js'
 import { oneOf, type Property, type Protocol, protocol } from '../../../../protocols/model/index.js'
@@ -17,7 +17,7 @@ import { Counts, seedOr } from '../../../seeded.js'
 
 const distinct = (values: Iterable<unknown>): number => new Set(values).size
 
-scaledTest('the possible actions of a random walk are those of the reference', () => {
+scaledTest('the possible actions of a random walk are those of the reference', async () => {
   const counts = new Counts({ compared: effort(9, 39) })
   const property = fc.property(protocolSpec, fc.array(fc.nat(), { maxLength: 6 }), (spec, choices) => {
     const declared = protocolOf({ ...spec, within: undefined }) as unknown as Protocol
@@ -49,12 +49,12 @@ scaledTest('the possible actions of a random walk are those of the reference', (
     assert.equal(again.follow(trace), trace.steps.length)
     assert.deepEqual(again.trace(), trace)
   })
-  counts.draw(property, { seed: seedOr(20261121) })
+  await counts.draw(property, { seed: seedOr(20261121) })
 })
 
 longTest('the path to a condition is as short as that of the reference', async () => {
   const counts = new Counts({ compared: 4 })
-  const property = fc.asyncProperty(protocolSpec, async (spec) => {
+  const property = fc.property(protocolSpec, async (spec) => {
     const all = protocolOf({ ...spec, within: undefined }) as unknown as Protocol
     const claims = Object.entries<Property<never>>(all.properties).filter(([, { kind }]) => kind === 'reachable')
     const declared = { ...all, properties: Object.fromEntries(claims) } as unknown as Protocol

@@ -3,7 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { steady, synchronous, workload } from '../../../../protocols/model/index.js'
 import { tracesOfReport } from '../../../../server/common/wire/outputTraces.js'
 import { sourceOf } from '../../../../server/common/wire/text/expressions.js'
@@ -48,7 +48,7 @@ async function writtenCells(): Promise<string[]> {
     { variant: toJson({ timing: synchronous({ delta: 5 }), faults: { crash: { max: 1, midStep: true } } }) },
     { initial: { ...first.initial, isOneOfTooMany: true, chosen: { client1: [{ random: 0.5 }] } } },
   ]
-  const nested = fc.sample(oddValue, { seed: seedOr(1), numRuns: 300 }).map((value) => ({
+  const nested = (await fc.sample(oddValue, { seed: seedOr(1), numRuns: 300 })).map((value) => ({
     ...first.steps[0],
     eventSource: sourceOf({ type: 'put', value }),
   }))

@@ -1,6 +1,6 @@
 /** The law of regression cells for payloads: whatever the value, the cell fails with the bug and passes with the fix. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { steady, workload } from '../../../../protocols/model/index.js'
 import { sourceOf } from '../../../../server/common/wire/text/expressions.js'
 import { check } from '../../../../server/engine/checker/index.js'
@@ -32,11 +32,11 @@ test('the cell of a counterexample with an odd payload fails with the bug, and p
 })
 
 scaledTest('that is also so for odd values inside one another', () =>
-  fc.assert(fc.asyncProperty(oddValue, oddValue, assertKept), { seed: seedOr(1), numRuns: effort(20, 2000) }),
+  fc.assert(fc.property(oddValue, oddValue, assertKept), { seed: seedOr(1), numRuns: effort(20, 2000) }),
 )
 
-test('the source of an odd value makes an equal one', () => {
+test('the source of an odd value makes an equal one', async () => {
   const isKept = (value: unknown) => assert.deepEqual(new Function(`return ${Buffer.from(sourceOf(value))}`)(), value)
   for (const value of oddValues) isKept(value)
-  fc.assert(fc.property(oddValue, isKept), { seed: seedOr(1), numRuns: 500 })
+  await fc.assert(fc.property(oddValue, isKept), { seed: seedOr(1), numRuns: 500 })
 })

@@ -1,7 +1,7 @@
 /** A run's hash and its bytes depend on the digest, which must equal that of the text that it never builds. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
-import { CanonicalValues, strictCopyOf } from '../../../../server/engine/confinement/index.js'
+import * as fc from 'fast-check'
+import { CanonicalValues, NotPlainError, strictCopyOf } from '../../../../server/engine/confinement/index.js'
 import { Digest } from '../../../../server/tools/simulator/run/digest.js'
 import { hashOfText } from '../../../../server/tools/simulator/run/memory.js'
 import { scaledTest, test, trials } from '../../../effort.js'
@@ -21,7 +21,7 @@ function assertDigested(from: number, to: number, load: unknown): boolean {
   return copy !== undefined
 }
 
-scaledTest('the digest of a random message is that of its text', () => {
+scaledTest('the digest of a random message is that of its text', async () => {
   const counts = new Counts({ passing: trials(2000), interned: trials(200) })
   const text = fc.string({ unit: fc.oneof(fc.nat(0x7f), fc.nat(0xffff)).map((code) => String.fromCharCode(code)) })
   const load = fc.anything({
@@ -34,9 +34,14 @@ scaledTest('the digest of a random message is that of its text', () => {
     withSparseArray: true,
     withNullPrototype: true,
   })
-  counts.draw(
+  await counts.draw(
     fc.property(fc.nat(1200), fc.nat(12), load, (from, to, each) => {
-      counts.add(assertDigested(from, to, each) ? 'passing' : 'interned')
+      try {
+        counts.add(assertDigested(from, to, each) ? 'passing' : 'interned')
+      } catch (error) {
+        // No message can have a Set with two equal objects, or a Map with two as its keys.
+        if (!(error instanceof NotPlainError && error.message.includes('two equal objects'))) throw error
+      }
     }),
     { seed: seedOr(1) },
   )

@@ -1,6 +1,6 @@
 /** A seed gives the same run, figures and judgements whether nodes own their contexts or intern them. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type AnyEventObject, createMachine, enqueueActions, fromPromise } from 'xstate'
 import {
   choose,
@@ -30,7 +30,7 @@ import { compared, outcomeOf } from './ownedOrNot.js'
 scaledTest('owning its context changes no run of a random protocol', async () => {
   const count = effort(24, 400)
   let owned = 0
-  for (const [seed, drawn] of fc.sample(protocolSpec, { seed: seedOr(1), numRuns: count }).entries()) {
+  for (const [seed, drawn] of (await fc.sample(protocolSpec, { seed: seedOr(1), numRuns: count })).entries()) {
     const spec = { ...withHeartbeat(forSimulation(variedBy(seed, drawn))), writes: silentWays[seed % 3], fuel: 25 }
     const options = { ...declaredWorld(spec, seed), metrics: true, runs: 2, duration: 400 }
     const isFlooded = spec.network.duplication === 'unbounded'

@@ -1,6 +1,6 @@
 /** Scenes of a run show its events, and long time series are shortened without losing their extreme values. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { assign, setup } from 'xstate'
 import { protocol, seconds } from '../../../../protocols/model/index.js'
 import { unpacked } from '../../../../server/common/wire/simulation/parts.js'
@@ -18,9 +18,9 @@ const withCrash = (raft: ReturnType<typeof raftOf>) =>
     timeline: ({ at }) => [at(seconds(15)).crash('leader').for(seconds(2))],
   })
 
-scaledTest('long time series keep their least and greatest values, each where it was', () => {
+scaledTest('long time series keep their least and greatest values, each where it was', async () => {
   const values = fc.array(fc.option(fc.integer({ min: -1000, max: 1000 })), { minLength: 1, maxLength: 3000 })
-  fc.assert(
+  await fc.assert(
     fc.property(values, (all) => {
       const times = all.map((_, index) => index + 1)
       const series = [{ name: 'queue', kind: 'gauge', unit: '1', values: all }] as const

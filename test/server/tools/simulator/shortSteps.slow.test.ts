@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { existsSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import * as xstate from 'xstate'
 import * as library from '../../../../protocols/model/index.js'
 import { StepCache } from '../../../../server/tools/simulator/run/memory.js'
@@ -24,7 +24,7 @@ const { broadcast, exponential, protocol, readClock, reply, send } = library
 scaledTest('owning its context changes no run of a random protocol that assigns', async () => {
   const count = effort(24, 400)
   let [owned, passing] = [0, 0]
-  for (const [seed, drawn] of fc.sample(protocolSpec, { seed: seedOr(1), numRuns: count }).entries()) {
+  for (const [seed, drawn] of (await fc.sample(protocolSpec, { seed: seedOr(1), numRuns: count })).entries()) {
     // Properties would intern the contexts that they see.
     const spec = { ...withHeartbeat(forSimulation(drawn)), ...(seed % 3 > 0 && { properties: [] }), fuel: 25 }
     const duration = spec.network.duplication === 'unbounded' ? 60 : 400
@@ -151,9 +151,8 @@ scaledTest('owning its context changes no run with many timers', async () => {
     areKeyed: fc.boolean(),
     last: fc.constantFrom(40, 1000),
   })
-  for (const [seed, { steps, areKeyed, last }] of fc
-    .sample(plans, { seed: seedOr(1), numRuns: trials(100) })
-    .entries()) {
+  const drawn = await fc.sample(plans, { seed: seedOr(1), numRuns: trials(100) })
+  for (const [seed, { steps, areKeyed, last }] of drawn.entries()) {
     const work = enqueueActions(({ context: { count }, event, enqueue }) => {
       enqueue.assign({ count: count + 1 })
       enqueue(send('sink1', { type: 'rang', count, timer: event.key, setAt: event.count }))

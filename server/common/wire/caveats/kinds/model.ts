@@ -124,11 +124,4 @@ export interface ImpossibleFault {
 
 /** Why a check did not try to prove a property with any number of messages. */
 export type AnyMessagesObstacle =
-  | 'fifo'
-  | 'timing'
-  | 'capacity'
-  | 'growing'
-  | 'calls'
-  | 'depth'
-  | 'inFlight'
-  | 'property'
+  'fifo' | 'timing' | 'capacity' | 'growing' | 'calls' | 'depth' | 'inFlight' | 'property'

@@ -1,8 +1,7 @@
 /** The records of caveats about what a property has tested. Plain JSON. */
 
 export type PropertyAssumption =
-  | { kind: 'replacedSender'; role: string; names: string[] }
-  | { kind: 'partialErrorSearch'; states: number }
+  { kind: 'replacedSender'; role: string; names: string[] } | { kind: 'partialErrorSearch'; states: number }
 
 export type PropertyUntested =
   /** The property or a guard reads a field that no message or child has. `meant` is a similar name that exists. */

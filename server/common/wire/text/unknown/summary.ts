@@ -1,6 +1,5 @@
 /** An `unknown` in a few short lines, for the editor, the terminal and assistants. */
 
-import { groupBy } from '../../collections.js'
 import { traitsOf } from '../../propertyKinds.js'
 import type { CheckReport } from '../../report.js'
 import { number } from '../amounts.js'
@@ -43,7 +42,7 @@ export function unknownSummaries(report: CheckReport): UnknownSummary[] {
       ? { name, key: JSON.stringify([summary, expected, hints.find(({ kind }) => kind === 'partlyJudged')]) }
       : []
   })
-  return [...groupBy(diagnosed, ({ key }) => key).values()].map((all) => {
+  return [...Map.groupBy(diagnosed, ({ key }) => key).values()].map((all) => {
     const names = all.flatMap(({ name }) => name ?? [])
     return summaryOf(situationOf(report, all[0].name, names))!
   })

@@ -2,7 +2,7 @@
  * Chooses the few changes that a diagram notes. Many decide something; those that tell this run from a good one come
  * first: what a fault or an old message undoes, and what the property reads. The others share what is left of a budget.
  */
-import { appendTo, getOrMake, groupBy, sumOf } from '../../collections.js'
+import { appendTo, getOrMake, sumOf } from '../../collections.js'
 import { eventText, isStateless, itemText, pathText } from '../../text/values.js'
 import { messagesOf } from '../actions.js'
 import type { Change, NodeId, Trace, TraceStep } from '../trace.js'
@@ -32,13 +32,13 @@ const chosen = new WeakMap<Trace, ReadonlyMap<string, readonly Write[]>>()
 
 /** The writes that are noted at a node, the most telling first. For a crash, what it erases. @param number from 1 */
 export const notedWrites = (trace: Trace, number: number, node: NodeId): readonly Write[] =>
-  getOrMake(chosen, trace, () => groupBy(choose(trace), placeOf)).get(placeOf({ number, node })) ?? []
+  getOrMake(chosen, trace, () => Map.groupBy(choose(trace), placeOf)).get(placeOf({ number, node })) ?? []
 
 const placeOf = ({ number, node }: Pick<Candidate, 'number' | 'node'>): string => `${number} ${node}`
 
 function choose(trace: Trace): Candidate[] {
   const ranking = new Ranking(trace)
-  const ranked = [...groupBy(ranking.candidates, placeOf).values()].flatMap((writes) => ranking.best(writes))
+  const ranked = [...Map.groupBy(ranking.candidates, placeOf).values()].flatMap((writes) => ranking.best(writes))
   // A step outside the cone is folded, and what nothing is known of cannot be ranked.
   const counted = ranked.filter(({ step }) => step.inCone !== false)
   const isOptional = (write: Candidate) =>
@@ -47,7 +47,7 @@ function choose(trace: Trace): Candidate[] {
   let left =
     budgetChars.base + budgetChars.perStep * steps.length - charsOf(counted.filter((each) => !isOptional(each)))
   // A reader follows a key through the trace and compares it among peers, so its notes come or go together.
-  const keys = groupBy(counted.filter(isOptional), (write) => roleKeyOf(trace, write))
+  const keys = Map.groupBy(counted.filter(isOptional), (write) => roleKeyOf(trace, write))
   const dropped = new Set<Candidate>()
   for (const writes of [...keys.values()].sort((a, b) => charsOf(a) / a.length - charsOf(b) / b.length)) {
     if (charsOf(writes) <= left) left -= charsOf(writes)

@@ -1,5 +1,5 @@
 /** Chooses the fields that the label of a message shows: those that set it apart, and have an effect. */
-import { getOrMake, groupBy, sumOf } from '../../collections.js'
+import { getOrMake, sumOf } from '../../collections.js'
 import { isObject, itemText, pathText } from '../../text/values.js'
 import { fieldAt, fieldsIn } from '../fields.js'
 import type { Trace, TraceMessage } from '../trace.js'
@@ -93,7 +93,7 @@ function ratingsOf(trace: Trace, type: string): ReadonlyMap<string, Rating> {
     const isSentOnce = new Set(messages.map(({ id }) => sentIn.get(id))).size === 1
     const uses = messages.flatMap((message) => fieldsOf(message).map((field) => ({ message, field })))
     const ratings = new Map<string, Rating>()
-    for (const [path, own] of groupBy(uses, ({ field }) => field.path)) {
+    for (const [path, own] of Map.groupBy(uses, ({ field }) => field.path)) {
       const varies = own.length < messages.length || own.some(({ field }) => field.value !== own[0].field.value)
       const isNovel = varies || (isSentOnce && !isBlank(own[0].field))
       // Of a late message, the field that nothing reads is often the one that should have been compared.

@@ -1,5 +1,4 @@
 /** The changes of a context as a reader would write them in code: `log = [a]`, `files[0] = {to: 4}`, `delete wal[2]`. */
-import { groupBy } from '../../collections.js'
 import { shortened } from '../../text/amounts.js'
 import { withShortIds } from '../../text/ids.js'
 import { l10n } from '../../text/l10n.js'
@@ -42,7 +41,7 @@ export function writesOf(changes: readonly Change[], before: NodeState, after: N
     decides: all.some(({ decides }) => decides),
   })
   return [
-    ...[...groupBy(parts, ({ part }) => part.name).values()].map((group) => {
+    ...[...Map.groupBy(parts, ({ part }) => part.name).values()].map((group) => {
       const all = group.map(({ change }) => change)
       return written(group[0].part, keyOfChange(all[0]) ?? 'context', all)
     }),

@@ -17,7 +17,7 @@ function equationsIn(sql: string): Equations | undefined {
   const [isSelect, condition = ''] = select.exec(sql) ?? []
   if (!isSelect) return undefined
   const equations: [string, string][] = []
-  for (let rest = condition; rest; ) {
+  for (let rest = condition; rest;) {
     const [whole, column, quoted, bare] = equation.exec(rest) ?? []
     if (!whole) return undefined
     // Prisma adds `1=1`.

@@ -2,7 +2,7 @@
  * Reads a trace of handlers as a database's manual shows a race: a column for each run, and a row for each statement.
  * A statement stands where it ends. Only if it matters that it has begun earlier does it get a row there, too.
  */
-import { getOrMake, groupBy } from '../../collections.js'
+import { getOrMake } from '../../collections.js'
 import { l10n } from '../../text/l10n.js'
 import { eventText, valueText, watcherChangesText } from '../../text/values.js'
 import { messagesOf } from '../actions.js'
@@ -98,8 +98,8 @@ class Scheduler {
       const earlier = call && entries.at(-1)?.call === call && entries.pop()
       entries.push({ ...entry, paragraphs: earlier ? [...earlier.paragraphs, ...paragraphs.slice(1)] : paragraphs })
     }
-    for (const [call, parts] of groupBy(entries, ({ call }) => call)) if (call) this.#addSpans(call, parts)
-    return groupBy(entries, ({ step }) => step)
+    for (const [call, parts] of Map.groupBy(entries, ({ call }) => call)) if (call) this.#addSpans(call, parts)
+    return Map.groupBy(entries, ({ step }) => step)
   }
 
   #ofStart(): Entry[] {
@@ -169,7 +169,7 @@ class Scheduler {
       add(ends, outcome.length === 0 && ends !== arrives ? [say('result', `→ ${l10n.t('done')}`)] : outcome)
     }
     const first = this.#firstStepOf(call)
-    const parts = groupBy([...start.map((paragraph) => ({ step: first, paragraph })), ...later], ({ step }) => step)
+    const parts = Map.groupBy([...start.map((paragraph) => ({ step: first, paragraph })), ...later], ({ step }) => step)
     return [...parts].map(([step, part]) => ({
       step,
       call,

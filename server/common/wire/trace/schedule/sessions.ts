@@ -1,5 +1,4 @@
 /** What the sessions of a database say about its statements: who waits for whom, and who does not see which commit. */
-import { groupBy } from '../../collections.js'
 import type { NodeId, Trace, TraceRowLock, TraceSession } from '../trace.js'
 import type { Call } from './calls.js'
 
@@ -32,7 +31,7 @@ export class Sessions {
 
   constructor(trace: Trace, calls: readonly Call[]) {
     for (const { sessions } of trace.steps) this.#after.push({ ...this.#after.at(-1), ...sessions })
-    this.#calls = groupBy(calls, (call) => `${call.request.to} ${nameOf(call)}`)
+    this.#calls = Map.groupBy(calls, (call) => `${call.request.to} ${nameOf(call)}`)
   }
 
   /** The session of a call after a step, or another of the same database. */
@@ -77,7 +76,7 @@ export class Sessions {
           step: this.#since(step, (each) => this.at(each, call)?.outdated.some((other) => isSameRow(other, row))),
         })),
     )
-    return [...groupBy(missed, ({ step }) => step)]
+    return [...Map.groupBy(missed, ({ step }) => step)]
       .map(([step, rows]) => ({ step, tables: rows.map(({ table }) => table) }))
       .sort((a, b) => a.step - b.step)
   }

@@ -1,5 +1,5 @@
 /** Shortens the user's UUIDs in a schedule, as far as those of its trace stay distinct. */
-import { getOrMake, groupBy } from '../../collections.js'
+import { getOrMake } from '../../collections.js'
 import { shownDigits, uuids, withShortIds } from '../../text/ids.js'
 import type { Trace } from '../trace.js'
 
@@ -10,7 +10,7 @@ const forms = [(uuid: string) => `${uuid.slice(0, shownDigits)}…`, (uuid: stri
 function shortFormsIn(trace: Trace): Map<string, string> {
   const all = new Set(JSON.stringify([trace.initial, trace.steps]).match(uuids))
   const distinct = forms.flatMap((form) =>
-    [...groupBy([...all], form)].flatMap(([short, own]) => (own.length === 1 ? [[own[0], short] as const] : [])),
+    [...Map.groupBy([...all], form)].flatMap(([short, own]) => (own.length === 1 ? [[own[0], short] as const] : [])),
   )
   // Of two entries for one UUID, the later one counts.
   return new Map(distinct.reverse())

@@ -58,7 +58,7 @@ export class Portfolio implements Pauses {
     }
     if (!this.#entries && isShort(this.#pause.profile, searched)) return false
     await this.#load()
-    for (let last: Entry | undefined; this.#mayGoOn; ) {
+    for (let last: Entry | undefined; this.#mayGoOn;) {
       this.#decider = deciderAmong(this.#entries!, last, this.#pause)
       if (this.#decider) return true
       this.hasGivenUp = await this.#endless.givesUp(this.#pause, this)

@@ -6,7 +6,7 @@
  * A path is plain data with the keys of the value itself. So whatever renames ids or shifts numbers in a state does the
  * same to its paths.
  */
-import { appendTo, getOrMake, groupBy } from '../../../../common/wire/collections.js'
+import { appendTo, getOrMake } from '../../../../common/wire/collections.js'
 import type { Canonical } from '../canonical.js'
 import { partsOf } from '../identity/parts.js'
 import { keysIn } from '../orders.js'
@@ -51,7 +51,7 @@ export function aliasingOf(value: object, treatmentOf: Treatment): Aliasing | un
 function fixAmbiguous(set: object, shared: Set<object>, fixed: Set<object>, likenesses: Likenesses): void {
   const items: object[] = []
   forEachObjectIn(set, (item) => items.push(item))
-  for (const equal of groupBy(items, (item) => likenesses.of(item)).values()) {
+  for (const equal of Map.groupBy(items, (item) => likenesses.of(item)).values()) {
     if (equal.length === 1) continue
     const inside = equal.map((item) => [...addDeeply(new Set(), item)])
     const isEverywhere = (part: object, at: number) => !shared.has(part) || inside.every((parts) => parts[at] === part)

@@ -3,7 +3,7 @@
  * isolation: Biswas and Enea, "On the complexity of checking transactional consistency", 2019).
  */
 import { type IsolationLevel, ProtocolError } from '../../../../../protocols/model/index.js'
-import { getOrMake, groupBy } from '../../../../common/wire/collections.js'
+import { getOrMake } from '../../../../common/wire/collections.js'
 import type { Sequential } from '../../linearizability/sequential.js'
 import type { Step } from './transactions.js'
 
@@ -85,7 +85,7 @@ export class Moves {
 
 /** Groups steps by their keys, and keeps their order. */
 export function byKey<S extends Step>(steps: readonly S[]): Map<string, S[]> {
-  return groupBy(steps, (step) => step.key)
+  return Map.groupBy(steps, (step) => step.key)
 }
 
 const [free, held] = [0, 1]

@@ -71,7 +71,7 @@ export class Flow {
 
   /** Unifies arguments with parameters. An unused parameter is skipped, because it may receive unrelated values. */
   finish(): void {
-    for (let left = Infinity; this.#passed.length < left; ) {
+    for (let left = Infinity; this.#passed.length < left;) {
       left = this.#passed.length
       this.#passed = this.#passed.filter(([given, parameter]) => parameter.isBlank || !parameter.join(given))
     }

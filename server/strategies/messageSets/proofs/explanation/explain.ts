@@ -1,5 +1,5 @@
 /** Says why a proof holds, in a few facts. It has no influence on the verdict. */
-import { getOrMake, groupBy } from '../../../../common/wire/collections.js'
+import { getOrMake } from '../../../../common/wire/collections.js'
 import type { ProofFact, ProofReason, ProofReport, ValuePattern } from '../../../../common/wire/proof.js'
 import { toJson } from '../../../../common/wire/text/json.js'
 import { valueText } from '../../../../common/wire/text/values.js'
@@ -46,7 +46,7 @@ const isSameQuorum = (one: ProofFact, other: ProofFact): boolean =>
   `${one.messages}` === `${other.messages}`
 
 const distinct = (drafts: readonly Draft[]): Draft[] =>
-  [...groupBy(drafts, ({ key }) => key).values()].map(([first]) => first)
+  [...Map.groupBy(drafts, ({ key }) => key).values()].map(([first]) => first)
 
 /** Facts of one form. */
 interface Group {
@@ -61,7 +61,7 @@ interface Group {
 function groupsOf(drafts: readonly Draft[]): Group[] {
   const roughSize = ({ key }: Draft) => Math.floor(key.length / 200)
   const sorted = drafts.toSorted((one, other) => roughSize(one) - roughSize(other) || (one.key < other.key ? -1 : 1))
-  const forms = [...groupBy(sorted, ({ form }) => form).values()]
+  const forms = [...Map.groupBy(sorted, ({ form }) => form).values()]
   return Object.entries(topics).flatMap(([topic, share]) =>
     forms
       .filter(([first]) => first.topic === topic)
@@ -81,7 +81,7 @@ function* valuesOfClasses(model: Model, { ends }: Goal): Work<Map<LocalClass, Va
   const values = new Map(ends.flat().map(({ state }) => [state, {} as Record<string, string>]))
   const texts = new Map<unknown, string>()
   const textOf = (value: unknown) => getOrMake(texts, value, () => valueText(toJson(value)))
-  for (const classes of groupBy(values.keys(), ({ node }) => model.nodes[node].role).values()) {
+  for (const classes of Map.groupBy(values.keys(), ({ node }) => model.nodes[node].role).values()) {
     for (const [key, read] of readsOf(classes.map(({ locals }) => all[locals[0]]))) {
       const firsts = classes.map(({ locals }) => read(all[locals[0]]))
       const agree = classes.every(({ locals }, at) => locals.every((local) => Object.is(read(all[local]), firsts[at])))

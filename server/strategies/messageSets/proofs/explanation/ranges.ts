@@ -1,5 +1,4 @@
 /** Facts for a proof without premises: the values that the property sees, how they change, and which never meet. */
-import { groupBy } from '../../../../common/wire/collections.js'
 import type { ProofFact, Situation } from '../../../../common/wire/proof.js'
 import type { End } from '../goals/classes.js'
 import { hasBit } from '../tables/pairs.js'
@@ -16,7 +15,7 @@ const maxPairedClasses = 30
 export function* draftRanges(words: Vocabulary): Work<Draft[]> {
   const { model, goal } = words
   const drafts: Draft[] = []
-  const roles = groupBy(model.nodes.keys(), (node) => model.nodes[node].role)
+  const roles = Map.groupBy(model.nodes.keys(), (node) => model.nodes[node].role)
   const isOfSteps = goal.ends.some((own) => own.some(({ next }) => next))
   for (const [role, nodes] of roles) {
     drafts.push(...draftRole(words, role, nodes, isOfSteps))

@@ -1,6 +1,5 @@
 /** Finds the transitions that a fact is about. The tables keep none, so a few of their steps are taken again. */
 
-import { groupBy } from '../../../../common/wire/collections.js'
 import type { ProofFact, ProofReason } from '../../../../common/wire/proof.js'
 import { branchText } from '../../../../common/wire/text/transitions.js'
 import type { AnyTransition } from '../../../../engine/confinement/index.js'
@@ -28,7 +27,7 @@ export function transitionsOf(words: Vocabulary, fact: ProofFact): ProofReason['
 }
 
 function sample({ goal, messages }: Vocabulary, node: number, edges: readonly number[]): number[] {
-  const byTrigger = groupBy(edges, (edge) => messages[goal.tables.nodes[node].causes[edge]]?.type)
+  const byTrigger = Map.groupBy(edges, (edge) => messages[goal.tables.nodes[node].causes[edge]]?.type)
   return [...byTrigger.values()].flatMap((all) =>
     all.filter((_, at) => at % Math.ceil(all.length / max.stepsPerTrigger) === 0),
   )

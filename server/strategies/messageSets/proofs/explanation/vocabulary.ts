@@ -1,4 +1,3 @@
-import { groupBy } from '../../../../common/wire/collections.js'
 import type { Situation, ValuePattern } from '../../../../common/wire/proof.js'
 import { listed } from '../../../../common/wire/text/amounts.js'
 import { toJson } from '../../../../common/wire/text/json.js'
@@ -74,7 +73,7 @@ export class Vocabulary {
   /** Names all messages with these texts, and no others. */
   describeMessages(texts: ReadonlySet<string>): string[] {
     const distinct = new Map(this.messages.map((message) => [message.text, message]))
-    return [...groupBy(distinct.values(), ({ type }) => type)].flatMap(([type, all]) => {
+    return [...Map.groupBy(distinct.values(), ({ type }) => type)].flatMap(([type, all]) => {
       const wanted = all.filter(({ text }) => texts.has(text))
       const patterns = patternsOf(
         wanted.map(({ fields }) => fields),

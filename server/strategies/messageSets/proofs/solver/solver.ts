@@ -96,7 +96,7 @@ export class Solver {
   }
 
   #searchUntilRestart(): boolean {
-    for (const end = this.#conflicts + conflictsPerRestart; this.#conflicts < end && this.#empty === undefined; ) {
+    for (const end = this.#conflicts + conflictsPerRestart; this.#conflicts < end && this.#empty === undefined;) {
       const conflict = this.#propagate()
       if (conflict === undefined) {
         if (!this.#decide()) return true

@@ -99,7 +99,7 @@ export class Recorder implements Recording {
   }
 
   *#close(): Work {
-    for (let version = none; version !== this.pairs.version; ) {
+    for (let version = none; version !== this.pairs.version;) {
       version = this.pairs.version
       this.pairs.beginRound()
       for (const [node, { states, outside }] of this.nodes.entries()) {

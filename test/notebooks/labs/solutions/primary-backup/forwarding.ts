@@ -6,9 +6,7 @@ type Operation = { type: 'append'; letter: string } | { type: 'get' }
 type Job = { client: NodeId; number: number; operation: Operation }
 type Request = Message<{ type: 'request'; number: number; operation: Operation }>
 type Event =
-  | Request
-  | Message<{ type: 'forward'; index: number; job: Job } | { type: 'ack'; index: number }>
-  | { type: 'alone' }
+  Request | Message<{ type: 'forward'; index: number; job: Job } | { type: 'ack'; index: number }> | { type: 'alone' }
 
 interface Server {
   readonly id: NodeId

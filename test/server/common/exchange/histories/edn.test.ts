@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { canonicalText, readEdn } from '../../../../../server/features/logs/formats/edn.js'
 import { JepsenEntries } from '../../../../../server/features/logs/formats/jepsenEntries.js'
 import { effort, scaledTest, test } from '../../../../effort.js'
@@ -85,13 +85,13 @@ function valuesIn(text: string): unknown[] {
   return all.map(({ fields }) => fields.value)
 }
 
-scaledTest('generated values are read back from a history, which is refused if it is cut', () => {
+scaledTest('generated values are read back from a history, which is refused if it is cut', async () => {
   const property = fc.property(written, gap, fc.nat(), ([text, value], gap, cut) => {
     const history = `[${`{:value${gap}${text}}${gap}`.repeat(2)}]`
     assert.deepEqual(valuesIn(history), [value, value])
     assert.throws(() => valuesIn(history.slice(0, 1 + (cut % (history.length - 1)))), { name: 'LogError' })
   })
-  fc.assert(property, { numRuns: effort(200, 20_000), seed: 1 })
+  await fc.assert(property, { numRuns: effort(200, 20_000), seed: 1 })
 })
 
 scaledTest('a wide map and a long string are read', () => {

@@ -1,6 +1,6 @@
 /** An exported trace can be read again: every format gives the same run, and a changed file is detected. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Protocol, ProtocolError } from '../../../../../protocols/model/index.js'
 import { written } from '../../../../../server/common/exchange/formats.js'
 import { logReportOf } from '../../../../../server/common/exchange/logs/logTrace.js'
@@ -52,7 +52,7 @@ test('every trace of a check is the same run again, in every format that is read
 
 scaledTest('so are traces of random protocols', async () => {
   const counts = new Counts({ protocols: trials(25), roundTrips: effort(20, 68) })
-  const property = fc.asyncProperty(protocolSpec, async (spec) => {
+  const property = fc.property(protocolSpec, async (spec) => {
     try {
       const protocol = protocolOf(spec) as unknown as Protocol
       counts.add('roundTrips', await roundTrips(protocol, (await check(protocol, { states: 300 })) as CheckReport))

@@ -1,7 +1,7 @@
 /** Compares the runs that searches choose by content, on a random protocol. */
 
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Protocol, ProtocolError } from '../../../../../protocols/model/index.js'
 import { atOnce, pure } from '../../../../../server/engine/confinement/index.js'
 import type { CoreSearch } from '../../../../../server/engine/search/assemble.js'
@@ -31,7 +31,7 @@ const randomCase = fc.record({
  * @throws AssertionError if they depend on the search, or if the core has skipped a better state
  */
 export async function compareChosenOn(seed: number): Promise<number | undefined> {
-  const [{ spec, inFlight, threads, compactFrom }] = fc.sample(randomCase, { seed, numRuns: 1 })
+  const [{ spec, inFlight, threads, compactFrom }] = await fc.sample(randomCase, { seed, numRuns: 1 })
   try {
     const random = protocolOf(spec)
     if (pure(() => new Model(random)).relative) return 0

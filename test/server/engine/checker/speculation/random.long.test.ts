@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { inspect } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type AnyStateMachine, StateMachine } from 'xstate'
 import type { Protocol } from '../../../../../protocols/model/index.js'
 import type { CheckOptions } from '../../../../../server/engine/checker/index.js'
@@ -78,7 +78,7 @@ async function compare(spec: ProtocolSpec, way: Trap['way'], counts: Counts): Pr
 for (const way of ways) {
   longTest(`code that ${way} in unreachable states changes no verdict of a random protocol`, () => {
     const counts = new Counts({ sprung: way === 'loops' ? 4 : 8 })
-    const property = fc.asyncProperty(specs, (spec) => compare(spec, way, counts))
+    const property = fc.property(specs, (spec) => compare(spec, way, counts))
     return counts.draw(property, { seed: seedOr(10), endOnFailure: true })
   })
 }

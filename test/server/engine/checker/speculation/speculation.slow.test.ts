@@ -170,7 +170,7 @@ longTest('a search is dropped in a worker thread, too', async () => {
 
 longTest('steps that are slower than the first limit cost no search', async () => {
   const slowly = (): true => {
-    for (const until = now() + 1200; now() < until; );
+    for (const until = now() + 1200; now() < until;);
     return true
   }
   const report = await check(oneJob(Object.assign(new Trap('throws'), { unless: slowly })))

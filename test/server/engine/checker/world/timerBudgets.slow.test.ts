@@ -1,7 +1,7 @@
 /** Budgets of timers leave runs out, and change nothing else. */
 
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { assign, setup } from 'xstate'
 import { type Protocol, protocol, synchronous } from '../../../../../protocols/model/index.js'
 import type { CheckReport } from '../../../../../server/common/wire/report.js'
@@ -161,7 +161,7 @@ test('budgets are validated, and name their variant', () => {
 
 scaledTest('the checker agrees with the reference on random protocols with budgets of timers', async () => {
   const counts = new Counts({ compared: effort(4, 59) })
-  const property = fc.asyncProperty(protocolSpec, fc.nat(2), async (spec, max) => {
+  const property = fc.property(protocolSpec, fc.nat(2), async (spec, max) => {
     const declared = protocolOf(spec)
     const expected = await agree(declared.with({ timers: budgetsFor(declared.nodes, { max }) }), 3, 60)
     counts.add(expected ? 'compared' : 'refused')

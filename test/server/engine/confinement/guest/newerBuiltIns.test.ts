@@ -1,8 +1,8 @@
-/** Built-ins that only later versions of Node.js have. A long test runs this file on those versions. */
+/** Built-ins that Node.js 26 has, and the Node.js of VS Code may lack. */
 import assert from 'node:assert/strict'
 import nodeCrypto from 'node:crypto'
 import { cp, mkdirSync, mkdtempSync, promises, readdirSync, rmSync, writeFile, writeFileSync } from 'node:fs'
-import { builtinModules, createRequire } from 'node:module'
+import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
@@ -29,43 +29,39 @@ const claiming = (claim: (seats: Any, buyer: string) => string, holds: (owner: s
     }),
   )
 
-if ('getOrInsert' in Map.prototype) {
-  test('getOrInsert changes a Map in place, as set does', async () => {
-    const claims = [
-      (seats: Any, buyer: string) => (seats.has('1A') ? seats : seats.set('1A', buyer)).get('1A'),
-      (seats: Any, buyer: string) => seats.getOrInsert('1A', buyer),
-      (seats: Any, buyer: string) => seats.getOrInsertComputed('1A', () => buyer),
-    ]
-    for (const claim of claims) {
-      assert.equal((await claiming(claim, (owner) => owner !== 'b')).verdict, 'violated')
-      assert.equal((await claiming(claim, () => true)).statistics.distinct, 5)
-    }
-  })
+test('getOrInsert changes a Map in place, as set does', async () => {
+  const claims = [
+    (seats: Any, buyer: string) => (seats.has('1A') ? seats : seats.set('1A', buyer)).get('1A'),
+    (seats: Any, buyer: string) => seats.getOrInsert('1A', buyer),
+    (seats: Any, buyer: string) => seats.getOrInsertComputed('1A', () => buyer),
+  ]
+  for (const claim of claims) {
+    assert.equal((await claiming(claim, (owner) => owner !== 'b')).verdict, 'violated')
+    assert.equal((await claiming(claim, () => true)).statistics.distinct, 5)
+  }
+})
 
-  test('an action has a side effect if it inserts into an outside Map, or if its callback has one', async () => {
-    const cache: Any = new Map()
-    const actions = [
-      () => cache.getOrInsert('key', 1),
-      () => cache.getOrInsertComputed('key', () => 1),
-      () => (new Map() as Any).getOrInsertComputed('key', () => cache.set('key', 1)),
-      () => (new Map() as Any).getOrInsert('key', cache).set('key', 1),
-    ]
-    for (const action of actions) assert.deepEqual(skippedBy(await checked(doing(action))), ['act'], String(action))
-    assert.equal(cache.size, 0)
-  })
-}
+test('an action has a side effect if it inserts into an outside Map, or if its callback has one', async () => {
+  const cache: Any = new Map()
+  const actions = [
+    () => cache.getOrInsert('key', 1),
+    () => cache.getOrInsertComputed('key', () => 1),
+    () => (new Map() as Any).getOrInsertComputed('key', () => cache.set('key', 1)),
+    () => (new Map() as Any).getOrInsert('key', cache).set('key', 1),
+  ]
+  for (const action of actions) assert.deepEqual(skippedBy(await checked(doing(action))), ['act'], String(action))
+  assert.equal(cache.size, 0)
+})
 
-if ('randomUUIDv7' in nodeCrypto) {
-  test('randomUUIDv7 gives ids of version 7 from the fixed sequence', async () => {
-    const ids = new Set<string>()
-    const next = () => (nodeCrypto as Any).randomUUIDv7()
-    for (const _ of ['once', 'again']) await claiming(next, (owner) => owner === '' || ids.add(owner).size > 0)
-    assert.equal(ids.size, 2)
-    for (const id of ids) assert.match(id, /^[\da-f]{8}-[\da-f]{4}-7/)
-  })
-}
+test('randomUUIDv7 gives ids of version 7 from the fixed sequence', async () => {
+  const ids = new Set<string>()
+  const next = () => (nodeCrypto as Any).randomUUIDv7()
+  for (const _ of ['once', 'again']) await claiming(next, (owner) => owner === '' || ids.add(owner).size > 0)
+  assert.equal(ids.size, 2)
+  for (const id of ids) assert.match(id, /^[\da-f]{8}-[\da-f]{4}-7/)
+})
 
-if (builtinModules.includes('node:ffi') && process.platform === 'linux') {
+if (process.platform === 'linux') {
   test('node:ffi is guarded as an addon is', async (context) => {
     const folder = mkdtempSync(join(tmpdir(), 'protocol-notebook-ffi-'))
     context.after(() => rmSync(folder, { recursive: true }))

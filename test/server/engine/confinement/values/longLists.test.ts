@@ -1,6 +1,6 @@
 /** Long frozen lists behave like any array, and cannot be changed. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { CanonicalValues } from '../../../../../server/engine/confinement/index.js'
 import { scaledTest, trials } from '../../../../effort.js'
 import { seedOr } from '../../../../seeded.js'
@@ -44,9 +44,9 @@ const questions: readonly ((list: List, n: number) => unknown)[] = [
   (list, n) => [list.slice.call([n, 1, 2], 1), list.every.call([n], (each) => each === n)],
 ]
 
-scaledTest('a long list answers as any array does, and cannot be changed', () => {
+scaledTest('a long list answers as any array does, and cannot be changed', async () => {
   const lists = fc.array(fc.nat(60), { minLength: 40, maxLength: 90 })
-  fc.assert(
+  await fc.assert(
     fc.property(lists, fc.nat(60), (plain, n) => {
       const list = new CanonicalValues().of([...plain]).value as number[]
       assert.deepEqual(list, plain)

@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict'
 import { inspect } from 'node:util'
 import { serialize } from 'node:v8'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   CanonicalValues,
   ForgottenOrders,
@@ -68,14 +68,14 @@ const outcomeOf = (run: () => unknown): string => {
   }
 }
 
-scaledTest('what comes of a Set hangs on its order, or is said to, wherever it does', () => {
+scaledTest('what comes of a Set hangs on its order, or is said to, wherever it does', async () => {
   const counts = new Counts({ compared: effort(141, 667), orderMatters: effort(57, 324) })
   const program = fc.record({
     size: fc.nat(4),
     steps: fc.array(fc.constantFrom(...Object.keys(changes)), { maxLength: 3 }),
     end: fc.constantFrom(...Object.keys(ends)),
   })
-  counts.draw(
+  await counts.draw(
     fc.property(program, ({ size, steps, end }) => {
       const run = (items: Items) => ends[end]!(steps.reduce((at, step) => changes[step]!(at), items))
       const items = ['a', 'b', 'c', 'd'].slice(0, size)

@@ -1,6 +1,6 @@
 /** Compares canonical values with a text of each value's contents. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   CanonicalValues,
   ForgottenOrders,
@@ -92,8 +92,8 @@ test('the two zeros are two values', () => {
 for (const isOrdered of [true, false]) {
   scaledTest(
     `values with one meaning are one, in one table and by their texts in two, orders ${isOrdered ? 'kept' : 'forgotten'}`,
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(fc.array(value, { minLength: 1, maxLength: 4 }), (some) => {
           const all = [...some, ...some.map(refilled)]
           const made = () => {
@@ -125,7 +125,7 @@ for (const isOrdered of [true, false]) {
   )
 }
 
-scaledTest('logs: longer, cut, changed and put together, each is what it is', () => {
+scaledTest('logs: longer, cut, changed and put together, each is what it is', async () => {
   const entry = fc.record({ term: fc.nat(2), value: fc.constantFrom('x', 'y') }, { noNullPrototype: true })
   const change = fc.oneof(
     fc.record({ type: fc.constant('longer' as const), by: fc.array(entry, { minLength: 1, maxLength: 20 }) }),
@@ -133,7 +133,7 @@ scaledTest('logs: longer, cut, changed and put together, each is what it is', ()
     fc.record({ type: fc.constant('changed' as const), at: fc.nat(60), by: entry }),
     fc.record({ type: fc.constant('back' as const), to: fc.nat(30) }),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change, { maxLength: 40 }), (changes) => {
       const values = new CanonicalValues()
       const all: (readonly unknown[])[] = [values.of([]).value as unknown[]]
@@ -222,8 +222,8 @@ test('a value that is nested too deeply is refused, be it given whole or grown a
     })
 })
 
-scaledTest('a value is recognised by its canonical one without being made canonical', () => {
-  fc.assert(
+scaledTest('a value is recognised by its canonical one without being made canonical', async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), fc.array(fc.string()), (json, items) => {
       const value = { json, set: new Set(items), map: new Map(items.map((item) => [item, { item }])) }
       assert.ok(isSame(value, new CanonicalValues().of(value).value))

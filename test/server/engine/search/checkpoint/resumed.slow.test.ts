@@ -5,7 +5,7 @@ import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { after } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { nodesOf, type Protocol, ProtocolError } from '../../../../../protocols/model/index.js'
 import { ForgottenOrders, now, pure, restartFor } from '../../../../../server/engine/confinement/index.js'
 import type { SearchOptions } from '../../../../../server/engine/search/plan.js'
@@ -73,7 +73,7 @@ for (const [name, [protocols, wanted]] of Object.entries(cases)) {
     const options = { ...wanted, states: 200, inFlight: 5, complete: true }
     // With both reductions, the first protocol meets shapes that a thread has cached in the image.
     for (const seed of counts.seeds(name === 'both reductions' ? 42 : 1)) {
-      const [protocol] = fc.sample(protocols, { seed, numRuns: 1, unbiased: true })
+      const [protocol] = await fc.sample(fc.noBias(protocols), { seed, numRuns: 1 })
       const whole = await outcome(protocol!, options, []).catch((error) => {
         if (!(error instanceof ProtocolError || restartFor(error, 'order', 'dates', 'savesTooLittle'))) throw error
       })

@@ -5,7 +5,7 @@
 
 import assert from 'node:assert/strict'
 import fs from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Protocol } from '../../../../../protocols/model/index.js'
 import { pure } from '../../../../../server/engine/confinement/index.js'
 import type { CoreSearch } from '../../../../../server/engine/search/assemble.js'
@@ -91,9 +91,9 @@ const limits: fc.Arbitrary<Limits> = fc.record(
   { requiredKeys: [] },
 )
 
-scaledTest('on random protocols the core does what plain TypeScript does', () => {
+scaledTest('on random protocols the core does what plain TypeScript does', async () => {
   const counts = new Counts({ compared: effort(13, 145), resumed: effort(0, 4) })
-  counts.draw(
+  await counts.draw(
     fc.property(protocolSpec, limits, fc.boolean(), fc.boolean(), (spec, limits, complete, early) => {
       const protocol = protocolOf(spec)
       const bounded = { states: 1500, ...limits }

@@ -4,7 +4,7 @@
  */
 
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { CoreStore } from '../../../../../server/engine/search/core/coreStore.js'
 import { Model, Successors } from '../../../../../server/engine/semantics/index.js'
 import { scaledTest, trials } from '../../../../effort.js'
@@ -31,8 +31,8 @@ const vectors = fc.array(
   { minLength: 1, maxLength: 400 },
 )
 
-scaledTest('every state is found under its number and read as it was, however the layout grows', () => {
-  fc.assert(
+scaledTest('every state is found under its number and read as it was, however the layout grows', async () => {
+  await fc.assert(
     fc.property(vectors, (all) => {
       const states = new CoreStore(new Successors(model))
       const { configurations } = states

@@ -3,13 +3,13 @@
  * its new number.
  */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { closeGaps } from '../../../../../server/engine/search/core/coreExpander.js'
 import { effort, scaledTest } from '../../../../effort.js'
 import { seedOr } from '../../../../seeded.js'
 
-scaledTest('all numbers stay in use, without gaps, and each is found under its new number', () => {
-  fc.assert(
+scaledTest('all numbers stay in use, without gaps, and each is found under its new number', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.boolean(), { maxLength: 60 }), fc.func(fc.integer()), (used, order) => {
       // First number of each state, by its current number; `undefined` if the number is a gap.
       const log = used.map((isUsed, number) => (isUsed ? number : undefined))

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { CoreMemory } from '../../../../../server/engine/search/core/coreMemory.js'
 import { scaledTest, test, trials } from '../../../../effort.js'
 import { seedOr } from '../../../../seeded.js'
@@ -10,8 +10,8 @@ const steps = fc.array(fc.record({ frees: fc.boolean(), words: fc.integer({ min:
   maxLength: 600,
 })
 
-scaledTest('blocks keep their content, and all freed memory becomes one block again', () => {
-  fc.assert(
+scaledTest('blocks keep their content, and all freed memory becomes one block again', async () => {
+  await fc.assert(
     fc.property(steps, (all) => {
       const memory = new CoreMemory()
       const start = memory.bytes

@@ -1,7 +1,7 @@
 /** What the core remembers beyond plain moves must be what `Successors` says: conditions, full queues, and edges. */
 
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Protocol, ProtocolError } from '../../../../../protocols/model/index.js'
 import { now, pure } from '../../../../../server/engine/confinement/index.js'
 import { coreSearch, directSearch } from '../../../../../server/engine/search/assemble.js'
@@ -50,7 +50,7 @@ for (const [name, variant] of Object.entries(variants)) {
   })
 }
 
-scaledTest('edges from recorded moves have the targets and labels of computed ones', () => {
+scaledTest('edges from recorded moves have the targets and labels of computed ones', async () => {
   const counts = new Counts({ compared: effort(8, 100) })
   const fairness = { deliveries: 'strong', inputs: 'weak', restarts: 'weak', heals: 'weak' } as const
   const edgesOf = (graph: StateGraph, state: number) => {
@@ -71,7 +71,7 @@ scaledTest('edges from recorded moves have the targets and labels of computed on
       return { targets, owed: named(owed), settled: settled.map(named) }
     })
   }
-  counts.draw(
+  await counts.draw(
     fc.property(protocolSpec, (spec) => {
       let search: Search
       try {
@@ -90,14 +90,14 @@ scaledTest('edges from recorded moves have the targets and labels of computed on
   )
 })
 
-scaledTest('minimising along recorded edges gives the same runs as along computed ones', () => {
+scaledTest('minimising along recorded edges gives the same runs as along computed ones', async () => {
   const counts = new Counts({ compared: effort(15, 150) })
   const minimalRuns = (search: Search) => {
     const minimiser = new Minimiser(search)
     pure(() => [...minimiser.run()])
     return [...minimiser.runs].map(([property, run]) => ({ ...run, property, run: undefined }))
   }
-  counts.draw(
+  await counts.draw(
     fc.property(protocolSpec, fc.boolean(), (spec, complete) => {
       try {
         const search = finished(pure(() => coreSearch(new Model(protocolOf(spec)), { states: 500, complete })))

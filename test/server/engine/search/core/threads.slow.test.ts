@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Protocol } from '../../../../../protocols/model/index.js'
 import { auditsOf } from '../../../../../server/audits/index.js'
 import { reportOf } from '../../../../../server/engine/checker/report.js'
@@ -115,36 +115,31 @@ const limits: fc.Arbitrary<Limits> = fc.record(
 
 scaledTest('on random protocols', async () => {
   const counts = new Counts({ compared: effort(3, 36) })
-  const property = fc.asyncProperty(
-    protocolSpec,
-    limits,
-    fc.integer({ min: 2, max: 4 }),
-    async (spec, limits, count) => {
-      const protocol = protocolOf(spec)
-      const bounded = { depth: 7, ...limits }
-      let alone: Search
-      try {
-        alone = made(directSearch, protocol, bounded, true)
-        pure(() => alone.run(now, Number.POSITIVE_INFINITY))
-      } catch {
-        return counts.add('refused') // Other tests cover errors and their order.
-      }
-      if (alone.states.size > 3000) return counts.add('tooLarge')
-      assert.deepEqual(await together(protocol, bounded, true, count), outcome(alone))
-      // Only properties that a state or a step decides, so that the search ends as soon as the last of them is decided.
-      const decided = new Set(alone.findings.map(({ property }) => property))
-      const properties = Object.fromEntries(Object.entries(protocol.properties).filter(([name]) => decided.has(name)))
-      await endsAlike({ ...protocol, properties }, bounded, count)
-      counts.add('compared')
-    },
-  )
+  const property = fc.property(protocolSpec, limits, fc.integer({ min: 2, max: 4 }), async (spec, limits, count) => {
+    const protocol = protocolOf(spec)
+    const bounded = { depth: 7, ...limits }
+    let alone: Search
+    try {
+      alone = made(directSearch, protocol, bounded, true)
+      pure(() => alone.run(now, Number.POSITIVE_INFINITY))
+    } catch {
+      return counts.add('refused') // Other tests cover errors and their order.
+    }
+    if (alone.states.size > 3000) return counts.add('tooLarge')
+    assert.deepEqual(await together(protocol, bounded, true, count), outcome(alone))
+    // Only properties that a state or a step decides, so that the search ends as soon as the last of them is decided.
+    const decided = new Set(alone.findings.map(({ property }) => property))
+    const properties = Object.fromEntries(Object.entries(protocol.properties).filter(([name]) => decided.has(name)))
+    await endsAlike({ ...protocol, properties }, bounded, count)
+    counts.add('compared')
+  })
   await counts.draw(property, { seed: seedOr(20261121) })
 })
 
 longTest('a search that is ended by what it was asked', async () => {
   const kinds = fc.constantFrom('always', 'reachable', 'step')
   const claim = fc.tuple(kinds, fc.constantFrom('committed', 'aborted', 'prepared'), fc.integer({ min: 1, max: 4 }))
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(claim, { minLength: 1, maxLength: 3 }),
     fc.integer({ min: 2, max: 4 }),
     async (claims, count) => {

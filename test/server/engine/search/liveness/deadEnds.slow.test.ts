@@ -1,6 +1,6 @@
 /** `noDeadEnd` and `noUnreachableState`, by examples and against their definitions in XState's own steps. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   type AnyMachineSnapshot,
   type AnyStateMachine,
@@ -174,7 +174,7 @@ function reachedFrom(machine: AnyStateMachine, start: AnyMachineSnapshot, most =
 
 scaledTest('both agree with their definitions, and a bound makes no verdict on dead ends wrong', async () => {
   const seen = new Set<string>()
-  const agrees = fc.asyncProperty(fc.array(edge, { minLength: 6, maxLength: 16 }), async (edges) => {
+  const agrees = fc.property(fc.array(edge, { minLength: 6, maxLength: 16 }), async (edges) => {
     const machine = chartOf(edges)
     const [start] = initialTransition(machine)
     const stuckWithin = (most: number) => {

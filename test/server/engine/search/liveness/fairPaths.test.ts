@@ -1,6 +1,6 @@
 /** Compares the search for lassos with a test of every set of states, on thousands of small random graphs. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { FairPaths } from '../../../../../server/engine/search/liveness/fairPaths.js'
 import type { Lasso } from '../../../../../server/engine/search/liveness/lasso.js'
 import { effort, longTest, scaledTest, test, trials } from '../../../../effort.js'
@@ -20,8 +20,8 @@ function run<R>(paused: Generator<void, R>): R {
 
 const lassoOf = ({ graph, forbidden }: Case) => run(new FairPaths(fairGraphOf(graph)).lasso(forbidden))
 
-scaledTest('a lasso is found where there is one, with the shortest stem, and it is fair', () => {
-  fc.assert(
+scaledTest('a lasso is found where there is one, with the shortest stem, and it is fair', async () => {
+  await fc.assert(
     fc.property(randomCase, (found) => {
       const lasso = lassoOf(found)
       assert.equal(lasso && lasso.stem.length - 1, shortestStem(found.graph, found.forbidden))
@@ -43,9 +43,9 @@ function hasShorterLoop({ graph, forbidden }: Case, lasso: Lasso): boolean {
   return tried([], start)
 }
 
-scaledTest('no fair loop from where the path begins to repeat is shorter', () => {
+scaledTest('no fair loop from where the path begins to repeat is shorter', async () => {
   const counts = new Counts({ compared: effort(205, 1018), longLoops: effort(20, 71) })
-  counts.draw(
+  await counts.draw(
     fc.property(randomCase, (found) => {
       const lasso = lassoOf(found)
       if (!lasso || lasso.loop.length > 6) return counts.add('skipped')

@@ -1,5 +1,5 @@
 /** Small random graphs with fair labels, and a simple way to find their fair paths: to test every set of states. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type FairGraph, Level, type StateTest } from '../../../../../server/engine/search/liveness/fairGraph.js'
 import type { Forbidden } from '../../../../../server/engine/search/liveness/forbidden.js'
 import type { Lasso } from '../../../../../server/engine/search/liveness/lasso.js'

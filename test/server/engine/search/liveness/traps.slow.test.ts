@@ -1,6 +1,6 @@
 import '../../../../../server/features/handlers/index.js'
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { assign, createMachine } from 'xstate'
 import { fromAsync, service } from '../../../../../protocols/library/index.js'
 import { protocol, toss } from '../../../../../protocols/model/index.js'
@@ -105,7 +105,7 @@ test('with a period, rounds with a rotating leader close a loop', async () => {
 
 longTest('the checker finds the traps that the reference finds', async () => {
   const counts = new Counts({ holds: 38, violated: 6 })
-  const property = fc.asyncProperty(protocolSpec, async (spec) => {
+  const property = fc.property(protocolSpec, async (spec) => {
     const properties = spec.properties.map((each) => ({ ...each, kind: 'alwaysPossible' as const }))
     const expected = await agree(protocolOf({ ...spec, properties }), 3, 100)
     for (const { verdict } of Object.values(expected?.answer.properties ?? {})) counts.add(verdict)

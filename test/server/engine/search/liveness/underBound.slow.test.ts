@@ -1,7 +1,7 @@
 /** `eventually` and `leadsTo` hold under a bound unless it cuts a run that owes the goal. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { assign, createMachine, spawnChild } from 'xstate'
 import { type Machines, oneOf, protocol, send } from '../../../../../protocols/model/index.js'
 import { check } from '../../../../../server/engine/checker/check.js'
@@ -182,7 +182,7 @@ const exits = fc.array(fc.record({ go: place, timeout: fc.option(place, { freq: 
 
 test('the checker and the reference agree on random graphs with a bound and a budget', async () => {
   const counts = new Counts({ 'holds after a cut': 15, 'unknown after a cut': 15 })
-  const agrees = fc.asyncProperty(exits, fc.nat(3), async (all, max) => {
+  const agrees = fc.property(exits, fc.nat(3), async (all, max) => {
     const states = all.map(({ go, timeout }, at) => [places[at], { on: { go }, after: timeout ? { 10: timeout } : {} }])
     const drawn = protocol<Machines, string>({
       name: 'A graph',

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { estimateText } from '../../../../../server/common/wire/estimate.js'
 import { estimateOf } from '../../../../../server/engine/search/progress.js'
 import { effort, scaledTest, test } from '../../../../effort.js'
@@ -21,9 +21,9 @@ const startsOf = (sizes: readonly number[]) => {
 const bell = (peak: number, middle: number, width: number) =>
   Array.from({ length: 2 * middle }, (_, level) => Math.ceil(peak * Math.exp(-(((level - middle) / width) ** 2))))
 
-scaledTest('of a bell whose growth slows the rest lies in the range, once there is one', () => {
+scaledTest('of a bell whose growth slows the rest lies in the range, once there is one', async () => {
   const counts = new Counts({ compared: effort(35, 153) })
-  counts.draw(
+  await counts.draw(
     fc.property(
       fc.integer({ min: 1e4, max: 1e7 }),
       fc.integer({ min: 12, max: 40 }),

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createMachine } from 'xstate'
 import { protocol as define, ProtocolError } from '../../../../../protocols/model/index.js'
 import { check } from '../../../../../server/engine/checker/check.js'
@@ -69,7 +69,7 @@ for (const order of ['hunt', 'random', 'priority'] as const) {
 
 scaledTest('a hunt decides only what a run shows, and what it finds can be followed', async () => {
   const counts = new Counts({ compared: effort(3, 30), onlyReplayed: effort(1, 28) })
-  const property = fc.asyncProperty(protocolSpec, fc.nat(), async (spec, seed) => {
+  const property = fc.property(protocolSpec, fc.nat(), async (spec, seed) => {
     const protocol = protocolOf(spec)
     const level = await unlessRefused(() => check(protocol, { inFlight: 3, states: 400, complete: true }))
     if (!level) return counts.add('refused')

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { TestContext } from 'node:test'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Protocol } from '../../../../../protocols/model/index.js'
 import { frontierText } from '../../../../../server/common/text/frontier.js'
 import type { CheckReport } from '../../../../../server/common/wire/report.js'
@@ -105,7 +105,7 @@ for (const [name, protocol, maxCombinations, isExact] of [
 scaledTest('on random protocols', async () => {
   const counts = new Counts({ compared: effort(3, 14) })
   const run = fc.record({ threads: fc.integer({ min: 1, max: 3 }), from: fc.constantFrom(0, 20, 1200) })
-  const property = fc.asyncProperty(protocolSpec, run, async (spec, run) => {
+  const property = fc.property(protocolSpec, run, async (spec, run) => {
     const protocol = protocolOf(spec)
     const first = await check(protocol, { inFlight: 4, states: 4000, complete: true }).catch(() => undefined)
     // Other tests cover the errors of machines.

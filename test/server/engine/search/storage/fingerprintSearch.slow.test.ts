@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Protocol, ProtocolError } from '../../../../../protocols/model/index.js'
 import { reportText } from '../../../../../server/common/text/index.js'
 import { plainLayout } from '../../../../../server/common/text/style.js'
@@ -130,7 +130,7 @@ const limits = { inFlight: 3, states: 400 }
 
 scaledTest('on random protocols: the same counts and violations, with runs that the reference can follow', async () => {
   const counts = new Counts({ compared: effort(4, 23) })
-  const property = fc.asyncProperty(protocolSpec, async (spec) => {
+  const property = fc.property(protocolSpec, async (spec) => {
     const random = protocolOf(spec)
     const exact: CheckReport | Error = await check(random, { ...limits, complete: true }).catch((error) => error)
     if (exact instanceof Error) {
@@ -162,7 +162,7 @@ scaledTest('on random protocols: the same counts and violations, with runs that 
 
 longTest('on random protocols: a table that moves to disk on the way ends like an exact one', async () => {
   const counts = new Counts({ compared: 18 })
-  const property = fc.asyncProperty(protocolSpec, fc.integer({ min: 0, max: 3 }), async (spec, slices) => {
+  const property = fc.property(protocolSpec, fc.integer({ min: 0, max: 3 }), async (spec, slices) => {
     const random = protocolOf(spec)
     const exact: CheckReport | undefined = await check(random, { ...limits, complete: true }).catch(() => undefined)
     // Another test covers the errors of machines.

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   Fingerprint,
   FingerprintSet,
@@ -8,7 +8,7 @@ import {
 import { effort, longTest, scaledTest, test } from '../../../../effort.js'
 import { seedOr } from '../../../../seeded.js'
 
-scaledTest('a set of fingerprints knows what was added, and nothing else', () => {
+scaledTest('a set of fingerprints knows what was added, and nothing else', async () => {
   const half = fc.oneof(
     fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 }),
     fc.constantFrom(0, 1, -1, 1 << 22, 2 ** 31 - 1),
@@ -17,7 +17,7 @@ scaledTest('a set of fingerprints knows what was added, and nothing else', () =>
   const fingerprints = fc.array(fc.tuple(fc.constantFrom(0, 1, -1, 5, 1 << 22, (1 << 22) + 1), half), {
     maxLength: 300,
   })
-  fc.assert(
+  await fc.assert(
     fc.property(fingerprints, (pairs) => {
       const set = new FingerprintSet()
       const known = new Set<string>()

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { existsSync } from 'node:fs'
 import { dirname } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { arrayOf } from '../../../../../server/engine/search/checkpoint/fileFormat.js'
 import { RecordFiles, Spool } from '../../../../../server/engine/search/storage/recordFiles.js'
 import { scaledTest, test, trials } from '../../../../effort.js'
 import { seedOr } from '../../../../seeded.js'
 
-scaledTest('a spool is a sequence, wherever its words are', (context) => {
+scaledTest('a spool is a sequence, wherever its words are', async (context) => {
   context.after(() => {
     RecordFiles.roomBytes = Number.POSITIVE_INFINITY
   })
@@ -25,7 +25,7 @@ scaledTest('a spool is a sequence, wherever its words are', (context) => {
       spool.files.close()
     }
   })
-  fc.assert(property, { seed: seedOr(1), numRuns: trials(40) })
+  await fc.assert(property, { seed: seedOr(1), numRuns: trials(40) })
 })
 
 test('its words leave the memory, and the folder goes with its files', () => {

@@ -1,7 +1,7 @@
 /** Compares `--changed-since`, `--watch`, the cache and `--grep` with full runs of random projects. */
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { chosenNotebooks } from '../../../../../server/frontends/terminal/chosenNotebooks.js'
 import { WatchedFiles } from '../../../../../server/frontends/terminal/dependencies/watchedFiles.js'
 import { notebookPaths } from '../../../../../server/frontends/terminal/notebookPaths.js'
@@ -29,7 +29,7 @@ const edits = fc.array(fc.record({ way: fc.nat(), edit: fc.nat(), isCommitted: f
 
 longTest('no shortcut misses a notebook whose results an edit has changed', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.shuffledSubarray(Object.keys(ways), { minLength: 2, maxLength: 2 }),
       edits,
       fc.boolean(),
@@ -93,7 +93,7 @@ await check(protocol({ name: 'Target', nodes, properties: ({ always }) => ({
 
 scaledTest('--grep finds what the whole notebook finds', () =>
   fc.assert(
-    fc.asyncProperty(fc.array(fc.array(statement, { minLength: 1, maxLength: 2 }), { minLength: 4 }), async (cells) => {
+    fc.property(fc.array(fc.array(statement, { minLength: 1, maxLength: 2 }), { minLength: 4 }), async (cells) => {
       const project = new Project()
       try {
         project.write('shared.ts', 'export const shared = { count: 0 }')

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { CellSource } from '../../../../../server/runtime/language/cells.js'
 import {
   indexMachines,
@@ -39,8 +39,8 @@ const broken = fc
     return cells
   })
 
-scaledTest('broken code: never an exception, and every place lies in its text', () => {
-  fc.assert(
+scaledTest('broken code: never an exception, and every place lies in its text', async () => {
+  await fc.assert(
     fc.property(broken, (cells) => {
       const texts = new Map(cells.map(({ id, text }) => [id, text]))
       for (const { source, start, end } of placesIn(indexMachines(cells))) {
@@ -52,13 +52,13 @@ scaledTest('broken code: never an exception, and every place lies in its text', 
   )
 })
 
-scaledTest('an index made after edits is the index made from nothing', () => {
+scaledTest('an index made after edits is the index made from nothing', async () => {
   const texts = new ParsedTexts()
   const plain = (index: MachineIndex) =>
     placesIn(index).map((place) =>
       [place.source, place.start, place.end, 'name' in place ? place.name : ''].map(String),
     )
-  fc.assert(
+  await fc.assert(
     fc.property(broken, (cells) => {
       assert.deepEqual(plain(indexMachines(cells, undefined, texts)), plain(indexMachines(cells)))
     }),

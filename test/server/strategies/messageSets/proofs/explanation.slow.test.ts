@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Protocol, protocol } from '../../../../../protocols/model/index.js'
 import { argumentText, proofReasonText } from '../../../../../server/common/wire/text/proofs.js'
 import { only } from '../../../../../server/engine/checker/attempts/attempt.js'
@@ -71,8 +71,8 @@ function judgeFacts(declared: Protocol): number {
   return reasons.length
 }
 
-const drawnWithFeatures = (seed: number): Protocol =>
-  protocolOf(variedBy(seed, fc.sample(messageSets.protocols, { seed, numRuns: 1, unbiased: true })[0], false))
+const drawnWithFeatures = async (seed: number): Promise<Protocol> =>
+  protocolOf(variedBy(seed, (await fc.sample(fc.noBias(messageSets.protocols), { seed, numRuns: 1 }))[0], false))
 
 scaledTest('no run of a generated protocol refutes a fact', async (context) => {
   const seeds = seedsFrom(1, effort(2, 40))
@@ -80,8 +80,8 @@ scaledTest('no run of a generated protocol refutes a fact', async (context) => {
   for (const seed of seeds) {
     for (const draw of [drawnTables, drawnWithFeatures])
       judged +=
-        (await unlessRefused(() => {
-          const drawn = draw(seed)
+        (await unlessRefused(async () => {
+          const drawn = await draw(seed)
           return inTask(() => pure(() => judgeFacts(drawn)))
         })) ?? 0
   }

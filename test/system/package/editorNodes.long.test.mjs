@@ -1,11 +1,11 @@
-/** Repeats the tests of the installed package on later versions of Node.js. They need `npm run prepack`. */
+/** Repeats the tests of the installed package on the versions of Node.js in VS Code. They need `npm run prepack`. */
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { test } from 'node:test'
-import { installNode, laterNodeVersions as versions } from '../../support/host/install.mjs'
+import { installNode, editorNodeVersions as versions } from '../../support/host/install.mjs'
 
 for (const version of versions) {
   test(`the installed package works on Node.js ${version}`, () => {
@@ -30,7 +30,7 @@ for (const version of versions) {
   })
 }
 
-test('the latest Node.js hides no effect, read or variable from a check', () => {
+test('the oldest Node.js hides no effect, read or variable from a check', () => {
   // These depend on how Node.js writes files, how it inspects proxies, and what V8 tells a debugger.
   const short = [
     'engine/confinement/effects/worldGuard',
@@ -38,7 +38,7 @@ test('the latest Node.js hides no effect, read or variable from a check', () => 
     'engine/confinement/values/orders',
     'engine/code/digest',
   ]
-  const node = path.join(installNode(versions.at(-1)), 'node')
+  const node = path.join(installNode(versions[0]), 'node')
   for (const name of [...short, 'engine/semantics/reads.long']) {
     const file = path.join(import.meta.dirname, `../../../out/test/server/${name}.test.js`)
     const env = { ...process.env, NODE_TEST_CONTEXT: undefined }
@@ -57,10 +57,9 @@ test('a cached result of a later Node.js hides no type error of an earlier one',
     '```ts protocol\nconst hex = () => new Uint8Array(1).toHex()\n```\n',
   )
   const cli = path.join(import.meta.dirname, '../../../dist/cli.js')
-  const runOn = (version) =>
-    spawnSync(path.join(installNode(version), 'node'), [cli, 'run', 'a.protocol.md'], { cwd, encoding: 'utf8' })
-  assert.equal(runOn(versions.at(-1)).status, 0)
-  assert.match(runOn(versions.at(-1)).stdout, /from the cache/)
-  const { stdout, stderr } = runOn(versions[0])
+  const runOn = (node) => spawnSync(node, [cli, 'run', 'a.protocol.md'], { cwd, encoding: 'utf8' })
+  assert.equal(runOn(process.execPath).status, 0)
+  assert.match(runOn(process.execPath).stdout, /from the cache/)
+  const { stdout, stderr } = runOn(path.join(installNode(versions[0]), 'node'))
   assert.match(stdout + stderr, /'toHex' does not exist/)
 })
