@@ -158,6 +158,8 @@ function membersOf(owner: object): Edge[] {
   for (const key of ownKeysOf(owner)) {
     if (key === 'prototype' ? types.isGeneratorFunction(owner) : xstateMembers.has(key) && isOfXState(owner)) continue
     const { value, get, set } = Object.getOwnPropertyDescriptor(owner, key)!
+    // V8 gives each error these accessors. They hold nothing, but the setter looks like the `resolve` of a promise.
+    if (key === 'stack' && set && isNative(set) && set.name === '') continue
     if (isObject(value)) edges.push({ kind: 'member', key, to: value })
     else if (get || set) edges.push(...edgesTo('accessor', [get, set]))
   }

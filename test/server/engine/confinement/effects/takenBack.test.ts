@@ -89,6 +89,12 @@ test('code that can wake a waiting loop is refused before it runs', async () => 
   assert.deepEqual(woken, [])
 })
 
+test('code may hold an error', async () => {
+  const error = new RangeError('too many')
+  const guard = (n: number) => n < error.message.length && Object(error) === error
+  assert.equal((await check(shop({ guard }))).verdict, (await check(shop({ guard: () => true }))).verdict)
+})
+
 test('the cache of a pure function keeps the check mark, and one with an incomplete key loses it', async () => {
   const verdictWith = async (keyOf: (n: number) => number) => {
     const squares = new Map<number, number>()
