@@ -46,7 +46,7 @@ export async function huntVariant(
 ): Promise<void> {
   const options = { ...ofVariant, states, order: 'hunt', takesTurns: true, threads: 1 } as const
   const own = variantOf(attempt, prepared(variant, attempt.declared, []), { options })
-  const turns = new Turns(own, isHarmless, attempt.checker.check)
+  const turns = new Turns(own, isHarmless)
   while (!turns.hasEnded && turns.work < portions * attempt.thresholds.portion) await turns.give()
   await turns.stop()
 }
