@@ -6,6 +6,7 @@ import type { Protocol } from '../../../protocols/model/index.js'
 import { sumOf } from '../../common/wire/collections.js'
 import type { Hint } from '../../common/wire/hints.js'
 import type { CheckReport } from '../../common/wire/report.js'
+import type { Trace } from '../../common/wire/trace/trace.js'
 import { withHints } from '../../common/wire/withHints.js'
 import { type Attempt, only } from '../../engine/checker/attempts/attempt.js'
 import type { EarlierBugs } from '../../engine/checker/attempts/earlierBugs.js'
@@ -18,7 +19,7 @@ import { type Proposal, type Runs, stepWork } from '../../engine/search/runs/run
 import { runsWith } from './hunt/randomRuns.js'
 import { Leg } from './leg.js'
 import { LostWork } from './lostWork.js'
-import { areRunsRuledOut, asksForBrevity, sampledIn } from './shared.js'
+import { areRunsRuledOut, asksForBrevity, sampledIn, shiftsStates } from './shared.js'
 
 /**
  * The sample has enough with `many` violations, or with `few` after so many `portions` of work. It gives up after
@@ -193,6 +194,7 @@ export class Sample extends Strategy {
   /** A hunt that begins with the run lets the semantics take it, and writes its trace. */
   async #confirm(claim: Proposal): Promise<void> {
     const name = claim.property!
+    if (shiftsStates(this.#protocol)) return this.#settle(name, undefined)
     if (this.turns.every(({ hasEnded }) => hasEnded)) {
       const plan = { protocol: this.#protocol, names: [name], suspected: [], seed: 1, member: 'randomRuns' } as const
       this.turns.push(new Leg({ ...this.attempt, declared: this.#faulty }, { ...plan, firstRuns: [claim] }, isHarmless))
@@ -201,7 +203,12 @@ export class Sample extends Strategy {
     await leg.give()
     if (leg.isConcluding) return
     await leg.stop()
-    const [tally, trace] = [this.#tallies.get(name)!, leg.report?.properties[name].trace]
+    await this.#settle(name, leg.report?.properties[name].trace)
+  }
+
+  /** Ends the first claim. @param trace its run, if the semantics has taken it */
+  async #settle(name: string, trace: Trace | undefined): Promise<void> {
+    const tally = this.#tallies.get(name)!
     this.#claims.shift()
     if (!trace) Object.assign(tally, { violating: 0, unconfirmed: tally.unconfirmed + 1 })
     tally.isConfirmed = trace !== undefined

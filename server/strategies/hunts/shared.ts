@@ -1,4 +1,5 @@
 /** What a check needs to know of the searches for bugs before it loads their code. */
+import type { Protocol } from '../../../protocols/model/index.js'
 import { traitsOf } from '../../common/wire/propertyKinds.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
 import { declaredNames } from '../../engine/properties/index.js'
@@ -12,6 +13,9 @@ export function areRunsRuledOut({ options, turns }: Attempt): boolean {
     reductions === 'none' || reductions === 'verify' || checkpoint !== undefined || cluster || complete
   return order !== 'breadth-first' || Boolean(wantsAllStates || turns)
 }
+
+/** Only relative counters keep to `apart`, and they would shift the states between the steps of a run or a plan. */
+export const shiftsStates = ({ growing }: Protocol): boolean => growing?.apart !== undefined
 
 /** A very low limit on states asks for a check that ends at once. */
 export const asksForBrevity = ({ options, thresholds }: Attempt): boolean =>

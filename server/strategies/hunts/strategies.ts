@@ -19,7 +19,7 @@ import { awaitedNames, propertiesOf } from '../../engine/properties/index.js'
 import { mayHaveLimit } from '../../engine/search/growth/limits.js'
 import { doValuesRise, incidentsOf, prepared, unprepared } from '../../engine/search/index.js'
 import { Leg, type LegPlan } from './leg.js'
-import { areRunsRuledOut, asksForBrevity } from './shared.js'
+import { areRunsRuledOut, asksForBrevity, shiftsStates } from './shared.js'
 import { LegsAhead } from './threads/legsAhead.js'
 
 const notes = [
@@ -183,15 +183,12 @@ abstract class BugSearch extends Strategy {
 
 const hasRun = (report: CheckReport): boolean => Object.keys(shownByRun(report)).length > 0
 
-/** Relative counters would shift the states between the steps of a run or a plan. */
-const shiftsStates = ({ protocol }: Attempt): boolean => protocol.growing?.apart !== undefined
-
 /** Finds the deep bug to which a search that multiplies never gets. */
 export class RandomRuns extends BugSearch {
   readonly member = 'randomRuns'
 
   static override isRuledOut(attempt: Attempt): boolean {
-    return areRunsRuledOut(attempt) || shiftsStates(attempt)
+    return areRunsRuledOut(attempt) || shiftsStates(attempt.protocol)
   }
 
   override coverage(): Coverage {
@@ -230,7 +227,7 @@ export class Persuasion extends BugSearch {
   readonly member = 'persuasion'
 
   static override isRuledOut(attempt: Attempt): boolean {
-    return areRunsRuledOut(attempt) || shiftsStates(attempt)
+    return areRunsRuledOut(attempt) || shiftsStates(attempt.protocol)
   }
 
   override appliesTo(status: Status): boolean {

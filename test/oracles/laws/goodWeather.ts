@@ -9,6 +9,7 @@ import { inTask, pure } from '../../../server/engine/confinement/index.js'
 import { startingFrom } from '../../../server/engine/following/index.js'
 import { fairnessFor, propertiesOf, propertyOf } from '../../../server/engine/properties/index.js'
 import { Model } from '../../../server/engine/semantics/index.js'
+import { shiftsStates } from '../../../server/strategies/hunts/shared.js'
 import { searchAlone, searchesForBugs } from '../../server/strategies/mishaps/alone.js'
 import { assertRepeats } from '../reference/judging/risingLoops.js'
 import { followed, replay } from '../reference/replay.js'
@@ -22,7 +23,6 @@ import { assertFair } from './support/fairLoops.js'
 import { assertNothingHidden, checked, type Law, unlessRefused } from './support/law.js'
 import { aimedAt, loopFinders, watched } from './support/probes.js'
 
-/** The members of a hunt take turns of 10,000. */
 const work = { mishaps: 4000, runs: 14_000 }
 /** While terms rise, every step is new and costs more. With less work, no search gets to a loop. */
 const workForRisingTerms = 40_000
@@ -133,13 +133,16 @@ export const goodWeather: Law = {
     if (!plain) return undefined
     const search = choice % 2 ? 'mishaps' : 'runs'
     const allowed = spec.isElection && spec.data.holds === 'term' ? workForRisingTerms : work[search]
+    // A check has no random runs beside `apart`, but it has these two.
+    const other = { member: choice & 2 ? 'rounds' : 'novelty' } as const
+    const options = { ...(search === 'runs' && shiftsStates(protocol) ? other : searchesForBugs[search]), seed: choice }
     const traces: Trace[] = []
     // A search ends at its first violation. Then the next one looks for the other properties.
     for (let count = 0; count < maxSearches && names.length > 0; count++) {
       const open = only(protocol, names)
       const started = from ? await unlessRefused(() => inTask(() => startingFrom(open, { from }))) : open
       if (!started) return undefined
-      const report = await searchAlone(started, { ...searchesForBugs[search], seed: choice }, allowed).catch((error) =>
+      const report = await searchAlone(started, options, allowed).catch((error) =>
         assertModelIsAtFault(error, open, plain),
       )
       if (!report) return undefined
@@ -154,7 +157,9 @@ export const goodWeather: Law = {
     if (traces.length === 0) return 'no violation'
     const [shape, fits] = Object.entries(shapes).find(([, fits]) => traces.some(fits))!
     // This takes four more checks, so only the rarest trace gets it.
-    await assertReplays(traces.findLast(fits)!, protocol)
-    return shape
+    return assertReplays(traces.findLast(fits)!, protocol).then(
+      () => shape,
+      (error) => assertModelIsAtFault(error, protocol, plain),
+    )
   },
 }

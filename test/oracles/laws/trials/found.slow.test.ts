@@ -265,3 +265,111 @@ test('drawn starts may deny a state to which no transition leads', async () => {
   } as never)
   assert.equal(outcome, 'no proof')
 })
+
+test('a fix is sampled although its counters are bounded by apart', async () => {
+  await laws.fixes.law.verify({
+    spec: {
+      data: { holds: 'term' },
+      fuel: 1,
+      hasLists: false,
+      failing: 'read',
+      orders: false,
+      symmetric: false,
+      network: { order: 'unordered', loss: { max: 2 }, unhandled: 'consume' },
+      timing: { kind: 'asynchronous' },
+      wait: { kind: 'uniform', min: 10, max: 30 },
+      faults: {},
+      inputs: [
+        { role: 0, type: 'j', max: 2, when: { not: true, of: 'two', is: 'marked' } },
+        { role: 1, type: 'i', max: 1 },
+      ],
+      fairness: { deliveries: { a: 'weak' }, inputs: 'weak', restarts: 'none', heals: 'strong', chance: 'none' },
+      growing: { keys: ['data'], apart: 1, period: 2 },
+      properties: [
+        {
+          kind: 'eventually',
+          claim: { not: false, of: 'two', is: 's2' },
+          other: { not: false, of: 'some', is: 'voted' },
+        },
+      ],
+      roles: [
+        {
+          machine: {
+            entry: [{ do: 'spawn', variant: 0 }],
+            rules: [
+              { on: 'b', actions: [{ do: 'stop', variant: 0 }] },
+              {
+                on: 'u',
+                actions: [
+                  { do: 'restart', type: 'u', delay: 10 },
+                  { do: 'poke', variant: 1 },
+                ],
+              },
+            ],
+            after: 10,
+            actors: [
+              {
+                src: 'kid',
+                in: 'spawned',
+                done: { guard: { if: 'data', test: 0 }, target: 's1', actions: [] },
+                failed: {
+                  target: 's1',
+                  actions: [
+                    { do: 'cancel', type: 't', delay: 'wait' },
+                    { do: 'track', variant: 1 },
+                  ],
+                },
+                options: { fails: false, takes: { kind: 'uniform', min: 10, max: 30 }, max: 2 },
+              },
+            ],
+            hasParent: false,
+            random: 'distinct',
+          },
+          durable: ['data', 'votes', 'fuel'],
+          count: 2,
+        },
+        {
+          machine: {
+            entry: [
+              { do: 'restart', type: 'u', delay: 20 },
+              { do: 'send', type: 'b', to: 2 },
+            ],
+            rules: [
+              {
+                on: 'b',
+                target: 's1',
+                actions: [
+                  { do: 'advance', variant: 1 },
+                  { do: 'reply', type: 'b', to: 1 },
+                  { do: 'retire', variant: 0 },
+                ],
+              },
+              {
+                in: 's0',
+                on: 'i',
+                actions: [
+                  { do: 'reply', type: 'b', to: 2 },
+                  { do: 'cancel', type: 'u', delay: 30 },
+                ],
+              },
+              { on: 'j', guard: { if: 'data', test: 2 }, actions: [{ do: 'retire', variant: 1 }] },
+              {
+                in: 's0',
+                on: 'a',
+                target: 's0',
+                actions: [
+                  { do: 'gamble', variant: 1 },
+                  { do: 'send', type: 'b', to: 1 },
+                ],
+              },
+            ],
+            after: 'wait',
+          },
+          durable: ['data', 'votes', 'value', 'fuel'],
+          count: 1,
+        },
+      ],
+    },
+    choice: 504059,
+  } as never)
+})
