@@ -75,9 +75,9 @@ const causes: Partial<Record<Untested['kind'], readonly Untested['kind'][]>> = {
 const withoutConsequences = (all: readonly Untested[]): readonly Untested[] =>
   all.filter((each) => !all.some((other) => other !== each && isCause(other, each)))
 
-/** Any other slip says better why a property cannot fail. */
+/** Any other slip says better why a property cannot fail. Nor does an open premise matter beside it. */
 const isCause = (cause: Untested, { kind }: Untested): boolean | undefined =>
-  kind === 'cannotFail'
+  kind === 'cannotFail' || kind === 'openPremise'
     ? cause.kind !== kind && untestedFields([cause]).mayBeVacuous
     : causes[kind]?.includes(cause.kind)
 

@@ -38,8 +38,9 @@ export async function saved(protocol: Protocol, above: number, options: CheckOpt
   const forgotten = new ForgottenOrders(nodesOf(protocol).map(({ id }) => id))
   // A check begins without the losses that no property can tell from delays, and resumes only such a search.
   const first: Lossy = { hidesMessages: true, ...protocol }
-  const runner = await SearchRunner.begin(extensions, first, options, forgotten, false, now())
+  let runner: SearchRunner | undefined
   try {
+    runner = await SearchRunner.begin(extensions, first, options, forgotten, false, now())
     if ((await runner.run(above)) === 'paused') {
       await runner.supersede()
       return true
@@ -52,6 +53,6 @@ export async function saved(protocol: Protocol, above: number, options: CheckOpt
     if (restartFor(error, 'order', 'dates', 'savesTooLittle')) return false
     throw error
   } finally {
-    runner.close()
+    runner?.close()
   }
 }

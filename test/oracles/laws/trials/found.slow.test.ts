@@ -373,3 +373,39 @@ test('a fix is sampled although its counters are bounded by apart', async () => 
     choice: 504059,
   } as never)
 })
+
+test('a history without operations is vacuous, also if message sets decide it', async () => {
+  await laws.scheduler.law.verify({
+    spec: {
+      data: { holds: 'counter' },
+      fuel: 1,
+      hasLists: false,
+      orders: false,
+      symmetric: false,
+      network: { order: 'unordered', duplication: { max: 1 }, unhandled: 'consume' },
+      timing: { kind: 'asynchronous' },
+      faults: {
+        crash: { max: 1, restart: true, nodes: ['p'], losesMessages: true },
+        byzantine: { nodes: ['p2'], messages: [{ type: 'a' }] },
+      },
+      inputs: [],
+      fairness: { deliveries: 'strong', timers: 'strong', inputs: 'weak', heals: 'weak' },
+      properties: [
+        {
+          kind: 'sequentiallyConsistent',
+          claim: { not: false, of: 'some', is: 'fired ut' },
+          other: { not: false, of: 'one', first: 3, second: 0, is: 'marked', asksIfFrozen: false },
+        },
+      ],
+      roles: [
+        {
+          machine: { entry: [], rules: [{ on: 'a', target: 's0', actions: [] }], after: 10 },
+          durable: [],
+          count: 2,
+        },
+      ],
+      records: 'operations',
+    },
+    choice: 703211,
+  } as never)
+})
