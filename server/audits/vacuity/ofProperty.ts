@@ -11,6 +11,7 @@ import { pure } from '../../engine/confinement/index.js'
 import { fairnessFor, isOwedAtStart, type KnownProperty } from '../../engine/properties/index.js'
 import type { Search } from '../../engine/search/index.js'
 import { type Model, membersReadBy } from '../../engine/semantics/index.js'
+import { unnamedAmong } from './unnamedEvents.js'
 
 export function untestedOf(name: string, property: KnownProperty, search: Search): Untested[] {
   const { model } = search
@@ -62,7 +63,10 @@ function byzantineRoles(property: KnownProperty, { nodes, protocol }: Model): Un
   return roles.flatMap((name) => (members?.has(name) ? { kind: 'idleNode', name } : []))
 }
 
-/** A property cannot fail if all roles that it reads take no part: they never move, and no message concerns them. */
+/**
+ * A property cannot fail if all roles that it reads take no part: they never move, and no message concerns them. If some
+ * code names an event that would move one, it is a result of the check that the event is never sent.
+ */
 function loneRoles(property: KnownProperty, { nodes, envelopes, localStates, protocol }: Model): Untested[] {
   const talking = new Set(envelopes.all.flatMap(({ from, to }) => [nodes[from].role, nodes[to].role]))
   const moves = (role: string) =>
@@ -72,7 +76,12 @@ function loneRoles(property: KnownProperty, { nodes, envelopes, localStates, pro
   if (idle.length === 0) return []
   const members = membersReadBy([property])
   const read = roles.filter((role) => members.has(role))
-  return read.every((role) => idle.includes(role)) ? read.map((role) => ({ kind: 'loneRole', role })) : []
+  if (!read.every((role) => idle.includes(role))) return []
+  const sent = new Set(envelopes.all.map(({ type }) => type))
+  const events = read.flatMap((role) => protocol.nodes[role].machine.events)
+  const unsent = new Set(events.filter((type) => !type.startsWith('xstate.'))).difference(sent)
+  const isSpared = unnamedAmong([...unsent], protocol.nodes).size < unsent.size
+  return isSpared ? [] : read.map((role) => ({ kind: 'loneRole', role }))
 }
 
 /** With more nodes that emit as they start, their orders are too many to compare. */

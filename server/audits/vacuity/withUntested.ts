@@ -1,6 +1,5 @@
 /** The last word on what the verdicts of a check have not tested, once all its searches are merged. */
 
-import { types } from 'node:util'
 import type { AnyStateMachine } from 'xstate'
 import type { Protocol } from '../../../protocols/model/index.js'
 import { type Assumption, withAssumptions } from '../../common/wire/assumptions.js'
@@ -9,16 +8,14 @@ import { distinctBy } from '../../common/wire/collections.js'
 import type { CheckReport } from '../../common/wire/report.js'
 import type { Untested } from '../../common/wire/untested.js'
 import type { Audit } from '../../engine/checker/audit.js'
-import { isFunction, nodesIn } from '../../engine/code/functions.js'
 import { kindOf } from '../../engine/code/nodeKind.js'
-import { stringOf } from '../../engine/code/syntax.js'
-import { actionsOf, SharedVariables, stateNodes } from '../../engine/confinement/index.js'
+import { SharedVariables, stateNodes } from '../../engine/confinement/index.js'
 import { baselineOf, type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
-import { visitReached } from '../../engine/semantics/index.js'
 import { fixedValuesIn } from '../fixedValues.js'
 import { unseenEffects } from './actors.js'
 import { idleCodeOf } from './declared.js'
 import { untestedByAssumptions } from './surroundings.js'
+import { unnamedAmong } from './unnamedEvents.js'
 
 /** Begins to watch the variables outside of the machines, so make it before the first search. */
 export function untestedByCheck(protocol: Protocol): Audit {
@@ -109,19 +106,8 @@ function withMissingInputs({ nodes, inputs }: Protocol, report: CheckReport): Ch
   )
   if (verdict !== 'holds' || !statistics.complete || isExplained) return report
   const roles = Object.values(nodes)
-  const missing = new Set(vacuity.unsentMessages.filter((type) => roles.some(({ machine }) => handles(machine, type))))
-  if (missing.size === 0) return report
-  const senders = roles.map(({ machine, actors, effects }) => {
-    const { implementations } = machine
-    return [actionsOf(machine), implementations.actions, implementations.actors, actors, effects]
-  })
-  visitReached(senders, ({ value, parts, code: { maker } }) => {
-    const literals = isFunction(value) && maker?.kind !== 'host' ? nodesIn(value).map(stringOf) : []
-    const type = types.isProxy(value) ? undefined : Object.getOwnPropertyDescriptor(value, 'type')?.value
-    for (const each of [...parts.map((part) => part.value), ...literals, type])
-      if (typeof each === 'string') missing.delete(each)
-    return missing.size === 0 ? 'stop' : undefined
-  })
+  const unsent = vacuity.unsentMessages.filter((type) => roles.some(({ machine }) => handles(machine, type)))
+  const missing = unnamedAmong(unsent, nodes)
   if (missing.size === 0) return report
   const leftOut = Object.keys(nodes)
     .filter((role) => inputs[role])

@@ -70,6 +70,19 @@ test('a `oneOf` inside an input is refused', async () => {
   )
 })
 
+test('a role that is rightly left alone is not vacuous', async () => {
+  const cautious = createMachine({
+    context: ({ input }) => ({ peers: (input as NodeInput).peers }),
+    after: { 10: { actions: broadcast({ type: 'ping' }) as never } },
+    on: {
+      pay: {},
+      ping: { guard: ({ context }) => context.peers.length > 1, actions: send('guard1', { type: 'pay' }) as never },
+    },
+  })
+  const nodes = { buyer: { machine: cautious, count: 2 }, guard: { machine } }
+  assert.match(await lineOf(({ guard }) => guard[0].up, { nodes }), /^✓/)
+})
+
 longTest('a role that takes no part, and a fast clock that `skew` ties to the others, are named', async () => {
   const context = ({ input }: { input: unknown }) => ({ peers: (input as NodeInput).peers })
   const talking = createMachine({
