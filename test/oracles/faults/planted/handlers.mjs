@@ -56,7 +56,7 @@ export const handlers = {
     replace: ' || kindOf(machine).isWrittenOnError?.(model.protocol, { role, path })',
     by: '',
     trap: 'test/server/audits/vacuity/ran.slow.test.ts',
-    test: 'an unused `catch` keeps the tick although the property reads what it writes',
+    test: 'an unused `catch` keeps the tick unless a failed call would let it break the property',
   },
   replaysOutliveTheCheck: {
     file: 'server/features/handlers/replay/advance.ts',

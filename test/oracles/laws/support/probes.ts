@@ -5,11 +5,23 @@
 import { type PropertyKinds, type Protocol, protocol } from '../../../../protocols/model/index.js'
 import { clockStart } from '../../../../server/common/wire/text/times.js'
 import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import { hasTimeout } from '../../../../server/engine/confinement/timeouts.js'
 import { fromJson } from '../../reference/replay.js'
 import type { AnyView } from '../../reference/view.js'
 import { type Claim, type Kind, type PropertySpec, summarizer } from '../random/properties.js'
 import { definitionOf, type ProtocolSpec, propertyName, protocolOf, traitsOf } from '../random/protocols.js'
 import { assertNothingHidden, checked, type Trial } from './law.js'
+
+/** A check undoes what a property writes to any object that it can reach. It cannot reach the listeners of the process. */
+const notingEvent = 'laws:note'
+const notes: Set<string>[] = []
+// States that a check makes up, as when it looks for vacuity, are tried under a timeout.
+process.on(notingEvent, (index: number, summary: string) => hasTimeout() || notes[index].add(summary))
+
+function noting(summaries: Set<string>, summaryOf: (view: AnyView) => string): (view: AnyView) => boolean {
+  const index = notes.push(summaries) - 1
+  return (view) => process.emit(notingEvent as never, index as never, summaryOf(view) as never)
+}
 
 interface Watched {
   readonly protocol: Protocol
@@ -23,11 +35,10 @@ export function watched(spec: ProtocolSpec): Watched {
   const definition = definitionOf(spec)
   const summaryOf = summarizer(traitsOf(spec))
   const [seen, stuck] = [new Set<string>(), new Set<string>()]
-  const noteIn = (summaries: Set<string>) => (view: AnyView) => Boolean(summaries.add(summaryOf(view)))
   const properties = (make: PropertyKinds<AnyView>) => ({
     ...definition.properties?.(make as never),
-    seen: make.always(noteIn(seen)),
-    stuck: make.quiescent(noteIn(stuck)),
+    seen: make.always(noting(seen, summaryOf)),
+    stuck: make.quiescent(noting(stuck, summaryOf)),
   })
   return { protocol: protocol({ ...definition, properties } as never), seen, stuck }
 }
