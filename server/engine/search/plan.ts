@@ -190,7 +190,6 @@ export function planOf(model: Model, options: SearchOptions): Plan {
     !model.relative &&
     !model.connections &&
     !model.callNumbers &&
-    !model.premature &&
     !model.observesLosses
   if (has.cluster) {
     refuseHandlers(model.protocol, 'A check on a cluster')
@@ -226,7 +225,7 @@ export function planOf(model: Model, options: SearchOptions): Plan {
     // An image of the core's memory would lack the states on disk.
     (has.checkpoint && has.fingerprints) ||
     // Checkpoints of these protocols are logs of expansions, which also verify the conditions in each state.
-    (has.checkpoint && (has.when || has.capacity)) ||
+    (has.checkpoint && (has.when || has.capacity || has.prematureTimeouts)) ||
     // Only the direct expander compares conditions under renamings.
     (symmetry && has.when) ||
     (symmetry && sumOf(symmetricRoles(model, symmetry), countOf) > maxSymmetric)

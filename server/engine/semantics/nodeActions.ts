@@ -44,6 +44,8 @@ export interface SuccessorSink {
   successor(kind: number, a: number, b: number, step: Step | undefined): boolean
   /** If present, it gets each enabled input that has a condition, in place of its successors. The condition does not run. */
   conditional?(input: number): void
+  /** The same for each timer of a model with `prematureTimeouts`, whose cost depends on the whole state. */
+  conditionalTimer?(timer: number): void
   /**
    * If present, it is asked before a machine runs for a delivery, a timer, an input or a crash, and before a loss. It
    * gets no successor of what it refuses, and `progress` does not count that. It is asked once for all outcomes, about
@@ -100,6 +102,12 @@ export class NodeActions extends LoadedState {
   expandOwn(node: number, sink: SuccessorSink): boolean {
     this.save()
     return this.#own(this.releasing(sink), node, node + 1)
+  }
+
+  /** Like `Successors.expand`, but only the timer at one place of a node's list. */
+  expandTimer(node: number, place: number, sink: SuccessorSink): boolean {
+    this.save()
+    return this.#timers(this.releasing({ ...sink, wants: (_kind, _node, timer) => timer === place }), node, node + 1)
   }
 
   /** Like `Successors.expand`, but only what happens to one node as a whole, such as its crash. */
@@ -328,7 +336,7 @@ export class NodeActions extends LoadedState {
 
   #timers(sink: SuccessorSink, first: number, end: number): boolean {
     const { localStates, surroundings, timerBudgets, premature } = this.model
-    const isPremature = premature?.in(this)
+    const isPremature = sink.conditionalTimer ? undefined : premature?.in(this)
     const timed = this.isTimed()
     const nodes = this.nodeCount
     const now = this.configuration[nodes]
@@ -345,6 +353,10 @@ export class NodeActions extends LoadedState {
         if (step === undefined) continue
         const pending = localStates.all[local].timers[timer]
         if (isProgress(step, local) && !isFailure(pending)) this.progress = true
+        if (premature && sink.conditionalTimer) {
+          sink.conditionalTimer(timer)
+          continue
+        }
         const budget = timerBudgets.slotOf(pending)
         const early = isPremature?.(node, timer, pending) ? premature!.slot : undefined
         if (!this.#hasLeft(budget) || !this.#hasLeft(early)) continue

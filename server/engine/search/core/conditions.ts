@@ -3,7 +3,7 @@ import { field } from './coreMemory.js'
 import type { CoreStore } from './coreStore.js'
 
 /** As in assembly/tables/conditions.ts. */
-const answers = { false: 1, true: 2 } as const
+export const answers = { false: 1, true: 2 } as const
 /** The memo may have `least` entries, or one for `statesForOne` states. Then it begins again. */
 const memoSize = { least: 1 << 15, statesForOne: 16 }
 

@@ -11,7 +11,7 @@ import {
 } from '../../semantics/index.js'
 import { messagesIn } from '../limits.js'
 import type { Search } from '../search.js'
-import { Conditions } from './conditions.js'
+import { answers, Conditions } from './conditions.js'
 import { type CoreImports, type CoreMemory, field, Trap } from './coreMemory.js'
 import type { CoreStore } from './coreStore.js'
 
@@ -85,6 +85,7 @@ export class CoreJudging {
       observe: (observer, state, observations) =>
         this.#answer(() => moves.observe(observer, state, observations), none),
       judgeCondition: (condition) => this.#answer(() => this.conditions!.judge(condition), 0),
+      isPremature: (node, timer) => this.#answer(() => this.#isPremature(node, timer), 0),
       describe: (component, value) => this.#answer(() => orbits!.describe(component, value), 0),
       rename: (...question) => this.#answer(() => orbits!.rename(...question), none),
       judgeConfiguration: (number) => this.#answer(() => this.#judgeConfiguration(number), 0),
@@ -262,6 +263,13 @@ export class CoreJudging {
     const configuration = core.configurationOf(state)
     core.readState(state)
     return configuration
+  }
+
+  #isPremature(node: number, place: number): number {
+    const { premature, localStates } = this.search.model
+    const state = this.#shown()
+    const timer = localStates.all[state.configuration[node]].timers[place]
+    return premature!.in(state)(node, place, timer) ? answers.true : answers.false
   }
 
   /** Vectors of the state that the core shows. The next call overwrites them. */

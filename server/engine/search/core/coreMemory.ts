@@ -10,6 +10,7 @@ export interface CoreImports {
   putIn(mailbox: number, envelope: number): number
   observe(observer: number, state: number, observations: number): number
   judgeCondition(input: number): number
+  isPremature(node: number, timer: number): number
   describe(component: number, value: number): number
   rename(...question: Renamed): number
   judgeConfiguration(configuration: number): number

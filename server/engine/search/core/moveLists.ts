@@ -29,13 +29,13 @@ const isRepeated = 2
 const isRejected = 3
 const isFollowed = 1 << 30
 const envelopeShift = 2
-/** Bit of a move that stands for an input with a condition; as in assembly/tables/moveLists.ts. */
+/** Bit of a move that stands for those of an input or a timer; as in assembly/tables/moveLists.ts. */
 const isGate = 0x200
 
 /** Kinds of requests from the core, as in assembly/imports.ts. An entry of the journal is a kind and its operands. */
 const asked = { contents: 0, effects: 1, delivered: 2, lost: 3, own: 4, mailboxMoves: 5, putIn: 6, observe: 7 } as const
-/** Requests that no journal has, because checks with a checkpoint leave `when` and `capacity` to the direct expander. */
-const alsoAsked = { input: 8, rejections: 9 } as const
+/** Requests that no journal has, because checks with a checkpoint leave gates and `capacity` to the direct expander. */
+const alsoAsked = { gated: 8, rejections: 9 } as const
 
 /** Is told of each step after its moves are recorded. The numbers are those of the model. */
 export interface StepListener {
@@ -240,7 +240,7 @@ export class MoveLists {
       const local = this.#numberOf(node, this.#locals[node])
       if (what === asked.effects) this.#ofMessage(node, local, surroundings, position)
       else if (what === asked.own) this.#remember(this.#own, local, surroundings, node, this.#ofNode(node))
-      else if (what === alsoAsked.input) this.#ofInput(node, local, surroundings, position)
+      else if (what === alsoAsked.gated) this.#ofGate(node, local, surroundings, position)
       else if (what === alsoAsked.rejections) this.#ofRejections(node, local, surroundings)
       else {
         const number = this.#mailbox(node, mailbox)
@@ -259,7 +259,7 @@ export class MoveLists {
   }
 
   #ofNode(node: number): number[][] {
-    const { conditions } = this.successors.model
+    const { conditions, inputs } = this.model
     const lists = Array.from({ length: ownParts }, (): number[] => [])
     this.successors.expandOwn(node, {
       ...this.#sinkInto((kind) => lists[ownPart(kind)], node),
@@ -272,15 +272,28 @@ export class MoveLists {
           0,
           0,
         ),
+      conditionalTimer: (timer) =>
+        lists[ownPart(ActionKind.timer)].push(
+          this.#word(ActionKind.timer | isGate, undefined),
+          node,
+          inputs.length + 2 * timer,
+          timer,
+          0,
+          0,
+        ),
     })
     this.addReceivers()
     return lists
   }
 
-  /** Records the moves of an input whose condition is true. */
-  #ofInput(node: number, local: number, surroundings: number, input: number): void {
-    const list = this.#listOf(node, (sink) => this.successors.expandInput(node, input, sink))
-    this.#remember(this.#own, local, surroundings, (input + 1) * nodesOfKey + node, [list])
+  /** Records the moves behind a gate. A timer has two gates, and the loaded state is one that opens this one. */
+  #ofGate(node: number, local: number, surroundings: number, gate: number): void {
+    const { successors } = this
+    const timer = (gate - this.model.inputs.length) >> 1
+    const list = this.#listOf(node, (sink) =>
+      timer < 0 ? successors.expandInput(node, gate, sink) : successors.expandTimer(node, timer, sink),
+    )
+    this.#remember(this.#own, local, surroundings, (gate + 1) * nodesOfKey + node, [list])
   }
 
   /** Records which messages a node's full queue may turn away, and their moves; see assembly/tables/moveLists.ts. */

@@ -21,7 +21,13 @@ export function* hasFairContinuations(graph: StateGraph): Generator<void, boolea
     if (kind !== ActionKind.lose) return graph.isOwed(edge)
     return isKeptOut(model.losses.causeOf(model.envelopes.all[a], successors.configuration[model.nodes.length], true))
   }
-  const edgesOf = (state: number): number[] => [...Array(graph.expand(state)).keys()].filter(isForced)
+  const edgesOf = (state: number): number[] => {
+    const count = graph.expand(state)
+    graph.search.load(state)
+    const edges: number[] = []
+    for (let edge = 0; edge < count; edge++) if (isForced(edge)) edges.push(edge)
+    return edges
+  }
   const targetsOf = (state: number): number[] | undefined => {
     const targets = edgesOf(state).map((edge) => graph.targets[edge])
     // What another bound cuts is judged by `debtsAtCuts`.

@@ -19,8 +19,8 @@ export namespace what {
   export const own: u32 = 4
   /** Moves that depend on the whole mailbox of a node. */
   export const mailboxMoves: u32 = 5
-  /** Moves of an input whose condition is true. `position` is the index of the input. */
-  export const input: u32 = 8
+  /** Moves behind the open gate `position`; see `isGate`. */
+  export const gated: u32 = 8
   /** Messages that the full queue of a node may turn away, with their moves. */
   export const rejections: u32 = 9
 }
@@ -33,6 +33,8 @@ export declare function putIn(mailbox: u32, envelope: u32): u32
 export declare function observe(observer: u32, state: u32, observations: u32): u32
 /** Evaluates the condition of an input in the state in `shown`. @returns an answer of `tables/conditions.ts`; 0 after a failure */
 export declare function judgeCondition(condition: u32): u32
+/** Is a timer premature in the state in `shown`? @returns the same as {@link judgeCondition} */
+export declare function isPremature(node: u32, timer: u32): u32
 /** Records the shape of a value; see `symmetry/shapes.ts`. @returns its address; 0 after a failure */
 export declare function describe(component: u32, value: u32): u32
 /**

@@ -4,10 +4,10 @@ import { addCombination, combinationOf } from './tables/combinations'
 import { numberOf, unknown } from './tables/configurations'
 import { noteRequest } from './cluster/sending'
 import { answer_true, answer_unknown, answerOf, forgetAnswers } from './tables/conditions'
-import { fill, observe, putIn, what } from './imports'
+import { fill, isPremature, observe, putIn, what } from './imports'
 import { component, pack, setComponent } from './tables/layout'
 import { remembered } from './tables/memo'
-import { contentsOf, deliver, effectsOf, envelopeIn, firstOfTime, fullOf, inputMovesOf, isGate, isProgress, isRejected, isRepeated, lose, mailboxMovesOf, mailboxParts, message_delivered, moveBytes, move_a, move_b, move_kind, move_local, move_mailbox, move_observations, move_surroundings, ownOf, ownParts, rejectedOf, tick, timePart } from './tables/moveLists'
+import { contentsOf, deliver, effectsOf, envelopeIn, firstOfTime, fullOf, gatedMovesOf, isGate, isProgress, isRejected, isRepeated, lose, mailboxMovesOf, mailboxParts, message_delivered, moveBytes, move_a, move_b, move_kind, move_local, move_mailbox, move_observations, move_surroundings, ownOf, ownParts, rejectedOf, tick, timePart, timer } from './tables/moveLists'
 import { afterQuiet, claimEntry, furnishQuiet, hasQuiet, isEntryOf, maxMessages, quiet_loops, quiet_positions, quiet_progress, quietEntry } from './tables/quiet'
 import { allocate, field_bounded, field_components, field_configuration, field_crowded, field_mailboxMoves, field_mayWait, field_messageBytes, field_observed, field_observers, field_outgrown, field_queues, field_receivers, field_steps, field_stopped, field_symmetry, field_with, field_words, get, header } from './memory'
 import { beginState, dropRows, endState, keepRow, makeRoomForRows, room, row, row_a, row_b, row_before, row_configuration, row_key, row_kind, row_parent, rowCount, skipLoops } from './rows'
@@ -28,6 +28,8 @@ let usedParts: u32 = 0
 let configuration: u32 = 0
 /** Can anything but a fault happen in the current state? */
 export let progress: bool = false
+/** Can a message be delivered in the current state? Then every timeout is premature. */
+let delivers: bool = false
 /**
  * Must the expansion of the current state be deferred? That happens if this thread may not request a missing move, or
  * if a value's number does not fit into the keys.
@@ -47,7 +49,9 @@ export function prepareMoves(): void {
 /** Adds the successors of the current state, until it must be deferred or the search stops. */
 @inline
 export function applyAllMoves(nodes: u32): void {
-  if (applyMessages(nodes) && findLists(nodes)) applyLists(nodes)
+  if (!applyMessages(nodes)) return
+  delivers = progress
+  if (findLists(nodes)) applyLists(nodes)
 }
 
 /** Makes a state the current one. */
@@ -331,7 +335,7 @@ function applyPart(lists: u32, part: u32, parts: u32, nodes: u32): bool {
     let move = list + (part === 0 ? parts << 2 : load<u32>(list + ((part - 1) << 2)))
     for (; move < end; move += moveBytes + ((load<u32>(move) >> 16) << 2)) {
       if (load<u32>(move) & isGate) {
-        if (!applyGate(node, nodes, load<u32>(move, move_b), load<u32>(move, move_local))) return false
+        if (!applyGate(move, node, nodes)) return false
         continue
       }
       begin(move, nodes)
@@ -342,15 +346,18 @@ function applyPart(lists: u32, part: u32, parts: u32, nodes: u32): bool {
   return true
 }
 
-/** Adds the successors from an input, if its condition is true. @returns the same as {@link applyPart} */
-function applyGate(node: u32, nodes: u32, input: u32, condition: u32): bool {
-  const answer = answerOf(condition)
+/** Adds the successors from the moves that a move with `isGate` stands for. @returns the same as {@link applyPart} */
+function applyGate(at: u32, node: u32, nodes: u32): bool {
+  const isTimer = (load<u32>(at) & 0xff) === timer
+  if (load<u32>(at) & isProgress) progress = true
+  const answer = isTimer ? prematurityOf(node, load<u32>(at, move_local)) : answerOf(load<u32>(at, move_local))
   if (answer === answer_unknown) missing = true
-  if (answer !== answer_true) return !missing
-  let list = inputMovesOf(node, nodes, input)
+  if (missing || (!isTimer && answer !== answer_true)) return !missing
+  const gate = load<u32>(at, move_b) + <u32>(isTimer && answer === answer_true)
+  let list = gatedMovesOf(node, nodes, gate)
   if (list === 0) {
-    if (!asked(what.input, node, input)) return false
-    list = inputMovesOf(node, nodes, input)
+    if (!asked(what.gated, node, gate)) return false
+    list = gatedMovesOf(node, nodes, gate)
   }
   const end = list + load<u32>(list)
   for (let move = list + 4; move < end; move += moveBytes + ((load<u32>(move) >> 16) << 2)) {
@@ -359,6 +366,15 @@ function applyGate(node: u32, nodes: u32, input: u32, condition: u32): bool {
     if (missing || !kept()) return false
   }
   return true
+}
+
+/** Few states are at rest, and most of those are met once, so the answers are not remembered. */
+@inline
+function prematurityOf(node: u32, place: u32): u32 {
+  if (delivers) return answer_true
+  if (!mayAsk) return answer_unknown
+  show(stateKey)
+  return isPremature(node, place)
 }
 
 /** Address of the move that the next time step applies to a node; 0 if time has to wait for the node. */

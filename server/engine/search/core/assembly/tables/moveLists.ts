@@ -21,7 +21,11 @@ export const outcomeShift: u32 = 17
 export const move_mailbox: u32 = 4
 /** Bit of a move's first word that is set if the move is not a fault. */
 export const isProgress: u32 = 0x100
-/** Bit of a gate: a move that stands for those of the input `b` if the condition `local` is true, and otherwise for none. */
+/**
+ * Bit of a move that stands for those behind the gate `b`, which depend on the whole state.
+ * - An input has them if the condition `local` is true, and otherwise none.
+ * - The timer `local` has those behind the next gate if it is premature.
+ */
 export const isGate: u32 = 0x200
 /**
  * Number of parts in a list of moves. A list begins with the offset of the end of each part. Actions are ordered by
@@ -33,9 +37,10 @@ export const isGate: u32 = 0x200
 export const ownParts: u32 = 3
 export const mailboxParts: u32 = 2
 export const timePart: u32 = 1
-/** Kinds of moves of messages; `duplicate` is between them. */
+/** Kinds of moves; `duplicate` is between the first two. */
 export const deliver: u32 = 0
 export const lose: u32 = 2
+export const timer: u32 = 3
 /** Kinds of moves that are steps of time: the stabilisation, which is the first of them, and the tick. */
 export const firstOfTime: u32 = 10
 export const tick: u32 = 11
@@ -90,8 +95,8 @@ export function ownOf(node: u32, nodes: u32): u32 {
 
 /** Address of the moves behind a gate; 0 if they are not recorded. */
 @inline
-export function inputMovesOf(node: u32, nodes: u32, input: u32): u32 {
-  return remembered(get(field_own), component(stateKey, node), component(stateKey, nodes), ((input + 1) << nodesBits) | node)
+export function gatedMovesOf(node: u32, nodes: u32, gate: u32): u32 {
+  return remembered(get(field_own), component(stateKey, node), component(stateKey, nodes), ((gate + 1) << nodesBits) | node)
 }
 
 /** Number of messages that fill a node's queue. The block of the queues is [memo, this number for each node...]. */
