@@ -6,8 +6,8 @@ import { checkVariant } from '../../engine/checker/attempts/extraSearches.js'
 import { propertiesOf } from '../../engine/properties/index.js'
 import { unprepared } from '../../engine/search/index.js'
 
-/** Few enough to be cheap beside a check that needs its reductions. The option `states` replaces it. */
-const maxStates = 250_000
+/** The states of a search without reductions, by those of the check. The option `states` replaces this limit. */
+const maxStates = { least: 250_000, factor: 10 }
 
 /** From every state, some run without faults is fair even in this sense. */
 const utmost: Fairness = {
@@ -38,19 +38,20 @@ async function proveReturns(attempt: Attempt, report: CheckReport): Promise<Chec
   )
   if (returns.length === 0) return report
   const variant = { ...unprepared(attempt.protocol), properties: Object.fromEntries(returns) as never }
-  const found = await checkVariant(attempt, variant, statesFor(attempt))
+  const found = await checkVariant(attempt, variant, statesFor(attempt, report))
   return answered(report, found, names, () => [])
 }
 
-/** Whether time stops, or runs never rest, shows only in a graph with all steps. So a small one is searched once more. */
+/** Whether time stops, or runs never rest, shows only in a graph with all steps. So that one is searched, too. */
 async function searchAllSteps(attempt: Attempt, report: CheckReport): Promise<CheckReport> {
-  const [names, states] = [openIn(report), statesFor(attempt)]
+  const [names, states] = [openIn(report), statesFor(attempt, report)]
   if (names.length === 0 || report.statistics.distinct > states) return report
   const found = await checkVariant(attempt, only(unprepared(attempt.protocol), names), states, { reductions: 'none' })
   return answered(report, found, names, ({ untested = [] }) => untested.filter(isAboutTraps))
 }
 
-const statesFor = ({ options }: Attempt): number => options.states ?? maxStates
+const statesFor = ({ options }: Attempt, { statistics }: CheckReport): number =>
+  options.states ?? Math.max(maxStates.least, maxStates.factor * statistics.distinct)
 
 /** The report with the answers of another check, for the properties that hold in that one. */
 function answered(

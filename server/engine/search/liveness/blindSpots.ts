@@ -10,12 +10,6 @@ import { testOf } from './liveness.js'
 import { findTrap } from './traps.js'
 
 /**
- * The search for traps has one thread, and would take longer than the check. An orbit costs far more than a state.
- * The option `states` replaces the first limit.
- */
-const [maxStates, maxOrbits] = [1_000_000, 100_000]
-
-/**
  * Yields often. A question that this search cannot answer gives an `openTrap`; see `seekTraps.ts`.
  *
  * @returns the findings for each property that holds in all runs
@@ -46,11 +40,8 @@ export function* blindSpotsOf(search: Search, report: CheckReport): Generator<vo
 }
 
 /** Orbits keep the way from each state to a goal, if no renaming changes the goal. */
-function hasAllSteps({ store, reductions, distributedResult, states, limits }: Search): boolean {
-  const omitsSteps = !guaranteesOf({ reductions }).hasAllSteps
-  const max = reductions ? maxOrbits : (limits.states ?? maxStates)
-  return store.isIndexed && !distributedResult && !omitsSteps && states.size <= max
-}
+const hasAllSteps = ({ store, reductions, distributedResult }: Search): boolean =>
+  store.isIndexed && !distributedResult && guaranteesOf({ reductions }).hasAllSteps
 
 /** Is there a state after which the predicate can never be true? It may rely on quiescence, and throw in other states. */
 function* staysFalse(search: Search, predicate: StatePredicate): Generator<void, boolean> {
