@@ -5,7 +5,7 @@ const lesson = lessonOf('checkout')
 
 test('a key for each order is safe with fewer and more attempts, and with more faults', async () => {
   for (const each of [...lesson.halvedAndDoubled('attempt < 2'), lesson.edit('{ max: 1 }', '{ max: 2 }')])
-    await each.run('check(safe)')
+    await each.run('check(safe, { only })')
 })
 
 test('on a calm day, and after a lost message, the order is paid', async () => {
