@@ -61,7 +61,8 @@ test("the paper's Figure 8 breaks the server that commits entries of any term, a
     { from: ${JSON.stringify(figure8)}, only: ['leader completeness'], expect: { 'leader completeness': '${verdict}' } },
   )`
   await raft.run(after('anyTerm', 'violated'))
-  await raft.run(after('raft', 'holds'))
+  // The right server commits nothing in these terms.
+  await raft.run(after('raft', 'vacuous'))
 })
 
 test('the steps of the challenge lose the command, however long the reader waits', async () => {

@@ -65,13 +65,14 @@ test('at half the load, too, the second choice helps most', async () => {
   assertBetween(two - three, 0, (one - two) / 2)
 })
 
-test('every customer is served once a crashed node has restarted', async () => {
-  await lesson.run(`await check(sharded.with({
+test('every customer is served after a restart, unless the crash has lost a message', async () => {
+  await lesson.run(`for (const losesMessages of [false, true]) await check(sharded.with({
+    faults: { crash: { losesMessages } },
     fairness: { restarts: 'weak' },
     properties: ({ stabilizes }) => ({
       served: stabilizes(({ customer }) => customer.every((node) => node.matches('shopping'))),
     }),
-  }))`)
+  }), { expect: { served: losesMessages ? 'violated' : 'holds' } })`)
 })
 
 test('the exercises reject wrong answers', async () => {

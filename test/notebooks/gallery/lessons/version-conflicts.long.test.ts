@@ -4,10 +4,10 @@ import { lessonOf } from './lesson.js'
 
 const lesson = lessonOf('version-conflicts')
 
-test('the set and the counter converge after a partition, and the set is right with a fourth edit', () =>
+test('the set and the counter converge after a partition that loses nothing, and the set is right with a fourth edit', () =>
   lesson.run(`
     for (const each of [cart, counter])
-      await check(each.with({ faults: { partition: { max: 1 } }, fairness: { heals: 'weak' } }))
+      await check(each.with({ faults: { partition: { max: 1, losesMessages: false } }, fairness: { heals: 'weak' } }))
     await check(cart.with({ inputs: { replica: [edits('add', 'milk', 2), edits('remove', 'milk', 2)] } }))`))
 
 test('siblings grow with the partition, up to one per replica', async () => {
