@@ -84,7 +84,9 @@ function reportOf(
   expected: readonly string[] | undefined,
   statistics: DoubtReport['statistics'],
 ): DoubtReport {
-  const expect = expected?.map((name) => currentName(name, examiner.mutator.mutants))
+  const expect = expected
+    ?.filter((name) => !examiner.mutator.needless.includes(name))
+    .map((name) => currentName(name, examiner.mutator.mutants))
   const mutants = examiner.mutator.mutants.map(
     ({ name, kind, role, transition, place, quote }, index): MutantReport => {
       const { text, at } = place() ?? {}

@@ -8,7 +8,7 @@ import type { Examiner, Result, Task } from './examiner.js'
 import type { Mutant } from './mutants/mutant.js'
 import type { DoubtOptions, Plan } from './options.js'
 import type { Examine, Job, Team } from './threads.js'
-import { allows, declaresFaults } from './variations.js'
+import { declaresFaults } from './variations.js'
 
 type Fate = Pick<MutantReport, 'outcome' | 'text' | 'property' | 'raise'>
 
@@ -108,20 +108,11 @@ export class Inquiry {
     return this.#probes.get(variation)?.infected?.has(index) === false
   }
 
-  /** Why a mutant of the storage cannot matter with the declared faults, if that is so. */
-  #needlessStorage({ kind }: Mutant): string | undefined {
-    const { faults, membership } = this.protocol
-    if (kind !== 'durable' && kind !== 'sync') return undefined
-    if (!allows(faults.crash) && !membership) return 'No node crashes.'
-    return kind === 'sync' && faults.storage?.sync !== 'explicit' ? 'The storage syncs by itself.' : undefined
-  }
-
   async #try(examine: Examine, index: number, share = 1): Promise<void> {
     if (this.fates.has(index)) return
     const mutant = this.#mutants[index]
-    const text = this.#isIdle(index) ? idleText(mutant, this.#probes.get(undefined)!) : this.#needlessStorage(mutant)
-    if (text) {
-      this.fates.set(index, { outcome: 'survived', text })
+    if (this.#isIdle(index)) {
+      this.fates.set(index, { outcome: 'survived', text: idleText(mutant, this.#probes.get(undefined)!) })
       return
     }
     const result = await this.#search(examine, index, Math.ceil(share * this.plan.states))
@@ -180,7 +171,7 @@ export class Inquiry {
     if (!original || this.fates.get(index)?.outcome !== 'survived') return
     if (this.#withAnyMessages.has(index) && /^(\w+\.)?messages\.length </.test(this.examiner.variations[bound].name))
       return
-    if (this.#isIdle(index, bound) || this.#needlessStorage(this.#mutants[index])) return
+    if (this.#isIdle(index, bound)) return
     const result = await this.#search(examine, index, states, bound)
     // Only a finite run can be tried on an original whose own search was cut.
     const isOwnFault = original.outcome === 'holds' || result.run || result.distinct === undefined

@@ -12,12 +12,14 @@ export function doubtHeading(report: DoubtReport): Heading {
   const isBad = !asExpected || sections.some(({ kind }) => isFlaw(kind))
   const isOpen = sections.length > 0 || undecided.entries.length > 0 || statistics.isCut
   const names = undecided.entries.map(({ name }) => name).join('; ')
+  const open = sections.find(({ kind }) => kind === 'undecided')?.entries.length ?? 0
   return headingIn<Heading>(report, {
     type: 'heading',
     tone: isBad ? 'bad' : isOpen ? 'open' : 'good',
     text: worstText(report) ?? killsText(report),
     notes: [
       !asExpected && l10n.t('not as expected'),
+      open > 0 && sections[0].kind !== 'undecided' && l10n.t('{0} undecided', l10n.count(open, 'mutant')),
       accepted.entries.length > 0 && l10n.t('{0} accepted', accepted.entries.length),
       protocol,
       names && l10n.t('undecided with {0}', names),

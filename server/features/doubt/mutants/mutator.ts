@@ -1,4 +1,5 @@
 /** Builds the protocols that have a mutant in them, and the one that probes for all mutants at once. */
+import { partition } from 'es-toolkit'
 import { type AnyStateMachine, and, assign, or } from 'xstate'
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { withActions } from '../../../../protocols/model/roles/actionNames.js'
@@ -6,6 +7,7 @@ import { getOrMake } from '../../../common/wire/collections.js'
 import type { AnyNode } from '../../../engine/code/syntax.js'
 import { type Changes, copyOf, opaque, type Rewrite } from '../code/copy.js'
 import { CodeGraph } from '../code/graph.js'
+import { allows } from '../variations.js'
 import { operators } from './comparisons.js'
 import type { ComparisonMutant, Mutant } from './mutant.js'
 import { mutantsOf } from './mutants.js'
@@ -25,15 +27,25 @@ interface ProbedComparison {
   readonly changes: { readonly index: number; readonly becomes: ComparisonMutant['becomes'] }[]
 }
 
+/** A disk matters only after a crash, and a sync only if the storage waits for it. */
+function mayMatter({ kind }: Mutant, { faults, membership }: Protocol): boolean {
+  if (kind !== 'durable' && kind !== 'sync') return true
+  return (allows(faults.crash) || Boolean(membership)) && (kind === 'durable' || faults.storage?.sync === 'explicit')
+}
+
 export class Mutator {
   readonly mutants: readonly Mutant[]
+  /** The names of those that are left out, because they cannot matter with the declared faults. */
+  readonly needless: readonly string[]
   readonly #machines: Record<string, AnyStateMachine>
   readonly #graph: CodeGraph
 
   constructor(protocol: Protocol) {
     this.#machines = Object.fromEntries(Object.entries(protocol.nodes).map(([role, { machine }]) => [role, machine]))
     this.#graph = new CodeGraph(this.#machines)
-    this.mutants = mutantsOf(protocol, this.#graph)
+    const [mutants, needless] = partition(mutantsOf(protocol, this.#graph), (each) => mayMatter(each, protocol))
+    this.mutants = mutants
+    this.needless = needless.map(({ name }) => name)
   }
 
   /** @param protocol has the original machines, in any environment */

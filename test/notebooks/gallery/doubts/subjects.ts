@@ -67,7 +67,7 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
   // These servers never take the synchronous path, and a backup that ignores the one write still has monotonic reads.
   // `all can finish` needs only one good run, so any one request or answer of the writer can be left out.
   'follower-reads': [['visits', "visits('Always the backup', ['server2', 'server2'])", 12_000]],
-  // The queue does not crash here, so its disk does not matter. No property looks at the cleanup after `done`.
+  // The grader and the dashboard ask again, which makes up for a missing answer. No property looks at the cleanup.
   'grading-service': [
     [
       'durable',
@@ -214,6 +214,7 @@ export const subjects: Readonly<Record<string, readonly Subject[]>> = {
       3000,
     ],
   ],
+  // Mutants that never change the map hand over for ever, and reach the limit on states.
   // Without a crash or a client, the disks, `get` and `lookUp` go untested. No key lies on the boundary of a tablet.
   tablets: [['table', 'table.with({ timing: kit.synchronous({ delta: 0 }) })', 10_000]],
   // With a single expiry the tolerant server needs no lock, and sees no token older than the previous one.
