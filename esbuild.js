@@ -98,7 +98,7 @@ const bundles = [
   },
   { file: 'renderer.js', entry: 'notebooks/renderer/index.tsx', options: browser, names: 'short' },
   { file: 'whole-renderer.js', entry: 'notebooks/renderer/index.tsx', options: browser, names: 'short' },
-  ...'further checkTable chart plots scenes stage explore explore/map trace/comparison trace/options trace/schedule trace/steps'
+  ...'further checkTable chart plots scenes stage explore explore/map trace/comparison trace/conditions trace/cycle trace/options trace/schedule trace/steps'
     .split(' ')
     .map((folder) => ({
       file: `${basename(folder)}.js`,

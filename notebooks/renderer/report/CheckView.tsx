@@ -161,7 +161,7 @@ export function CheckView({ report: given }: { report: CheckReport }) {
           protocol={protocol}
           opened={opened}
           charted={charted}
-          warnings={!hasSmallPrint && [unknowns, warnings]}
+          warnings={[<MakeDurable report={report} trace={opened.trace} />, !hasSmallPrint && [unknowns, warnings]]}
           subjects={subjects}
         />
       </div>
@@ -184,6 +184,16 @@ function StaleExpectation({ report }: { report: CheckReport }) {
       )}
     </p>
   )
+}
+
+function MakeDurable({ report, trace }: { report: CheckReport; trace: Trace | undefined }) {
+  const { followAdvice } = useHost()
+  const code = trace?.rules?.[0].fix
+  return followAdvice && code ? (
+    <button type="button" class="pn-advice" title={code} onClick={() => followAdvice(report, code)}>
+      {l10n.t('Make the key durable')}
+    </button>
+  ) : null
 }
 
 /** A property has both kinds of traces if a finer tick violates it inside the bound. Then its own one counts. */

@@ -10,7 +10,6 @@ export const reportStyle = `
 .pn .pn-reason { font-size: 14px; line-height: 21px; margin: 0 0 8px; }
 .pn .pn-aftermath { margin: 2px 0 6px; }
 .pn .pn-rules li { margin: 0 0 6px; padding-left: 8px; border-left: 2px solid var(--pn-border); overflow-wrap: anywhere; }
-.pn .pn-panel .pn-rules, .pn .pn-after > details > summary { font-size: 12px; }
 .pn .pn-reason + .pn-aftermath { margin-top: -7px; }
 .pn code { font: .92em var(--pn-code); color: inherit; padding: 1px 3px; border-radius: 3px; background: var(--vscode-textCodeBlock-background, #8882); }
 .pn .pn-check > :is(.pn-reason, .pn-headline + .pn-aftermath) { margin-left: 26px; margin-bottom: 4px; }

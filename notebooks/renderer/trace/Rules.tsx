@@ -1,4 +1,4 @@
-/** The rules that have led to a violation. Each leads to its line. */
+/** The rule that a counterexample names, with a link to its line. */
 import { transitionKey } from '../../../server/common/wire/chart/chart.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
 import { actsOn } from '../../../server/common/wire/trace/actions.js'
@@ -21,10 +21,9 @@ export function transitionOpener(
 interface Props {
   readonly protocol: string
   readonly trace: Trace
-  readonly rules: readonly TraceRule[] | undefined
 }
 
-export function Rules({ protocol, trace, rules = [] }: Props) {
+export function Rules({ protocol, trace }: Props) {
   const host = useHost()
   const item = ({ step, text, place }: TraceRule) => {
     const at = place?.at
@@ -40,5 +39,5 @@ export function Rules({ protocol, trace, rules = [] }: Props) {
       </li>
     )
   }
-  return rules.length > 0 ? <ul class="pn-rules">{rules.map(item)}</ul> : null
+  return trace.rules ? <ul class="pn-rules">{trace.rules.map(item)}</ul> : null
 }

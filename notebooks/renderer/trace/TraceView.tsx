@@ -16,7 +16,6 @@ import type { Subjects } from '../report/frame/Tabs.js'
 import type { Measure } from '../textWidth.js'
 import { useLoaded } from '../useLoaded.js'
 import { useMeasure, useWidth } from '../useSize.js'
-import { Cycle } from './cycle/Cycle.js'
 import type { ScheduleView } from './diagram/scheduleView.js'
 import { KeyHelp } from './navigation/KeyHelp.js'
 import { pageTraces, titleOf } from './pageTraces.js'
@@ -66,6 +65,8 @@ const sideBySide = { widthPx: 1000, gapPx: 20 }
 
 const loadOptions = () => import('./options/entry.js')
 const loadSteps = () => import('./steps/entry.js')
+const loadConditions = () => import('./conditions/entry.js')
+const loadCycle = () => import('./cycle/entry.js')
 const loadStage = () => import('../stage/entry.js')
 
 /** If the code for schedules cannot be loaded, the trace is drawn like any other. */
@@ -105,7 +106,7 @@ function Viewed(props: ViewedProps & { readonly scheduleOf?: (trace: Trace) => S
   return (
     <section class={`pn-trace pn-${trace.purpose}`} ref={root} aria-label={title}>
       {trace.cycle ? (
-        <Cycle cycle={trace.cycle} />
+        <Lazy load={loadCycle} value={trace.cycle} />
       ) : (
         (trace === props.trace || trace.purpose === 'violation') && (
           <p class="pn-reason">
@@ -118,7 +119,7 @@ function Viewed(props: ViewedProps & { readonly scheduleOf?: (trace: Trace) => S
           <Code text={text} />
         </p>
       ))}
-      <Rules protocol={protocol} trace={trace} rules={trace.rules?.slice(0, 1)} />
+      <Rules protocol={protocol} trace={trace} />
       <div class={isWide ? 'pn-sidebyside' : undefined} style={{ gap: `${sideBySide.gapPx}px` }}>
         {isStaged && <Lazy load={loadStage} value={{ ...stage, ...place }} />}
         {compared ? (
@@ -141,6 +142,7 @@ function Viewed(props: ViewedProps & { readonly scheduleOf?: (trace: Trace) => S
           />
         )}
       </div>
+      {trace.conditions && <Lazy load={loadConditions} value={{ protocol, trace, select: viewer.select }} />}
       {warnings}
       {viewer.keys && <KeyHelp />}
       <Details

@@ -1,5 +1,6 @@
 /** What the tables of a search show to be untested. They hold at least all that has happened, so nothing is made up. */
 import type { Protocol } from '../../../protocols/model/index.js'
+import { transientWarning } from '../../common/wire/caveats/properties.js'
 import type { Untested } from '../../common/wire/untested.js'
 import type { Audit, FinishedSearch, SearchNotes } from '../../engine/checker/audit.js'
 import { propertiesOf } from '../../engine/properties/index.js'
@@ -57,7 +58,16 @@ function readCoverage(finished: FinishedSearch, missing: MissingNames): Required
     annotate(report) {
       const coverage = coverageOf(search, isComplete)
       const unsent = isComplete ? coverage.vacuity.unsentMessages : []
-      const warnings = [...(report.warnings ?? []), ...actorWarnings(model, unsent), ...timerWarnings(model)]
+      const unreached = propertiesOf(model.protocol).flatMap(([name, property]) =>
+        property.isGoal && report.properties[name]?.verdict === 'violated' ? missing.of(name, property) : [],
+      )
+      const transient = unreached.flatMap((each) => (each.kind === 'transientState' ? transientWarning(each) : []))
+      const warnings = [
+        ...(report.warnings ?? []),
+        ...transient,
+        ...actorWarnings(model, unsent),
+        ...timerWarnings(model),
+      ]
       return { ...report, ...coverage, ...(warnings.length > 0 && { warnings }) }
     },
   }

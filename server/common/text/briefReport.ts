@@ -59,10 +59,12 @@ export function briefReportText(report: CheckReport, layout: Layout): string {
     ...wrap(`“${trace.property}” beyond the bound: ${reasonOf(trace)}`, layout.width, '  '),
     ...indentedRun(trace, layout),
   ])
-  const suspected = (report.suspicions ?? []).map((trace) => [
-    ...wrap(`“${trace.property}” may be stuck after this run:`, layout.width, '  '),
-    ...indentedRun(trace, layout),
-  ])
+  const suspected = (report.suspicions ?? [])
+    .filter((trace) => !layout.isPrinted?.(trace))
+    .map((trace) => [
+      ...wrap(`“${trace.property}” may be stuck in this run:`, layout.width, '  '),
+      ...indentedRun(trace, layout),
+    ])
   return blocksText([...blocks, ...beyond, ...suspected], layout.style)
 }
 

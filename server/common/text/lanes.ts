@@ -122,7 +122,7 @@ class Lanes {
       const showsState = after && (this.of(id).length === 1 || after.up !== before[id].up)
       const notes = [
         showsState ? enteredText(before[id], after) : '',
-        id === actor && step.refusal ? refusalText(step.refusal) : '',
+        id === actor && step.refusal ? refusalText(step) : '',
         changesNote(this.trace, last, id),
         ...(id === actor ? deedNotes(this.trace, step, last, id) : []),
       ].filter(Boolean)

@@ -50,10 +50,11 @@ export const traceLinesOf = (trace: Trace, { style, width }: Layout): string[] =
   indent(traceTextBelowVerdict(trace, { style, width: width - 2 }))
 
 /** @returns `undefined` if the trace has yet to be drawn */
-export const printedAbove = (trace: Trace, { style, width, isPrinted }: Layout): string[] | undefined =>
-  isPrinted?.(trace)
-    ? wrap(`The counterexample of “${trace.property}” is printed above.`, width, '  ').map(style.dim)
-    : undefined
+export function printedAbove(trace: Trace, { style, width, isPrinted, drawnAt }: Layout): string[] | undefined {
+  const place = drawnAt?.(trace)
+  const where = isPrinted?.(trace) ? 'is printed above' : place && `has the same steps as the one at ${place}`
+  return where ? wrap(`The counterexample of “${trace.property}” ${where}.`, width, '  ').map(style.dim) : undefined
+}
 
 /** The runs after a property's first one, each with its reason. */
 export const otherRunLines = (

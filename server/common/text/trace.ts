@@ -12,6 +12,7 @@ import { skippedIn } from '../wire/trace/skippedActions.js'
 import type { Trace, TraceStep } from '../wire/trace/trace.js'
 import { loopTexts, refusalText, shortestText } from '../wire/trace/traceTexts.js'
 import { columnsOf, cut, toLeft } from './columns.js'
+import { conditionLines } from './conditions.js'
 import { explanationLines } from './explanation.js'
 import { laneLines } from './lanes.js'
 import { shortText } from './laneTexts.js'
@@ -74,6 +75,7 @@ export function runLines(trace: Trace, layout: Layout, isWhole = false): string[
     [...causes, ...rules],
     lanes ?? [],
     isDrawn ? [] : listLines(trace, all, layout, isWhole),
+    rules.length > 0 && layout.verbose === false ? [] : conditionLines(trace, layout),
     pictureLines(pictureAfter(trace, trace.steps.length), 'Picture of the last state', layout),
   ]
   return [...blocks.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : [])), ...operationLines(trace, layout)]
@@ -164,7 +166,7 @@ function stepLines(step: TraceStep, number: string, { style, width }: Layout): s
     // Skip lines that a real program's step already has in its text.
     .filter((line) => !step.text.endsWith(line))
   const skipped = skippedIn(step).map(({ text }) => `effect (not run): ${cut(text, valueWidth)}`)
-  const refusal = step.refusal ? [refusalText(step.refusal)] : []
+  const refusal = step.refusal ? [refusalText(step)] : []
   const at = step.time === undefined ? '' : ` (at ${moment(step.time)})`
   return [
     ...wrap(`${step.text}${at}`, width, `${number}  `, hang),

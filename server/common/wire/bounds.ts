@@ -42,4 +42,4 @@ export function boundNotes(bounds: readonly BoundReport[] = []): string[] {
 }
 
 export const withTimeoutsText = (max: number): string =>
-  max === 0 ? l10n.t('without premature timeouts') : l10n.t('with at most {0}', l10n.count(max, 'premature timeout'))
+  max === 0 ? l10n.t('if no timeout is premature') : l10n.t('with at most {0}', l10n.count(max, 'premature timeout'))

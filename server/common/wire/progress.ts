@@ -103,14 +103,14 @@ function waitText(seconds: number): string {
 const searchText = (kind: Exclude<SearchKind, 'allStates'>): string =>
   ({
     proofs: l10n.t('a proof'),
-    messageSets: l10n.t('message sets'),
+    messageSets: l10n.t('any number of retries'),
     macroSteps: l10n.t('macro steps'),
-    growing: l10n.t('relative counters'),
+    growing: l10n.t('counters of any size'),
     looserModel: l10n.t('a looser model'),
     finerTick: l10n.t('a finer tick'),
     partialOrder: l10n.t('partial order'),
     symmetry: l10n.t('symmetry'),
-    hunt: l10n.t('a hunt'),
+    hunt: l10n.t('random runs'),
     walks: l10n.t('random walks'),
   })[kind]
 

@@ -93,7 +93,8 @@ export function* pathVerdict(
 function risingText({ recurrence }: FairViolation): string {
   const keys = recurrence?.rising?.keys
   if (!keys) return ''
-  const change = keys.length > 0 ? `Each round raises ${listed(keys)}` : 'Each round has later times'
+  const change =
+    keys.length > 0 ? `Each round raises ${listed(keys.map((key) => `\`${key}\``))}` : 'Each round has later times'
   return ` ${change}. This assumes that the same steps repeat with any larger numbers, which was probed, not proved.`
 }
 

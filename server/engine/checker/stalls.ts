@@ -3,7 +3,7 @@
 import { type Assumption, withAssumptions } from '../../common/wire/assumptions.js'
 import type { Established } from '../../common/wire/established.js'
 import type { CheckReport } from '../../common/wire/report.js'
-import { plural, timeSpan } from '../../common/wire/text/amounts.js'
+import { capital, plural, timeSpan } from '../../common/wire/text/amounts.js'
 import { establishedAbout } from '../../common/wire/text/established.js'
 import { rungEvidence } from '../../common/wire/text/unknown/evidence.js'
 import { situationOf } from '../../common/wire/text/unknown/situation.js'
@@ -22,13 +22,12 @@ export function* withStalls(report: CheckReport, search: Search): Hurriable<Chec
     rising ? [rising.keys.length > 0 ? { kind: 'probedGrowth', keys: rising.keys } : { kind: 'probedDate' }] : [],
   )
   const suspicions: (Trace & { readonly warning: string })[] = []
-  for (const [name, { stem, milliseconds }] of stuck.suspicions) {
+  for (const [name, { states, length, runs, milliseconds }] of stuck.suspicions) {
     const time = milliseconds > 0 ? timeSpan(milliseconds) : 'thousands of steps'
-    const stall = `“${name}” stays unmet for ${time}, although nothing else goes wrong`
-    const trace = yield* traceWriter().plainTraceOf(search, name, stem, `From here on, ${stall}.`)
-    const length = trace.part?.of ?? trace.steps.length
     const since = length > 0 ? `after ${plural(length, 'step')}` : 'from the start'
-    const warning = `The system may be stuck: ${since}, ${stall}. No loop was proved, so it may only be slow.`
+    const stall = `${since}, “${name}” stays unmet for ${time} in each of ${runs} runs, although nothing else goes wrong`
+    const trace = yield* traceWriter().plainTraceOf(search, name, states, `${capital(stall)}.`, length)
+    const warning = `The system may be stuck: ${stall}. No loop was proved, so it may only be slow.`
     suspicions.push({ ...trace, warning })
   }
   return withSuspicions(withAssumptions(told, assumed), suspicions)

@@ -104,7 +104,11 @@ export interface Stalls {
 
 /** A run after which good weather has neither met a goal, nor shown a loop. */
 export interface Suspicion {
-  readonly stem: readonly number[]
+  /** Those of the run, which has `length` steps, and then some of what follows it. */
+  readonly states: readonly number[]
+  readonly length: number
+  /** The number of continuations with different random choices, of which none has met the goal. */
+  readonly runs: number
   /** For how long the goal was awaited, in the model's time. */
   readonly milliseconds: number
 }

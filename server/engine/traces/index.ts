@@ -15,7 +15,7 @@ export { antecedentOf, functionsOf } from './explain/propertyFunctions.js'
 export type { Replayed } from './explain/replayed.js'
 export { narratorOf } from './narrator.js'
 export { lanesOf, machinesOf, namedStatesOf, outlineOf } from './outline.js'
-export { findPlacesWith, placeIn, placeOf } from './sourcePlaces.js'
+export { findPlacesWith, placeIn, placeOf, placeOfFunction } from './sourcePlaces.js'
 
 let writer: typeof Writer | undefined
 

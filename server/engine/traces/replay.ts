@@ -46,7 +46,7 @@ import {
   vectorsOf,
 } from '../semantics/index.js'
 import { withBlame } from './blame/blame.js'
-import { withDecidingData } from './data/decidingData.js'
+import { withDecidingData, withListedConditions } from './data/decidingData.js'
 import { datedStep } from './datedStep.js'
 import { coneOf } from './explain/cone.js'
 import { explanationOf } from './explain/explanation.js'
@@ -62,7 +62,7 @@ import { lanesOf } from './outline.js'
 import { Pictures } from './pictures.js'
 import { withReason } from './reason/reason.js'
 import { lostText, type ShownAction, shownAction, shownInput, shownTimer, withCause } from './shownActions.js'
-import { withLassoStall } from './stall/stall.js'
+import { untilFirstRound, withLassoStall } from './stall/stall.js'
 import { clockChange, clocksIn, clocksText, relatedChoices, startText } from './stateTexts.js'
 import { withStuckMessages } from './stuckMessages.js'
 
@@ -201,16 +201,23 @@ export function* trapTraceOf(
   return yield* left.length > 0 ? endOf(replay, trapped, left) : explained(replay, trapped)
 }
 
-/** Trace of a run that decides nothing, so that there is nothing to explain. */
+/**
+ * Trace of a run that decides nothing.
+ *
+ * @param stuckAfter the step after which it may be stuck. It then ends with the first round of what it keeps doing.
+ */
 export function* plainTraceOf(
   search: ReplayableStates,
   property: string,
   stem: readonly number[],
   text: string,
+  stuckAfter?: number,
 ): Hurriable<Trace> {
   const replay = new Replay(search, property)
   const { trace, left } = yield* replayStem(replay, { stem }, text, false)
-  return left.length > 0 ? yield* endOf(replay, trace, left) : withGivenSteps(replay, trace)
+  if (left.length > 0) return yield* endOf(replay, trace, left)
+  if (stuckAfter === undefined) return withGivenSteps(replay, trace)
+  return withGivenSteps(replay, withListedConditions(untilFirstRound(trace, replay.given.length + stuckAfter), replay))
 }
 
 type Stem = Pick<FairViolation, 'stem' | 'least' | 'run'> & Pick<Replayed, 'instance'>

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { runInThisContext } from 'node:vm'
 import type { SourcePosition } from '../../common/wire/sourcePosition.js'
 import { type AnyFunction, syntaxOf } from '../code/functions.js'
-import { type Closure, urlOf } from '../code/inspector.js'
+import { type Closure, closureOf, urlOf } from '../code/inspector.js'
 import { parsedTextOf } from '../code/recompile.js'
 
 export interface SourcePlace {
@@ -36,6 +36,11 @@ export const placeOf = (stack: string | undefined): SourcePlace | undefined => (
 export function placeIn(...stacks: readonly (string | undefined)[]): string {
   const place = stacks.map(placeOf).find(Boolean)
   return place ? ` (${place.text})` : ''
+}
+
+export function placeOfFunction(value: AnyFunction): SourcePlace | undefined {
+  const root = syntaxOf(value)
+  return root && placeInFunction(value, closureOf(value), root.body.start)
 }
 
 /** Location of a part of a function. @param offset as in the function's syntax */

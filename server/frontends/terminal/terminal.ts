@@ -38,6 +38,7 @@ import { bytes, number, plural } from '../../common/wire/text/amounts.js'
 import { printable, printableLines, printablePieces } from '../../common/wire/text/printable.js'
 import type { Trace } from '../../common/wire/trace/trace.js'
 import { identityOf } from '../../common/wire/trace/traceIdentity.js'
+import { DrawnRuns } from './drawnRuns.js'
 import type { Finding } from './findings/finding.js'
 import {
   codeOfReport,
@@ -121,6 +122,7 @@ export class Terminal {
   #latest: string | undefined
   /** The protocols of the running checks whose reports so far are printed. */
   readonly #reported = new Set<string>()
+  readonly #drawn = new DrawnRuns()
   /** The latest state of a running table, if it has verdicts and is not printed yet. */
   #waiting: { readonly table: CheckTable; readonly since: number } | undefined
   /** The verdicts of running checks that are printed, by their `earlyKey`. */
@@ -160,7 +162,7 @@ export class Terminal {
         // A protocol's card is not printed, because the report of a check repeats its assumptions.
         break
       case 'check':
-        this.#print(this.#out, `${this.#style.dim(place)}\n${this.#checkText(output.report)}\n\n`)
+        this.#print(this.#out, `${this.#style.dim(place)}\n${this.#checkText(place, output.report)}\n\n`)
         break
       default: {
         const text = textOfReport(output.type, output.report, this.#layout())
@@ -174,7 +176,7 @@ export class Terminal {
     const news = Object.entries(verdicts).filter(([name, found]) => !this.#early.has(earlyKey(protocol, name, found)))
     const warnings = suspicions.filter((trace) => !this.#early.has(suspicionKey(protocol, trace)))
     if (news.length + warnings.length === 0) return
-    for (const trace of warnings) this.#early.set(suspicionKey(protocol, trace), { protocol, trace: undefined })
+    for (const trace of warnings) this.#early.set(suspicionKey(protocol, trace), { protocol, trace })
     for (const [name, found] of news)
       this.#early.set(earlyKey(protocol, name, found), { protocol, trace: counterexampleOf(found) })
     const texts = [
@@ -209,13 +211,14 @@ export class Terminal {
     this.#reported.clear()
   }
 
-  #checkText(report: CheckReport): string {
+  #checkText(place: string, report: CheckReport): string {
     this.#reported.delete(report.protocol)
     const own = [...this.#early].filter(([, { protocol }]) => protocol === report.protocol)
     for (const [key] of own) this.#early.delete(key)
     const isPrinted = (other: Trace) =>
       own.some(([, { trace }]) => trace?.property === other.property && identityOf(trace) === identityOf(other))
-    return textOfReport('check', report, { ...this.#layout(), isPrinted })
+    const drawnAt = (trace: Trace) => (trace.steps.length > 0 ? this.#drawn.earlierThan(place, trace) : undefined)
+    return textOfReport('check', report, { ...this.#layout(), isPrinted, drawnAt })
   }
 
   error(error: ErrorResult, details: readonly string[] = []): void {

@@ -207,7 +207,7 @@ const countersOf = ({ attempt }: Turns): Counters => attempt.protocol.growing!
 function qualified(found: PropertyReport, protocol: Protocol): PropertyReport {
   const { trace, text } = found
   if (!trace || (trace.loop === undefined && !trace.trap)) return found
-  const again = trace.raised ? ` Each round raises ${listed(trace.raised)}.` : ''
+  const again = trace.raised ? ` Each round raises ${listed(trace.raised.map((key) => `\`${key}\``))}.` : ''
   return { ...found, text: `${text}${again} ${probedText(protocol)}` }
 }
 

@@ -5,7 +5,9 @@ import { rolesWithNodes } from '../../../protocols/model/roles/nodes.js'
 import { assumptionText } from '../../common/wire/assumptions.js'
 import { notSimulatedText } from '../../common/wire/simulation/simulatedText.js'
 import { listed, number, percent, plural, rounded } from '../../common/wire/text/amounts.js'
+import { toJson } from '../../common/wire/text/json.js'
 import { countOfRole } from '../../common/wire/text/names.js'
+import { eventText } from '../../common/wire/text/values.js'
 import { actorAssumptions } from '../../engine/checker/index.js'
 import { Account } from './account.js'
 import type { Tally } from './campaign/tally.js'
@@ -164,7 +166,7 @@ function commandText(command: Entry['command']): string {
     case 'clockJump':
       return `clock of ${whoText(command.who)} jumps`
     case 'input':
-      return `${acting(command.who, 'is given', 'are given')} ${command.event.type}`
+      return `${acting(command.who, 'is given', 'are given')} ${eventText(toJson(command.event))}`
     case 'poison': {
       const { toxic, from, to } = command
       const links = from || to ? `${whoText(from ?? others)} → ${whoText(to ?? others)}` : 'all links'

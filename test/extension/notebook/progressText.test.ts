@@ -50,7 +50,10 @@ test('the line names the searches, and gives no queue while they take turns', ()
   const counts = { distinct: 961_000, depth: 8, queue: 837_000, statesPerSecond: 10 }
   const searches = ['proofs', 'messageSets', 'hunt', 'allStates'] as const
   for (const stage of [undefined, { doing: 'proving' } as const])
-    assert.equal(progress({ ...counts, searches, stage }), 'trying a proof, message sets and a hunt; 961 k states')
+    assert.equal(
+      progress({ ...counts, searches, stage }),
+      'trying a proof, any number of retries and random runs; 961 k states',
+    )
   assert.equal(
     progress({ ...counts, searches: ['symmetry'] }),
     'trying symmetry; 961 k states, depth 8, queue 837 k, 10/s',

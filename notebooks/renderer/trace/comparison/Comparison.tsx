@@ -36,6 +36,9 @@ export interface Compared {
   readonly measure: Measure
 }
 
+/** What a step does differently shows in the next rows, where its messages arrive. */
+const rowsInView = 4
+
 export function Comparison({ reading, compared, titles, step, width, measure }: Compared) {
   const box = useRef<HTMLDivElement>(null)
   const hatch = useOwnId('comparison')
@@ -44,8 +47,8 @@ export function Comparison({ reading, compared, titles, step, width, measure }: 
     step ? sides[0].slots.findIndex(({ last }) => last >= step) : (firstOf(differing) ?? 0),
   )
   const count = sides[0].slots.length
-  const visible = useWindow(maxHeightPx, (row + 1) * rowHeight + headsHeight + 24)
-  useInView(box, row * rowHeight, (row + 1) * rowHeight, headsHeight + 24)
+  const visible = useWindow(maxHeightPx, (row + rowsInView) * rowHeight + headsHeight + 24)
+  useInView(box, row * rowHeight, (row + rowsInView) * rowHeight, headsHeight + 24)
   const next = firstOf(differing, row + 1)
   const onKeyDown = (event: KeyboardEvent) => {
     const to = event.key === 'n' ? next : moved(event.key, row, count - 1)
@@ -115,9 +118,12 @@ function StepOf({ side, row }: { side: Side; row: number }) {
   const { kind, last } = side.slots[row]
   const name =
     kind === 'gap' ? l10n.t('No such step.') : last === 0 ? startOf(trace) : l10n.t('Step {0}', numberOf(trace, last))
+  const step = kind === 'step' ? trace.steps[last - 1] : undefined
+  const sent = [...new Set(step?.sent.map(({ type }) => type))].join(', ')
   return (
     <>
-      <b>{name}</b> {kind === 'step' && last > 0 ? happeningText(trace, trace.steps[last - 1]) : ''}
+      <b>{name}</b> {step && happeningText(trace, step)}
+      {sent && ` · ${l10n.t('sends {0}', sent)}`}
     </>
   )
 }

@@ -25,7 +25,12 @@ import type {
   TraceAction,
   TraceStep,
 } from '../../../../server/common/wire/trace/trace.js'
-import { conditionTexts, progressText, refusalText } from '../../../../server/common/wire/trace/traceTexts.js'
+import {
+  conditionTexts,
+  progressText,
+  refusalText,
+  refusalWord,
+} from '../../../../server/common/wire/trace/traceTexts.js'
 import { contextOf } from './states.js'
 import { falseSince } from './truth.js'
 
@@ -101,7 +106,14 @@ function refusalNotes({ steps, reasonSteps, rules }: Trace, step: number): Note[
   const decides = Boolean(reasonSteps?.includes(step) || rules?.some((rule) => rule.step === step))
   const isNew = (text: string) => steps.findIndex((each) => each.refusal?.text === text) === step - 1
   return refusal && (decides || isNew(refusal.text))
-    ? [{ text: refusalText(refusal), brief: l10n.t('refused'), tone: decides ? 'fault' : 'cause', decides }]
+    ? [
+        {
+          text: refusalText(steps[step - 1]),
+          brief: refusalWord(steps[step - 1]),
+          tone: decides ? 'fault' : 'cause',
+          decides,
+        },
+      ]
     : []
 }
 

@@ -1,4 +1,4 @@
-/** The code behind the selected step: the transition that it takes, and the condition that accepts or refuses its event. */
+/** The code behind the selected step: the transition that it takes, and the condition that decides it. */
 import { l10n } from '../../../../server/common/wire/text/l10n.js'
 import { useHost } from '../../host.js'
 import { Code } from '../../report/Code.js'
@@ -10,8 +10,8 @@ export function Rule({ viewer: { reading, step }, protocol }: { viewer: Viewer; 
   const { trace } = reading
   if (step === 0 || trace.services) return null
   const { refusal, condition = refusal, transitions } = trace.steps[step - 1]
-  const open = !refusal && transitionOpener(host, protocol, trace, step)
-  const place = refusal ? l10n.t('Refused') : l10n.t('Because')
+  const open = transitionOpener(host, protocol, trace, step)
+  const place = refusal && transitions.length === 0 ? l10n.t('Refused') : l10n.t('Because')
   return (
     <p class="pn-steprule">
       {open && (

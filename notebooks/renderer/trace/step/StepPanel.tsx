@@ -10,7 +10,6 @@ import type { Trace, TraceStep } from '../../../../server/common/wire/trace/trac
 import { loopTexts } from '../../../../server/common/wire/trace/traceTexts.js'
 import { Code } from '../../report/Code.js'
 import { PictureView } from '../picture/PictureView.js'
-import { Rules } from '../Rules.js'
 import { orderText } from '../reading/orderText.js'
 import type { Reading } from '../reading/reading.js'
 import { slotText } from '../reading/slots.js'
@@ -50,12 +49,6 @@ export function StepPanel({ viewer, protocol }: { viewer: Viewer; protocol: stri
         <Rule viewer={viewer} protocol={protocol} />
         <Operations trace={trace} selected={step} onSelect={select} />
         <StateAfter reading={reading} step={step} schedule={viewer.schedule} />
-        {trace.rules && trace.rules.length > 1 && (
-          <details>
-            <summary>{l10n.t('Other suspect rules')}</summary>
-            <Rules protocol={protocol} trace={trace} rules={trace.rules.slice(1)} />
-          </details>
-        )}
       </div>
     </>
   )

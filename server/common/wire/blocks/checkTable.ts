@@ -65,7 +65,7 @@ function cellOf(table: CheckTable, row: CheckRow, name: string, cite: Cite): Wor
     tone: isEarly ? undefined : toneIn(table, toneOf(property)),
     text: verdict === 'holds' ? holdingText(property) : verdictText(verdict),
     surprise: asExpected ? '' : l10n.t('expected: {0}', verdictText(expected)),
-    footnotes: cite(isEarly ? [l10n.t('premises not checked yet')] : report ? caveatsOf(report, name, property) : []),
+    footnotes: cite(isEarly ? [l10n.t('may yet be vacuous')] : report ? caveatsOf(report, name, property) : []),
   }
 }
 

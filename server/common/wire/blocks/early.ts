@@ -13,7 +13,7 @@ export function earlyHeading(protocol: string, name: string, property: PropertyR
   const { isGoal } = traitsOf(kind)
   const pending = isViolated
     ? !trace && !isGoal && l10n.t('the counterexample follows')
-    : !isGoal && l10n.t('premises not checked yet')
+    : !isGoal && l10n.t('may yet be vacuous')
   return {
     type: 'heading',
     tone: isViolated ? 'bad' : undefined,

@@ -48,7 +48,7 @@ export const propertyCaveats: Rows<PropertyAssumption, PropertyUntested> = {
     outcome: 'unknown',
   },
   interrupted: {
-    note: () => l10n.t('interrupted before it was known what this tests'),
+    note: () => l10n.t('stopped before the test for vacuity'),
     warning: () => 'Run the check again, and let it finish.',
     outcome: 'unknown',
   },
@@ -99,8 +99,7 @@ export const propertyCaveats: Rows<PropertyAssumption, PropertyUntested> = {
   unknownValue: { note: ({ name }) => l10n.t('nothing has the value “{0}”', name), outcome: 'vacuous' },
   transientState: {
     note: ({ name }) => l10n.t('“{0}” is always left at once', name),
-    warning: ({ name }) =>
-      `A property sees a node only between steps, and \`${name}\` is always left in the step in which it is entered. Ask for the next state, or give this one a delay.`,
+    warning: transientWarning,
     outcome: 'vacuous',
   },
   trueInPrefix: {
@@ -161,4 +160,8 @@ export const propertyCaveats: Rows<PropertyAssumption, PropertyUntested> = {
     outcome: 'vacuous',
   },
   hiddenError: { note: ({ role }) => l10n.t('{0} stops with an error in some runs', role) },
+}
+
+export function transientWarning({ name }: { readonly name: string }): string {
+  return `A property sees a node only between steps, and \`${name}\` is always left in the step in which it is entered. Ask for the next state, or give this one a delay.`
 }

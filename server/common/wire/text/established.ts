@@ -33,7 +33,7 @@ const timerText = (name: string): string => `\`${/^\d/.test(name) ? 'after ' : '
 
 function countsOf({ mishaps, faults = 0, cuts = 0 }: Established): [keyof MishapCounts, string][] {
   const counts: [keyof MishapCounts, string][] = []
-  if (mishaps === 0) counts.push(['mishaps', l10n.t('without mishaps')])
+  if (mishaps === 0) counts.push(['mishaps', l10n.t('while nothing fails or is late')])
   else if (mishaps) counts.push(['mishaps', l10n.t('with at most {0}', l10n.count(mishaps, 'mishap'))])
   // Faults and isolated nodes are mishaps, so a count that is no higher would add little.
   if (faults > (mishaps ?? 0)) counts.push(['faults', l10n.t('with {0}', l10n.count(faults, 'fault'))])
@@ -56,11 +56,13 @@ function growthSentence({ of, site, unit, endless }: Growing): string {
  * @param isSampled does another sentence count the random runs?
  */
 export function establishedAbout(
-  { established, growing, statistics, properties }: CheckReport,
+  { established, growing, statistics, properties, suspicions }: CheckReport,
   name: string,
   isSampled = false,
 ): string | undefined {
   if (!established?.properties.includes(name) || statistics.complete || statistics.hunt) return undefined
+  // Runs that never reach the goal are no evidence for it.
+  if (suspicions?.some(({ property }) => property === name)) return undefined
   if (properties[name]?.hints?.some((hint) => hint.kind === 'tried' && hint.rung?.prematureTimeouts !== undefined))
     return undefined
   return isSampled ? establishedText({ ...established, randomRuns: 0 }) : establishedText(established, growing)

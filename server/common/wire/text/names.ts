@@ -9,8 +9,9 @@ import { plural } from './amounts.js'
 export const pluralOfName = (name: string): string =>
   /^[A-Z\d]+$|ey$/.test(name) ? `${name}s` : pluralize.plural(name)
 
-/** Returns a number of nodes: `2 proxies`. */
-export const countOfRole = (count: number, role: string): string => plural(count, role, pluralOfName(role))
+/** Returns a number of nodes: `2 proxies`. A letter has no plural: `2 × a`. */
+export const countOfRole = (count: number, role: string): string =>
+  role.length === 1 ? `${count} × ${role}` : plural(count, role, pluralOfName(role))
 
 /** Returns the singular of a unit: `message` for `messages`. Short units such as `ms` and `s` stay as they are. */
 export const unitOfOne = (unit: string): string => (/^[a-z]{3,}s$/.test(unit) ? pluralize.singular(unit) : unit)

@@ -89,7 +89,7 @@ function otherDeed(pair: Pair): string | undefined {
   const [was, is] = [before.steps[index], after.steps[index]]
   if (isRefused(is) && !isRefused(was)) {
     const { type } = messagesOf(after).get(Object(is.action).message)!
-    return `${is.refusal ? 'refuses' : 'ignores'} ${code(type)}`
+    return `${is.refusal && is.transitions.length === 0 ? 'refuses' : 'ignores'} ${code(type)}`
   }
   const [sentBefore, sentNow] = [was, is].map(({ sent }) => sent.map(({ type, to }) => `${code(type)} to ${to}`))
   const added = [...new Set(sentNow)].filter((each) => !sentBefore.includes(each))

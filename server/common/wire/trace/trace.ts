@@ -246,13 +246,26 @@ export interface TraceRefusal {
   readonly at?: SourcePosition
 }
 
-/** A rule that has led to a violation, as one step has applied it. */
+/** A test or a write in the user's code, as one step has run it. */
+export interface TraceCondition {
+  readonly step: number
+  /** With its values, and with code in backticks. Empty if the step only takes its transitions. */
+  readonly text: string
+  /** The name of its guard, if it has one. */
+  readonly name?: string
+  /** Its line in the user's code. Only a notebook has `at`. */
+  readonly place?: { readonly text: string; readonly at?: SourcePosition }
+}
+
+/** What is most likely the mistake behind a violation. */
 export interface TraceRule {
   readonly step: number
   /** One to three sentences, with names of code in backticks. */
   readonly text: string
   /** For a rule that lets an event through: the most telling part of its condition. */
   readonly note?: string
+  /** Code to append to the protocol, which makes an erased key durable. */
+  readonly fix?: string
   /** Its line in the user's code. Only a notebook has `at`. */
   readonly place?: { readonly text: string; readonly at?: SourcePosition }
 }
@@ -423,8 +436,10 @@ export interface Trace {
   readonly traced?: { readonly [id: NodeId]: readonly string[] }
   /** `undefined` for a witness, a simulated run, a schedule of handlers, and a report up to release 0.6.0. */
   readonly blame?: TraceBlame
-  /** Up to three rules that have let the violation happen, or keep the run stuck, the most suspect first. */
+  /** At most one, and only of a kind that is nearly always the mistake. Release 0.8.0 has up to three guesses. */
   readonly rules?: readonly TraceRule[]
+  /** The code that the violation depends on, in the order of the steps. A long run has only the last of it. */
+  readonly conditions?: readonly TraceCondition[]
   /** The steps that tell the story of a long counterexample, in order. `undefined` if it is short enough to read whole. */
   readonly shown?: readonly number[]
   /** Source position at which the trace's unhandled error was thrown, if that is in a cell or an imported file. */

@@ -3,7 +3,7 @@ import { walked } from '../exploring/exploring.js'
 import { number } from '../text/amounts.js'
 import { l10n } from '../text/l10n.js'
 import { lengthText } from './mergedTicks.js'
-import type { Trace, TraceRefusal } from './trace.js'
+import type { Trace, TraceStep } from './trace.js'
 
 /** Returns the title of a trace: `Counterexample: election safety`, `Log: run.jsonl`, `A walk`. */
 export const traceTitle = ({ purpose, property }: Pick<Trace, 'purpose' | 'property'>): string =>
@@ -66,8 +66,13 @@ export function loopTexts(trace: Pick<Trace, 'steps' | 'loop' | 'raised' | 'dead
 }
 
 /** For a diagram, which does not set code apart. */
-export const refusalText = ({ text }: TraceRefusal): string => l10n.t('refused: {0}', text.replaceAll('`', ''))
+/** Only a guard refuses. A transition that is taken may still have no effect. */
+export const refusalWord = ({ transitions }: TraceStep): string =>
+  transitions.length > 0 ? l10n.t('no effect') : l10n.t('refused')
 
-/** For a diagram: the condition of the most suspect rule, at its step. */
+export const refusalText = (step: TraceStep): string =>
+  `${refusalWord(step)}: ${step.refusal!.text.replaceAll('`', '')}`
+
+/** For a diagram: the condition of the named rule, at its step. */
 export const conditionTexts = ({ rules: [rule] = [] }: Trace, step: number): string[] =>
   rule?.step === step && rule.note ? [l10n.t('because {0}', rule.note.replace(/`(context\.)?/g, ''))] : []

@@ -141,9 +141,13 @@ export class EarlyVerdicts {
     this.#add(Object.fromEntries(Object.entries(properties).filter(isFinal)))
   }
 
-  /** A check that has begun again may be interrupted before it has found its runs a second time. */
+  /** An interrupted check has no time to explain its runs a second time, or even to find them if it has begun again. */
   restore(report: CheckReport): CheckReport {
-    const lost = Object.entries(this.#verdicts).filter(([name, { trace }]) => trace && isUnknownIn(report, name))
+    const isPoorer = (name: string) => {
+      const { trace } = report.properties[name] ?? {}
+      return isUnknownIn(report, name) || (trace && !trace.cone && this.#verdicts[name].trace?.cone)
+    }
+    const lost = Object.entries(this.#verdicts).filter(([name, { trace }]) => trace && isPoorer(name))
     return this.first.options.signal?.aborted && lost.length > 0
       ? mergeVerdicts(report, Object.fromEntries(lost))
       : report

@@ -3,6 +3,7 @@ import { earlyKey } from '../../../common/wire/blocks/early.js'
 import { type CheckRow, type CheckTable, checkTableOf, hasEnded } from '../../../common/wire/checkTable.js'
 import type { CheckProgress, CheckReport } from '../../../common/wire/report.js'
 import { realTimers } from '../../confinement/index.js'
+import { nameDifferingRules } from './differingRule.js'
 import type { Row, RowReports } from './rows.js'
 
 /**
@@ -55,6 +56,7 @@ export async function checkRows(
     await endOrHeadStart(running[index])
   }
   await Promise.all(running)
+  nameDifferingRules(rows.map(({ protocol }, index) => ({ protocol, report: table.rows[index].report })))
   onChange?.(table)
   if (errors.size > 0) throw errors.get(Math.min(...errors.keys()))
   const reports = Object.fromEntries(table.rows.map(({ protocol, report }) => [protocol, report!]))

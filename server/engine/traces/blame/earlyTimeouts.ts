@@ -1,4 +1,5 @@
 /** The ways in which a timer may run out too early: before a message, or before a shorter timer. */
+import type { AnyStateNode } from 'xstate'
 import { memoize } from '../../code/syntax.js'
 import { type Dues, durationOf, never } from '../../search/index.js'
 import { actorOf, anyTime, changeTimers, indexIn, type Timer } from '../../semantics/index.js'
@@ -54,8 +55,8 @@ function stoppedByMessage(run: Run, step: number): Suspect | undefined {
 }
 
 /**
- * A timer that changes its node, as in a takeover, overtakes the messages to that node. One that ends a lease overtakes
- * the grant, which was sent as the timer was set. A periodic timer that leaves the state as it is takes nothing over.
+ * A timer that changes its node, as in a takeover, overtakes the messages that its part of the machine would have
+ * handled. One that ends a lease overtakes the grant, which was sent as the timer was set. A periodic timer that leaves the state as it is takes nothing over.
  */
 function* overtaken(run: Run, step: number): Generator<Suspect> {
   const { action, changes, nodes } = run.trace.steps[step]
@@ -66,8 +67,21 @@ function* overtaken(run: Run, step: number): Generator<Suspect> {
   for (const late of run.inFlight[step]) {
     const isGrant = late.from === action.node && run.sentIn.get(late.id) === setIn
     const sooner = (isGrant || (late.to === action.node && !isRoutine)) && run.arrival(late, step)
-    if (sooner) yield { step, late, isSure: isGrant, at: step, ...sooner }
+    if (sooner && (isGrant || shareRegion(run.experiments.moments[step + 1], sooner.instead.at(-1)!)))
+      yield { step, late, isSure: isGrant, at: step, ...sooner }
   }
+}
+
+/** Do two steps take transitions that are not in different regions of a parallel state? */
+function shareRegion(one: Moment, other: Moment): boolean {
+  const [ones, others] = [one, other].map(({ trail }) => trail.step?.transitions.map(({ source }) => source) ?? [])
+  const lineOf = (state: AnyStateNode): AnyStateNode[] => [state, ...(state.parent ? lineOf(state.parent) : [])]
+  return ones.some((a) =>
+    others.some((b) => {
+      const common = lineOf(a).find((state) => lineOf(b).includes(state))
+      return common === a || common === b || common?.type !== 'parallel'
+    }),
+  )
 }
 
 /** By each step in which a timer runs out: the index of the step that has set it, or -1 for the start. */

@@ -35,6 +35,7 @@ export class Run {
   readonly inFlight: (readonly TraceMessage[])[]
   /** Indices of steps. */
   readonly crashes: number[] = []
+  readonly timeouts: number[] = []
 
   constructor(
     readonly trace: Trace,
@@ -49,6 +50,7 @@ export class Run {
         if (!this.takenIn.has(id)) this.takenIn.set(id, index)
       this.inFlight.push([...this.inFlight[index], ...sent].filter(({ id }) => !this.takenIn.has(id)))
       if (action.type === 'crash') this.crashes.push(index)
+      if (action.type === 'timer' && !action.isOutcome) this.timeouts.push(index)
       const node = actsOn(action) ?? ''
       const past = new Map(latest.get(node))
       const told = 'message' in action ? this.pasts[this.sentIn.get(action.message)!] : undefined

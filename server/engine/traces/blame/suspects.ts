@@ -59,7 +59,8 @@ function* slowMessages(run: Run, step: number): Generator<Suspect> {
 
 /**
  * A message is late for an input or a fault at its receiver. It is also late for a message that follows from its own
- * sending or from a crash since then, and for one of its type that follows from a whole exchange with the receiver.
+ * sending or from a crash since then, and for one of its type that follows from a timeout since then, as a new
+ * lease does, or from a whole exchange with the receiver.
  */
 function* overtakenMessages(run: Run, step: number): Generator<Suspect> {
   const { steps } = run.trace
@@ -73,11 +74,13 @@ function* overtakenMessages(run: Run, step: number): Generator<Suspect> {
     const follows = () => {
       const other = messagesOf(run.trace).get(Object(action).message)!
       if (other.from === late.from) return Number(other.id.slice(1)) > Number(late.id.slice(1))
-      const isBefore = (each: TraceStep, at: number) => at <= (past?.get(actsOn(each.action) ?? '') ?? -1)
+      const isBetween = (at: number) => at > sentIn && at <= (past?.get(actsOn(steps[at].action)!) ?? -1)
       return (
         (past?.get(late.from) ?? -2) >= Math.max(0, sentIn) ||
-        (other.type === late.type && sentIn >= 0 && (past?.get(late.to) ?? -1) > sentIn) ||
-        run.crashes.some((at) => at > sentIn && isBefore(steps[at], at))
+        (other.type === late.type &&
+          sentIn >= 0 &&
+          ((past?.get(late.to) ?? -1) > sentIn || run.timeouts.some(isBetween))) ||
+        run.crashes.some(isBetween)
       )
     }
     if (steps[sentIn]?.inCone === false || (sending !== undefined && !follows())) continue

@@ -2,10 +2,11 @@
 import { actsOn, mapMessages, messagesOf } from '../../../common/wire/trace/actions.js'
 import { evidenceOf } from '../../../common/wire/trace/notes/evidence.js'
 import type { Change, Trace, TraceMessage, TraceStep } from '../../../common/wire/trace/trace.js'
-import { decidedIn, type Replayed } from '../explain/replayed.js'
-import { ruleOf } from '../rules/ruleTexts.js'
-import { examinedSteps, withConditions } from '../rules/stepRules.js'
-import { suspectRules } from '../rules/suspectRules.js'
+import type { Replayed } from '../explain/replayed.js'
+import { conditionsOf } from '../rules/conditions.js'
+import { namedRuleOf } from '../rules/namedRule.js'
+import type { Statement } from '../rules/statements.js'
+import { type ExaminedSteps, examinedSteps, withConditions } from '../rules/stepRules.js'
 import { abridged } from './abridged.js'
 import { Lineage } from './lineage.js'
 
@@ -16,27 +17,42 @@ export function withDecidingData(given: Trace, replayed: Replayed): Trace {
   const lineage = new Lineage(trace)
   for (const [node, paths] of Object.entries(trace.judged ?? {}))
     for (const path of paths) lineage.value(node, path, trace.steps.length, 0)
-  const judged = withLineage(trace, lineage)
-  const isStuck = trace.loop !== undefined || decidedIn(replayed)?.decidedBy === 'deadlock'
-  const rules = suspectRules(judged, examined, isStuck).map((suspect, rank) => {
-    const { step, kind } = suspect
-    const [rule, read] = ruleOf(judged, suspect, examined.get(step)!)
+  const { rule, statement } = namedRuleOf(withLineage(trace, lineage), examined, replayed.model.protocol) ?? {}
+  // The values of all conditions would crowd the diagram.
+  const [step, read] = rule ? [rule.step, statement] : lastTestIn(examined)
+  if (read) {
     const [node, message] = [actsOn(trace.steps[step - 1].action)!, lineage.cause(step, 0)]
-    // The values of all rules would crowd the diagram.
-    for (const { paths, fields } of rank === 0 ? read : []) {
-      for (const path of paths) lineage.value(node, path, kind === 'waits' ? step : step - 1, 1)
-      for (const path of fields) if (message && path !== 'from') lineage.field(message, path, 1)
-    }
-    return rule
-  })
-  const marked = { ...withLineage(trace, lineage), ...(rules.length > 0 && { rules }) }
+    for (const path of read.paths) lineage.value(node, path, step - 1, 1)
+    for (const path of read.fields) if (message && path !== 'from') lineage.field(message, path, 1)
+  }
+  const conditions = conditionsOf(trace, examined)
+  const marked = {
+    ...withLineage(trace, lineage),
+    ...(rule && { rules: [rule] }),
+    ...(conditions.length > 0 && { conditions }),
+  }
   // A simulated run is abridged by its stall.
   return trace.blame ? abridged(marked, lineage.steps) : marked
+}
+
+/** The last test of a context, and its step. */
+function lastTestIn(examined: ExaminedSteps): readonly [step: number, test?: Statement] {
+  const tests = [...examined].flatMap(([step, { conditions }]) =>
+    conditions.flatMap(({ statements }) => statements.map((each) => [step, each] as const)),
+  )
+  return tests.findLast(([, { paths }]) => paths.length > 0) ?? [0]
 }
 
 /** Adds the steps' conditions to a run that decides nothing. */
 export const withStepConditions = (trace: Trace, replayed: Replayed): Trace =>
   withConditions(trace, examinedSteps(trace, replayed))
+
+/** The same, and the list of them, for a run that may be stuck. */
+export function withListedConditions(trace: Trace, replayed: Replayed): Trace {
+  const examined = examinedSteps(trace, replayed)
+  const conditions = conditionsOf(trace, examined)
+  return { ...withConditions(trace, examined), ...(conditions.length > 0 && { conditions }) }
+}
 
 function withLineage(trace: Trace, lineage: Lineage): Trace {
   const steps = trace.steps.map((step, index) => markedStep(step, lineage.writtenIn(index + 1)))

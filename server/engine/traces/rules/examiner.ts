@@ -1,27 +1,30 @@
 /** Takes a step of a node again, in a machine whose guards and actions report what decides it. */
+import { isDeepStrictEqual } from 'node:util'
 import type { AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
 import { givenTo, originOf } from '../../../../protocols/model/actions/action.js'
 import { broadcast, reply, send } from '../../../../protocols/model/index.js'
 import { getOrMake } from '../../../common/wire/collections.js'
 import { unlessThrown } from '../../../common/wire/errors.js'
+import { toJson } from '../../../common/wire/text/json.js'
 import type { TransitionId } from '../../../common/wire/trace/trace.js'
-import { isFunction } from '../../code/functions.js'
+import { type AnyFunction, isFunction } from '../../code/functions.js'
 import { inOneSession } from '../../code/inspector.js'
 import { type AnyTransition, faithfulCopyOf, stateNodes, transitionsOf, tryBriefly } from '../../confinement/index.js'
-import { everyOutcome, isGuardTrue, Model, transitionId } from '../../semantics/index.js'
-import { type Condition, Copies, type Reports, type Result, type Written } from './reporting.js'
+import { everyOutcome, isGuardTrue, Model, transitionId, treeOf } from '../../semantics/index.js'
+import { type Condition, Copies, type Operand, type Reports, type Result, type Written } from './reporting.js'
 
 export interface Tested extends Condition {
   /** `guard`: that of a transition on an event. `always`: that of an eventless one. Otherwise it is in an action. */
   readonly of?: 'guard' | 'always'
-  /** The transition of a guard. */
-  readonly transition?: AnyTransition
 }
 
 export interface Examined {
   /** In the order of their evaluation. */
   readonly conditions: readonly Tested[]
+  readonly operands: readonly Operand[]
   readonly writes: readonly Written[]
+  /** The guard whose error has stopped the node. */
+  readonly throwing?: { readonly name: string | undefined; readonly code: AnyFunction } | undefined
 }
 
 /** Outcomes of a step that are tried, to find the one that a run has taken. */
@@ -30,6 +33,8 @@ const maxOutcomes = 64
 /** What the step is known to have done. */
 interface Known {
   readonly taken: readonly TransitionId[]
+  /** The local state after it. */
+  readonly next: number
   readonly isChosen?: (chosen: readonly unknown[]) => boolean
 }
 
@@ -54,35 +59,45 @@ export const examine = (model: Model, local: number, event: EventObject, known: 
 /** A copy of one of XState's actions or guards, which is never called: XState reads its properties. */
 const changed = <F extends object>(builtin: F, parts: object): F => Object.assign(() => {}, builtin, parts)
 
+const noReports = (): Reports => ({ conditions: [], operands: [], writes: [] })
+
 class Examiner {
   /** A second model, whose machines the examiner changes. Using the check's model would also distort its coverage. */
   readonly #scratch: Model
   readonly #copies = new Copies()
   readonly #changed = new Set<AnyStateMachine>()
-  #reports: Reports = { conditions: [], writes: [] }
+  #reports: Reports = noReports()
+  #throwing: Examined['throwing']
 
   constructor(readonly model: Model) {
     this.#scratch = new Model(model.protocol)
   }
 
-  of(local: number, event: EventObject, { taken, isChosen }: Known): Examined | undefined {
+  of(local: number, event: EventObject, { taken, next, isChosen }: Known): Examined | undefined {
     const { localStates, nodes, protocol } = this.model
     const { node, chart, context } = localStates.all[local]
     if (chart?.status !== 'active' || nodes[node].kind.isGenerated) return undefined
     const { stepper } = this.#scratch.nodes[node]
     this.#report(stepper.machine, protocol.nodes[nodes[node].role].machine)
     stepper.time = localStates.timeOf(local)
+    // With its counters, the node generates the same ids as in the run.
+    const tree = treeOf(chart) && { ...treeOf(chart), actors: [], children: [] }
     const take = () => {
-      this.#reports = { conditions: [], writes: [] }
+      this.#reports = noReports()
+      this.#throwing = undefined
       const own = faithfulCopyOf({ context, event }, (part) => stepper.inPlace!.isConstant(part)) as Given
-      return stepper.step(stepper.machine.resolveState({ value: chart.value, context: own.context }), own.event, [])
+      const snapshot = stepper.machine.resolveState({ value: chart.value, context: own.context })
+      return stepper.step(Object.assign(snapshot, tree && { tree }), own.event, [])
     }
     let tried = 0
     for (const { result, choices } of everyOutcome(take)) {
       if (tried++ === maxOutcomes) break
       if (choices.length > 0 && !isChosen?.(choices.map(({ options, index }) => options[index]))) continue
-      const isSame = placesOf(result.transitions.map(transitionId)) === placesOf(taken)
-      return isSame && result.snapshot.status !== 'error' ? this.#reports : undefined
+      const isSame =
+        placesOf(result.transitions.map(transitionId)) === placesOf(taken) &&
+        isDeepStrictEqual(toJson(result.snapshot.context), toJson(localStates.all[next].context))
+      const failsAlike = (result.snapshot.status === 'error') === (localStates.all[next].chart?.status === 'error')
+      return isSame && failsAlike ? { ...this.#reports, throwing: this.#throwing } : undefined
     }
     return undefined
   }
@@ -118,13 +133,19 @@ class Examiner {
       return changed(guard, { guards })
     }
     return ((...args: unknown[]) => {
-      const own: Reports = { conditions: [], writes: [] }
-      const value = this.#copies.run(guard, 'test', args, own)
+      const own = noReports()
+      this.#throwing = { name, code: guard }
+      const value = Boolean(this.#copies.run(guard, 'test', args, own))
+      this.#throwing = undefined
+      const last = own.conditions.at(-1)
       const told = own.conditions.flatMap(({ statements }) => statements)
       // All that can be said of a guard that reads nothing is its name.
-      const named = name ? [{ text: `\`${name}\` is ${Boolean(value)}`, paths: [], fields: [], isConstant: true }] : []
-      const last = own.conditions.at(-1)
-      if (last) this.#reports.conditions.push({ ...last, value: Boolean(value), statements: told[0] ? told : named })
+      if (last && name && told.length === 0) {
+        told.push({ text: `\`${name}\` is ${value}`, paths: [], fields: [] })
+        own.operands.push({ ...told[0], value, place: last.place })
+      }
+      this.#reports.operands.push(...own.operands.map((each) => ({ ...each, name })))
+      if (last) this.#reports.conditions.push({ ...last, value, statements: told })
       return value
     }) as G
   }
@@ -138,7 +159,7 @@ class Examiner {
       const parts = conditions.splice(first).filter((each, _, all) => each.value === all.at(-1)!.value)
       const statements = parts.flatMap((each) => each.statements)
       const of = transition.eventType === '' ? 'always' : 'guard'
-      if (parts.length > 0) conditions.push({ ...parts.at(-1)!, value, statements, of, transition } as Tested)
+      if (parts.length > 0) conditions.push({ ...parts.at(-1)!, value, statements, of } as Tested)
       return value
     }
     return Object.assign(() => false, { check }) as never

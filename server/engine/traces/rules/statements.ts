@@ -1,6 +1,6 @@
 /** Says what was true of an expression, with the values of its operands: "`event.term` (1) < `context.term` (2)". */
 import { listed, shortened } from '../../../common/wire/text/amounts.js'
-import { type AnyNode, childrenOf, memberOf, nameOf, rewritten, writtenText } from '../../code/syntax.js'
+import { type AnyNode, childrenOf, descendantsOf, nameOf, namesOf, rewritten, writtenText } from '../../code/syntax.js'
 import { shownValue, toldValue } from '../explain/recording.js'
 
 /** One call of a function, with the last value of each of its expressions. */
@@ -8,6 +8,8 @@ export interface Evaluation {
   /** The text to which the offsets of the expressions refer. */
   readonly source: string
   readonly values: ReadonlyMap<AnyNode, unknown>
+  /** Those that are objects, as they were then. The function may go on to change them. */
+  readonly texts: ReadonlyMap<AnyNode, string>
   /** For the calls of helpers that were followed: what decided their results. */
   readonly opened: ReadonlyMap<AnyNode, readonly Statement[]>
   /** The arguments of the guard or action. */
@@ -23,8 +25,6 @@ export interface Statement {
   /** Paths of the values that it reads in the context, and in the event. */
   readonly paths: readonly string[]
   readonly fields: readonly string[]
-  /** Is it about a guard that reads nothing? */
-  readonly isConstant?: boolean
 }
 
 const opposites: Readonly<Record<string, string>> = {
@@ -55,10 +55,16 @@ export const isTest = (node: AnyNode): boolean =>
   isComparison(node) || isNegation(node) || (isJunction(node) && childrenOf(node).some(isTest))
 
 /** A variable, or a member of one. */
-export const isPlace = (node: AnyNode): boolean =>
+const isPlace = (node: AnyNode): boolean =>
   node.type === 'Identifier' ||
   (node.type === 'MemberExpression' && isPlace(node.object)) ||
   (node.type === 'ChainExpression' && isPlace(node.expression))
+
+/** What a test is put together from. */
+export const operandsOf = (node: AnyNode): AnyNode[] =>
+  isNegation(node) || isJunction(node) || node.type === 'ConditionalExpression'
+    ? childrenOf(node).flatMap(operandsOf)
+    : [node]
 
 /** The parts of a test that have decided its value. */
 export function statementsOf(node: AnyNode, run: Evaluation): Statement[] {
@@ -70,21 +76,31 @@ export function statementsOf(node: AnyNode, run: Evaluation): Statement[] {
     const goesOn = (part: AnyNode) => Boolean(run.values.get(part)) === (node.operator === '&&')
     return goesOn(node.left) ? within(...(goesOn(node.right) ? [node.left] : []), node.right) : within(node.left)
   }
-  const definition = typeof run.values.get(node) === 'boolean' && run.definitionOf(node)
+  const definition = definitionOfTest(node, run)
   if (definition) return within(definition)
-  const opened = run.opened.get(node)
-  if (opened) return [...opened]
-  if (!run.varies(node) || onlyNarrows(node, run)) return []
-  return [{ text: isComparison(node) ? comparisonText(node, run) : truthText(node, run), ...readsOf(node, run) }]
+  const own = ownStatementOf(node, run)
+  return own ? [own] : [...(run.opened.get(node) ?? [])]
 }
 
-/** An expression whose value is written somewhere. Empty if it says no more than its value. */
-export function expressionOf(node: AnyNode, name: string, run: Evaluation): Statement {
-  const text = codeOf(node, run)
-  const value = node.type === 'CallExpression' && memberOf(node.callee) ? '' : shownValue(run.values.get(node))
-  const isPlain = !run.varies(node) || text === name || text === value || text.length > maxCodeChars
-  return { text: isPlain ? '' : `\`${text}\``, ...readsOf(node, run) }
+const definitionOfTest = (node: AnyNode, run: Evaluation): AnyNode | undefined =>
+  typeof run.values.get(node) === 'boolean' ? run.definitionOf(node) : undefined
+
+/** @returns `undefined` if an operand says nothing, or less than the tests that it stands for */
+export function ownStatementOf(node: AnyNode, run: Evaluation): Statement | undefined {
+  const definition = definitionOfTest(node, run)
+  if ((definition && isTest(definition)) || run.opened.has(node) || !run.varies(node) || onlyNarrows(node, run))
+    return undefined
+  return { text: comparisonText(node, run) ?? truthText(node, run), ...readsOf(node, run) }
 }
+
+/** An expression whose value is written somewhere; `undefined` if it says no more than its value. */
+export function expressionOf(node: AnyNode, run: Evaluation): string | undefined {
+  const text = codeOf(node, run)
+  return !run.varies(node) || text.length > maxCodeChars ? undefined : text
+}
+
+const valueText = (node: AnyNode, { texts, values }: Evaluation): string =>
+  texts.get(node) ?? toldValue(values.get(node))
 
 const branchOf = (node: AnyNode & { type: 'ConditionalExpression' }, { values }: Evaluation): AnyNode =>
   values.get(node.test) ? node.consequent : node.alternate
@@ -109,12 +125,22 @@ function codeOf(node: AnyNode, run: Evaluation): string {
     .replace(/(?<![\w$)\]])\(([\w$.]+(?:\(\))?)\)(?! =>)/g, '$1')
 }
 
-function comparisonText(node: AnyNode & { type: 'BinaryExpression' }, run: Evaluation): string {
+/** `a < b` and `a >= b` are both false if one is `undefined` or `NaN`. */
+const areOrdered = (left: unknown, right: unknown): boolean =>
+  typeof left === typeof right && /^(number|bigint|string)$/.test(typeof left) && ![left, right].includes(Number.NaN)
+
+/** A false comparison is turned round. @returns `undefined` unless that gives a true one */
+function comparisonText(node: AnyNode, run: Evaluation): string | undefined {
+  if (!isComparison(node) || !childrenOf(node).every((operand) => run.values.has(operand))) return undefined
+  const isTrue = run.values.get(node)
+  if (!isTrue && /[<>]/.test(node.operator) && !areOrdered(run.values.get(node.left), run.values.get(node.right)))
+    return undefined
   const [left, right] = childrenOf(node).map((operand) => {
-    const [text, value] = [shortened(codeOf(operand, run), maxCodeChars), run.values.get(operand)]
-    return operand.type === 'Literal' || text === shownValue(value) ? text : `\`${text}\` (${toldValue(value)})`
+    const text = shortened(codeOf(operand, run), maxCodeChars)
+    const isLiteral = operand.type === 'Literal' || text === shownValue(run.values.get(operand))
+    return isLiteral ? text : `\`${text}\` (${valueText(operand, run)})`
   })
-  return `${left} ${run.values.get(node) ? node.operator : opposites[node.operator]} ${right}`
+  return `${left} ${isTrue ? node.operator : opposites[node.operator]} ${right}`
 }
 
 function truthText(node: AnyNode, run: Evaluation): string {
@@ -122,15 +148,24 @@ function truthText(node: AnyNode, run: Evaluation): string {
   const texts = inputs.flatMap((input) => {
     const value = run.values.get(input)
     const isWhole = value === run.given.context || value === run.given.event || typeof value === 'function'
-    return isWhole ? [] : `\`${codeOf(input, run)}\` (${toldValue(value)})`
+    return isWhole ? [] : `\`${codeOf(input, run)}\` (${valueText(input, run)})`
   })
   const given = texts.length > 0 ? ` for ${listed([...new Set(texts)].slice(0, maxInputs))}` : ''
-  return `\`${shortened(codeOf(node, run), maxCodeChars)}\` is ${toldValue(run.values.get(node))}${given}`
+  return `\`${shortened(codeOf(node, run), maxCodeChars)}\` is ${valueText(node, run)}${given}`
 }
 
 /** The outermost variables and members in an expression that were evaluated. */
 function placesIn(node: AnyNode, run: Evaluation): AnyNode[] {
   if (isPlace(node) && run.values.has(node)) return [node]
+  // What a callback reads of its parameters differs from call to call.
+  if ('params' in node) {
+    const own = descendantsOf(node)
+      .flatMap((each) => ('params' in each ? each.params : (Object(each).id ?? [])))
+      .flatMap(namesOf)
+    return placesIn(node.body, run).filter(
+      (place) => !descendantsOf(place).some((each) => each.type === 'Identifier' && own.includes(each.name)),
+    )
+  }
   const isChoice = node.type === 'ConditionalExpression' && run.values.has(node.test)
   return (isChoice ? [branchOf(node, run)] : childrenOf(node)).flatMap((part) => placesIn(part, run))
 }

@@ -1,4 +1,4 @@
-/** Why each step of a run goes as it does: the condition that lets its event through, or the one that refuses it. */
+/** Why each step of a run goes as it does: the condition that lets its event through, or by which it has no effect. */
 import { isDeepStrictEqual } from 'node:util'
 import { toJson } from '../../../common/wire/text/json.js'
 import type { Trace, TraceRefusal, TraceStep } from '../../../common/wire/trace/trace.js'
@@ -27,7 +27,11 @@ export function examinedSteps({ steps }: Trace, { model, states, coded }: Replay
     for (const { node, event, index } of events.slice(-maxExamined)) {
       const { taken = [], chosen } = steps[index]
       const isChosen = (values: readonly unknown[]) => isDeepStrictEqual(values.map(toJson), chosen)
-      const found = examine(model, states[index].locals[node], event, { taken, isChosen })
+      const found = examine(model, states[index].locals[node], event, {
+        taken,
+        next: states[index + 1].locals[node],
+        isChosen,
+      })
       if (found) examined.set(index + 1, found)
     }
   })
@@ -48,19 +52,19 @@ export function refusingIn({ conditions }: Examined): Tested | undefined {
 }
 
 /** Has a delivery left no trace? Starting a timer again is an effect, too. */
-export const isIdle = ({ action, sent, changes, observed, taken = [] }: TraceStep): boolean =>
+const isIdle = ({ action, sent, changes, observed, taken = [] }: TraceStep): boolean =>
   'handled' in action &&
   sent.length + observed.length + Object.values(changes).flat().length === 0 &&
   taken.every(({ target }) => !target?.length)
 
 /** The `return` at which the last action that tests anything has given up. */
-export function stoppingIn(conditions: readonly Tested[]): Tested | undefined {
+function stoppingIn(conditions: readonly Tested[]): Tested | undefined {
   const last = conditions.findLast(({ of }) => !of)
   return last?.endsEarly && !conditions.some(({ of, value }) => of === 'always' && value) ? last : undefined
 }
 
 /** The conditions that have made a step go as it does. A false guard counts only if nothing else says why. */
-export function decidingIn({ conditions }: Examined, { sent }: TraceStep): Tested[] {
+function decidingIn({ conditions }: Examined, { sent }: TraceStep): Tested[] {
   const told = conditions.filter(saysSomething)
   const stop = sent.length === 0 && stoppingIn(told)
   if (stop) return [stop]
@@ -71,22 +75,16 @@ export function decidingIn({ conditions }: Examined, { sent }: TraceStep): Teste
   return isExplained ? chosen : told.filter(({ of, value }) => of !== 'always' || value)
 }
 
-/** @param isTelling says which statements to keep first, if there are too many */
-export function statementsIn(
-  conditions: readonly Tested[],
-  isTelling: (each: Statement) => boolean = () => false,
-): Statement[] {
+/** Those that read the context and the event are kept first, if there are too many. */
+function statementsIn(conditions: readonly Tested[]): Statement[] {
   const all = [...new Map(conditions.flatMap(({ statements }) => statements.map((each) => [each.text, each]))).values()]
-  const rank = (each: Statement) =>
-    4 * Number(isTelling(each) || each.isConstant === true) +
-    2 * Math.sign(each.paths.length) +
-    Math.sign(each.fields.length)
+  const rank = (each: Statement) => 2 * Math.sign(each.paths.length) + Math.sign(each.fields.length)
   const kept = all.toSorted((one, other) => rank(other) - rank(one)).slice(0, maxStatements)
   while (kept.length > 1 && joinedText(kept).length > maxChars) kept.pop()
   return all.filter((each) => kept.includes(each))
 }
 
-export const joinedText = (statements: readonly Statement[]): string => statements.map(({ text }) => text).join(' and ')
+const joinedText = (statements: readonly Statement[]): string => statements.map(({ text }) => text).join(' and ')
 
 export function shownCondition(conditions: readonly Tested[]): TraceRefusal | undefined {
   if (conditions.length === 0) return undefined
@@ -94,7 +92,7 @@ export function shownCondition(conditions: readonly Tested[]): TraceRefusal | un
   return { text: joinedText(statementsIn(conditions)), ...(at && { at }) }
 }
 
-export const refusalIn = (step: TraceStep, examined: Examined | undefined): Tested | undefined =>
+const refusalIn = (step: TraceStep, examined: Examined | undefined): Tested | undefined =>
   examined && isIdle(step) ? refusingIn(examined) : undefined
 
 /** The trace with the `refusal` or the `condition` of each step. */

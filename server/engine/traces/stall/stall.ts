@@ -54,11 +54,27 @@ export function withTimedStall(trace: Trace, endMs: number): Trace {
   const round = roundAfter(trace, Math.max(progress?.step ?? 0, ...faults.flatMap(stepsOf)), recurs)
   const stall = {
     progress: progress?.step ?? 0,
-    text: `${onsetText(trace, progress, faults)} ${round ? roundText(trace, round) : restText(trace)}`.trim(),
+    text: `${onsetText(trace, progress, faults)} ${round ? roundText(trace, round, `repeat until the end, ${timesText(round)}`) : restText(trace)}`.trim(),
     ...(round && { round: round.steps[0] - 1 }),
     ...(steps.length > maxWholeSteps && { shown: shownSteps(trace, progress, faults, round?.steps ?? []) }),
   }
   return { ...trace, stall }
+}
+
+/**
+ * Cuts a run without times after the first round of what it keeps doing, and marks that round.
+ *
+ * @param after the step after which the run gets nowhere
+ */
+export function untilFirstRound(trace: Trace, after: number): Trace {
+  const recurs: Recurs = (steps) => steps.length > 2 && steps.at(-1)! > (after + trace.steps.length) / 2
+  const progress = progressOf(trace, recurs).at(-1)
+  const round = roundAfter(trace, Math.max(after, progress?.step ?? 0), recurs)
+  if (!round) return { ...trace, steps: trace.steps.slice(0, after) }
+  const steps = trace.steps.slice(0, round.steps.at(-1))
+  const text = `${onsetText(trace, progress, [])} ${roundText(trace, round, 'keep repeating')}`.trim()
+  const shown = steps.length > maxWholeSteps && { shown: shownSteps(trace, progress, [], round.steps) }
+  return { ...trace, steps, stall: { progress: progress?.step ?? 0, text, round: round.steps[0] - 1, ...shown } }
 }
 
 /** Nine in ten pauses are no longer than this. The longest one may have been a stall as well. */
@@ -167,12 +183,14 @@ function changeText({ nodes }: Trace, { node, change: { path, after } }: Progres
 }
 
 /** Names the numbers that the round changes, because only the reader knows whether that is of any use. */
-function roundText(trace: Trace, { steps, count }: Round): string {
+function roundText(trace: Trace, { steps }: Round, verb: string): string {
   const changes = steps.flatMap((step) => ownChanges(trace.steps[step - 1]))
   const counters = new Set(changes.flatMap(([, { path, after }]) => (typeof after === 'number' ? keyOf(path) : [])))
   const changing = counters.size > 0 ? `, and keep changing ${listed([...counters].slice(0, 3))}` : ''
   const numbers = numbersText(steps[0], steps.at(-1)!)
-  return `Steps like ${numbers} repeat until the end, ${count === 2 ? 'twice' : plural(count, 'time')}${changing}.`
+  return `Steps like ${numbers} ${verb}${changing}.`
 }
+
+const timesText = ({ count }: Round): string => (count === 2 ? 'twice' : plural(count, 'time'))
 
 const restText = (trace: Trace): string => `Nothing happens after ${stepText(trace, trace.steps.length)}.`

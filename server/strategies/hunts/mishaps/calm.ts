@@ -29,6 +29,7 @@ export interface StuckRun {
 export interface Stall {
   /** For how long; `undefined` if the calm has not outlasted its timers, so that the goal may just be late. */
   readonly milliseconds: number | undefined
+  readonly end: Trail | undefined
 }
 
 type Outcome = StuckRun | Stall | 'harmless'
@@ -104,7 +105,7 @@ export class Calms {
         const size = count % measuredEvery === 0 ? this.#largestIn(live) : 0
         if (isOvergrown(size, (firstSize ??= size))) {
           const isSuspect = isPending && whole.isLong(waitLimits.few)
-          return { milliseconds: isSuspect ? whole.milliseconds : undefined }
+          return { milliseconds: isSuspect ? whole.milliseconds : undefined, end: trail }
         }
         if (isPending) {
           const { configuration, network } = loops.withoutNumbers(
@@ -127,7 +128,7 @@ export class Calms {
         moment = next
         yield
       }
-      return { milliseconds: whole.isLong(waitLimits.many) ? whole.milliseconds : undefined }
+      return { milliseconds: whole.isLong(waitLimits.many) ? whole.milliseconds : undefined, end: moment?.trail }
     } finally {
       for (const key of passed) known?.add(key)
     }

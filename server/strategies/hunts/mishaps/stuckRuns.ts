@@ -14,6 +14,8 @@ import type { Moment, Moments, Trail } from './moments.js'
 
 /** A stall is suspicious only if so many calms with other draws stall, too. */
 const otherCalms = 6
+/** So many steps of a stall are kept, to find what repeats in it. */
+const shownSteps = 300
 /** Once a calm has left a property in doubt, the later ones only look for a short loop. */
 const waitsInDoubt = 40
 /** A stubborn calm only looks for a short loop, too. Most are unfair, and so have no end. */
@@ -80,9 +82,12 @@ export class StuckRuns implements Stalls {
       )
         outcome = yield* this.#calms.run(index, moment, this.#otherLuck, {})
       if (!waits && isStall(outcome)) {
-        const { milliseconds } = outcome
+        const { milliseconds, end = moment.trail } = outcome
         this.inDoubt.add(property)
-        if (milliseconds !== undefined) this.suspicions.set(property, { stem: statesOf(moment.trail), milliseconds })
+        const { length } = moment.trail
+        const states = statesOf(end).slice(0, length + shownSteps)
+        if (milliseconds !== undefined)
+          this.suspicions.set(property, { states, length, runs: 1 + otherCalms, milliseconds })
       }
       const isStubborn = !isStuck(outcome) && this.#mayStarve(goals.all[index], moment)
       if (isStubborn) {

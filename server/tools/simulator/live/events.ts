@@ -49,7 +49,11 @@ export function lastEventOf(run: Run): FrameEvent | undefined {
   // A silent step has left the node as it was, so the node still refuses the message.
   const event = isDelivery && step.silent && { ...action.message, from: run.memory.model.nodes[action.from].id }
   const examined =
-    event && examine(run.memory.model, run.state[action.to], event, { taken: step.transitions.map(transitionId) })
+    event &&
+    examine(run.memory.model, run.state[action.to], event, {
+      taken: step.transitions.map(transitionId),
+      next: step.next,
+    })
   const refusing = examined && refusingIn(examined)
   return refusing ? { text, refusal: shownCondition([refusing])! } : { text, transitions }
 }

@@ -5,22 +5,11 @@ import { type Lesson, lessonOf } from './lesson.js'
 
 const lesson = lessonOf('primary-backup')
 
-test('the first counterexample names the wrong rule first, and needs no crash', async () => {
+test('the first counterexample lists the wrong rule, and needs no crash', async () => {
   const [{ properties }] = await lesson.runCell('const eager =')
-  const { rules, steps } = properties['at most one ticket'].trace!
-  assert.match(JSON.stringify(rules![0]), /`context.replicas` \(1\) >= 1/)
+  const { conditions, steps } = properties['at most one ticket'].trace!
+  assert.match(JSON.stringify(conditions), /`context.replicas` \(1\) >= 1/)
   assert.ok(steps.every(({ action }) => action.type !== 'crash'))
-})
-
-test('the counterexamples of the table name the wrong rules of the backup first', async () => {
-  for (const [design, property, rule] of [
-    ['unfenced', 'at most one ticket', /`event.from` .* === 'primary1'/],
-    ['strict', 'the owner is not refused', /`context.owner` .* !== null/],
-  ] as const) {
-    const options = JSON.stringify({ only: [property], expect: { [property]: 'violated' } })
-    const { properties } = await lesson.run<CheckReport>(`check(${design}, ${options})`)
-    assert.match(JSON.stringify(properties[property].trace!.rules![0]), rule)
-  }
 })
 
 test('the fix of the first cell holds, after a search of a few hundred states', async () => {

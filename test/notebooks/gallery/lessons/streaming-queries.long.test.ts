@@ -20,8 +20,9 @@ for (const each of scalingsOf(lesson, 'length: 100', 'row: 10', 'for(50)'))
 
 test('on a calm day no stage is repeated', async () => {
   const calm = lesson.edit('max: 1', 'max: 0').edit('.length + 1', '.length')
-  // It is vacuous because `attempt` never changes.
-  await calm.run("check(staged, { expect: { 'one retry is enough': 'vacuous' } })")
+  await calm.run('check(staged)')
+  // This plan has a single stage, so `attempt` never changes.
+  await calm.run("check(streaming, { expect: { 'one retry is enough': 'vacuous' } })")
 })
 
 test('both plans survive a second crash, with a second retry', async () => {

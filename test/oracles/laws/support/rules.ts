@@ -36,24 +36,24 @@ function assertTrue(trace: Trace, step: number, text: string): number {
       /`context\.(\w+)` \((-?\d+)\)/g,
       ([, key, value]) => before[key] !== after[key] || before[key] === Number(value),
     ),
-    all(
-      /sets `(\w+)` to (?:`[^`]*` \((-?\d+)\)|(-?\d+)\b)/g,
-      ([, key, computed, value]) => after[key] === Number(computed ?? value),
-    ),
-    all(/leaves `(\w+)`/g, ([, key]) => JSON.stringify(before[key]) === JSON.stringify(after[key])),
+    all(/sets `(\w+)` to (-?\d+) /g, ([, key, value]) => after[key] === Number(value)),
     all(
       /crash in step (\d+)/g,
-      ([, crash]) => Number(crash) < step && trace.steps[Number(crash) - 1].action.type === 'crash',
+      ([, crash]) => Number(crash) <= step && trace.steps[Number(crash) - 1].action.type === 'crash',
     ),
   ].reduce((sum, count) => sum + count)
 }
 
 /** @returns the number of claims that were tested */
 export function assertRules(trace: Trace): number {
-  const { steps, rules = [] } = trace
+  const { steps, rules = [], conditions = [] } = trace
   let claims = 0
   for (const { step, text } of rules) {
     assert.ok(isShown(trace, step), `step ${step} is folded: ${text}`)
+    claims += assertTrue(trace, step, text)
+  }
+  for (const { step, text } of conditions) {
+    assert.notEqual(steps[step - 1].inCone, false, `the violation does not need step ${step}`)
     claims += assertTrue(trace, step, text)
   }
   for (const [index, { refusal, condition = refusal, changes, sent }] of steps.entries()) {

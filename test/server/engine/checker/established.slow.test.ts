@@ -62,7 +62,7 @@ test('the sentence has a count only where it says more, and calls only proved gr
   )
   assert.equal(
     establishedText({ ...none, mishaps: 0, faults: 2 }, growing),
-    'No violation without mishaps, or with 2 faults. `epoch` keeps rising.',
+    'No violation while nothing fails or is late, or with 2 faults. `epoch` keeps rising.',
   )
   assert.equal(establishedText(none, growing), undefined)
 })
@@ -217,6 +217,10 @@ test('a suspicion is shown with its run', async () => {
     tracesOfReport(report).map(({ property, note }) => [property, note]),
     [['late', 'possibly stuck']],
   )
-  assert.match(briefReportText(report, plainLayout), /“late” may be stuck after this run:/)
+  assert.match(briefReportText(report, plainLayout), /“late” may be stuck in this run:/)
   assert.match(reportText(report), /Possibly stuck:/)
+  const [{ stall, conditions, warning }] = report.suspicions!
+  assert.match(stall!.text, /keep repeating, and keep changing `epoch`/)
+  assert.match(String(conditions!.map(({ text }) => text)), /`context.epoch` \(\d+\) < /)
+  assert.match(warning, /in each of 7 runs/)
 })

@@ -80,8 +80,8 @@ const refusing: Record<string, [ask: object, condition: string]> = {
 for (const [how, [ask, condition]] of Object.entries(refusing))
   test(`a message that is refused by ${how} shows the condition with its values`, async () => {
     const trace = await traceOf(staleAsker(ask))
-    const [{ step, text }] = trace.rules!
-    assert.equal(text, `In step ${step}, voter1 refuses asker1's \`ask\`, because ${condition}.`)
+    const step = trace.steps.findLastIndex(({ refusal }) => refusal) + 1
+    assert.equal(trace.steps[step - 1].refusal!.text, condition)
     assert.deepEqual(trace.traced!.asker1, ['epoch'])
     const refused = messagesOf(trace).get(Object(trace.steps[step - 1].action).message)!
     for (const label of payloadLabels(trace, refused)) assert.match(label, /epoch 1/)

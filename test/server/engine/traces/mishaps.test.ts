@@ -325,3 +325,68 @@ test('each of two losses that are both needed is named', async () => {
   )
   assert.deepEqual(trace.blame?.steps, [1, 2])
 })
+
+test('a write that a newer lease overtakes is late, and a request that the lock ignores is not', async () => {
+  const lock = createMachine({
+    context: { token: 0 },
+    initial: 'free',
+    states: {
+      free: {
+        on: {
+          acquire: {
+            target: 'held',
+            actions: [
+              assign({ token: ({ context }) => context.token + 1 }),
+              reply(({ context }) => ({ type: 'granted', token: Object(context).token })) as never,
+            ],
+          },
+        },
+      },
+      held: { after: { 300: 'free' } },
+    },
+  })
+  const write = send('store1', ({ event }) => ({ type: 'write', token: Object(event).token })) as never
+  const holder = createMachine({
+    entry: send('lock1', { type: 'acquire' }) as never,
+    on: { granted: { actions: write } },
+  })
+  const store = createMachine({
+    context: { last: 0 },
+    on: { write: { actions: assign({ last: ({ event }) => event.token }) } },
+  })
+  const trace = await traceOf(
+    protocol({
+      name: 'Lease',
+      nodes: { lock: { machine: lock }, holder: { machine: holder, count: 2 }, store: { machine: store } },
+      properties: ({ step }) => ({
+        right: step((before, after) => after.store[0].context.last >= before.store[0].context.last),
+      }),
+    }),
+  )
+  const [line] = causeLines(trace)
+  assert.match(line, /store1 gets holder\d's `write` before holder\d's `write`/)
+  assert.doesNotMatch(line, /acquire/)
+})
+
+test('a timer is not early for a message of another region', async () => {
+  const client = createMachine({
+    type: 'parallel',
+    entry: send('server1', { type: 'ask' }) as never,
+    states: {
+      link: { initial: 'down', states: { down: { after: { 10: 'up' } }, up: {} } },
+      call: { initial: 'waiting', states: { waiting: { on: { ok: 'done' } }, done: {} } },
+    },
+  })
+  const trace = await traceOf(
+    protocol({
+      name: 'Regions',
+      nodes: { client: { machine: client }, server: { machine: server } },
+      properties: ({ always }) => ({
+        right: always(
+          ({ client, server }) => !server[0].context.count || !client[0].matches({ link: 'up', call: 'waiting' }),
+        ),
+      }),
+    }),
+  )
+  assert.doesNotMatch(String(causeLines(trace)), /before it gets/)
+})

@@ -172,7 +172,7 @@ test('under a monitor, a message that no arrow follows shows its effect, and the
     'append; emits stored; monitor: waiting → kept',
     'ok',
     'beat; log = [], was ["an entry of so many characters that its value is clutter"]',
-    'ask; because cleared[0] is true; cleared = [true]; emits missing',
+    'ask; cleared = [true]; emits missing',
   ])
   const terminal = laneLines(trace, mergedTicks(trace), 200)!.join('\n')
   assert.match(terminal, /monitor: waiting → kept.*log = \[], was.*cleared\[0] false → true/s)

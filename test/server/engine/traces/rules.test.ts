@@ -1,10 +1,11 @@
-/** A counterexample names the rule that has let it happen, or that keeps it stuck, with its values and its line. */
+/** A counterexample lists the code that it depends on, with its values and lines, and names a rule only if that is safe. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
+import { runInThisContext } from 'node:vm'
 import * as fc from 'fast-check'
 import { assign, createMachine, enqueueActions } from 'xstate'
 import { check, choose, type Protocol, protocol, reply, send } from '../../../../server/api.js'
-import type { Trace, TraceRule } from '../../../../server/common/wire/trace/trace.js'
+import type { Trace, TraceCondition } from '../../../../server/common/wire/trace/trace.js'
 import { effort, scaledTest, test } from '../../../effort.js'
 import { assertRules } from '../../../oracles/laws/support/rules.js'
 import { seedOr } from '../../../seeded.js'
@@ -22,7 +23,9 @@ async function traceOf(declared: object): Promise<Trace> {
   return trace!
 }
 
-function lineOf({ place }: TraceRule): string {
+const textsOf = ({ conditions = [] }: Trace): string[] => conditions.map(({ text }) => text)
+
+function lineOf({ place }: TraceCondition): string {
   const [, file, line] = /^(.*):(\d+):\d+$/.exec(place!.text)!
   return readFileSync(file, 'utf8').split('\n')[Number(line) - 1]
 }
@@ -74,21 +77,17 @@ function chain(length: number, wrong: number, form: object, first: number): obje
   }
 }
 
-scaledTest('a planted rule is named first, with its values and its line, however it is written', async () => {
+scaledTest('a planted rule is listed, with its values and its line, however it is written', async () => {
   const property = fc.property(
     fc.integer({ min: 1, max: 3 }),
     fc.nat(),
     fc.integer({ min: 1, max: 50 }),
     async (length, place, first) => {
       for (const form of Object.values(forms)) {
-        const [rule] = (await traceOf(chain(length, place % length, form, first))).rules!
-        assert.match(rule.text, new RegExp(`^In step \\d+, relay${'abcd'[place % length]}1 `))
-        assert.ok(
-          rule.text.includes(`\`event.epoch + 1\` (${first + 1}) >= \`context.epoch\` (${first + 1})`),
-          rule.text,
-        )
-        assert.ok(rule.text.includes(`sets \`epoch\` to \`event.epoch\` (${first})`), rule.text)
-        assert.match(lineOf(rule), /isStale|isRecent|event\.epoch \+ 1/)
+        const { rules, conditions } = await traceOf(chain(length, place % length, form, first))
+        const text = `\`event.epoch + 1\` (${first + 1}) >= \`context.epoch\` (${first + 1})`
+        assert.match(lineOf(conditions!.find((each) => each.text.includes(text))!), /event\.epoch \+ 1/)
+        assert.equal(rules, undefined)
       }
     },
   )
@@ -104,7 +103,7 @@ const election = (guard: unknown, more = {}) => ({
   nodes: {
     candidate: { ...candidate, count: 2 },
     voter: machineOf({
-      context: { votedFor: null },
+      context: { term: 1, votedFor: null },
       on: { ask: { guard, actions: [assign({ votedFor: ({ event }) => event.from }), reply({ type: 'vote' })] } },
     }),
   },
@@ -115,13 +114,20 @@ const election = (guard: unknown, more = {}) => ({
 })
 
 test('a rule that reads what a crash has erased says so, and the value is traced', async () => {
-  const trace = await traceOf(
-    election(({ context }: Given) => context.votedFor === null, { faults: { crash: { max: 1, nodes: ['voter'] } } }),
-  )
+  const crashing = election(({ context }: Given) => context.votedFor === null, {
+    faults: { crash: { max: 1, nodes: ['voter'] } },
+  })
+  assert.equal((await traceOf(crashing)).rules, undefined, 'A role without a disk may be meant to forget.')
+  const trace = await traceOf({
+    ...crashing,
+    nodes: { ...crashing.nodes, voter: { ...crashing.nodes.voter, durable: ['term'] } },
+  })
+  const [{ text, fix }] = trace.rules!
   assert.match(
-    trace.rules![0].text,
-    /because `context.votedFor` \(null\) === null\..* The crash in step \d has erased `votedFor`\.$/,
+    text,
+    /^The crash in step \d erases voter1's `votedFor`, which is not `durable`\. So in step \d, `context.votedFor` \(null\) === null\.$/,
   )
+  assert.equal(fix, ".with({ nodes: { voter: { durable: ['term', 'votedFor'] } } })")
   assert.deepEqual(trace.traced!.voter1, ['votedFor'])
 })
 
@@ -129,30 +135,163 @@ test('a helper with simple arguments is shown with them', async () => {
   const mayVote = (_votedFor: unknown, _candidate: unknown) => true
   const trace = await traceOf(election(({ context, event }: Given) => mayVote(context.votedFor, event.from)))
   assert.match(
-    trace.rules![0].text,
+    String(textsOf(trace)),
     /`mayVote\(context.votedFor, event.from\)` is true for `context.votedFor` \(candidate\d\)/,
   )
 })
 
-test('a name has no quotes, whether it is compared or written, and a computed value precedes its code', async () => {
-  const count = assign({ asked: ({ context }) => context.asked + 1, last: ({ event }) => event.from })
+test('an erased key is named if only the property reads it', async () => {
   const { rules } = await traceOf({
-    nodes: {
-      candidate,
-      voter: machineOf({
-        context: { asked: 0, last: 'voter1' },
-        on: { ask: { guard: ({ context, event }: Given) => context.last !== event.from, actions: count } },
-      }),
-    },
-    properties: ({ always }: Loose) => ({
-      right: always(({ voter: [{ context }] }: Loose) => context.asked === 0 || context.last === 'voter1'),
+    nodes: { server: machineOf({ context: { n: 0 }, on: { add: { actions: assign({ n: 1 }) } } }) },
+    inputs: { server: [{ event: { type: 'add' }, max: 1 }] },
+    faults: { crash: { max: 1 } },
+    properties: ({ step }: Loose) => ({
+      right: step(
+        (before: Loose, after: Loose) => (after.server[0].context.n ?? 0) >= (before.server[0].context.n ?? 0),
+      ),
     }),
   })
-  assert.equal(
-    rules![0].text,
-    "In step 1, voter1 accepts candidate1's `ask`, because `context.last` (voter1) !== `event.from` (candidate1). " +
-      'It sets `asked` to 1 (`context.asked + 1`) and sets `last` to `event.from` (candidate1).',
+  assert.equal(rules![0].text, "The crash in step 2 erases server1's `n`, which is not `durable`.")
+})
+
+test('a guard that throws is named, with its line', async () => {
+  const { rules } = await traceOf(
+    election(({ context }: Given) => context.votedFor.length > 0, {
+      properties: ({ eventually }: Loose) => ({
+        right: eventually(({ candidate }: Loose) => candidate.some((each: Loose) => each.matches('elected'))),
+      }),
+    }),
   )
+  assert.match(rules![0].text, /^In step 1, a guard throws, so voter1 fails with TypeError/)
+  assert.match(lineOf(rules![0]), /votedFor\.length/)
+})
+
+test('in a table, the only guard that differs from a right row is named', async () => {
+  const { nodes, properties } = election('mayVote')
+  const voter = nodes.voter.machine
+  const design = (name: string, mayVote: unknown) =>
+    protocol({
+      name,
+      properties,
+      nodes: { ...nodes, voter: { machine: voter.provide({ guards: { mayVote } } as never) } },
+    } as never)
+  const right = design('Right', ({ context }: Given) => context.votedFor === null)
+  const wrong = design('Wrong', ({ context, event }: Given) => context.votedFor !== event.from)
+  const ruleIn = async (...rows: unknown[]) =>
+    (await check(rows as Protocol[], { threads: 1 })).Wrong.properties.right.trace!.rules?.[0]
+  const rule = await ruleIn(wrong, right)
+  assert.match(rule!.text, /only `mayVote` differs from “Right”.* `context.votedFor` \(candidate\d\) !== `event.from`/)
+  assert.match(lineOf(rule!), /design\('Wrong'/)
+  assert.equal(
+    await ruleIn(
+      wrong,
+      design('Also wrong', () => true),
+    ),
+    undefined,
+  )
+})
+
+/** A store gets two writes, and the second violates the property. */
+async function textsOfWrite(context: object, actions: unknown, isRight: (context: Loose) => boolean) {
+  const entry = [2, 1].map((term) => send('store1', { type: 'write', term, value: term > 1 ? 'recent' : 'old' }))
+  const trace = await traceOf({
+    nodes: { client: machineOf({ entry }), store: machineOf({ context, on: { write: { actions } } }) },
+    network: { order: 'fifo' },
+    properties: ({ always }: Loose) => ({ right: always(({ store }: Loose) => isRight(store[0].context)) }),
+  })
+  return textsOf(trace).join('\n')
+}
+
+const acting = (action: (given: Given) => unknown) => enqueueActions(action as never)
+
+test('a set is shown as it was when it was tested', async () => {
+  const action = acting(({ context, event }) => {
+    const isNew = !context.seen.has(event.value)
+    context.seen.add(event.value)
+    if (isNew) context.count++
+  })
+  assert.match(
+    await textsOfWrite({ seen: new Set(), count: 0 }, action, ({ count }) => count < 2),
+    /is false for `context.seen` \(Set \{recent\}\) and `event.value` \(old\)/,
+  )
+})
+
+test('a write is quoted with its own expression, and its whole path', async () => {
+  const nested = assign(({ event }) => ({ a: { n: event.term + 10 }, b: { n: event.term * 100 } }))
+  assert.equal(
+    await textsOfWrite({ a: { n: 0 }, b: { n: 0 } }, nested, ({ a }) => a.n !== 11),
+    'sets `a.n` to 11 (`event.term + 10`)',
+  )
+  const element = acting(({ context, event }) => (context.log[event.term * 0] = event.value))
+  assert.equal(
+    await textsOfWrite({ log: [] }, element, ({ log }) => log[0] !== 'old'),
+    'sets `log[0]` to old (`event.value`)',
+  )
+})
+
+test('constants of one name are told apart, and loops and callbacks are opened', async () => {
+  const action = acting(({ context, event }) => {
+    {
+      const ok = event.term > 0
+      if (ok) context.value = event.value
+    }
+    if (context.never) {
+      const ok = event.term > context.term
+      if (ok) return
+    }
+    while (context.term < 1) context.term++
+    context.terms = context.terms.filter((term: number) => term !== event.term)
+  })
+  const context = { value: '', term: 0, never: false, terms: [1] }
+  const texts = await textsOfWrite(context, action, ({ value }) => value !== 'old')
+  for (const text of ['`event.term` (1) > 0', '`context.term` (1) >= 1', '`term` (1) === `event.term` (1)'])
+    assert.ok(texts.includes(text), texts)
+  assert.doesNotMatch(texts, /undefined/)
+})
+
+test('a step that is taken again generates the ids of the run', async () => {
+  const action = assign(({ context }) => {
+    const id = crypto.randomUUID()
+    return context.id !== id ? { id, count: context.count + 1 } : {}
+  })
+  const texts = await textsOfWrite({ id: '', count: 0 }, action, ({ count }) => count < 2)
+  const [, old, fresh] = /`context.id` \((\w+)…\) !== `id` \((\w+)…\)/.exec(texts)!
+  assert.notEqual(old, fresh)
+})
+
+const operand = fc.constantFrom(
+  'context.a',
+  'context.b',
+  'context.missing',
+  'context.n++',
+  'context.list[0]',
+  'context.list.pop()',
+  'event.term',
+  '1',
+)
+const comparison = fc.tuple(operand, fc.constantFrom('<', '<=', '>', '>=', '===', '!==', '==', '!='), operand)
+const literal = fc.constantFrom(0, 1, 2, -1, null, '1', '10', true, false)
+
+scaledTest('each stated comparison has the stated result on the stated values', async () => {
+  let stated = 0
+  const property = fc.property(
+    fc.array(comparison, { minLength: 1, maxLength: 3 }),
+    fc.array(literal, { minLength: 4, maxLength: 4 }),
+    async (tests, [a, b, ...list]) => {
+      const body = tests.map((test) => `if (${test.join(' ')}) context.hits++`).join('\n')
+      const action = acting(runInThisContext(`({ context, event }) => { context.count++\n${body} }`))
+      const texts = await textsOfWrite({ a, b, list, n: 0, hits: 0, count: 0 }, action, ({ count }) => count < 2)
+      const side = /(?:`[^`]*` \(([^)]*)\)|(1))/.source
+      for (const [text, left, one, sign, right, other] of texts.matchAll(
+        new RegExp(`${side} ([<>=!]+) ${side}`, 'g'),
+      )) {
+        assert.ok(runInThisContext(`${left ?? one} ${sign} ${right ?? other}`), `${text} in ${body}`)
+        stated++
+      }
+    },
+  )
+  await fc.assert(property, { numRuns: effort(25, 600), seed: seedOr(20270108) })
+  assert.ok(stated > 10)
 })
 
 const counting = (needed: number) => ({
@@ -189,12 +328,8 @@ test('a stuck system shows the condition that it waits for', async () => {
   const properties = ({ eventually }: Loose) => ({
     right: eventually(({ counter }: Loose) => counter[0].matches('done')),
   })
-  const { rules } = await traceOf({ ...counting(3), properties })
-  const waiting = 'counter1 never gets to `done`, because `context.votes.size` (2) < `context.needed` (3).'
-  assert.ok(
-    rules!.some(({ text }) => text === waiting),
-    JSON.stringify(rules),
-  )
+  const texts = textsOf(await traceOf({ ...counting(3), properties }))
+  assert.ok(texts.includes('`context.votes.size` (2) < `context.needed` (3)'), String(texts))
 })
 
 test('a step that chooses is told with the outcome of the run', async () => {
@@ -202,15 +337,15 @@ test('a step that chooses is told with the outcome of the run', async () => {
     const eyes = choose(1, 2, 3)
     if (eyes > context.most) enqueue.assign({ eyes })
   }) as never)
-  const { rules } = await traceOf({
+  const trace = await traceOf({
     nodes: { player: machineOf({ context: { eyes: 0, most: 2 }, on: { roll: { actions: roll } } }) },
     inputs: { player: [{ event: { type: 'roll' }, max: 1 }] },
     properties: ({ always }: Loose) => ({ right: always(({ player }: Loose) => player[0].context.eyes === 0) }),
   })
-  assert.match(rules![0].text, /`eyes` \(3\) > `context.most` \(2\)/)
+  assert.match(textsOf(trace)[0], /`eyes` \(3\) > `context.most` \(2\)/)
 })
 
-test('the rule that answers a retry is named before the one that believes the answer', async () => {
+test('the rule that answers a retry is listed before the one that believes the answer', async () => {
   const write = send('server1', { type: 'write', seq: 1 })
   const onWrite = enqueueActions((({ context, event, enqueue }: Given) => {
     if (event.seq <= context.seen) return enqueue(reply({ type: 'ok', seq: event.seq }))
@@ -218,7 +353,7 @@ test('the rule that answers a retry is named before the one that believes the an
     enqueue(send('disk1', { type: 'store' }))
   }) as never)
   const isAnswer = ({ context, event }: Given) => event.seq === context.seq
-  const { rules } = await traceOf({
+  const trace = await traceOf({
     nodes: {
       client: machineOf({
         context: { seq: 1 },
@@ -245,5 +380,5 @@ test('the rule that answers a retry is named before the one that believes the an
       right: always(({ client, disk }: Loose) => !client[0].matches('done') || disk[0].matches('full')),
     }),
   })
-  assert.match(rules![0].text, /server1 .* `event.seq` \(1\) <= `context.seen` \(1\)/)
+  assert.match(String(textsOf(trace)), /`event.seq` \(1\) <= `context.seen` \(1\).*`event.seq` \(1\) === `context.seq`/)
 })

@@ -80,7 +80,7 @@ for (const [name, checked] of Object.entries(checks)) {
     const model = inCrowd(retriesForEver)
     const report = await checked(model)
     assert.deepEqual(violationIn(report).raised, ['tries'])
-    assert.match(report.properties.goal.text, /Each round raises tries\. This assumes .* probed, not proved/)
+    assert.match(report.properties.goal.text, /Each round raises `tries`\. This assumes .* probed, not proved/)
     assert.ok(report.assumed!.some(({ kind }) => kind === 'probedGrowth'))
     assert.deepEqual((await checked(model)).properties, report.properties)
   })

@@ -12,7 +12,7 @@ export interface Evidence {
   readonly isStrong: boolean
 }
 
-/** Random runs are strong evidence once they should have met the old bug so often. */
+/** Random runs are strong evidence once they should have hit the old bug so often. */
 export const enoughMeetings = 10
 /** Below this share of violating runs, more of them are unlikely to help soon. */
 const rarely = 0.01
@@ -21,13 +21,21 @@ const rarely = 0.01
 const seconds = { inCi: 10, endless: 120 }
 
 /** "No violation for `token` ≤ 6, with any number of retries. The counterexample needed 2." */
-export function rungEvidence({ hint }: Situation): Evidence | undefined {
+export function rungEvidence(situation: Situation): Evidence | undefined {
+  const { hint } = situation
   const { rung, untaken = [] } = hint('tried') ?? {}
   if (!rung) return undefined
   const gap = untaken.length > 0 && l10n.t('That leaves out {0}.', l10n.count(untaken.length, 'transition'))
   const isStrong = rung.includesBug !== false && !hint('sampled')?.lost
-  return { text: [scopeText(rung), neededText(rung), gap].filter(Boolean).join(' '), isStrong }
+  return {
+    text: [scopeText(rung), !isBesideBug(situation) && neededText(rung), gap].filter(Boolean).join(' '),
+    isStrong,
+  }
 }
+
+/** Does the old version violate only other properties, as far as is known? */
+const isBesideBug = ({ name, report: { fixes = [] } }: Situation): boolean =>
+  fixes.length > 0 && fixes.every(({ property }) => property !== name)
 
 function scopeText({ limits, prematureTimeouts, inputs, anyMessages }: Rung): string {
   const sizes = Object.entries(limits).map(([name, limit]) => `\`${name}\` ≤ ${number(limit)}`)
@@ -50,15 +58,17 @@ function neededText({ needed, neededTimeouts, isOtherRun, includesBug }: Rung): 
 }
 
 /** "Before your edit, 232 of 8,900 random runs violated it. Now none of 41,220 does." */
-export function sampleEvidence({ hint, name, report: { established } }: Situation): Evidence | undefined {
+export function sampleEvidence(situation: Situation): Evidence | undefined {
+  const { hint, name, report } = situation
+  const { established } = report
   const [then, now] = [hint('sampled'), established?.properties.includes(name!) ? established.sample : undefined]
-  if (!then || !now) return undefined
+  if (!then || !now || (then.violating === 0 && isBesideBug(situation))) return undefined
   const { of, violating, lost } = then
   if (lost) return { text: lostText(lost[0]), isStrong: false }
   const runs = l10n.count(then.runs, 'random run')
   if (violating === 0)
     return {
-      text: l10n.t('Random runs say little here: none of {0} met the old bug.', number(then.runs)),
+      text: l10n.t('Random runs say little here: none of {0} hit the old bug.', number(then.runs)),
       isStrong: false,
     }
   const unconfirmed = now.unconfirmed[name!]
@@ -66,7 +76,7 @@ export function sampleEvidence({ hint, name, report: { established } }: Situatio
   const isStrong = !unconfirmed && ((violating - 1) * now.runs) / then.runs >= enoughMeetings
   const why =
     violating < rarely * then.runs
-      ? l10n.t('That says little, since they rarely met the old bug.')
+      ? l10n.t('That says little, since they rarely hit the old bug.')
       : l10n.t('These are too few to say much.')
   const sentences = [
     of === undefined
@@ -101,12 +111,14 @@ export function hasEvidence(situation: Situation): boolean {
   return holdsInSmaller || [rungEvidence(situation), sampleEvidence(situation)].some((each) => each?.isStrong)
 }
 
-export function noEvidenceText({ hint }: Situation): string {
+export function noEvidenceText({ hint, limit }: Situation): string {
   const step = !hint('noEvidence')?.isComparable
     ? l10n.t('Change only the machines')
     : hint('sampled')?.lost
       ? l10n.t('Make the fix do that work')
-      : l10n.t('Raise the limit')
+      : limit('cancelled')
+        ? l10n.t('The check was stopped. Let it run longer')
+        : l10n.t('Raise the limit')
   return l10n.t('{0}, or remove `fixes`: it accepts no `unknown` without evidence.', step)
 }
 

@@ -1,0 +1,22 @@
+/** The code that a violation depends on, as a list of steps. */
+import { conditionsByStep, conditionsTitle } from '../wire/trace/conditions.js'
+import type { Trace } from '../wire/trace/trace.js'
+import { toLeft } from './columns.js'
+import { type Layout, wrap } from './style.js'
+
+export function conditionLines(trace: Trace, { width }: Pick<Layout, 'width'>): string[] {
+  const digits = String(trace.steps.length).length
+  let lastFile: string | undefined
+  const placeText = (place: string) => {
+    const [, file, line] = /^(.*?):(\d+)(?::\d+)?$/.exec(place) ?? []
+    const isSame = file !== undefined && file === lastFile
+    lastFile = file
+    return isSame ? `line ${line}` : place
+  }
+  const lines = conditionsByStep(trace).flatMap(({ step, subject, conditions }) => {
+    const texts = conditions.map(({ text, place }) => (place ? `${text} (${placeText(place.text)})` : text))
+    const text = texts.length > 0 ? `${subject}: ${texts.join('; ')}` : subject
+    return wrap(text, width, `${toLeft(String(step), digits)}  `, ' '.repeat(digits + 4))
+  })
+  return lines.length > 0 ? [`${conditionsTitle()}:`, ...lines] : []
+}
