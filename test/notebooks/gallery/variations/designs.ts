@@ -16,7 +16,7 @@ export const designs: Readonly<Record<string, readonly Row[]>> = {
     wrong('backoff', 'client', 'nobody calls a third time'),
   ],
   'changing-members': [
-    right('growing(3, 4)', { larger: 'growing(5, 6)' }, ['holds', 'holds', 'limit'], { only: ['election safety'] }),
+    right('growing(3, 4)', { larger: 'growing(5, 6)' }, ['holds', 'holds', 'holds'], { only: ['election safety'] }),
     wrong('growing(3, 5)', { larger: 'growing(5, 7)' }, 'election safety', { needsHunt: true }),
   ],
   checkout: [
@@ -87,7 +87,7 @@ export const designs: Readonly<Record<string, readonly Row[]>> = {
     right(
       'durable',
       'grader',
-      [known('a grader does not repeat its grade', ['what is accepted is graded']), 'holds', 'limit'],
+      [known('a grader does not repeat its grade', ['what is accepted is graded']), 'limit', 'limit'],
       { only: ['what is accepted is graded'], states: 20_000 },
     ),
     right('wellChecked.with(hanging)', 'instance', ['holds', 'holds', 'limit'], {
