@@ -46,6 +46,7 @@ import { WhyItHolds } from './WhyItHolds.js'
 
 export function CheckView({ report: given }: { report: CheckReport }) {
   const report = useMemo(() => asFixed(given), [given])
+  const { followAdvice } = useHost()
   const traceId = useOwnId('check')
   const limited = withOpenLimits(report)
   const { protocol, properties, limits } = limited
@@ -161,7 +162,8 @@ export function CheckView({ report: given }: { report: CheckReport }) {
           protocol={protocol}
           opened={opened}
           charted={charted}
-          warnings={[<MakeDurable report={report} trace={opened.trace} />, !hasSmallPrint && [unknowns, warnings]]}
+          warnings={!hasSmallPrint && [unknowns, warnings]}
+          applyFix={followAdvice && ((code) => followAdvice(report, code))}
           subjects={subjects}
         />
       </div>
@@ -184,16 +186,6 @@ function StaleExpectation({ report }: { report: CheckReport }) {
       )}
     </p>
   )
-}
-
-function MakeDurable({ report, trace }: { report: CheckReport; trace: Trace | undefined }) {
-  const { followAdvice } = useHost()
-  const code = trace?.rules?.[0].fix
-  return followAdvice && code ? (
-    <button type="button" class="pn-advice" title={code} onClick={() => followAdvice(report, code)}>
-      {l10n.t('Make the key durable')}
-    </button>
-  ) : null
 }
 
 /** A property has both kinds of traces if a finer tick violates it inside the bound. Then its own one counts. */

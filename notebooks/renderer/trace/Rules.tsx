@@ -21,11 +21,12 @@ export function transitionOpener(
 interface Props {
   readonly protocol: string
   readonly trace: Trace
+  readonly applyFix: ((code: string) => void) | undefined
 }
 
-export function Rules({ protocol, trace }: Props) {
+export function Rules({ protocol, trace, applyFix }: Props) {
   const host = useHost()
-  const item = ({ step, text, place }: TraceRule) => {
+  const item = ({ step, text, place, fix }: TraceRule) => {
     const at = place?.at
     const open = at && host.openSource ? () => host.openSource!(at) : transitionOpener(host, protocol, trace, step)
     return (
@@ -34,6 +35,11 @@ export function Rules({ protocol, trace }: Props) {
         {open && (
           <button type="button" class="pn-link" onClick={open}>
             {l10n.t('Source')}
+          </button>
+        )}
+        {fix && applyFix && (
+          <button type="button" class="pn-advice" title={fix} onClick={() => applyFix(fix)}>
+            {l10n.t('Make the key durable')}
           </button>
         )}
       </li>

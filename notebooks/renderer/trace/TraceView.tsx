@@ -32,6 +32,8 @@ export interface Surroundings {
   readonly warnings?: ComponentChildren
   /** Details of the report, which follow those of the trace. */
   readonly subjects?: Subjects
+  /** Applies the `fix` of the rule that the trace names. */
+  readonly applyFix?: ((code: string) => void) | undefined
   /** Goes above the run. */
   readonly headingOf?: (run: ShownRun) => ComponentChildren
   /** Puts the trace on the stage at once. `beside`: it follows edits. `broken`: the checker goes on from its end. */
@@ -119,7 +121,7 @@ function Viewed(props: ViewedProps & { readonly scheduleOf?: (trace: Trace) => S
           <Code text={text} />
         </p>
       ))}
-      <Rules protocol={protocol} trace={trace} />
+      <Rules protocol={protocol} trace={trace} applyFix={props.applyFix} />
       <div class={isWide ? 'pn-sidebyside' : undefined} style={{ gap: `${sideBySide.gapPx}px` }}>
         {isStaged && <Lazy load={loadStage} value={{ ...stage, ...place }} />}
         {compared ? (

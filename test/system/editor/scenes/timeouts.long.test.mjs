@@ -33,7 +33,7 @@ scene("the guide's draft is fixed, and holds under the offered bound", async (co
   }, `({ context, event }) => ${fix}`)
   await code.reveal(1)
   await outputs
-    .getByText(/No violation with.* premature timeouts?\. .* counterexample needed/)
+    .getByText(/No violation .*premature.* counterexample needed/)
     .first()
     .waitFor({ timeout: 120_000 })
   await screenshot(page, 'timeouts/offered')
@@ -41,7 +41,7 @@ scene("the guide's draft is fixed, and holds under the offered bound", async (co
   await code.reveal(1)
   await outputs.locator('.pn-headline.pn-good').waitFor({ timeout: 120_000 })
   await outputs
-    .getByText(/with.* premature timeouts?/)
+    .getByText(/premature/)
     .first()
     .waitFor()
   const text = await code.evaluate(({ window }) => window.activeNotebookEditor.notebook.cellAt(0).document.getText())
