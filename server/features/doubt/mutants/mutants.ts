@@ -81,7 +81,7 @@ export function mutantsOf(protocol: Protocol, graph: CodeGraph): Mutant[] {
   }
   for (const [value, { code, path }] of graph.parts) {
     // A service that only a handler's declaration leads to has been replaced in the protocol.
-    if (!code?.position || path.includes('$services')) continue
+    if (!code?.position || path.includes('withFaults')) continue
     const { name } = value as { name: string }
     if (kindOf(protocol.nodes[path[0]].machine).isGenerated) {
       const owner = name || 'handler'
