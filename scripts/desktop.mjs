@@ -19,13 +19,16 @@ const usualPlaces = [
 export function findDesktopCode() {
   if (!hasDesktop() && !process.env.VSCODE_IPC_HOOK_CLI) return undefined // set in a terminal of VS Code
   return (
-    ['code', 'code-insiders', 'codium'].map(findOnPath).find(Boolean) ?? usualPlaces.find((file) => fs.existsSync(file))
+    ['code', 'code-insiders', 'codium', 'cursor', 'windsurf'].map(findOnPath).find(Boolean) ??
+    usualPlaces.find((file) => fs.existsSync(file))
   )
 }
 
 /** Scheme of the links that the VS Code with this command handles. */
 export const uriSchemeOf = (command) =>
-  ({ 'code-insiders': 'vscode-insiders', codium: 'vscodium' })[path.parse(command).name] ?? 'vscode'
+  ({ 'code-insiders': 'vscode-insiders', codium: 'vscodium', cursor: 'cursor', windsurf: 'windsurf' })[
+    path.parse(command).name
+  ] ?? 'vscode'
 
 /**
  * Runs the command of VS Code.

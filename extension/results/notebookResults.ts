@@ -21,6 +21,8 @@ export class NotebookResults {
   readonly #files: ImportedFiles
   /** Includes the results of removed cells, which an undo or a revert may bring back. */
   #results = new Map<string, Result>()
+  /** The keys of the cells that have run without an output in an earlier session, by their texts. */
+  readonly #silentKeys = new Map<string, string>()
   readonly #running = new Map<string, Run>()
   /** The code that each cell last ran, even if its outputs were cleared. `files` is filled in when the run ends. */
   readonly #sources = new Map<string, { now: Source }>()
@@ -42,7 +44,9 @@ export class NotebookResults {
   get kept(): KeptCell[] {
     return this.cells.map((cell) => {
       const result = this.#results.get(cell.uri)
-      return result?.outputs.length ? { ...cell, result } : cell
+      if (result?.outputs.length) return { ...cell, result }
+      const silentKey = result?.key ?? this.#silentKeys.get(cell.text)
+      return silentKey ? { ...cell, silentKey } : cell
     })
   }
 
@@ -52,6 +56,13 @@ export class NotebookResults {
 
   of(cell: string): Result | undefined {
     return this.#results.get(cell)
+  }
+
+  /** Has the cell's present code run, in any session, without an output? */
+  isSilent({ uri, text }: CellText): boolean {
+    const result = this.#results.get(uri)
+    const key = result ? result.outputs.length === 0 && result.key : this.#silentKeys.get(text)
+    return Boolean(key) && key === (this.code?.keys[uri] ?? key)
   }
 
   isRunning(cell: string): boolean {
@@ -80,6 +91,7 @@ export class NotebookResults {
 
   /** Takes over results from the store or from another notebook. A cell keeps its own result if that is newer. */
   adopt(kept: readonly KeptCell[]): void {
+    for (const { text, silentKey } of kept) if (silentKey) this.#silentKeys.set(text, silentKey)
     for (const [uri, result] of partnersOf(kept, [], this.cells).found) {
       if (result.time > (this.#results.get(uri)?.time ?? 0)) this.restore(uri, result)
     }
@@ -93,6 +105,7 @@ export class NotebookResults {
       removed.map(([, result]) => result),
       cells,
     )
+    for (const { text, silentKey } of this.kept) if (silentKey) this.#silentKeys.set(text, silentKey)
     this.cells = cells
     this.#results = new Map(left.map((result, index) => [`removed ${index}`, result]))
     this.unshown.clear()

@@ -43,6 +43,8 @@ export interface CellText {
 
 export interface KeptCell extends CellText {
   readonly result?: Result
+  /** The key of its code, if that has run without an output. */
+  readonly silentKey?: string
 }
 
 /**

@@ -22,7 +22,7 @@ export async function runExport(controller: NotebookController, notebook: Notebo
       file: place.fsPath,
       workspace: workspace.getWorkspaceFolder(notebook.uri)?.uri.fsPath,
     }
-    const asked = { format, ...places, cells: await shownCells(controller, notebook) }
+    const asked = { format, ...places, cells: shownCells(controller, notebook) }
     const progress = { location: ProgressLocation.Window, title: l10n.t('Export Notebook') }
     const leftOut = await window.withProgress(progress, () => controller.server.request(exportNotebook, asked))
     if (leftOut.length > 0)
@@ -56,7 +56,7 @@ async function chooseFormat(): Promise<Format | undefined> {
 /** Offers to run the cells whose results are stale or missing. @returns false if the user cancels the export */
 async function offerRun(controller: NotebookController, notebook: NotebookDocument): Promise<boolean> {
   if (!workspace.isTrusted) return true
-  const shown = await shownCells(controller, notebook)
+  const shown = shownCells(controller, notebook)
   const cells = notebook.getCells().filter(({ index }) => ['stale', 'missing'].includes(shown[index]?.lack ?? ''))
   if (cells.length === 0) return true
   const run = l10n.t('Run and Export')
@@ -102,6 +102,9 @@ async function offerToShow(place: Uri, format: Format): Promise<void> {
       ? [l10n.t('Open'), () => commands.executeCommand('markdown.showPreview', place)]
       : env.remoteName
         ? [l10n.t('Show in Explorer'), () => commands.executeCommand('revealInExplorer', place)]
-        : [l10n.t('Open'), () => env.openExternal(place)]
+        : // On Windows, VS Code cannot open such a path in another program.
+          process.platform === 'win32' && /\P{ASCII}/u.test(place.fsPath)
+          ? [l10n.t('Show in Explorer'), () => commands.executeCommand('revealFileInOS', place)]
+          : [l10n.t('Open'), () => env.openExternal(place)]
   if (await window.showInformationMessage(wrote, label)) await show()
 }

@@ -15,6 +15,7 @@ import {
   workspace,
 } from 'vscode'
 import { encodeText } from '../../notebooks/format/index.js'
+import { onDisk } from '../examples/files.js'
 import { activeNotebook } from '../notebook/activeNotebook.js'
 import type { NotebookController } from '../notebook/controller.js'
 import { textOfNotebook } from '../notebook/serializer.js'
@@ -34,7 +35,7 @@ export function registerSharing(
     commands.registerCommand('protocolNotebook.copyLink', (context?: unknown) =>
       copyLink(activeNotebook(context), extension.id),
     ),
-    commands.registerCommand(openShared, (link?: string) => open(globalStorageUri, link)),
+    commands.registerCommand(openShared, (link?: string) => open(onDisk(globalStorageUri), link)),
   )
 }
 

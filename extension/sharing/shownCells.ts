@@ -1,7 +1,6 @@
 /** The cells of a notebook as they are on the screen, for an export. */
 import { type NotebookCell, NotebookCellKind, type NotebookCellOutput, type NotebookDocument } from 'vscode'
 import type { CheckTable } from '../../server/common/wire/checkTable.js'
-import { type CellFacts, callsAny } from '../../server/common/wire/editor/cellFacts.js'
 import type { ExportedCell } from '../../server/common/wire/editor/notebookExport.js'
 import { type PrintedText, printedMime } from '../../server/common/wire/editor/resultAge.js'
 import { type CellOutput, liveMime, outputKinds, type ReportOutput } from '../../server/common/wire/output.js'
@@ -9,36 +8,24 @@ import type { EarlyOutput, LiveOutput } from '../../server/common/wire/progress.
 import { type DisplayedValue, valueMime } from '../../server/common/wire/value/display.js'
 import type { NotebookController } from '../notebook/controller.js'
 import { errorMime, valuesIn } from '../notebook/outputs.js'
-import { readCells } from '../notebook/readCells.js'
 
-export async function shownCells(controller: NotebookController, notebook: NotebookDocument): Promise<ExportedCell[]> {
-  const facts = await readCells(controller.server, notebook.getCells())
-  return notebook.getCells().map((cell) => {
-    const own = facts.find((each) => each.cell === cell)
-    return {
-      kind: cell.kind === NotebookCellKind.Code ? 'code' : 'text',
-      text: cell.document.getText(),
-      folded: cell.metadata.folded === true,
-      outputs: cell.outputs.flatMap(outputsOf),
-      lack: own && lackOf(controller, cell, own),
-    }
-  })
-}
+export const shownCells = (controller: NotebookController, notebook: NotebookDocument): ExportedCell[] =>
+  notebook.getCells().map((cell) => ({
+    kind: cell.kind === NotebookCellKind.Code ? 'code' : 'text',
+    text: cell.document.getText(),
+    folded: cell.metadata.folded === true,
+    outputs: cell.outputs.flatMap(outputsOf),
+    lack: cell.kind === NotebookCellKind.Code ? lackOf(controller, cell) : undefined,
+  }))
 
-function lackOf(controller: NotebookController, cell: NotebookCell, facts: CellFacts): ExportedCell['lack'] {
+function lackOf(controller: NotebookController, cell: NotebookCell): ExportedCell['lack'] {
   const { results } = controller
-  const isStale = results.ageOf(cell)?.state === 'stale'
   const hasOutputs = cell.outputs.length > 0
-  if (isStale && hasOutputs) return 'stale'
+  if (hasOutputs && results.ageOf(cell)?.state === 'stale') return 'stale'
   if (controller.runningTextOf(cell) !== undefined) return 'unfinished'
-  const result = results.of(cell.notebook).of(cell.document.uri.toString())
-  const isSilent = result?.outputs.length === 0 && !isStale
-  return hasOutputs || isSilent || onlyDeclares(facts) ? undefined : 'missing'
+  const [uri, text] = [cell.document.uri.toString(), cell.document.getText()]
+  return hasOutputs || !text.trim() || results.of(cell.notebook).isSilent({ uri, text }) ? undefined : 'missing'
 }
-
-/** The store does not remember the run of a cell without outputs, so such a cell is recognised by its syntax. */
-const onlyDeclares = (facts: CellFacts): boolean =>
-  facts.declared.length > 0 && !facts.awaits && !callsAny(facts, 'show', 'log')
 
 const reportMimes: string[] = Object.values(outputKinds).map(({ mime }) => mime)
 

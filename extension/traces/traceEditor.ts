@@ -71,6 +71,7 @@ export class TraceEditor implements Disposable {
           message.type === 'fillWindow' && commands.executeCommand('workbench.action.toggleMaximizeEditorGroup'),
       ),
       workspace.onDidSaveTextDocument(() => this.#edited()),
+      workspace.onDidSaveNotebookDocument((saved) => saved !== this.#notebook && this.#edited()),
       workspace.onDidChangeNotebookDocument(({ notebook, contentChanges, cellChanges }) => {
         if (notebook !== this.#notebook) return
         this.#refresh()

@@ -24,13 +24,13 @@ const shareTypeScript = {
   },
 }
 
-/** These packages build large tables when they are loaded, of emoji and of HTML's entities. That waits for their first call. */
+/** This package builds a large table of emoji when it is loaded. That waits for its first call. */
 const deferTables = {
   name: 'defer tables',
   setup({ initialOptions, onResolve, onLoad }) {
     // V8 would compile such an expression as soon as it reads the bundle.
     initialOptions.supported = { ...initialOptions.supported, 'regexp-set-notation': false }
-    onResolve({ filter: /^(string-width|markdown-it)$/ }, ({ path }) => ({ path, namespace: 'deferred' }))
+    onResolve({ filter: /^string-width$/ }, ({ path }) => ({ path, namespace: 'deferred' }))
     onLoad({ filter: /^/, namespace: 'deferred' }, ({ path }) => ({
       contents: `export default (...args) => require(${JSON.stringify(fileURLToPath(import.meta.resolve(path)))}).default(...args)`,
       resolveDir: repository,

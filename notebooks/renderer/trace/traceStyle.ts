@@ -1,6 +1,5 @@
 /** Style sheet for traces. */
 
-import { cycleStyle } from './cycle/cycleStyle.js'
 import { diagramStyle } from './diagram/diagramStyle.js'
 import { pictureStyle } from './picture/pictureStyle.js'
 import { stepStyle } from './step/stepStyle.js'
@@ -37,7 +36,7 @@ export const traceStyle = `
 .pn-toolbar .pn-icon-undo path, .pn-toolbar .pn-icon-redo path { fill: none; stroke-width: 1.6; }
 .pn-isdown { text-decoration: line-through; color: var(--pn-muted); }
 ${diagramStyle}
-${pictureStyle}${stepStyle}${cycleStyle}
+${pictureStyle}${stepStyle}
 
 .pn-details { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 380px), 1fr)); gap: 12px 24px; }
 .pn-details section { min-width: 0; } .pn-details > .pn-wide { grid-column: 1 / -1; }

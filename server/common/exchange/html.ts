@@ -97,6 +97,9 @@ main :is(code, pre) { font-family: var(--vscode-editor-font-family); font-size: 
 main .code summary { color: var(--vscode-descriptionForeground); cursor: pointer; }
 main :is(.code, .output) { margin: 12px 0; } main .code details[open] { margin: 0; } main pre.output { white-space: pre-wrap; }
 main .code pre { overflow-x: auto; padding: 12px; border: 1px solid var(--line); border-radius: 4px; }
+main .text kbd { padding: 0 4px; border: 1px solid var(--line); border-radius: 3px; }
+main .token-Keyword { color: light-dark(#0000ff, #569cd6); } main :is(.token-String, .token-Template) { color: light-dark(#a31515, #ce9178); }
+main .token-Comment { color: light-dark(#007000, #6a9955); } main .token-Numeric { color: light-dark(#098658, #b5cea8); }
 main .text img { max-width: 100%; } main .text summary { cursor: pointer; }
 main .output > footer { margin-top: 6px; font-size: 12px; color: var(--vscode-descriptionForeground); } main .output > footer code { font-size: inherit; }
 main .output:has(> footer) .pn-check > .pn-foot > .pn-assumed:not(.pn-doubt *) { display: none; }

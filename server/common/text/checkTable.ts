@@ -77,7 +77,7 @@ function linesOf(columns: readonly Column[], style: Style): string[] {
   return texts[0].map((_, line) => `  ${texts.map((column) => column[line]).join(gap)}`.trimEnd())
 }
 
-function entryOf({ cells, whole }: WordedRow, column: number): Entry {
+export function entryOf({ cells, whole }: WordedRow, column: number): Entry {
   const cell = whole ? (column === 0 ? whole : undefined) : cells[column]
   if (typeof cell === 'object') return verdictEntry(cell)
   return { text: cell ? '…' : '–', colour: 'dim' }
@@ -89,4 +89,5 @@ const verdictEntry = ({ tone, text, surprise, footnotes }: ShortVerdict): Entry 
   colour: tone === 'bad' && !surprise ? undefined : tone,
 })
 
-const cited = (footnotes: readonly number[]): string => (footnotes.length > 0 ? ` [${footnotes.join(', ')}]` : '')
+export const cited = (footnotes: readonly number[]): string =>
+  footnotes.length > 0 ? ` [${footnotes.join(', ')}]` : ''

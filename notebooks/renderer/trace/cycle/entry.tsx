@@ -2,5 +2,6 @@
 import type { TraceCycle } from '../../../../server/common/wire/trace/trace.js'
 import { drawingOf } from '../../Lazy.js'
 import { Cycle } from './Cycle.js'
+import { cycleStyle } from './cycleStyle.js'
 
-export const drawing = drawingOf('', (cycle: TraceCycle) => <Cycle cycle={cycle} />)
+export const drawing = drawingOf(cycleStyle, (cycle: TraceCycle) => <Cycle cycle={cycle} />)

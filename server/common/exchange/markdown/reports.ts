@@ -2,7 +2,7 @@
 import { plotsOf } from '../../plots/plotsOf.js'
 import { draw } from '../../text/blocks.js'
 import { machineLines } from '../../text/card.js'
-import { tableAloneText } from '../../text/checkTable.js'
+import { cited, entryOf } from '../../text/checkTable.js'
 import { keyLines } from '../../text/measures.js'
 import { plotsText } from '../../text/plot.js'
 import { textOfReport } from '../../text/reportTexts.js'
@@ -33,7 +33,7 @@ import type { Trace } from '../../wire/trace/trace.js'
 import { traceTitle } from '../../wire/trace/traceTexts.js'
 import { assumedBy } from '../assumed.js'
 import { blocksMarkdown, layout } from './blocks.js'
-import { bold, escaped, fenced, folded, paragraphs, sentence } from './syntax.js'
+import { bold, escaped, fenced, folded, grid, paragraphs, sentence } from './syntax.js'
 
 /** Each function draws a picture, and returns its address; `undefined` if the document has to do with text. */
 export interface Pictures {
@@ -123,8 +123,18 @@ function checkParts(report: CheckReport, pictures: Pictures): Parts {
 }
 
 function tableParts(table: CheckTable, pictures: Pictures): Parts {
+  const { heading, columns, rows, footnotes } = wordedTable(table)
+  const heads = columns.length > 0 ? columns : ['']
+  const cells = rows.map((row) => [
+    row.row.protocol + cited(row.footnotes),
+    ...heads.map((_, column) => entryOf(row, column).text),
+  ])
   return {
-    open: belowHeading(wordedTable(table).heading, tableAloneText(table, layout)),
+    open: [
+      blocksMarkdown([heading]),
+      grid(['', ...heads], cells),
+      ...footnotes.map((text, index) => sentence(`[${index + 1}] ${text}`)),
+    ],
     folds: checksOf(table).map((row) =>
       folded(
         oneLine(`${row.protocol}: ${headlineOf(row).text}`),

@@ -1,4 +1,4 @@
-/** A user's text in Markdown. All of it is CommonMark, so that it needs none of GitHub's extensions. */
+/** A user's text in Markdown. It is CommonMark, apart from tables. */
 import { present, type Some } from '../../wire/blocks/block.js'
 import { linesWithSigns, withSigns } from '../../wire/text/printable.js'
 
@@ -7,6 +7,8 @@ export const escaped = (text: string): string =>
   withSigns(text)
     // Escape inline markup, list markers, the start of a CI command, and URLs that would become links.
     .replace(/[\\`*_{}[\]<>|~&#$]|^[-+:]|(?<=^\d+)[.)](?= |$)|:(?=\/\/)|(?<=www)\./gi, '\\$&')
+    // GitHub links `#2` and `@name` after it has parsed the text, so only a zero-width space keeps them apart.
+    .replace(/#(?=\d)|(?<!\w)@(?=\w)/g, '$&&#8203;')
     // Leading and repeated spaces would be collapsed, or would start a code block.
     .replace(/^\s|(?<= ) /g, '&nbsp;')
 
@@ -31,6 +33,11 @@ export const paragraphs = (parts: Some<string>): string => present(parts).join('
 
 /** @param items Markdown, each in one line */
 export const bullets = (items: readonly string[]): string => items.map((item) => `- ${item}`).join('\n')
+
+export const grid = (heads: readonly string[], rows: readonly (readonly string[])[]): string =>
+  [heads.map(escaped), heads.map(() => '---'), ...rows.map((row) => row.map(escaped))]
+    .map((cells) => `| ${cells.join(' | ')} |`)
+    .join('\n')
 
 export const quoted = (markdown: string): string => markdown.replace(/^(?=.)/gm, '> ').replace(/^$/gm, '>')
 

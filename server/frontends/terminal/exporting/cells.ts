@@ -1,8 +1,13 @@
 /** What a page and a Markdown document say alike about a cell. */
+import { dirname, relative, resolve, sep } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import type { ExportedCell } from '../../../common/wire/editor/notebookExport.js'
 import { type CellOutput, isNotice } from '../../../common/wire/output.js'
 import { withoutLocalPaths } from '../../../runtime/execution/localPaths.js'
+import { isReallyWithin } from '../../../runtime/language/project/projectFolder.js'
+import { isInstalled } from '../../../runtime/language/project/tsconfigs.js'
+import { dependenciesOf } from '../dependencies/dependencies.js'
+import { boundaryOf, type Places } from './links.js'
 
 export const lackTexts: { readonly [Lack in NonNullable<ExportedCell['lack']>]: string } = {
   stale: 'Stale result: the code has changed since this run.',
@@ -24,8 +29,21 @@ export function plainTextOf(output: CellOutput): string {
 }
 
 /** The cells with their results as an export may show them. Prose and code stay as their author wrote them. */
-export const forExport = (cells: readonly ExportedCell[], notebook: string): ExportedCell[] =>
-  cells.map((cell) => ({ ...cell, outputs: withoutLocalPaths(withJoinedStreams(cell.outputs), notebook) }))
+export const forExport = (cells: readonly ExportedCell[], places: Places): ExportedCell[] => [
+  ...cells.map((cell) => ({ ...cell, outputs: withoutLocalPaths(withJoinedStreams(cell.outputs), places.notebook) })),
+  ...appendixOf(cells, places),
+]
+
+/** A reviewer needs the model, even if it is in other files. Only the project's own are included. */
+function appendixOf(cells: readonly ExportedCell[], places: Places): ExportedCell[] {
+  const code = cells.flatMap(({ kind, text }, index) => (kind === 'code' ? { id: String(index), text } : []))
+  const files = [...dependenciesOf(places.notebook, code).modules].flatMap(([path, text]): ExportedCell | [] => {
+    const name = relative(dirname(resolve(places.notebook)), path).replaceAll(sep, '/')
+    const isOwn = isReallyWithin(path, boundaryOf(places)) && !isInstalled(path)
+    return isOwn ? { kind: 'code', text: `// ${name}\n${text.trimEnd()}`, folded: true, outputs: [] } : []
+  })
+  return files.length > 0 ? [{ kind: 'text', text: '## Imported files', outputs: [] }, ...files] : []
+}
 
 /** Printed text arrives in pieces, which may end within a line. */
 function withJoinedStreams(outputs: readonly CellOutput[]): CellOutput[] {

@@ -1,6 +1,6 @@
 /** Keeps the relative links and images of a notebook's prose working in a file that is written elsewhere. */
 import { readFileSync, statSync } from 'node:fs'
-import { dirname, extname, posix, relative, resolve, sep } from 'node:path'
+import { dirname, extname, isAbsolute, posix, relative, resolve, sep } from 'node:path'
 import { unlessThrown } from '../../../common/wire/errors.js'
 import { isReallyWithin, isWithin, projectFolder, realPath } from '../../../runtime/language/project/projectFolder.js'
 
@@ -13,7 +13,7 @@ export interface Places {
 }
 
 /** The folder whose files and names an export may contain: the notebook's project or workspace, whichever is wider. */
-function boundaryOf({ notebook, workspace }: Places): string {
+export function boundaryOf({ notebook, workspace }: Places): string {
   const project = projectFolder(dirname(resolve(notebook)))
   return workspace !== undefined && isWithin(project, workspace) ? workspace : project
 }
@@ -30,7 +30,8 @@ export const encoded = (name: string): string => encodeURIComponent(name).replac
 export function rebased(address: string, places: Places): string {
   const { notebook, file = notebook } = places
   const way = relative(dirname(resolve(file)), dirname(resolve(notebook)))
-  return way && isRelative(address) && isWithin(resolve(file), dirname(boundaryOf(places)))
+  // Between two drives of Windows, no way is relative.
+  return way && !isAbsolute(way) && isRelative(address) && isWithin(resolve(file), dirname(boundaryOf(places)))
     ? posix.join(...way.split(sep).map(encoded), address)
     : address
 }
@@ -39,8 +40,13 @@ export function rebased(address: string, places: Places): string {
 const links =
   /(`+|~{3,})[\s\S]*?\1|(\]\(\s*<?|^ {0,3}\[[^\]^]+\]:[ \t]*<?|<(?:img|a)\s[^>]*?(?:src|href)=")([^\s<>")]+)/gm
 
+/** Code, which is skipped; or a link that works only for a reader who has the extension. */
+const editorLinks = /(`+|~{3,})[\s\S]*?\1|\[([^\]]*)\]\(vscode[\w-]*:[^)]*\)/g
+
 export const withRebasedLinks = (prose: string, places: Places): string =>
-  prose.replace(links, (all, _, start?: string, address = '') => (start ? start + rebased(address, places) : all))
+  prose
+    .replace(editorLinks, (all, _, text?: string) => text ?? all)
+    .replace(links, (all, _, start?: string, address = '') => (start ? start + rebased(address, places) : all))
 
 const imageTypes: { readonly [ending: string]: string } = {
   '.gif': 'gif',

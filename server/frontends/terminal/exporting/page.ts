@@ -1,15 +1,15 @@
-/** The cells of notebooks on an HTML page, each with its outputs as the editor shows them. */
-import markdownIt from 'markdown-it'
+/** The cells of notebooks on an HTML page, each with its outputs as the editor shows them. Load it on demand: its libraries are large. */
 import { assumedBy } from '../../../common/exchange/assumed.js'
 import { pageOf, placeOf, type ShownReport } from '../../../common/exchange/html.js'
 import type { ExportedCell } from '../../../common/wire/editor/notebookExport.js'
 import type { CellOutput } from '../../../common/wire/output.js'
 import { characterReference, markup } from '../../../common/wire/text/markup.js'
-import { linesWithSigns, withoutCommands } from '../../../common/wire/text/printable.js'
+import { withoutCommands } from '../../../common/wire/text/printable.js'
 import { displayed } from '../../../common/wire/value/display.js'
 import { lackTexts, plainTextOf, titleOfCode } from './cells.js'
 import type { Charts } from './charts.js'
-import { embedded, type Places, rebased } from './links.js'
+import type { Places } from './links.js'
+import { highlighted, proseHtml } from './prose.js'
 
 export class Page {
   /** The images that are not embedded, because they are outside the project. */
@@ -24,10 +24,9 @@ export class Page {
 
   /** HTML for the body of this page. */
   cellsText(cells: readonly ExportedCell[], places: Places): string {
-    const prose = proseWriter(places, this.leftOut)
     const parts = cells.flatMap(({ kind, text, folded, outputs, lack }) => {
       const hasFailed = outputs.some(({ type }) => type === 'error')
-      const content = kind === 'code' ? codeText(text, folded) : prose(text)
+      const content = kind === 'code' ? codeText(text, folded) : proseHtml(text, places, this.leftOut)
       const shown = outputs.map((output) => this.#outputText(output))
       return [
         ...(content ? [`<div class="${kind}${hasFailed ? ' failed' : ''}">${content}</div>`] : []),
@@ -56,23 +55,7 @@ export class Page {
   }
 }
 
-/** Raw HTML in a notebook is escaped, because it could run scripts. Only a folded section, such as a solution, stays. */
-function proseWriter(places: Places, leftOut: Set<string>): (text: string) => string {
-  const markdown = markdownIt({ html: false })
-  markdown.core.ruler.push('addresses', ({ tokens }) => {
-    for (const token of tokens.flatMap(({ children }) => children ?? [])) {
-      const [link, image] = [token.attrGet('href'), token.attrGet('src')]
-      if (link) token.attrSet('href', rebased(String(link), places))
-      if (image) token.attrSet('src', embedded(String(image), places, leftOut) ?? image)
-    }
-  })
-  return (text) =>
-    withoutCommands(markdown.render(linesWithSigns(text)), characterReference)
-      .replace(/<p>&lt;details&gt;\s*&lt;summary&gt;(.*?)&lt;\/summary&gt;<\/p>/g, '<details><summary>$1</summary>')
-      .replaceAll('<p>&lt;/details&gt;</p>', '</details>')
-}
-
 function codeText(code: string, folded = false): string {
-  const block = `<pre><code>${markup(code)}</code></pre>`
+  const block = `<pre><code>${withoutCommands(highlighted(code), characterReference)}</code></pre>`
   return folded ? `<details><summary>${markup(titleOfCode(code))}</summary>${block}</details>` : block
 }

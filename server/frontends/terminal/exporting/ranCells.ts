@@ -64,10 +64,9 @@ export function cellsOf(notebook: FinishedNotebook): ExportedCell[] {
     return { kind, text, folded, outputs, lack: left?.began ? 'unfinished' : isMissing ? 'missing' : undefined }
   })
   // Outputs that belong to no cell come first. The file may have been changed or deleted since the run.
-  return forExport(
-    [{ kind: 'text', text: '', outputs: between(Number.NEGATIVE_INFINITY, lineOf(0)) }, ...exported],
-    file,
-  )
+  return forExport([{ kind: 'text', text: '', outputs: between(Number.NEGATIVE_INFINITY, lineOf(0)) }, ...exported], {
+    notebook: file,
+  })
 }
 
 const outputsOf = ({ result, outputs }: FinishedNotebook): readonly PlacedOutput[] =>

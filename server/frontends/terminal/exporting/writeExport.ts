@@ -10,7 +10,6 @@ import { forExport } from './cells.js'
 import { chartsIn } from './charts.js'
 import { documentOf } from './document.js'
 import { markedDocument } from './documentMark.js'
-import { Page } from './page.js'
 
 /**
  * @returns the images that are left out, because they are outside the project
@@ -21,7 +20,7 @@ export async function writeExport(given: NotebookExport, drawing: Drawing): Prom
   if (file === notebook || /\.protocol\.md$/i.test(file) || typeof readNotebook(file) !== 'string')
     throw new Error(`${basename(file)} is the name of a notebook. Choose another name.`)
   if (inputTest([notebook])(file)) throw new Error(`The notebook reads ${basename(file)}. Choose another name.`)
-  const asked = { ...given, cells: forExport(given.cells, notebook) }
+  const asked = { ...given, cells: forExport(given.cells, given) }
   if (format === 'html') return writePage(asked, drawing)
   writeWhole(file, markedDocument(await documentOf([asked], file, drawing)))
   return []
@@ -30,6 +29,7 @@ export async function writeExport(given: NotebookExport, drawing: Drawing): Prom
 async function writePage(asked: NotebookExport, { viewerPath, layout }: Drawing): Promise<string[]> {
   const { cells, notebook, file } = asked
   const outputs = cells.flatMap((cell) => cell.outputs)
+  const { Page } = await import('./page.js')
   const page = new Page(readFileSync(viewerPath, 'utf8'), await chartsIn(outputs, layout))
   const heading = cells[0]?.kind === 'text' ? /^# (.+)/.exec(cells[0].text)?.[1] : undefined
   writeWhole(file, page.text(heading ?? basename(notebook), page.cellsText(cells, asked)))

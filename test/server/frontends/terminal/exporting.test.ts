@@ -115,7 +115,54 @@ test('links and images still lead to their files, and a solution stays folded', 
   assert.deepEqual(addresses(rendered(await write('out/a.md', cells))), expected('../p.svg'))
   const body = bodyOf(await write('out/a.html', cells))
   assert.deepEqual(addresses(body), expected(`data:image/svg+xml;base64,${btoa('<svg/>')}`))
-  assert.match(body, /<details><summary>Solution<\/summary>\n<p>&lt;x-a&gt;<\/p>\n<\/details>/)
+  assert.match(body, /<details>\n<summary>Solution<\/summary>\s*&lt;x-a&gt;.*<\/details>/s)
+})
+
+test('a page has the prose as the notebook shows it, without comments and scripts', async (context) => {
+  const { write } = folderOf(context)
+  const text = [
+    '# The result',
+    'A quorum is $\\lfloor n/2 \\rfloor + 1$. <!-- secret --> Press <kbd>F1</kbd>,<br>see https://a.example and notes.md.',
+    '![remote](https://b.example/c.png) [lesson](vscode://d/e) <img src="x" onerror="f()"> [g](javascript:h())',
+    '<script>i()</script></main><div style="position: fixed" data-report="">',
+  ].join('\n\n')
+  const body = bodyOf(await write('a.html', [prose(text), code("const j = 'k'")]))
+  for (const part of [
+    '<h1 id="the-result">',
+    '<mo stretchy="false">⌊</mo>',
+    '<kbd>F1</kbd>,<br />',
+    '<a href="https://a.example">',
+    '<a href="https://b.example/c.png">remote</a>',
+    '<span class="token-Keyword">const</span>',
+  ])
+    assert.ok(body.includes(part), `${part} in ${body}`)
+  assert.doesNotMatch(
+    body,
+    /secret|vscode:|onerror|href="(javascript|http:..notes)|<script|position|data-report|<\/main>./s,
+  )
+  assert.doesNotMatch(await write('a.md', [prose(text)]), /vscode:/)
+})
+
+test("an export has the project's files that the notebook imports, and no others", async (context) => {
+  const { folder } = folderOf(context)
+  mkdirSync(join(folder, 'project'))
+  writeFileSync(join(folder, 'outside.ts'), "export const secret = 'hidden'")
+  writeFileSync(join(folder, 'project/model.ts'), "export * from '../outside.js'\nexport const seats = 17")
+  const cells = [code("import { seats } from './model.js'")]
+  for (const format of ['html', 'markdown'] as const) {
+    const [notebook, file] = ['a.protocol.md', 'a.out'].map((name) => join(folder, 'project', name))
+    await writeExport({ format, notebook, file, cells }, drawing)
+    const text = readFileSync(file, 'utf8')
+    assert.match(text, /Imported files.*<summary>model\.ts<\/summary>.*seats = .*17/s)
+    assert.doesNotMatch(format === 'html' ? bodyOf(text) : text, /secret/)
+  }
+})
+
+test('a table of designs is a table in Markdown, and no name in it links an issue or a person', async (context) => {
+  const report = await check(lamps('run #2 | @ann'))
+  const table = checkTableOf([{ protocol: report.protocol, properties: [], report }])
+  const html = markdownIt().render(await folderOf(context).write('a.md', [code('a', shown(table))]))
+  assert.match(html, /<td>run #\u200b2 \| @\u200bann<\/td>\n<td>✗ violated/)
 })
 
 test('the editor embeds images of the workspace, names the others, and replaces no imported file', async (context) => {
