@@ -139,6 +139,11 @@ export class Coverage {
     this.#pass(transitions)
   }
 
+  /** Records the observations that the monitors of another model of the same protocol have received. */
+  observedIn(other: Coverage): void {
+    for (const type of other.#observed) this.#observed.add(type)
+  }
+
   took(transitions: readonly AnyTransition[]): void {
     for (const transition of transitions) {
       if (this.#taken.has(transition)) continue

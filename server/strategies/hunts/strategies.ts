@@ -35,6 +35,9 @@ const notes = [
 /** The work that it may have done after a limit. */
 const lastPortions = { usual: 5, ofFix: 200 }
 
+/** The first member of a hunt may use up a low limit on states alone. So each other one gets this work for each state. */
+const workPerStateOfHunt = 10
+
 /** A full search with so many levels has covered all runs of the usual length, so a search for bugs ends after so much work. */
 const deep = { levels: 1000, portions: 32 }
 
@@ -120,15 +123,13 @@ abstract class BugSearch extends Strategy {
     // Where no mishap can happen, random runs look beyond the limit. They are also the evidence for a fix.
     const isOfFix = this.member === 'randomRuns' && this.attempt.earlier !== undefined
     const givesScope = this.member === (isDistributed(model) ? 'deviations' : 'randomRuns')
-    if (!isOfFix && (!givesScope || statistics.distinct < thresholds.few)) return undefined
+    const isOfHunt = options.order === 'hunt'
+    if (!isOfFix && !isOfHunt && (!givesScope || statistics.distinct < thresholds.few)) return undefined
     const isOpen = (name: string) => properties[name]?.verdict === 'unknown' && !this.verdicts[name]
     const isWanted = () =>
       this.#scope.some((name) => isOpen(name) && awaitedNames(this.attempt.protocol).includes(name))
-    return {
-      maxWork: (isOfFix ? lastPortions.ofFix : lastPortions.usual) * thresholds.portion,
-      isOpen,
-      isWanted,
-    }
+    const usualWork = isOfHunt ? workPerStateOfHunt * statistics.distinct : lastPortions.usual * thresholds.portion
+    return { maxWork: isOfFix ? lastPortions.ofFix * thresholds.portion : usualWork, isOpen, isWanted }
   }
 
   override merge(searched: CheckReport, isDecisive: boolean): CheckReport {
@@ -255,5 +256,9 @@ export class Persuasion extends BugSearch {
 
   override appliesTo(status: Status): boolean {
     return status.search.model.lies.length > 0 && super.appliesTo(status)
+  }
+
+  override lastTurns(report: CheckReport): LastTurns | undefined {
+    return this.attempt.evidence.borders.model?.lies.length ? super.lastTurns(report) : undefined
   }
 }

@@ -100,11 +100,13 @@ export class RandomRuns implements Member {
 
   *#take(): Generator<void, void> {
     const runs = this.#runs
-    const { findings, violatedOnPaths } = this.hunt.expander.search
+    const { findings, violatedOnPaths, model } = this.hunt.expander.search
     runs.watch.ignored = [...findings.map(({ property }) => property), ...violatedOnPaths]
     const found = yield* runs.next()
     assertPrepared(runs.model)
     this.#ended++
+    // The search takes few of these runs, and must not report that nothing has happened in the others.
+    model.coverage.observedIn(runs.model.coverage)
     if (found.claim === 'nothing') return yield* this.#sampleIfDue(found)
     // A claim that the search has not confirmed is likely to come again and again.
     const isDue = found.claim === 'milestone' || Number.isInteger(Math.log2(countIn(this.#claims, found.property)) / 2)
