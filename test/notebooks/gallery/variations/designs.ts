@@ -198,7 +198,9 @@ export const designs: Readonly<Record<string, readonly Row[]>> = {
     wrong('plain.with({ nodes: { proposer: { machine: stubborn } } })', 'acceptor', 'agreement', { needsHunt: true }),
   ],
   'primary-backup': [
-    right('boxOffice', 'buyer', [known('a buyer retries only once', ['somebody gets the seat']), 'holds', 'limit']),
+    right('boxOffice', 'buyer', [known('a buyer retries only once', ['somebody gets the seat']), 'holds', 'limit'], {
+      states: 6000,
+    }),
     wrong('ticketFirst', 'buyer', 'at most one ticket'),
     wrong('unfenced', 'buyer', 'at most one ticket'),
     wrong('strict', 'buyer', 'the owner is not refused'),
@@ -232,7 +234,7 @@ export const designs: Readonly<Record<string, readonly Row[]>> = {
   ],
   'raft-log': [
     right('raft', 'server', ['declared', 'limit', 'limit'], { states: 1000 }),
-    wrong('noMajority', 'server', 'leader completeness'),
+    wrong('noMajority', 'server', 'leader completeness', { needsHunt: true }),
   ],
   'raft-service': [right('tickets', 'client', ['declared', 'limit', 'limit'], { states: 1000 })],
   'remote-calls': [
