@@ -15,6 +15,7 @@ const parts: Record<string, () => unknown> = {
   counterexamples: () => import('./checks/counterexamples.js'),
   studies: () => import('./checks/studies.js'),
   fixes: () => import('./checks/fixes.js'),
+  explanations: () => import('./explanations/explanations.js'),
   retries: () => import('./checks/retries.js'),
   hunts: () => import('./checks/hunts.js'),
   everyday: () => import('./checks/everyday.js'),

@@ -194,8 +194,8 @@ test('an action that only the search beyond the bound skips is recorded', async 
 
 test('the text of a report begins with the most surprising assumption, unless it was stored without records', async () => {
   const { assumed, ...stored } = await check(entering({ entry: upload }))
-  assert.match(reportText({ ...stored, assumed }), /assuming 1 p, the action "upload"/)
-  assert.match(reportText(stored), /assuming 1 p, messages may overtake/)
+  assert.match(reportText({ ...stored, assumed }), /assuming 1 × p, the action "upload"/)
+  assert.match(reportText(stored), /assuming 1 × p, messages may overtake/)
 })
 
 /** Counters that use every source in their first step only, which a resumed search has long left behind. */
