@@ -10,7 +10,7 @@ const brand = Symbol.for('protocol-notebook.randomDelay')
 
 /**
  * A named delay of a machine that is drawn at random. A simulation draws a time for each timer; a timed check tries
- * every time that can be drawn, however unlikely. The ends of a `uniform` range are whole milliseconds, up to nine hours.
+ * every time that can be drawn, however unlikely. The ends of a `uniform` range are whole milliseconds.
  *
  * @param range a distribution of milliseconds, or a function of `{ context, event }` that returns one
  * @throws if `range` is neither

@@ -14,7 +14,7 @@ export const anyTime = Number.POSITIVE_INFINITY
 
 /** First number that stands for a range. Smaller numbers from {@link firstRange} on stand for named delays. */
 const first = 2 ** 52 + 2 ** 51
-/** Longest delay in a range, in milliseconds: 25 bits, so that both ends can be packed into one number. */
+/** Longest delay in a range whose ends are both packed into one number: 25 bits of milliseconds. */
 const maxDelayMs = 2 ** 25 - 1
 
 /** Distributions that cannot be packed into a number, by the numbers from 2^53 on that stand for them. */
@@ -42,8 +42,11 @@ function numberOf(name: string, given: Distribution): number {
   // A range would add the times between the values.
   if (given.kind === 'empirical' && !given.interpolate) return rounded(name, drawOne(given.values))
   const { min, max } = supportOf(given)
-  if (min === max) return rounded(name, min)
-  // A hash, so that every thread and every resumed check has the same number.
+  return min === max ? rounded(name, min) : numberOfUnpacked(given)
+}
+
+/** A hash, so that every thread and every resumed check has the same number. */
+function numberOfUnpacked(given: Distribution): number {
   const text = JSON.stringify(given)
   const { a, b } = textHashes(text)
   const number = 2 ** 53 + 2 * ((a >>> 12) * 2 ** 32 + (b >>> 0))
@@ -83,11 +86,11 @@ export function computedRange(delay: number): Range | undefined {
 /** Number that stands for a range. @param name of the delay, for the error */
 export function numberOfRange(name: string, range: Range): number {
   const [min, max] = [Math.round(range.min), Math.round(range.max)]
-  if (!(min >= 0 && min <= max && max <= maxDelayMs)) {
+  if (!(min >= 0 && min <= max && Number.isFinite(max))) {
     throw new ImpureError(
       `the delay "${name}" is uniform(${range.min}, ${range.max}). It has to be a range of ` +
-        'milliseconds, the smaller number first, of nine hours at most: randomDelay(({ context }) => uniform(0, 100 * 2 ** context.attempts)).',
+        'milliseconds, the smaller number first.',
     )
   }
-  return first + min * (maxDelayMs + 1) + max
+  return max > maxDelayMs ? numberOfUnpacked(uniform(min, max)) : first + min * (maxDelayMs + 1) + max
 }

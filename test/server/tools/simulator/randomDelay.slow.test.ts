@@ -96,6 +96,39 @@ test('a timed check tries every time in the range', async () => {
   assert.deepEqual(await verdicts(1), ['violated', 'holds'])
 })
 
+test('a range may be longer than a day', async () => {
+  const hour = 3_600_000
+  const item = setup({ delays: { life: randomDelay(uniform(24 * hour, 26 * hour)) } }).createMachine({
+    initial: 'stored',
+    states: { stored: { after: { life: 'deleted' } }, deleted: {} },
+  })
+  const ringing = (at: number) =>
+    protocol({
+      name: 'A day',
+      nodes: {
+        item: { machine: item },
+        bell: {
+          machine: setup({}).createMachine({
+            initial: 'silent',
+            states: { silent: { after: { [at * hour]: 'rung' } }, rung: {} },
+          }),
+        },
+      },
+      timing: synchronous({ delta: hour }),
+      properties: ({ reachable }) => ({
+        early: reachable(({ item, bell }) => item[0].matches('deleted') && bell[0].matches('silent')),
+        late: reachable(({ item, bell }) => item[0].matches('stored') && bell[0].matches('rung')),
+      }),
+    })
+  const verdictsAt = async (at: number) =>
+    Object.values((await check(ringing(at))).properties).map(({ verdict }) => verdict)
+  assert.deepEqual(await verdictsAt(23), ['violated', 'holds'])
+  assert.deepEqual(await verdictsAt(25), ['holds', 'holds'])
+  assert.deepEqual(await verdictsAt(27), ['holds', 'violated'])
+  const { metrics } = await simulate(ringing(27), { duration: 30 * hour, runs: 100 })
+  assert.ok(Math.abs(metrics['time to early'].mean - 25 * hour) < hour / 4)
+})
+
 test('under createActor the machine draws a time itself', () => {
   const clock = new SimulatedClock()
   const actor = createActor(retrying(0.5, 1).machine, { clock }).start()
