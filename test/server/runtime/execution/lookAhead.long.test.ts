@@ -116,19 +116,23 @@ test('the nearest cell comes first, then the other touched cells, and each resul
 })
 
 test('a design that is violated as expected is not the nearest verdict', async (context) => {
-  const withMistake = (limit: number): CellSource[] => {
+  const withMistake = (limit: number, comment = ''): CellSource[] => {
     const [imports, , constant, near, far] = withLimit(limit)
     const checked = `${near.text}\nawait check(near, { expect: { small: 'violated' } })`
     return [
       { ...imports, text: imports.text.replace('protocol }', 'check, protocol }') },
       constant,
-      { ...near, text: checked },
+      { ...near, text: checked + comment },
       far,
     ]
   }
   const lookAhead = lookAheadOf(withMistake(1))
   context.after(() => lookAhead.rest())
   lookAhead.update(withMistake(0))
+  await lookAhead.check('nearest', 20_000, signal)
+  assert.match(verdictsOf(lookAhead), /checking violated$/)
+  // Whoever edits that cell waits for it, but it is still no news.
+  lookAhead.update(withMistake(-1, ' // edited'))
   await lookAhead.check('nearest', 20_000, signal)
   assert.match(verdictsOf(lookAhead), /violated violated$/)
 })
