@@ -282,6 +282,15 @@ test('inputs that are made from a list need `as const`, and the advice works', a
   }
 })
 
+test('a role in a constant needs `as const` for its durable keys, and the advice works', async () => {
+  const role = "{ machine: holder, count: 2, durable: ['held'] }"
+  const declaration = 'const leases = protocol({'
+  const shownFor = (written: string) =>
+    shownAfter([role, 'role'], [declaration, `const role = ${written}\n${declaration}`])
+  assert.match((await shownFor(role)).join(), /widened `durable` to `string\[\]`\. Write `as const` after its list/)
+  assert.deepEqual(await shownFor(role.replace(']', '] as const')), [])
+})
+
 test('a message in flight has the fields that the machines declare, and may still be cast', async () => {
   const shownFor = (condition: string) =>
     shownAfter([

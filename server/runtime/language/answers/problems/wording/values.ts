@@ -336,6 +336,7 @@ function wrongShape(found: Mismatch): string | undefined {
     return `${subject} cannot be an object. ${offer(found, `Write only \`${quoted(part)}\``, replacing(value, part.getText()))}.`
   const [name, ...literals] = (!ts.isObjectLiteralExpression(value) && widenedField(types, given, [expected])) || []
   const literal = literals.find((each) => value.getText().includes(`'${each}'`)) ?? literals[0]
+  if (name && !literal) return `TypeScript has widened \`${name}\` to \`string[]\`. Write \`as const\` after its list.`
   if (name) {
     const written = nodesIn(value).filter((each) => ts.isStringLiteralLike(each) && keyOf(each)?.getText() === name)
     offer(
@@ -357,14 +358,19 @@ function wrongShape(found: Mismatch): string | undefined {
   return `${subject} ${problem}. Write ${examples[0] === '1' ? 'a number' : listed(examples)}.${meaningOf(types, value, wanted)}`
 }
 
-/** The name of a field that is a `string` where only some literals are allowed, followed by those literals. */
+const isString = (type: Type | undefined): boolean => Boolean(type && type.flags & TypeFlags.String)
+
+/** The name of a field that has a `string` where only some literals are allowed. Unless it is a list, those follow. */
 function widenedField(types: Types, given: Type, expected: readonly Type[], depth = 3): string[] | undefined {
   const fieldsIn = (type: Type) => choicesOf(type).flatMap((each) => fieldsOf(types, each.getNumberIndexType() ?? each))
   return firstResult(depth > 0 ? fieldsIn(given) : [], (field) => {
     const type = types.typeOf(field)
     const wanted = expected.flatMap(fieldsIn).flatMap((each) => (each.name === field.name ? types.typeOf(each) : []))
     if (wanted.length === 0 || wanted.some((each) => types.checker.isTypeAssignableTo(type, each))) return undefined
-    const literals = type.flags & TypeFlags.String ? wanted.flatMap(literalsOf) : []
+    const items = wanted.flatMap(choicesOf).flatMap((each) => each.getNumberIndexType() ?? [])
+    if (isString(type.getNumberIndexType()) && !isString(type) && items.flatMap(literalsOf).length > 0)
+      return [field.name]
+    const literals = isString(type) ? wanted.flatMap(literalsOf) : []
     return literals.length > 0 ? [field.name, ...literals] : widenedField(types, type, wanted, depth - 1)
   })
 }
