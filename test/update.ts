@@ -6,6 +6,7 @@ import { renewCeilings } from './notebooks/gallery/ceilings.js'
 import { acceptedFile, findingsOf } from './notebooks/gallery/doubts/findings.js'
 import { subjects } from './notebooks/gallery/doubts/subjects.js'
 import { mainLessons, originals } from './notebooks/gallery/notebooks.js'
+import { openingFile, runOpening } from './notebooks/gallery/openings.js'
 import { readmeFile, readmeText } from './notebooks/gallery/readme/readme.js'
 import { countedResultsOf, expectedFile, resultsOf } from './notebooks/gallery/results.js'
 import { languageModelTools } from './server/features/assistants/toolManifest.js'
@@ -21,6 +22,9 @@ const updates: Record<string, (names?: readonly string[]) => unknown> = {
   doubts(names = Object.keys(subjects)) {
     for (const name of names)
       test(name, async (context) => writeFileSync(acceptedFile(name), await findingsOf(context, name)))
+  },
+  async openings(names = mainLessons) {
+    for (const name of names) writeFileSync(openingFile(name), `${JSON.stringify(await runOpening(name))}\n`)
   },
   index: async () => writeFileSync(readmeFile, await readmeText()),
   tools() {

@@ -48,7 +48,7 @@ export function registerExplore(server: Server, controller: NotebookController, 
         ({ report, property }) => report.protocol === message.protocol && property === trace.property,
       )
     const below = found?.cell ?? notebook.cellAt(notebook.cellCount - 1)
-    const protocol = await chooseProtocolOf(server, below)
+    const protocol = await chooseProtocolOf(server, below, message.protocol)
     if (protocol === undefined) return
     const text = await server.request(exploringCell, { trace, steps, protocol })
     const cell = await addBelow(server, below, 'explore', text)

@@ -1,5 +1,6 @@
 /**
- * Runs the first cells of a gallery notebook when it is first shown. Only unmodified gallery code runs automatically.
+ * Runs the first cells of a gallery notebook when it is first shown, except those whose results come with it. Only
+ * unmodified gallery code runs automatically.
  */
 
 import { Disposable, type NotebookDocument, type NotebookEditor, Uri, window, workspace } from 'vscode'
@@ -10,6 +11,7 @@ import { read } from '../examples/files.js'
 import type { NotebookController } from '../notebook/controller.js'
 import { cellsOf, type InstalledGallery } from './installed.js'
 import { unchangedOpening } from './opening.js'
+import { shippedResults } from './shippedResults.js'
 
 export function registerFirstRun(
   gallery: InstalledGallery,
@@ -27,6 +29,8 @@ export function registerFirstRun(
     if (!(await hasSameFiles(original.files, original.source, Uri.joinPath(notebook.uri, '..')))) return
     // The reader may have switched editors. Forget the notebook, so that this is retried when they return.
     if (!(await controller.select(editor))) return void seen.delete(notebook)
+    const shipped = await shippedResults(original, notebook)
+    controller.results.adopt(notebook, shipped)
     const given = parseNotebook(text).cells
     const texts = [
       ...new Set([...given, ...cellsOf(notebook)].flatMap((cell) => (cell.kind === 'code' ? cell.text : []))),
@@ -35,9 +39,10 @@ export function registerFirstRun(
     const facts = new Map(texts.map((code, index) => [code, answers[index]]))
     // Take the cells again: the reader may have edited one while the server started.
     const opening = unchangedOpening(cellsOf(notebook), given, facts)
-    if (!opening || notebook.isClosed || controller.isBusy(notebook) || controller.hasResults(notebook)) return
-    const cells = opening.map((index) => notebook.cellAt(index))
-    await controller.runUnattended(notebook, cells)
+    const hasRun = controller.results.of(notebook).all.some(({ isShipped }) => !isShipped)
+    if (!opening || notebook.isClosed || controller.isBusy(notebook) || hasRun) return
+    const cells = opening.slice(shipped.length).map((index) => notebook.cellAt(index))
+    if (cells.length > 0) await controller.runUnattended(notebook, cells)
   }
   const runVisible = () => Promise.all(window.visibleNotebookEditors.map(run))
   void runVisible()

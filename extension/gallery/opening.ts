@@ -2,6 +2,7 @@
 
 import type { Cell } from '../../notebooks/format/index.js'
 import type { CellFacts } from '../../server/common/wire/editor/cellFacts.js'
+import type { CellOutput } from '../../server/common/wire/output.js'
 
 /** Indexes of the cells to run. */
 type Opening = readonly number[]
@@ -39,3 +40,13 @@ const codeOf = (cells: readonly Cell[], opening: Opening): string =>
       .slice(0, Math.max(...opening) + 1)
       .flatMap(({ kind, text }) => (kind === 'code' ? [text.split(/\r?\n/)] : [])),
   )
+
+/** A code cell at the beginning of a lesson, with its results; `openings/NAME.json` lists them. */
+export interface ShippedCell {
+  /** As the outputs name the cell. */
+  readonly uri: string
+  readonly text: string
+  /** See `codeKeys`. */
+  readonly key: string
+  readonly outputs: readonly CellOutput[]
+}

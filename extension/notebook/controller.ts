@@ -33,6 +33,7 @@ import type { Results } from '../results/results.js'
 import { CellExecution } from './cellExecution.js'
 import { firstLinesOf } from './cellPlaces.js'
 import type { CellStates } from './cellStates.js'
+import { bugsShownBy } from './outputs.js'
 import type { UnsavedFiles } from './unsavedFiles.js'
 
 /** A run that the user did not ask for. */
@@ -203,6 +204,7 @@ export class NotebookController implements Disposable {
     prepare?: () => Promise<void>,
   ): Promise<void> {
     const uris = cells.map((cell) => this.server.uriOf(cell.document.uri))
+    const bugs = Object.fromEntries(cells.map(({ outputs }, index) => [uris[index], bugsShownBy(outputs)]))
     // All executions are created at once, so that VS Code shows the waiting cells.
     for (const cell of cells) this.#wait(cell)
     try {
@@ -211,6 +213,7 @@ export class NotebookController implements Disposable {
         notebook: this.server.uriOf(notebook.uri),
         cells: uris,
         lines: firstLinesOf(notebook),
+        bugs,
       })
       // Cells that were still waiting when the kernel was interrupted never report their end.
       for (const uri of uris) this.#end(uri, undefined)

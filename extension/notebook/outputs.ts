@@ -7,6 +7,7 @@ import { rowsText } from '../../server/common/wire/blocks/checkTable.js'
 import { earlyHeading, suspicionHeading } from '../../server/common/wire/blocks/early.js'
 import { type CheckTable, checksOf } from '../../server/common/wire/checkTable.js'
 import { type PrintedText, printedMime } from '../../server/common/wire/editor/resultAge.js'
+import { bugsIn, type ShownBug } from '../../server/common/wire/fixes.js'
 import { type CellOutput, liveMime, outputKinds } from '../../server/common/wire/output.js'
 import type { EarlyOutput, LiveOutput } from '../../server/common/wire/progress.js'
 import type { CheckReport } from '../../server/common/wire/report.js'
@@ -83,3 +84,8 @@ export const valuesIn = <T>(outputs: readonly NotebookCellOutput[], ...mimes: st
 /** The reports of checks that outputs show, also those in the rows of tables. */
 export const checksIn = (outputs: readonly NotebookCellOutput[]): CheckReport[] =>
   valuesIn<CheckReport | CheckTable>(outputs, outputKinds.check.mime, outputKinds.checkTable.mime).flatMap(checksOf)
+
+const resultMimes = Object.values(outputKinds).flatMap(({ mime, isResult }) => (isResult ? mime : []))
+
+export const bugsShownBy = (outputs: readonly NotebookCellOutput[]): ShownBug[] =>
+  bugsIn(valuesIn(outputs, ...resultMimes))

@@ -12,7 +12,7 @@ const drawnKinds = { ...outputKinds, value: { mime: valueMime } }
 const kinds = new Map(Object.entries(drawnKinds).map(([kind, { mime }]) => [mime as string, kind as DrawnKind]))
 
 /** A cell's outputs in storable form. Consecutive printed texts are merged, so that they get only one age note. */
-export function keptOutputsOf({ outputs }: NotebookCell): KeptOutput[] {
+export function keptOutputsOf({ outputs }: Pick<NotebookCell, 'outputs'>): KeptOutput[] {
   const kept: KeptOutput[] = []
   for (const { items } of outputs) {
     if (items.some(({ mime }) => mime === liveMime)) continue

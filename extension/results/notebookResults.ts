@@ -169,7 +169,7 @@ export class NotebookResults {
       if (!result) continue
       const { time } = result
       if (this.#isEdited({ uri, text }, result) || result.files.some(isChanged)) ages.set(uri, { state: 'stale', time })
-      else if (!running && this.#isOld(uri)) ages.set(uri, { state: 'old', time })
+      else if (!running && this.#isOld(uri)) ages.set(uri, { state: this.of(uri)!.isShipped ? 'stored' : 'old', time })
     }
     return ages
   }

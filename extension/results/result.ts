@@ -26,6 +26,8 @@ export interface Result {
   readonly outputs: readonly KeptOutput[]
   /** True if the cell ran to its end, and all of its reports were as expected. */
   readonly hasSucceeded?: boolean
+  /** True if it has come with the lesson. */
+  readonly isShipped?: boolean
 }
 
 export interface RunEnd {

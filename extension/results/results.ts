@@ -18,7 +18,7 @@ import type { Server } from '../client.js'
 import { type UnsavedFiles, unsavedPaths } from '../notebook/unsavedFiles.js'
 import { keptOutputsOf } from './keptOutputs.js'
 import { NotebookResults } from './notebookResults.js'
-import type { CellText, RunEnd } from './result.js'
+import type { CellText, KeptCell, RunEnd } from './result.js'
 import { ResultStore } from './resultStore.js'
 
 /** Delay before saving to the store. An edit only changes the text used to match cells, so it can wait longer. */
@@ -131,6 +131,13 @@ export class Results implements Disposable {
       this.#refresh(notebook)
       this.#save(notebook, saveDelayMs.result)
     }
+  }
+
+  /** Takes over results from elsewhere, and shows them. */
+  adopt(notebook: NotebookDocument, cells: readonly KeptCell[]): void {
+    this.of(notebook).adopt(cells)
+    this.#refresh(notebook)
+    this.#save(notebook, saveDelayMs.result)
   }
 
   dispose(): void {

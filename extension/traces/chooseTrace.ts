@@ -1,7 +1,7 @@
 import { l10n, type NotebookDocument, window } from 'vscode'
 import { isRepeatable } from '../../server/common/wire/trace/trace.js'
 import { activeNotebook } from '../notebook/activeNotebook.js'
-import { runsIn, type ShownTrace, tracesIn } from './shownTraces.js'
+import { fixedRunsIn, runsIn, type ShownTrace, tracesIn } from './shownTraces.js'
 import type { TraceEditor } from './traceEditor.js'
 
 /** Filters: the property or the walk that the trace belongs to. With `logs`, traces of system logs are included. */
@@ -9,6 +9,8 @@ interface Wanted {
   readonly property?: string
   readonly walk?: string
   readonly logs?: boolean
+  /** Counterexamples that edits have fixed take the place of the witnesses of their cells. */
+  readonly fixed?: boolean
 }
 
 /**
@@ -35,7 +37,10 @@ export async function chooseTrace(
   wanted: Wanted = {},
 ): Promise<ShownTrace | undefined> {
   const { property, walk, logs } = wanted
-  const traces = (logs ? tracesIn : runsIn)(notebook).filter(
+  const fixed = wanted.fixed ? notebook.getCells().flatMap(fixedRunsIn) : []
+  const isReplaced = ({ cell, trace, property: own }: ShownTrace) =>
+    trace.purpose !== 'violation' && own !== property && fixed.some((each) => each.cell === cell)
+  const traces = [...fixed, ...(logs ? tracesIn : runsIn)(notebook).filter((each) => !isReplaced(each))].filter(
     (trace) => (property === undefined || trace.property === property) && (walk === undefined || trace.walk === walk),
   )
   if (traces.length === 0)

@@ -138,10 +138,10 @@ export function registerRegressionCell(server: Server, editor: TraceEditor): Dis
   return commands.registerCommand(
     'protocolNotebook.addRegressionCell',
     async (context?: { property?: string; walk?: string; name?: string }) => {
-      const found = await traceFor(editor, l10n.t('Select a trace to keep as a test'), context)
+      const found = await traceFor(editor, l10n.t('Select a trace to keep as a test'), { ...context, fixed: true })
       if (!found) return
       const { notebook } = found.cell
-      const protocol = await chooseProtocolOf(server, found.cell)
+      const protocol = await chooseProtocolOf(server, found.cell, found.report.protocol)
       if (protocol === undefined) return
       const name = context?.name ?? (await askName(found.trace))
       if (!name?.trim()) return

@@ -18,7 +18,7 @@ import type { Trace } from '../../server/common/wire/trace/trace.js'
 import { identityOf } from '../../server/common/wire/trace/traceIdentity.js'
 import type { TracedMoment } from '../charts/machineMoment.js'
 import type { Received, Viewers } from '../viewers/viewers.js'
-import { type ShownTrace, tracesIn, tracesInCell } from './shownTraces.js'
+import { fixedRunsIn, type ShownTrace, tracesIn, tracesInCell } from './shownTraces.js'
 
 export interface Selection extends TracedMoment {
   readonly cell: NotebookCell
@@ -141,7 +141,7 @@ export class SelectedTrace implements Disposable {
 /** Menus offer the commands about a trace only while a visible notebook has one. */
 function offerCommands(): void {
   const cells = window.visibleNotebookEditors.flatMap(({ notebook }) => notebook.getCells())
-  const hasTrace = cells.some((cell) => tracesInCell(cell).length > 0)
+  const hasTrace = cells.some((cell) => tracesInCell(cell).length > 0 || fixedRunsIn(cell).length > 0)
   void commands.executeCommand('setContext', 'protocolNotebook.hasTrace', hasTrace)
 }
 

@@ -12,7 +12,7 @@ import {
 } from '../../server/common/wire/outputTraces.js'
 import type { EarlyOutput, LiveOutput } from '../../server/common/wire/progress.js'
 import { isRepeatable } from '../../server/common/wire/trace/trace.js'
-import { valuesIn } from '../notebook/outputs.js'
+import { checksIn, valuesIn } from '../notebook/outputs.js'
 
 export interface ShownTrace extends ReportedTrace {
   readonly cell: NotebookCell
@@ -45,6 +45,12 @@ export const tracesInCell = (cell: NotebookCell): ShownTrace[] =>
 /** The notebook's traces that the model can replay: all but logs and runs of real programs. */
 export const runsIn = (notebook: NotebookDocument): ShownTrace[] =>
   tracesIn(notebook).filter(({ trace }) => isRepeatable(trace))
+
+/** The counterexamples that edits have fixed. A check shows them beside its verdicts. */
+export const fixedRunsIn = (cell: NotebookCell): ShownTrace[] =>
+  checksIn(cell.outputs).flatMap((report) =>
+    (report.fixes ?? []).map(({ property, before }) => ({ report, property, trace: before, cell })),
+  )
 
 /** Traces in an output. The objects stay the same as long as the output does not change. */
 function tracesInOutput(output: NotebookCellOutput): readonly ReportedTrace[] {

@@ -23,6 +23,7 @@ import type { Server } from '../../client.js'
 import { addCell, revealResult } from '../../viewers/results.js'
 import { activeNotebook } from '../activeNotebook.js'
 import type { NotebookController } from '../controller.js'
+import { checksIn } from '../outputs.js'
 import { type ReadCell, readCells } from '../readCells.js'
 import { type CellLine, cellsSeeing, type LensFunction, lastRunOf, offeredProtocols, planCall } from './callPlan.js'
 
@@ -69,9 +70,15 @@ function cursorIn(notebook: NotebookDocument, cells: readonly ReadCell[]): CellL
   return { cell, line: editor?.selection.active.line ?? 0 }
 }
 
-/** Source of the protocol that a cell runs. If there are several, the user chooses one. */
-export async function chooseProtocolOf(server: Server, cell: NotebookCell): Promise<string | undefined> {
-  const subjects = (await readCells(server, [cell])).flatMap(({ runs }) => runs.map(({ subject }) => subject))
+/** Source of the protocol with a name that a cell runs. If that is not certain, the user chooses one. */
+export async function chooseProtocolOf(server: Server, cell: NotebookCell, name: string): Promise<string | undefined> {
+  const runs = (await readCells(server, [cell])).flatMap(({ runs }) => runs)
+  const checks = runs.filter((run) => run.name === 'check')
+  const shown = checksIn(cell.outputs).map(({ protocol }) => protocol)
+  // The reports come in the order of the calls, unless a function or a loop makes them.
+  const isInOrder = checks.length === shown.length && !checks.some(({ isLocal }) => isLocal)
+  const own = isInOrder ? checks.filter((_, index) => shown[index] === name) : []
+  const subjects = (own.length > 0 ? own : runs).map(({ subject }) => subject)
   return chooseProtocol(subjects, l10n.t('Select the protocol of the trace'))
 }
 

@@ -1,6 +1,8 @@
 /** How a report shows that an edit has fixed a bug. */
+import { type CheckTable, checksOf } from './checkTable.js'
 import type { CheckReport, Fix } from './report.js'
 import { l10n } from './text/l10n.js'
+import type { Trace } from './trace/trace.js'
 
 /** The properties that an edit has made hold, although the cell still expects their violation. */
 export const fixedIn = ({ properties }: CheckReport): string[] =>
@@ -30,3 +32,25 @@ export function fixLead({ property, of, isGone }: Fix, { properties }: CheckRepo
 /** Properties that one run has violated share its line. */
 export const shownFixes = ({ fixes = [] }: CheckReport): Fix[] =>
   fixes.filter((fix) => fixes.find(({ text, isGone }) => text === fix.text && isGone === fix.isGone) === fix)
+
+/** A property that a cell's output shows as violated or as fixed. A new kernel learns from it what an edit has changed. */
+export interface ShownBug {
+  /** Index among the results of the cell. */
+  readonly call: number
+  /** Name of the row, in a table. */
+  readonly row?: string | undefined
+  readonly property: string
+  readonly trace?: Trace | undefined
+}
+
+export const bugsIn = (results: readonly (CheckReport | CheckTable)[]): ShownBug[] =>
+  results.flatMap((result, call) =>
+    checksOf(result).flatMap(({ protocol, properties, fixes = [] }) =>
+      Object.entries(properties).flatMap(([property, found]) => {
+        const fix = fixes.find((each) => each.property === property && each.of === undefined)
+        const trace = found.trace?.purpose === 'violation' ? found.trace : fix?.before
+        const row = result.type === 'checkTable' ? protocol : undefined
+        return trace || found.isFixed ? { call, row, property, trace } : []
+      }),
+    ),
+  )

@@ -52,8 +52,8 @@ export function register(server: Server, ran: () => void): () => Promise<void> {
       return session
     })
 
-  answer(connection, runCells, async ({ notebook, cells, lines }) => {
-    const all = notebooks.analysed(notebook).map((cell) => ({ ...cell, line: lines?.[cell.id] }))
+  answer(connection, runCells, async ({ notebook, cells, lines, bugs }) => {
+    const all = notebooks.analysed(notebook).map((cell) => ({ ...cell, line: lines?.[cell.id], bugs: bugs?.[cell.id] }))
     const session = sessionOf(notebook)
     const endWait = notebooks.foreground.begin(firstOutputMs)
     await session.run(all, cells)

@@ -9,6 +9,7 @@ import type { KernelStatus, ReadFile } from '../../common/wire/editor/messages.j
 import { unlessThrown } from '../../common/wire/errors.js'
 import type { WalkAnswer, WalkRequest } from '../../common/wire/exploring/exploring.js'
 import type { Answers, AnswerTo, Inquiry } from '../../common/wire/exploring/inspection.js'
+import type { ShownBug } from '../../common/wire/fixes.js'
 import { OpenRequests } from '../../common/wire/openRequests.js'
 import type { CellError, CellOutput } from '../../common/wire/output.js'
 import type { Progress } from '../../common/wire/progress.js'
@@ -58,6 +59,7 @@ export interface SessionListener {
 interface PlacedCell extends CellSource {
   /** First line of the cell's text in the notebook's file, from 0. */
   readonly line?: number | undefined
+  readonly bugs?: readonly ShownBug[] | undefined
 }
 
 /** The data of one call of `run`. */
@@ -65,6 +67,7 @@ interface Job {
   readonly cells: readonly LinkedCell[]
   readonly layout: NotebookLayout
   readonly requested: ReadonlySet<string>
+  readonly bugs: ReadonlyMap<string, PlacedCell['bugs']>
   /** Errors of the cells that have failed so far. */
   readonly errors: Map<string, CellError>
 }
@@ -138,7 +141,8 @@ export class NotebookSession {
     const isUri = /^[\w+-]{2,}:/.test(notebook)
     const lines = Object.fromEntries(cells.map(({ id, line }) => [id, line ?? null]))
     const layout = { file: isUri ? documentName(notebook) : notebook, folder, lines }
-    const job: Job = { cells: this.#cells, layout, requested: new Set(requested), errors: new Map() }
+    const bugs = new Map(cells.map(({ id, bugs }) => [id, bugs]))
+    const job: Job = { cells: this.#cells, layout, requested: new Set(requested), bugs, errors: new Map() }
     const cancellations = this.#cancellations
     const done = this.#queue.then(() => this.#runJob(job, () => this.#cancellations !== cancellations))
     // An error in one call does not stop the next one.
@@ -292,7 +296,7 @@ export class NotebookSession {
     this.#latest = { cell, job, seenChecks: new Set() }
     const trial = this.options.trial?.(cell)
     const isLast = this.options.runsOnce === true && cell === job.cells.findLast(({ id }) => job.requested.has(id))
-    kernel.send({ type: 'run', cell: compiled, isLast, ...(trial && { trial }) })
+    kernel.send({ type: 'run', cell: compiled, isLast, bugs: job.bugs.get(cell.id), ...(trial && { trial }) })
     const ending = await ended
     this.#reportTails()
     this.#running = undefined

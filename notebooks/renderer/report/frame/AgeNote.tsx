@@ -13,7 +13,9 @@ export function AgeNote() {
     <p class={`pn-age pn-age-${now.state}`}>
       {now.state === 'stale'
         ? l10n.t('Stale result: the code has changed since this run')
-        : l10n.t('Old result, from {0}', time)}
+        : now.state === 'stored'
+          ? l10n.t('Stored with the lesson: this cell has not run yet')
+          : l10n.t('Old result, from {0}', time)}
     </p>
   )
 }
@@ -21,7 +23,7 @@ export function AgeNote() {
 /** Old and stale outputs. Only a current `holds` is green, and a stale output loses all its colours. */
 export const ageStyle = `
 .pn .pn-age { color: var(--pn-muted); font-size: 12px; font-style: italic; margin-bottom: 2px; }
-.pn-age-old ~ * { --pn-good: var(--pn-muted); }
+:is(.pn-age-old, .pn-age-stored) ~ * { --pn-good: var(--pn-muted); }
 .pn-age-stale ~ * { filter: grayscale(1); opacity: .6; }
 .pn-age-stale ~ :is(:hover, :focus-within) { opacity: .85; }
 .vscode-high-contrast .pn-age-stale ~ * { opacity: .85; }

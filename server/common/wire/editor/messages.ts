@@ -4,6 +4,7 @@ import type { Chart, ChartRequest, MachineRef, StatechartAt } from '../chart/cha
 import type { GraphRequest, LaidGraph } from '../chart/graph.js'
 import type { WalkAnswer, WalkRequest } from '../exploring/exploring.js'
 import type { AnswerTo, Inquiry } from '../exploring/inspection.js'
+import type { ShownBug } from '../fixes.js'
 import type { CellOutput } from '../output.js'
 import type { Progress } from '../progress.js'
 import type { CheckReport } from '../report.js'
@@ -67,9 +68,13 @@ export interface NotificationOf<Params> {
 /**
  * Runs cells, given by the URIs of their documents, in the order of the notebook. Stale cells that they depend on run
  * first. The request ends when the last cell has ended; the notifications below report the progress.
- * `lines` has the first line of each cell in the file, from 0, because the server does not see the prose.
+ * `lines` has the first line of each cell in the file, from 0, because the server does not see the prose. Nor does it
+ * see the outputs of earlier sessions, so `bugs` has what those of each cell show.
  */
-export const runCells: RequestOf<{ notebook: string; cells: string[]; lines?: Record<string, number> }, null> = {
+export const runCells: RequestOf<
+  { notebook: string; cells: string[]; lines?: Record<string, number>; bugs?: Record<string, ShownBug[]> },
+  null
+> = {
   method: 'protocolNotebook/run',
 }
 /** Stops the running cells. Answers within a second, and kills the kernel if necessary. */

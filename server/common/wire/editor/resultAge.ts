@@ -5,8 +5,9 @@ export interface ResultAge {
   /**
    * `stale`: the cell, a cell that it needs or a file that it imports has changed since the run.
    * `old`: the code is the same, but the values of the run are gone, as after a reload or a restart of the kernel.
+   * `stored`: the result has come with the lesson, and the cell has not run.
    */
-  readonly state: 'old' | 'stale'
+  readonly state: 'old' | 'stale' | 'stored'
   /** Start of the run, in milliseconds since 1970. */
   readonly time: number
 }

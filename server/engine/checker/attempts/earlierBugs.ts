@@ -18,8 +18,9 @@ import { differenceBetween } from './versions.js'
 
 /** A version that violates a property. A variant that the author has named has no trace until the check finds one. */
 export interface EarlierBug {
-  readonly protocol: Protocol
-  readonly trace?: Trace
+  /** Absent if only the output of an earlier kernel is left of it. */
+  readonly protocol?: Protocol
+  readonly trace?: Trace | undefined
 }
 
 /** A longer run would delay the search. */
@@ -37,8 +38,8 @@ export async function earlierBugsOf(
 ): Promise<EarlierBugs | undefined> {
   const named = options.fixes as Protocol | undefined
   const names = declaredNames(protocol).filter((name) => !traitsOf(protocol.properties[name].kind).isGoal)
-  const isChecked = ([name]: [string, EarlierBug]) =>
-    name in protocol.properties || !(name in edited!.get(name)!.protocol.properties)
+  const isChecked = ([name, { protocol: version }]: [string, EarlierBug]) =>
+    name in protocol.properties || (version !== undefined && !(name in version.properties))
   const bugs = new Map(named ? names.map((name) => [name, { protocol: named }]) : [...(edited ?? [])].filter(isChecked))
   if (bugs.size === 0) return undefined
   const earlier = new EarlierBugs(declared, bugs, named !== undefined, await import('../../following/index.js'))
@@ -104,7 +105,7 @@ export class EarlierBugs {
     const parting = isViolation || nearest ? undefined : partingOf(before, after, same)
     // In another environment, the same bug may just need other steps.
     const isGone = !isOfPaths && this.versionOf(property) !== undefined
-    const of = this.isNamed && { of: this.bugs.get(property)!.protocol.name }
+    const of = this.isNamed && { of: this.bugs.get(property)!.protocol!.name }
     if (parting) this.#fixes.push({ property, ...parting, before, after, ...(isGone && { isGone }), ...of })
   }
 

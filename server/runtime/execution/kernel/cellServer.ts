@@ -130,8 +130,9 @@ export class CellServer {
     this.#flush()
   }
 
-  async #evaluate({ cell, trial, isLast }: ToKernel & { type: 'run' }): Promise<void> {
+  async #evaluate({ cell, trial, isLast, bugs = [] }: ToKernel & { type: 'run' }): Promise<void> {
     const { id, declaredLast } = cell
+    this.#counterexamples.recall(id, bugs)
     const run = this.#begin(cell, trial)
     const files = new Map<string, ReadFile>()
     let outcome: Outcome
@@ -237,7 +238,7 @@ export class CellServer {
       folder: this.#folder,
       memoryBytes: this.#memoryBytes,
       trial,
-      lastBugs: trial ? undefined : (call, row = '') => this.#counterexamples.of(`${id} ${call} ${row}`),
+      lastBugs: trial ? undefined : (call, row) => this.#counterexamples.of(id, call, row),
       variables: () => [...this.#cells.values()].map(({ exports }) => exports).reverse(),
       workers,
     })

@@ -2,6 +2,7 @@
 import { mapValues } from 'es-toolkit'
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { getOrMake } from '../../../common/wire/collections.js'
+import type { ShownBug } from '../../../common/wire/fixes.js'
 import { outcomeOf } from '../../../common/wire/outcome.js'
 import type { CheckReport } from '../../../common/wire/report.js'
 import type { EarlierBug } from '../../../engine/checker/index.js'
@@ -12,9 +13,14 @@ export type LastBugs = Map<string, EarlierBug>
 export class Counterexamples {
   readonly #last = new Map<string, LastBugs>()
 
-  /** @param place names the cell, the call among its calls, and the row of a table */
-  of(place: string): LastBugs {
-    return getOrMake(this.#last, place, () => new Map())
+  /** @param call index among the calls of the cell @param row name of the row, in a table */
+  of(cell: string, call: number, row = ''): LastBugs {
+    return getOrMake(this.#last, `${cell} ${call} ${row}`, () => new Map())
+  }
+
+  /** Adds the bugs that an earlier kernel has found. The versions that had them are lost. */
+  recall(cell: string, bugs: readonly ShownBug[]): void {
+    for (const { call, row, property, trace } of bugs) getOrMake(this.of(cell, call, row), property, () => ({ trace }))
   }
 }
 

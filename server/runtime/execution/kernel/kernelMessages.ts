@@ -1,7 +1,9 @@
 /** Messages between the session of a notebook and its kernel process. */
+
 import type { ReadFile } from '../../../common/wire/editor/messages.js'
 import type { WalkAnswer, WalkRequest } from '../../../common/wire/exploring/exploring.js'
 import type { Answers, Inquiry } from '../../../common/wire/exploring/inspection.js'
+import type { ShownBug } from '../../../common/wire/fixes.js'
 import type { CellError, CellOutput } from '../../../common/wire/output.js'
 import type { Progress } from '../../../common/wire/progress.js'
 import type { LiveAnswer, LiveRequest } from '../../../common/wire/simulation/playback.js'
@@ -65,7 +67,13 @@ export interface Trial {
 export type ToKernel =
   | { readonly type: 'layout'; readonly layout: NotebookLayout }
   /** `isLast`: the kernel ends after this cell, which therefore waits for delayed calls. */
-  | { readonly type: 'run'; readonly cell: CompiledCell; readonly trial?: Trial; readonly isLast?: boolean }
+  | {
+      readonly type: 'run'
+      readonly cell: CompiledCell
+      readonly trial?: Trial
+      readonly isLast?: boolean
+      readonly bugs?: readonly ShownBug[] | undefined
+    }
   | { readonly type: 'interrupt' }
   /** Ends the running checks with their reports. Their cell goes on. */
   | { readonly type: 'stopChecks' }

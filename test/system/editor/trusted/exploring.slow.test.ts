@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { commands, Uri } from 'vscode'
+import { commands, type NotebookDocument, Uri, WorkspaceEdit, workspace } from 'vscode'
 import { outputKinds } from '../../../../server/common/wire/output.js'
-import { eventually, folder, hasEnded, showCells, shownTypes } from '../notebook.js'
+import { eventually, folder, hasEnded, runCell, showCells, shownTypes } from '../notebook.js'
 
 const lamp = `import { setup } from 'xstate'
 import { protocol } from 'protocol-notebook'
@@ -32,6 +32,45 @@ describe('what leads to traces beside checks', () => {
       assert.equal(document.cellCount, before + 1, 'one cell has the import and the call')
     }
   }).timeout(600_000)
+
+  const guarded = `import { setup } from 'xstate'
+import { check, protocol } from 'protocol-notebook'
+
+const lampOf = (name: string, breaks: boolean) => protocol({
+  name,
+  nodes: { lamp: { machine: setup({}).createMachine({
+    initial: 'off',
+    states: { off: { on: { press: 'on' } }, on: { on: { press: breaks ? 'broken' : 'off' } }, broken: {} },
+  }) } },
+  inputs: { lamp: [{ event: { type: 'press' }, max: 2 }] },
+  properties: ({ always, reachable }) => ({
+    whole: always(({ lamp }) => !lamp[0].matches('broken')),
+    shines: reachable(({ lamp }) => lamp[0].matches('on')),
+  }),
+})
+const [sturdy, brittle] = [lampOf('Sturdy', false), lampOf('Brittle', true)]`
+
+  async function keptBelow(document: NotebookDocument, wanted: object = {}): Promise<string> {
+    const before = document.cellCount
+    await commands.executeCommand('protocolNotebook.addRegressionCell', { name: 'kept', ...wanted })
+    return document.cellAt(before).document.getText()
+  }
+
+  it('keeps the counterexample that an edit has fixed, and not a witness', async () => {
+    const document = await showCells('fixed', guarded, 'await check(brittle)')
+    const cell = await runCell(document, document.cellCount - 1)
+    const fix = new WorkspaceEdit()
+    fix.replace(cell.document.uri, cell.document.lineAt(0).range, 'await check(sturdy)')
+    assert.ok(await workspace.applyEdit(fix))
+    await runCell(document, cell.index)
+    assert.match(await keptBelow(document), /replay\(\s+sturdy,.*regression: 'whole'/s)
+  })
+
+  it("keeps the trace of a table's row with the protocol of that row @long", async () => {
+    const document = await showCells('rows', guarded, 'await check([sturdy, brittle])')
+    await runCell(document, document.cellCount - 1)
+    assert.match(await keptBelow(document, { property: 'whole' }), /replay\(\s+brittle,/)
+  })
 
   it('opens a log from the list of files, and exports it as a page @long', async () => {
     const log = join(folder(), 'lamp.jsonl')

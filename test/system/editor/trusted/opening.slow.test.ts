@@ -55,9 +55,13 @@ describe('opening a notebook', () => {
     copyRaft(copy)
     const document = await openNotebook(join(copy, 'raft.protocol.md'))
     const first = document.cellAt(2)
-    await eventually('the first check runs by itself', () => hasEnded(first) || undefined)
+    await eventually('the first check has its result', () => first.outputs[0])
     assert.match(shownText(first), /violated +election safety/)
     await eventually('the other first cells have run', () => hasEnded(document.cellAt(6)) || undefined)
+    assert.deepEqual(
+      [first.outputs[0].metadata?.age.state, first.executionSummary?.executionOrder],
+      ['stored', undefined],
+    )
     const fix = new WorkspaceEdit()
     const end = first.document.positionAt(first.document.getText().indexOf(']'))
     fix.insert(first.document.uri, end, ", 'votedFor'")
@@ -65,6 +69,8 @@ describe('opening a notebook', () => {
     const fixed = await runCell(document, first.index)
     assert.match(shownText(fixed), /holds +election safety/)
     assert.equal(fixed.executionSummary?.success, true)
+    await commands.executeCommand('protocolNotebook.restartKernel')
+    assert.equal((await runCell(document, first.index)).executionSummary?.success, true)
     assert.ok(await document.save())
   })
 

@@ -1,6 +1,7 @@
 /** A kernel remembers the bugs of a call, and can end a check without ending its cell. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { bugsIn, type ShownBug } from '../../../../../server/common/wire/fixes.js'
 import { Recording } from '../recording.js'
 
 const counter = (guard: string) => `import { check, protocol } from 'protocol-notebook'
@@ -27,6 +28,22 @@ test('a fix of an expected violation succeeds as a cell, but is not as expected'
   assert.deepEqual(await run('context.count < 1'), [false, false, undefined, undefined])
   assert.deepEqual(await run('context.count < 2'), [true, true, undefined, undefined])
   assert.deepEqual(await run('context.count < 1'), [true, false, true, 2])
+})
+
+test('a new kernel learns the bugs of a cell from its outputs, also after the fix', async (context) => {
+  let bugs: ShownBug[] = []
+  const run = async (guard: string) => {
+    const notebook = new Recording(context)
+    const call =
+      "await check(counter, { depth: 1, only: ['safe'] })\nawait check(counter, { expect: { safe: 'violated' } })"
+    const cell = { id: 'cell', text: `${counter(guard).replace('LIMIT', '2')}\n${call}`, bugs }
+    await notebook.session.run([cell], [cell.id])
+    bugs = JSON.parse(JSON.stringify(bugsIn(notebook.reports)))
+    return notebook.reports.map(({ properties, fixes }) => [properties.safe.isFixed, fixes?.[0].step])[1]
+  }
+  assert.deepEqual(await run('context.count < 2'), [undefined, undefined])
+  assert.deepEqual(await run('context.count < 1'), [true, 2])
+  assert.deepEqual(await run('context.count < 1'), [true, 2])
 })
 
 test('a check that is stopped keeps its report, and its cell and the next one go on', async (context) => {
