@@ -15,7 +15,8 @@ interface Props {
 
 export function Legend({ plot, patterns, hidden, onToggle, onPoint }: Props) {
   const { entries, faults } = legendOf(plot, patterns)
-  if (entries.length + faults.length === 0) return null
+  const interval = plot.kind === 'curves' && plot.curves.find((curve) => curve.interval)?.interval
+  if (entries.length + faults.length === 0 && !interval) return null
   return (
     <div class="pn-legend">
       {entries.map(({ name, swatch }) => (
@@ -42,6 +43,7 @@ export function Legend({ plot, patterns, hidden, onToggle, onPoint }: Props) {
           {name}
         </span>
       ))}
+      {interval && <span class="pn-fault">{l10n.t('Ranges: {0}', interval)}</span>}
     </div>
   )
 }

@@ -1,7 +1,7 @@
 /** A playback that the reader can steer, as long as a kernel has its run. Otherwise it plays its recording. */
 import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
-import type { Playback } from '../../../server/common/wire/simulation/playback.js'
+import type { LiveRequests, Playback } from '../../../server/common/wire/simulation/playback.js'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
 import type { Trace } from '../../../server/common/wire/trace/trace.js'
 import { useHost } from '../host.js'
@@ -42,7 +42,7 @@ export function Cluster({ protocol, session, recording, playback, start, end, pl
   const [side, setSide] = useState<ReadonlySet<number>>()
   /** A short run with the violation, and the run from which the checker has been asked to go on. */
   const [explained, setExplained] = useState<Trace>()
-  const [hinted, setHinted] = useState<Trace>()
+  const [hinted, setHinted] = useState<LiveRequests['trace']['answer']>()
   const { frame, source } = playhead
   const { cast, pace } = source
   const isLive = live.state === 'live'
@@ -76,7 +76,7 @@ export function Cluster({ protocol, session, recording, playback, start, end, pl
   const violation = frame.violations?.at(-1)
   const breakIt = async () => {
     playhead.change({ playing: false })
-    setHinted((await live.ask('trace', { at: playhead.shownTime, interventions: live.interventions }))?.trace)
+    setHinted(await live.ask('trace', { at: playhead.shownTime, interventions: live.interventions }))
   }
   if (hinted) {
     return (
@@ -84,7 +84,7 @@ export function Cluster({ protocol, session, recording, playback, start, end, pl
         <button type="button" ref={focus} onClick={() => setHinted(undefined)}>
           {l10n.t('Back to the live cluster')}
         </button>
-        <LooseTrace protocol={protocol} trace={hinted} staged="broken" />
+        <LooseTrace {...hinted} staged="broken" />
       </section>
     )
   }

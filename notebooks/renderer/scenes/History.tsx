@@ -20,7 +20,8 @@ interface Props {
 export function History({ protocol, session, playhead, live: { interventions, ask, replace } }: Props) {
   const { keepRun } = useHost()
   const [earlier] = useState(() => keptRuns.get(protocol))
-  const keep = async () => {
+  const keep = async ({ detail: clicks }: MouseEvent) => {
+    if (clicks > 1) return
     goTo(playhead, playhead.shownTime)
     const kept = await ask('keep', { at: playhead.time, interventions })
     if (kept) keepRun?.(session, kept)

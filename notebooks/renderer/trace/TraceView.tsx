@@ -101,6 +101,8 @@ function Viewed(props: ViewedProps & { readonly scheduleOf?: (trace: Trace) => S
   const { reading, step, player } = viewer
   const stage = { protocol, trace: props.trace, run, show, reading, step, player }
   const place = { isBeside: staged === 'beside', breaks: staged === 'broken' }
+  // A hint is about the next step, so the end of its run is told only when the reader gets there.
+  const isAhead = run.isSteered && step < trace.steps.length
   const toggleStage = () => {
     if (isStaged && run.trace !== props.trace) show({ trace: props.trace }, props.trace.steps.length)
     setStaged(!isStaged)
@@ -110,18 +112,19 @@ function Viewed(props: ViewedProps & { readonly scheduleOf?: (trace: Trace) => S
       {trace.cycle ? (
         <Lazy load={loadCycle} value={trace.cycle} />
       ) : (
-        (trace === props.trace || trace.purpose === 'violation') && (
+        (trace === props.trace || trace.purpose === 'violation') &&
+        !isAhead && (
           <p class="pn-reason">
             <Code text={reasonOf(trace)} link={errorLinkOf(trace)} />
           </p>
         )
       )}
-      {causeLines(trace).map((text) => (
+      {(isAhead ? [] : causeLines(trace)).map((text) => (
         <p class="pn-aftermath">
           <Code text={text} />
         </p>
       ))}
-      <Rules protocol={protocol} trace={trace} applyFix={props.applyFix} />
+      {!isAhead && <Rules protocol={protocol} trace={trace} applyFix={props.applyFix} />}
       <div class={isWide ? 'pn-sidebyside' : undefined} style={{ gap: `${sideBySide.gapPx}px` }}>
         {isStaged && <Lazy load={loadStage} value={{ ...stage, ...place }} />}
         {compared ? (
@@ -144,7 +147,9 @@ function Viewed(props: ViewedProps & { readonly scheduleOf?: (trace: Trace) => S
           />
         )}
       </div>
-      {trace.conditions && <Lazy load={loadConditions} value={{ protocol, trace, select: viewer.select }} />}
+      {trace.conditions && !isAhead && (
+        <Lazy load={loadConditions} value={{ protocol, trace, select: viewer.select }} />
+      )}
       {warnings}
       {viewer.keys && <KeyHelp />}
       <Details

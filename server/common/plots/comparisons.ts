@@ -6,16 +6,7 @@ import type { SimulationReport, SweepPoint, SweepReport } from '../wire/simulati
 import { capital } from '../wire/text/amounts.js'
 import { axis, commonName, type PlotOptions } from './axes.js'
 import type { TradeOff } from './options.js'
-import {
-  drawnIntervals,
-  intervalOf,
-  isViolation,
-  labelsOfParts,
-  pointsOf,
-  shownName,
-  unitAt,
-  violationsTitle,
-} from './points.js'
+import { drawnIntervals, intervalOf, labelsOfParts, pointsOf, shownName, unitAt, violationsTitle } from './points.js'
 import { type Named, namedReports, oneUnit, PlotError, sourceText } from './sources.js'
 
 /**
@@ -44,13 +35,7 @@ export function sweepCurves(
   const curves = reports.flatMap(([report, { points }]) =>
     wanted.map((name): Curve => {
       const shown = shownName(all, name)
-      const of = !report
-        ? shown
-        : isViolation(all, name)
-          ? `${report}, ${shown}`
-          : wanted.length > 1
-            ? `${report}: ${name}`
-            : report
+      const of = !report ? shown : wanted.length > 1 ? `${report}: ${shown}` : report
       const intervals = points.map((point) => intervalOf(point, name, points))
       return {
         name: of,
@@ -73,7 +58,7 @@ export function sweepCurves(
     bands: [],
     title: title ?? `${capital(violations ?? named)} by ${reports[0][1].parameter}`,
     x: across,
-    y: axis(violations ? 'share of runs' : label, unit, {
+    y: axis(violations ?? label, unit, {
       ...(curves.every((curve) => curve.y.every((value) => Number(value) >= 0)) && { from: 0 }),
       ...(isShare && { to: 1 }),
       ...y,

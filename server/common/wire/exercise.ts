@@ -27,12 +27,12 @@ export const exerciseHeading = ({ solved }: ExerciseReport): Heading =>
 export const toneIn = ({ inExercise }: MayBeInExercise, tone: Tone | undefined): Tone | undefined =>
   inExercise && tone === 'bad' ? undefined : tone
 
-/** The heading of a report, or of one of its findings. In an exercise, an unexpected result says "Not solved yet". */
+/** The heading of a report, or of one of its findings. In an exercise, an unexpected result has no colour. */
 export function headingIn<Said extends Pick<Heading, 'tone' | 'text' | 'asExpected'>>(
   report: MayBeInExercise & { readonly asExpected: boolean },
   heading: Said,
 ): Said {
   return report.inExercise && !(heading.asExpected ?? report.asExpected)
-    ? { ...heading, tone: undefined, text: `${l10n.t('Not solved yet')}: ${heading.text}` }
+    ? { ...heading, tone: undefined }
     : { ...heading, tone: toneIn(report, heading.tone) }
 }

@@ -1,4 +1,5 @@
 /** Lets the checker play the adversary from the current moment of a walk. */
+import type { Protocol } from '../../../protocols/model/index.js'
 import { walked } from '../../common/wire/exploring/exploring.js'
 import { traitsOf } from '../../common/wire/propertyKinds.js'
 import type { CheckReport } from '../../common/wire/report.js'
@@ -23,10 +24,16 @@ export interface Attack {
 /**
  * The walk stays where it is. If there is a counterexample, `redo` follows it.
  *
- * @throws ProtocolError if the code fails, or if the walk has left `within`
+ * @throws ProtocolError if the code fails
  */
-export async function breakFrom(walk: Walk, signal: AbortSignal): Promise<Attack> {
-  const { protocol } = walk
+export const breakFrom = (walk: Walk, signal: AbortSignal): Promise<Attack> =>
+  attack(walk, walk.protocol, signal).catch((error: unknown) => {
+    // A check cannot begin outside `within`, but the reader may have gone there.
+    if (!walk.protocol.within) throw error
+    return attack(walk, { ...walk.protocol, within: undefined }, signal)
+  })
+
+async function attack(walk: Walk, protocol: Protocol, signal: AbortSignal): Promise<Attack> {
   const from = { ...(await inTask(() => walk.trace())), property: walked }
   const only = declaredNames(protocol).filter((name) => !traitsOf(protocol.properties[name].kind).isGoal)
   if (only.length === 0) return { text: 'The protocol has no property that a run can violate.' }

@@ -5,3 +5,4 @@ export { type LoggedFact, type LogNames, type LogReading, UntranslatedEntry } fr
 export type { ReplayOptions } from './replayRun.js'
 export { replay } from './replayRun.js'
 export { partOf, traceOf, traceSteps } from './runTrace.js'
+export { widened } from './widened.js'

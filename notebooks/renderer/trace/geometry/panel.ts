@@ -5,7 +5,7 @@ import type { View } from '../reading/view.js'
 import { gutter, lanesOfNodes } from './lanes.js'
 
 /** In CSS pixels. */
-const narrowestPx = 250
+const narrowest = { usual: 250, withPicture: 310 }
 const widestPx = 400
 /** Width for each lane, below which the panel gets narrower, and below which it gives way. */
 const lanePx = { ample: 200, least: 170 }
@@ -17,6 +17,7 @@ const leastWalkPx = 410
  * @param needed the width of a schedule, which has no lanes
  */
 export function panelWidth(trace: Trace, view: View, width: number, needed?: number): number {
+  const narrowestPx = narrowest[trace.initial.picture ? 'withPicture' : 'usual']
   if (needed) return width - needed < narrowestPx ? 0 : Math.round(Math.min(widestPx, 0.28 * width, width - needed))
   const lanes = Math.max(2.5, lanesOfNodes(trace, view.nodes).length)
   if (width - narrowestPx < (trace.property === walked ? leastWalkPx : gutter + lanes * lanePx.least)) return 0

@@ -16,7 +16,7 @@ export const stepStyle = `
 .pn-screen:not(.pn-columns) .pn-after .pn-picture { display: flex; flex-wrap: wrap; gap: 8px 32px; }
 .pn-screen:not(.pn-columns) .pn-after figure { flex: 0 1 100%; min-width: 0; margin-top: 4px; }
 .pn-screen:not(.pn-columns) .pn-after figure:has(table) { flex-basis: auto; }
-.pn-steprule { font-size: 12px !important; overflow-wrap: anywhere; } .pn-steprule:empty { display: none; } .pn-steprule button { text-align: left; }
+.pn-steprule { font-size: 12px !important; overflow-wrap: anywhere; } .pn-steprule:empty { display: none; } .pn .pn-steprule button { text-align: left; white-space: normal; }
 .pn-order { padding: 2px 8px !important; border-left: 3px double var(--pn-focus) !important; font-size: 12px !important; }
 
 .pn-summary { display: grid; grid-template-columns: fit-content(40%) minmax(0, 1fr); gap: 7px 12px; }

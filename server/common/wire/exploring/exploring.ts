@@ -204,7 +204,7 @@ export type WalkAnswer =
 /** Label of a property's value in one state. Never `holds`, which is a check's verdict about all states. */
 export const propertyValueText = (value: PropertyValue): string =>
   ({
-    holds: l10n.t('true here'),
+    holds: l10n.t('not violated'),
     true: l10n.t('true here'),
     false: l10n.t('false here'),
     violated: l10n.t('violated'),

@@ -44,8 +44,8 @@ export interface LiveRequests {
   }
   /** The options to add to those of the call, so that `simulate` repeats the run up to that moment. */
   keep: { asked: LiveMoment; answer: { readonly options: { readonly [name: string]: JsonValue } } }
-  /** The run up to that moment, as steps of the declared model. */
-  trace: { asked: LiveMoment; answer: { readonly trace: Trace } }
+  /** The run up to that moment, as steps of a protocol in which a walk can begin. */
+  trace: { asked: LiveMoment; answer: { readonly protocol: string; readonly trace: Trace } }
   explain: { asked: LiveMoment & { readonly property: string }; answer: { readonly trace?: Trace | undefined } }
 }
 

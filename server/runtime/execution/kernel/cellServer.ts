@@ -50,7 +50,7 @@ export class CellServer {
   readonly #record = new Map<string, Answer>()
   /** Cells by their specifiers. */
   readonly #cells = new Map<string, KnownCell>()
-  readonly #liveRuns = new LiveRuns()
+  readonly #liveRuns = new LiveRuns((protocol) => this.#walks.remember(protocol))
   readonly #walks = new Walks(() => Object.assign({}, ...[...this.#cells.values()].map(({ exports }) => exports)))
   readonly #counterexamples = new Counterexamples()
   readonly #inspections = new Inspections()

@@ -1,4 +1,5 @@
 /** The runs that the outputs of a kernel's cells can steer. */
+import type { Protocol } from '../../../../protocols/model/index.js'
 import { errorMessage } from '../../../common/wire/errors.js'
 import type { LiveAnswer, LiveRequest } from '../../../common/wire/simulation/playback.js'
 import { inTask } from '../../../engine/confinement/index.js'
@@ -13,6 +14,9 @@ export class LiveRuns {
   /** Tells the ids of this kernel from those in a stored output. */
   readonly #kernel = `${process.pid.toString(36)}${Date.now().toString(36)}`
   #count = 0
+
+  /** @param remember lets walks begin in a protocol */
+  constructor(readonly remember: (protocol: Protocol) => void) {}
 
   /** @returns the id by which requests refer to it */
   add(live: LiveRun, session = `${this.#kernel}-${++this.#count}`): string {
@@ -31,14 +35,14 @@ export class LiveRuns {
     if (!live) return { gone: true }
     this.add(live, key)
     try {
-      return await inTask(() => perform(live, request))
+      return await inTask(() => perform(live, request, this.remember))
     } catch (error) {
       return { fault: errorMessage(error) }
     }
   }
 }
 
-async function perform(live: LiveRun, request: LiveRequest): Promise<LiveAnswer> {
+async function perform(live: LiveRun, request: LiveRequest, remember: LiveRuns['remember']): Promise<LiveAnswer> {
   switch (request.do) {
     case 'open':
       return { playback: playbackOf(live, request.session) }
@@ -48,8 +52,11 @@ async function perform(live: LiveRun, request: LiveRequest): Promise<LiveAnswer>
       return live.intervene(request)
     case 'keep':
       return { options: live.keep(request) }
-    case 'trace':
-      return { trace: await live.trace(request) }
+    case 'trace': {
+      const { protocol, trace } = await live.trace(request)
+      remember(protocol)
+      return { protocol: protocol.name, trace }
+    }
     case 'explain':
       return { trace: await live.explain(request) }
   }

@@ -10,6 +10,7 @@ import { fromJson, toJson } from '../../../common/wire/text/json.js'
 import type { JsonValue, Trace } from '../../../common/wire/trace/trace.js'
 import { inTask, now, pure } from '../../../engine/confinement/index.js'
 import { walkOf } from '../../explorer/index.js'
+import { widened } from '../../replay/index.js'
 import { Run } from '../run/run.js'
 import { toMicros, toMillis } from '../run/time.js'
 import { type Options, Setting } from '../setting.js'
@@ -102,7 +103,7 @@ export class LiveRun {
       ...(toJson(this.added) as object),
       until,
       ...((violated.length > 0 || this.options.expect) && { expect: Object.fromEntries(violated) }),
-      ...(violated.length > 0 && { stop: false }),
+      ...(violated.length > 0 && { stop: false, shrink: 0, shortest: 0 }),
       interventions: interventions.filter((each) => each.at <= until),
     }
   }
@@ -115,8 +116,11 @@ export class LiveRun {
     return properties[property]?.causes[0]?.trace
   }
 
-  /** @throws Error if the run is too long, or has more than the model declares */
-  async trace(moment: LiveMoment): Promise<Trace> {
+  /**
+   * The run as steps of a protocol: the declared one, or one that also allows what the reader has done.
+   * @throws Error if the run is too long
+   */
+  async trace(moment: LiveMoment): Promise<{ protocol: Protocol; trace: Trace }> {
     const from = this.#guarded(() => {
       const run = this.#runAt(moment)
       advance(run, toMicros(moment.at))
@@ -124,11 +128,15 @@ export class LiveRun {
       if (actions.length > maxRecorded) throw new Error('This run is too long for a hint. Drag the slider back.')
       return actions.flatMap((action) => writtenOf(run, action) ?? [])
     })
-    const walk = await walkOf(this.protocol, { from }).catch((error: Error) => {
-      const step = error.message.split(' Possible instead')[0]
-      throw new Error(`This run has left the declared model. Drag the slider back. ${step}`)
-    })
-    return inTask(() => walk.trace())
+    const takenBy = async (protocol: Protocol) => {
+      const walk = await walkOf(protocol, { from })
+      return { protocol, trace: await inTask(() => walk.trace()) }
+    }
+    // Under the declared name, later walks would take this protocol, and get hints that no check covers.
+    const name = `${this.protocol.name}, with your interventions`
+    return takenBy(this.protocol)
+      .catch(() => takenBy({ ...widened(this.protocol, from, false), name }))
+      .catch(() => takenBy({ ...widened(this.protocol, from, true), name }))
   }
 
   /** The same run with a cache of its own. */

@@ -76,7 +76,7 @@ test('a table with an error fails the run once, whether or not its cell catches 
 test('in an exercise, a table that is not as expected fails nothing', async () => {
   const { code, out } = await run(notebook('// protocol-exercise\nawait check([right, loose])'))
   assert.deepEqual([code, out.includes('✗')], [0, false])
-  assert.match(out, /Not solved yet: 1 of 2 designs not as expected/)
+  assert.match(out, /1 of 2 designs not as expected.*Not solved yet/s)
 })
 
 test('--update changes a row that is there, adds one that is not, and leaves a computed one', () => {

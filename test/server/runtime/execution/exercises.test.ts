@@ -44,7 +44,7 @@ test('an unsolved exercise gives one verdict', async (context) => {
   const text = [definitions, ...codes.map(exercise)].map((code) => `\`\`\`ts protocol\n${code}\n\`\`\`\n`).join('\n')
   const { out } = await runWith({}, 'run', '--types', 'ignore', new Recording(context).write('one.protocol.md', text))
   assert.match(out, /\{ sent: 3 \}/)
-  assert.match(out, /^Not solved yet: “safe” is not violated/m)
+  assert.match(out, /^“safe” is not violated/m)
   assert.doesNotMatch(out, /right: true|Not as expected|\{ *\}/)
 })
 
@@ -55,7 +55,7 @@ test('an unsolved exercise fails no run and no reporter, shows no cross, and is 
   const reporters = ['text', `json=${file}.json`, `junit=${file}.xml`].flatMap((each) => ['--reporter', each])
   const { code, out } = await runWith({}, 'run', '--update', '--types', 'ignore', ...reporters, file)
   assert.equal(code, 0, out)
-  assert.equal(out.match(/^Not solved yet: “safe” is violated/gm)?.length, 2, out)
+  assert.equal(out.match(/^Not solved yet/gm)?.length, 2, out)
   assert.doesNotMatch(out, /^ *✗/m)
   assert.match(out, /^✓ Solved$/m)
   assert.match(out, /: 1 exercise solved; 2 exercises not solved yet$/m)

@@ -52,7 +52,7 @@ scene('the explorer', async (code, page) => {
   await explorer.locator('.pn-diagram .pn-drawing').waitFor()
   await explorer.getByRole('button', { name: 'Details' }).click()
   await explorer.getByRole('tab', { name: 'Properties' }).click()
-  await explorer.locator('.pn-truthhere.pn-muted', { hasText: 'true here' }).waitFor()
+  await explorer.locator('.pn-truthhere.pn-muted', { hasText: 'not violated' }).waitFor()
   await actions.focus()
   await press('Enter')
   await at('visitor1 is given arrive')

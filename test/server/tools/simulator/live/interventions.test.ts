@@ -200,7 +200,7 @@ test('a view that lags behind another one of the same output does not make that 
     },
   })
   const model = pinging({ nodes: { pinger: { machine: counting }, echo: { machine: echo } }, inputs: {} })
-  const runs = new LiveRuns()
+  const runs = new LiveRuns(() => {})
   const session = runs.add(liveRunOf(model, { nodes: { echo: { service: () => Math.sign(++served) } } }))
   const show = (view: string, at: number) => runs.answer({ do: 'show', session, view, at, interventions: [] })
   await show('ahead', 300)
