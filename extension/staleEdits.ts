@@ -20,7 +20,7 @@ export function upToDate(method: string, answer: unknown, textAt: (uri: string) 
   if (!answer) return answer
   if (method === 'textDocument/codeAction')
     return (answer as CodeAction[]).filter(({ edit }) => changedSince(edit, textAt) === undefined)
-  if (method !== 'codeAction/resolve' && method !== 'textDocument/rename') return answer
+  if (!['codeAction/resolve', 'textDocument/rename', 'workspace/willRenameFiles'].includes(method)) return answer
   const edit = method === 'codeAction/resolve' ? (answer as CodeAction).edit : (answer as WorkspaceEdit)
   const changed = changedSince(edit, textAt)
   if (changed === undefined) return answer

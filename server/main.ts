@@ -36,6 +36,7 @@ import { flowNames, machineNames } from './frontends/lsp/machineNames.js'
 import { Machines } from './frontends/lsp/machines.js'
 import { OpenNotebooks } from './frontends/lsp/notebooks.js'
 import { DiagnosticPublisher } from './frontends/lsp/publisher.js'
+import * as renaming from './frontends/lsp/renaming.js'
 import * as run from './frontends/lsp/run.js'
 import type { Contributor, Server } from './frontends/lsp/server.js'
 import { followTrust, Settings } from './frontends/lsp/settings.js'
@@ -62,6 +63,7 @@ connection.onInitialize((params): InitializeResult => {
         notebookSelector: [{ notebook: { notebookType }, cells: [{ language: languageId }] }],
       },
       ...cells.capabilities,
+      workspace: { fileOperations: { willRename: renaming.renamedFiles } },
     },
     serverInfo: { name: 'protocol-notebook' },
   }
@@ -128,6 +130,7 @@ function start({ initializationOptions, workspaceFolders, capabilities }: Initia
   diagnostics.register(server)
   cells.register(server, contributors)
   const followFiles = files.register(server)
+  renaming.register(server)
   init.register(server)
   assistants.register(server, parts, join(places.rules, '../..'))
   codeLens.register(server, options?.translations)

@@ -11,6 +11,7 @@ import { documentName } from '../../common/wire/editor/fileAddress.js'
 import { rangeOfText } from '../../runtime/language/answers/places.js'
 import type { Edit } from '../../runtime/language/lint/rule.js'
 import type { MachineIndex } from '../../runtime/language/machines/machineIndex.js'
+import { codeOf } from '../../runtime/language/notebookFile.js'
 import type { Changes, DocumentChanges } from '../../runtime/language/questions.js'
 import type { Machines } from './machines.js'
 
@@ -20,6 +21,12 @@ export type Edited = { readonly edit: WorkspaceEdit } | { readonly refusal: stri
 /** Edits that may be wrong, and what they would change. */
 interface Doubtful {
   readonly label: string
+  readonly edits: readonly Edit[]
+}
+
+/** Edits of the texts in the index of a notebook. */
+export interface NotebookEdits {
+  readonly notebook: string
   readonly edits: readonly Edit[]
 }
 
@@ -45,16 +52,8 @@ export class WorkspaceEdits {
    * @param doubtful the user confirms each of these. If the editor cannot ask, they are left out, and the user is told.
    */
   ofIndex({ files }: MachineIndex, edits: readonly Edit[], doubtful: Doubtful = { label: '', edits: [] }): Edited {
-    const changes: { [uri: string]: DocumentChanges } = {}
     const asked = new Set(this.#canConfirm ? doubtful.edits : [])
-    for (const edit of [...edits, ...asked]) {
-      const { source, start, end, text: newText } = edit
-      const text = files.get(source)?.text ?? ''
-      const known = (changes[source] ??= { text, changes: [] })
-      const range = rangeOfText(text, { start, length: end - start })
-      known.changes.push({ range, newText, ...(asked.has(edit) && { annotationId }) })
-    }
-    const edited = this.of(changes)
+    const edited = this.of(changesOf(files, [...edits, ...asked], asked))
     const { label } = doubtful
     if ('refusal' in edited || doubtful.edits.length === 0) return edited
     if (this.#canConfirm)
@@ -67,22 +66,33 @@ export class WorkspaceEdits {
     return edited
   }
 
-  of(changes: Changes): Edited {
+  ofNotebooks(all: readonly NotebookEdits[]): Edited {
+    const changes = all.map(({ notebook, edits }) => changesOf(this.#machines.of(notebook).index.files, edits))
+    return this.of(
+      Object.assign({}, ...changes),
+      all.map(({ notebook }) => notebook),
+    )
+  }
+
+  /** @param closed notebooks whose files may be edited */
+  of(changes: Changes, closed: readonly string[] = []): Edited {
     const { files, notebooks } = this.#machines
     const edited: { uri: string; version: number | null; edits: TextEdit[] }[] = []
     for (const [source, { text, changes: each }] of Object.entries(changes)) {
       const document = this.#machines.documentOf(source)
       const isOpen = notebooks.findCell(source) !== undefined || files.isEdited(source)
       const name = documentName(source)
-      const refusal = this.#machines.refusalOf(source)
+      const isNotebook = closed.includes(source)
+      const refusal = isNotebook ? undefined : this.#machines.refusalOf(source)
       if (refusal !== undefined) return { refusal }
-      if (document?.getText() !== text) {
+      if (!document || (isNotebook ? codeOf(document.getText()) : document.getText()) !== text) {
         // The file watcher may not have reported the change yet. Report it here, or the retry would fail, too.
         if (!isOpen) files.changedOnDisk()
         return { refusal: `${name} has changed in the meantime. Try again.` }
       }
       // U+FFFD suggests that the file is not UTF-8, in which case our offsets would not match the editor's.
-      if (!isOpen && text.includes('\uFFFD')) return { refusal: `${name} is not in UTF-8. Open it, and try again.` }
+      if (!isOpen && document.getText().includes('\uFFFD'))
+        return { refusal: `${name} is not in UTF-8. Open it, and try again.` }
       // In LSP, the version `null` means the file's content on disk.
       edited.push({ uri: document.uri, version: isOpen ? document.version : null, edits: each })
     }
@@ -91,6 +101,19 @@ export class WorkspaceEdits {
       : { changes: Object.fromEntries(edited.map(({ uri, edits }) => [uri, edits])) }
     return { edit }
   }
+}
+
+/** @param asked the edits that the user confirms */
+function changesOf(files: MachineIndex['files'], edits: readonly Edit[], asked?: ReadonlySet<Edit>): Changes {
+  const changes: { [uri: string]: DocumentChanges } = {}
+  for (const edit of edits) {
+    const { source, start, end, text: newText } = edit
+    const text = files.get(source)?.text ?? ''
+    const known = (changes[source] ??= { text, changes: [] })
+    const range = rangeOfText(text, { start, length: end - start })
+    known.changes.push({ range, newText, ...(asked?.has(edit) && { annotationId }) })
+  }
+  return changes
 }
 
 /** Fields of a code action for an edit or for the reason of its refusal. */

@@ -34,6 +34,11 @@ export class Importers {
     return [...new Set([...this.#searches.values()].flatMap(({ notebook }) => notebook ?? []))]
   }
 
+  /** URIs of the saved notebooks near a file, and of those in the workspace. */
+  around(path: string): string[] {
+    return [...new Set([...notebooksNear(path), ...this.#inWorkspace])].map(fileAddress)
+  }
+
   /** @param text text of the file in an editor; `undefined` if it has been closed */
   fileEdited(path: string, text: string | undefined): void {
     if (text === undefined) {
@@ -74,5 +79,5 @@ function nearestFirst(path: string, notebooks: readonly string[]): string[] {
   return [...new Set(notebooks)].sort((a, b) => distance(a) - distance(b) || a.length - b.length)
 }
 
-const imports = (notebook: string, path: string): boolean =>
+export const imports = (notebook: string, path: string): boolean =>
   importsFrom(notebook).some(([, found]) => found.kind === 'file' && fileKey(found.path) === fileKey(path))

@@ -7,7 +7,7 @@ import {
 } from 'vscode-languageserver/node'
 import { type Suggestion, type Suggestions, suggestionsAt } from '../../runtime/language/machines/names/completions.js'
 import { handlersOf } from '../../runtime/language/machines/names/handlers.js'
-import { type Occurrence, refusalOf, written } from '../../runtime/language/machines/names/occurrences.js'
+import { type Occurrence, refusalOf } from '../../runtime/language/machines/names/occurrences.js'
 import { encloses, type Place } from '../../runtime/language/machines/reading/place.js'
 import { contextKeyAt } from '../../runtime/language/machines/roles/contextKeys.js'
 import { type MentionEdits, roleAt } from '../../runtime/language/machines/roles/mentions.js'
@@ -16,6 +16,7 @@ import { isIdentifier } from '../../runtime/language/syntax.js'
 import { unlessRefused } from './edits.js'
 import type { Machines } from './machines.js'
 import { rangeOf } from './notebooks.js'
+import { renamedEverywhere } from './renaming.js'
 import type { Contributor, Server } from './server.js'
 
 export function machineNames({ machines, edits }: Server): Contributor {
@@ -65,13 +66,11 @@ export function machineNames({ machines, edits }: Server): Contributor {
     rename(params) {
       const found = nameAt(params)
       if (!found) return undefined
-      const { index, occurrences, here, all } = found
+      const { notebook, occurrences, here } = found
       const refusal = refusalOf(occurrences, here, params.newName)
-      const renamed = all.map(({ name }) => ({
-        ...name,
-        text: written(name, params.newName, index.files.get(name.source)?.text ?? ''),
-      }))
-      return unlessRefused(refusal ? { refusal } : edits.ofIndex(index, renamed)).edit
+      return unlessRefused(
+        refusal ? { refusal } : edits.ofNotebooks(renamedEverywhere(machines, notebook, here, params.newName)),
+      ).edit
     },
   }
 }

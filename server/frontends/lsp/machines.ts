@@ -76,12 +76,20 @@ export class Machines {
     if (before?.revision === revision && this.#areUnchanged(before.files)) return before
     const texts = getOrMake(this.#texts, notebook, () => new ParsedTexts())
     const files = new Map<string, string>()
-    const cells = this.notebooks.has(notebook) ? this.notebooks.cellsOf(notebook) : this.#onDisk(notebook, files)
+    const cells = this.cellsOf(notebook)
+    if (!this.notebooks.has(notebook)) files.set(notebook, this.files.stampOf(notebook))
     const find = libraryFiles(this.parts, (specifier, importer) => this.#find(notebook, specifier, importer, files))
     const index = indexMachines(cells, find, texts)
     const known = { revision, files, index, occurrences: new Occurrences(index) }
     this.#known.set(notebook, known)
     return known
+  }
+
+  /** The code of a closed notebook is one text, whose positions are those of its file. */
+  cellsOf(notebook: string): readonly CellSource[] {
+    if (this.notebooks.has(notebook)) return this.notebooks.cellsOf(notebook)
+    const document = this.files.documentOf(notebook)
+    return document ? [{ id: notebook, text: codeOf(document.getText()) }] : []
   }
 
   /** True if the cells imported user files when the index was last made. */
@@ -126,13 +134,6 @@ export class Machines {
       this.#known.delete(notebook)
       this.#texts.delete(notebook)
     }
-  }
-
-  /** The code of a closed notebook, as one text whose positions are those of its file. */
-  #onDisk(notebook: string, files: Map<string, string>): CellSource[] {
-    files.set(notebook, this.files.stampOf(notebook))
-    const document = this.files.documentOf(notebook)
-    return document ? [{ id: notebook, text: codeOf(document.getText()) }] : []
   }
 
   #areUnchanged(files: ReadonlyMap<string, string>): boolean {

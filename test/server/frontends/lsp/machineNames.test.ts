@@ -360,3 +360,25 @@ test('the name of a node leads to its role, renames it, and tells what only look
   assert.equal(JSON.stringify(edit).match(/"newText":"office"/g)?.length, 2)
   assert.match((await told).message, /not changed: `const left = \(x: any\) => x.desk1`$/)
 })
+
+test('renames messages, delays and states in a regression cell', async () => {
+  const marked = await open(
+    declared,
+    machineWith("on: { vo⟦event⟧te: 'id⟦state⟧le' }, after: { pa⟦delay⟧tience: 'idle' }"),
+    `import { replay } from 'protocol-notebook'
+const p = protocol({ name: 'p', nodes: { server: { machine: server, count: 2 } } })
+await replay(p, [
+  { timer: 'patience', at: 'server1' },
+  { deliver: { type: 'vote', granted: true }, to: 'server2', state: 'idle' },
+  { lose: 'vote', to: 'server1' },
+])`,
+  )
+  for (const [mark, places] of [
+    ['event', ["deliver: { type: 'other'", "lose: 'other'"]],
+    ['delay', ["timer: 'other'"]],
+    ['state', ["state: 'other'"]],
+  ] as const) {
+    const text = marked.after(await marked.ask<WorkspaceEdit>('rename', { newName: 'other' }, mark)).at(-1)!
+    for (const place of places) assert.ok(text.includes(place), `${place} in ${text}`)
+  }
+})

@@ -51,4 +51,33 @@ describe('renaming', () => {
     assert.ok(await source.save())
     assert.equal(readFileSync(file, 'utf8'), renamed)
   })
+
+  it('reaches a closed notebook that imports this one, and follows a file that is renamed', async () => {
+    const place = join(folder(), 'importers')
+    const [own, other] = [join(place, 'lamp.protocol.md'), join(place, 'room.protocol.md')]
+    mkdirSync(place)
+    writeFileSync(own, notebookOf('// Another cell', machine))
+    const prose = 'The room is bright.\n\n'
+    writeFileSync(other, prose + notebookOf(room.replace('./lamp.js', './lamp.protocol.md')))
+    const before = readFileSync(other, 'utf8')
+
+    const document = await openNotebook(own)
+    const cell = document.cellAt(1).document
+    const at = cell.positionAt(machine.indexOf('bright:') + 1)
+    const edit = await eventually<WorkspaceEdit>('the name is known', () =>
+      commands
+        .executeCommand<WorkspaceEdit>('vscode.executeDocumentRenameProvider', cell.uri, at, 'lit')
+        .then(undefined, () => undefined),
+    )
+    assert.ok(await workspace.applyEdit(edit))
+    assert.ok(await workspace.saveAll())
+    const renamed = before.replace("matches('bright')", "matches('lit')")
+    assert.deepEqual([cell.getText(), readFileSync(other, 'utf8')], [machine.replaceAll('bright', 'lit'), renamed])
+
+    const move = new WorkspaceEdit()
+    move.renameFile(Uri.file(own), Uri.file(join(place, 'parts', 'bulb.protocol.md')))
+    assert.ok(await workspace.applyEdit(move))
+    assert.ok(await workspace.saveAll())
+    assert.equal(readFileSync(other, 'utf8'), renamed.replace('./lamp.', './parts/bulb.'))
+  })
 })

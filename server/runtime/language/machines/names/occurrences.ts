@@ -11,6 +11,8 @@ import { type Group, groupsOf, type MachineIndex } from '../machineIndex.js'
 import { effectsOfState, usesOf } from '../messages.js'
 import type { DeclaredProtocol } from '../reading/declaredProtocol.js'
 import { encloses, type Name, type Place } from '../reading/place.js'
+import { stateAt } from './targets.js'
+import { namesInSteps } from './writtenSteps.js'
 
 type EntityKind = 'state' | 'id' | 'tag' | ImplementationKind | 'event' | 'observation'
 
@@ -61,6 +63,11 @@ class Collector {
       for (const target of targets) this.#target(target, true)
       if (kind !== 'hasTag') continue
       for (const { origin } of machines) this.#add('tag', tagKey(origin, name), name, false, origin)
+    }
+    for (const { kind, name, machine } of namesInSteps(index)) {
+      if (kind === 'event') this.#event(machine, name, false)
+      else if (kind === 'state') this.#target(stateAt(machine.root, name), true)
+      else this.#add(kind, `${scopeOf(machine)} ${name.name}`, name, false, machine)
     }
     this.#strayNames(index, groups)
   }
