@@ -72,7 +72,7 @@ function drawingOf(trace: Trace, protocol: string | undefined) {
   const hasWords = !schedule && protocol !== undefined
   const width = hasWords ? layout.width + 10 + wordsWidth : layout.width
   const title = traceTitle(trace)
-  const reason = [reasonOf(trace), ...causeLines(trace), trace.rules?.[0].text, lengthSentence(trace)].filter(Boolean)
+  const reason = [reasonOf(trace), ...causeLines(trace), trace.rules?.[0]?.text, lengthSentence(trace)].filter(Boolean)
   const [titles, sentences] =
     protocol === undefined
       ? [[], []]

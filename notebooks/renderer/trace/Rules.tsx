@@ -45,5 +45,5 @@ export function Rules({ protocol, trace, applyFix }: Props) {
       </li>
     )
   }
-  return trace.rules ? <ul class="pn-rules">{trace.rules.map(item)}</ul> : null
+  return trace.rules?.length ? <ul class="pn-rules">{trace.rules.map(item)}</ul> : null
 }

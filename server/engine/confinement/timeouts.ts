@@ -5,6 +5,7 @@ import { defer, unwind } from '../../../protocols/model/cleanups.js'
 import { ProtocolError } from '../../../protocols/model/refusal.js'
 import { unlessThrown } from '../../common/wire/errors.js'
 import { commandHooks } from '../code/inspector.js'
+import { type StepStart, watchedCall } from './endlessCalls.js'
 import { swap } from './patches.js'
 
 /** The present moment, in milliseconds. The argument tells these calls from the user's: see values/keptSources.ts. */
@@ -35,9 +36,10 @@ let runner: { readonly context: Context; readonly script: Script } | undefined
 
 export const hasTimeout = (): boolean => isTimed
 
-/** Marks a step of a machine or the evaluation of a predicate, for {@link TimedOut.isStuck}. */
-export function asUserCode<T>(work: () => T): T {
-  if (!timesUserCode()) return work()
+/** Marks a step of a machine or the evaluation of a predicate, for {@link TimedOut.isStuck}. @param input of a step */
+export function asUserCode<T>(work: () => T, input?: StepStart): T {
+  if (!isTimed) return watchedCall(work, input, briefly)
+  if (calledAt > 0) return work()
   calledAt = now()
   try {
     return work()
@@ -46,8 +48,7 @@ export function asUserCode<T>(work: () => T): T {
   }
 }
 
-/** If not, {@link asUserCode} only calls its function. */
-export const timesUserCode = (): boolean => isTimed && calledAt === 0
+const briefly = <T>(ms: number, work: () => T): [T] | undefined => unlessThrown(() => [withTimeout(ms, work)], TimedOut)
 
 /** Keeps overdue work out of the inspector. An error is the last resort, because the work could catch it. */
 function awaitTermination(deadline: number): void {

@@ -7,7 +7,7 @@ import { valueText } from '../../common/wire/text/values.js'
 import { sentencesOf } from '../../common/wire/trace/reason.js'
 import type { Trace } from '../../common/wire/trace/trace.js'
 import { stackOfLastThrow } from '../code/inspector.js'
-import { runOnProxies } from '../confinement/index.js'
+import { endlessAt, runOnProxies } from '../confinement/index.js'
 import { propertyOf } from '../properties/index.js'
 import { type Failure, type InnerNodeView, type Model, watchObject } from '../semantics/index.js'
 import { apart } from './reason/deciding.js'
@@ -29,7 +29,13 @@ export function failureIn(
   const property = propertyOf(protocol, name)
   const [node] = failedNodes(state, property?.kind === 'noUnhandledError' ? property.errors?.except : undefined)
   if (!node) return undefined
-  if (isEndlessStep(node.error)) return { text: `${node.id} hangs in an endless loop: ${node.error.message}` }
+  if (isEndlessStep(node.error)) {
+    const place = placeOf(endlessAt)
+    return {
+      text: `${node.id} hangs in an endless loop: ${node.error.message}${place ? ` It was first stopped at ${place.text}.` : ''}`,
+      ...(place?.at && { thrownAt: place.at, thrownAtText: place.text }),
+    }
+  }
   const number = nodes.findIndex(({ id }) => id === node.id)
   const { actor, actorId, stack, isAtStart, isRethrown } = lastFailureOf(number) ?? {}
   const place = placeOf(stack)

@@ -39,7 +39,7 @@ export function Conditions({ protocol, trace, select }: ListedTrace) {
     ]
   })
   return (
-    <details class="pn-conditions" open={!trace.rules}>
+    <details class="pn-conditions" open={!trace.rules?.length}>
       <summary>{conditionsTitle()}</summary>
       <dl>{rows}</dl>
     </details>

@@ -25,9 +25,10 @@ import { type EffectRules, rulesOf } from '../../confinement/effects/effectRules
 import { noteIfLate } from '../../confinement/effects/lateEvents.js'
 import type { AnyTransition } from '../../confinement/effects/stateNodes.js'
 import { itemsIn, withoutItems } from '../../confinement/effects/storedItems.js'
+import { EndlessCall } from '../../confinement/endlessCalls.js'
 import { takeWritesBack } from '../../confinement/outside/machines.js'
 import { Substitutions } from '../../confinement/substitutions.js'
-import { asUserCode, timesUserCode } from '../../confinement/timeouts.js'
+import { asUserCode } from '../../confinement/timeouts.js'
 import { faithfulCopyOf } from '../../confinement/values/inPlace/copies.js'
 import { type InPlace, lendBytes } from '../../confinement/values/inPlace/inPlace.js'
 import { checkWrites, takeWrite } from '../../confinement/values/inPlace/traps.js'
@@ -336,7 +337,7 @@ export class LocalStepper {
 
   #heedingStep(given: StepInput, fired: Timer | undefined): LocalStep {
     try {
-      return timesUserCode() ? asUserCode(() => this.#heeding(given, fired)) : this.#heeding(given, fired)
+      return asUserCode(() => this.#heeding(given, fired), given)
     } catch (error) {
       return this.#hung(error, () => given.snapshot, given.timers)
     }
@@ -604,7 +605,7 @@ export class LocalStepper {
    * @throws any other error
    */
   #hung(error: unknown, before: () => AnyMachineSnapshot, timers: readonly Pending[]): LocalStep {
-    if (!(error instanceof EndlessStep) || !this.logics) throw error
+    if (!(error instanceof EndlessStep || error instanceof EndlessCall) || !this.logics) throw error
     const transitions = [...new Set(this.#system.transitions)]
     this.#reset(timers)
     return {

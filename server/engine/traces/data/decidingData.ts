@@ -28,7 +28,7 @@ export function withDecidingData(given: Trace, replayed: Replayed): Trace {
   const conditions = conditionsOf(trace, examined)
   const marked = {
     ...withLineage(trace, lineage),
-    ...(rule && { rules: [rule] }),
+    rules: rule ? [rule] : [],
     ...(conditions.length > 0 && { conditions }),
   }
   // A simulated run is abridged by its stall.

@@ -20,6 +20,7 @@ import type { CompiledCell, CompiledModule, FileGlobals } from '../kernel/kernel
 import { cellSpecifier } from '../placeNames.js'
 import { assetCode } from './assetCode.js'
 import { markEarlyChoices } from './earlyChoices.js'
+import { fillEmptyLoops } from './emptyLoops.js'
 import { globalsOf } from './fileGlobals.js'
 import { expandGlobs } from './globImports.js'
 import { rewriteCounters } from './idCounters.js'
@@ -188,7 +189,7 @@ function compile(
     transformers: {
       before: [
         (context) => (file) => nameImports(addTwins(change(file, context), { file, prefix, context }), context),
-        (context) => (file) => markEarlyChoices(file, context),
+        (context) => (file) => fillEmptyLoops(markEarlyChoices(file, context), context),
         (context) => (file) =>
           replaceImports(
             path ? rewriteCounters(expandGlobs(file, context, path), context) : file,

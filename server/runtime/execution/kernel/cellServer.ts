@@ -4,7 +4,7 @@ import { createPool } from '../../../common/threads/pool.js'
 import type { ReadFile } from '../../../common/wire/editor/messages.js'
 import { OpenRequests } from '../../../common/wire/openRequests.js'
 import type { CellOutput } from '../../../common/wire/output.js'
-import { inTask } from '../../../engine/confinement/index.js'
+import { forgetEndlessCall, inTask } from '../../../engine/confinement/index.js'
 import { Modules } from '../modules/modules.js'
 import type { Exports } from '../modules/packages.js'
 import { isXStateBundled } from '../modules/projectXState.js'
@@ -133,6 +133,7 @@ export class CellServer {
   async #evaluate({ cell, trial, isLast, bugs = [] }: ToKernel & { type: 'run' }): Promise<void> {
     const { id, declaredLast } = cell
     this.#counterexamples.recall(id, bugs)
+    forgetEndlessCall()
     const run = this.#begin(cell, trial)
     const files = new Map<string, ReadFile>()
     let outcome: Outcome

@@ -1,8 +1,9 @@
 /**
  * Ends the kernel from a thread of its own. The kernel itself may be busy for ever, or use memory that no option of
- * Node.js limits.
+ * Node.js limits. It also ends a call of a protocol's code that never returns; see `endlessCalls.ts`.
  */
 import { Worker } from 'node:worker_threads'
+import { giveUp, maxCallSeconds, userCalls } from '../../../engine/confinement/index.js'
 import type { FromKernel } from './kernelMessages.js'
 
 /** Line that the kernel prints when it ends because of its memory limit. */
@@ -21,9 +22,11 @@ export const graceMs = {
   max: 600_000,
 }
 
+const giveUpKey = 'protocol-notebook.giveUp'
+
 // Source of the watchdog thread. It is a string, because the thread needs nothing else from the kernel's bundle.
 const watch = `
-const { parentPort, workerData: { parent, limit, overheadBytes, text, graceMs } } = require('node:worker_threads')
+const { parentPort, workerData: { parent, limit, overheadBytes, text, graceMs, userCalls, maxCallSeconds, giveUpKey } } = require('node:worker_threads')
 const { rmSync, writeSync } = require('node:fs')
 let paths = []
 let isWorking = false
@@ -46,7 +49,41 @@ function kill(isFull) {
   if (isFull) try { writeSync(2, text) } catch {}
   process.kill(process.pid, 'SIGKILL')
 }
+function endCall(call) {
+  const session = new (require('node:inspector').Session)()
+  session.connectToMainThread()
+  let pausing, isRestarted
+  session.on('Debugger.paused', ({ params: { callFrames, hitBreakpoints } }) => {
+    clearTimeout(pausing)
+    const frame = callFrames.find(({ functionName }) => functionName === 'restartableCall')
+    if (isRestarted || userCalls[0] !== call || !frame?.canBeRestarted) return session.disconnect()
+    const [{ location, callFrameId }] = callFrames
+    // V8 restarts a frame only from a breakpoint. From another pause, it does nothing or crashes.
+    if (!hitBreakpoints?.length) {
+      session.post('Debugger.setBreakpoint', { location })
+      session.post('Debugger.resume')
+      // The code may not get to that place again.
+      return void (pausing = setTimeout(() => session.post('Debugger.pause'), 100))
+    }
+    isRestarted = true
+    const expression = 'globalThis[Symbol.for("' + giveUpKey + '")](new Error().stack)'
+    session.post('Debugger.evaluateOnCallFrame', { callFrameId, expression })
+    session.post('Debugger.restartFrame', { callFrameId: frame.callFrameId, mode: 'StepInto' })
+  })
+  session.post('Debugger.enable')
+  session.post('Debugger.pause')
+}
+// CPU time, so that neither a busy computer nor a breakpoint makes a call look endless.
+let call, calledAt
+function watchCall() {
+  const seconds = process.cpuUsage().user / 1e6
+  if (userCalls[0] !== call) [call, calledAt] = [userCalls[0], seconds]
+  if (!(call & 1) || seconds < calledAt + maxCallSeconds) return
+  calledAt = seconds
+  endCall(call)
+}
 setInterval(() => {
+  watchCall()
   const now = performance.now()
   const excess = process.memoryUsage.rss() - limit
   if (excess > (isWorking || doomedAt ? overheadBytes : 0)) kill(true)
@@ -71,6 +108,7 @@ export function startWatchdog(
   memoryLimitBytes: number,
   onFull: () => void,
 ): (message: FromKernel) => void {
+  Object.assign(globalThis, { [Symbol.for(giveUpKey)]: giveUp })
   const worker = new Worker(watch, {
     eval: true,
     // Without the project's preloaded modules, for which its heap is too small.
@@ -82,6 +120,9 @@ export function startWatchdog(
       overheadBytes,
       text: `${memoryExceeded}\n`,
       graceMs,
+      userCalls,
+      maxCallSeconds,
+      giveUpKey,
     },
     resourceLimits: { maxOldGenerationSizeMb: 16, maxYoungGenerationSizeMb: 4, stackSizeMb: 1 },
   })

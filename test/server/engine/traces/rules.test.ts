@@ -117,7 +117,7 @@ test('a rule that reads what a crash has erased says so, and the value is traced
   const crashing = election(({ context }: Given) => context.votedFor === null, {
     faults: { crash: { max: 1, nodes: ['voter'] } },
   })
-  assert.equal((await traceOf(crashing)).rules, undefined, 'A role without a disk may be meant to forget.')
+  assert.deepEqual((await traceOf(crashing)).rules, [], 'A role without a disk may be meant to forget.')
   const trace = await traceOf({
     ...crashing,
     nodes: { ...crashing.nodes, voter: { ...crashing.nodes.voter, durable: ['term'] } },
