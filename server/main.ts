@@ -18,6 +18,7 @@ import { languageId, notebookType, type ServerOptions } from './common/wire/edit
 import * as assistants from './features/assistants/requests.js'
 import * as init from './features/init/requests.js'
 import { Asker } from './frontends/lsp/ask.js'
+import { BackgroundKernels } from './frontends/lsp/backgroundKernels.js'
 import * as cellCode from './frontends/lsp/cellCode.js'
 import * as cells from './frontends/lsp/cells.js'
 import * as checkAsYouType from './frontends/lsp/checkAsYouType.js'
@@ -97,6 +98,11 @@ function start({ initializationOptions, workspaceFolders, capabilities }: Initia
   const machines = new Machines(notebooks, texts, new Importers(), parts)
   const warn = (message: string) =>
     void connection.sendNotification(ShowMessageNotification.type, { type: MessageType.Warning, message })
+  const kernel = {
+    kernelPath: options?.kernelPath ?? places.kernel,
+    memoryLimitBytes: options?.memoryLimit ?? 2 * 1024 ** 3,
+    trusted: followTrust(connection, options?.trusted ?? false, () => texts.changedOnDisk()),
+  }
   const server: Server = {
     connection,
     capabilities,
@@ -111,11 +117,8 @@ function start({ initializationOptions, workspaceFolders, capabilities }: Initia
     publisher: new DiagnosticPublisher(connection, notebooks),
     reports: new LastReports(notebooks),
     typedReports: new TypedReports(),
-    kernel: {
-      kernelPath: options?.kernelPath ?? places.kernel,
-      memoryLimitBytes: options?.memoryLimit ?? 2 * 1024 ** 3,
-      trusted: followTrust(connection, options?.trusted ?? false, () => texts.changedOnDisk()),
-    },
+    kernel,
+    backgroundKernels: new BackgroundKernels(notebooks, kernel),
   }
   tracePlaces.register(server)
   statechart.register(server, chartThread)
@@ -143,7 +146,7 @@ function start({ initializationOptions, workspaceFolders, capabilities }: Initia
   notebooks.onChange(() => releaseIn(idleMs.afterEdit))
   const endSessions = run.register(server, () => releaseIn(idleMs.afterRun))
   doubtMarks.register(server)
-  const endLookingAhead = checkAsYouType.register(server)
+  const stopLookingAhead = checkAsYouType.register(server)
   cellCode.register(server)
   connection.onInitialized(() => {
     server.settings.follow()
@@ -154,7 +157,8 @@ function start({ initializationOptions, workspaceFolders, capabilities }: Initia
   notebooks.listen(connection, folder)
   connection.onShutdown(async () => {
     chartThread.dispose()
-    await Promise.all([endSessions(), endLookingAhead(), types.dispose()])
+    stopLookingAhead()
+    await Promise.all([endSessions(), server.backgroundKernels.end(), types.dispose()])
   })
 }
 

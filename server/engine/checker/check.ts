@@ -7,6 +7,7 @@ import type { CheckReport } from '../../common/wire/report.js'
 import { holdingPatches, inTask, isLateFor, watchLateEvents } from '../confinement/index.js'
 import type { CheckOptions, SearchOptions } from '../search/index.js'
 import { placed } from '../semantics/index.js'
+import { unexplained } from '../traces/index.js'
 import type { Attempt } from './attempts/attempt.js'
 import { type EarlierBug, earlierBugsOf } from './attempts/earlierBugs.js'
 import { checkFirst, firstAttempt } from './attempts/first.js'
@@ -58,6 +59,8 @@ export async function checkWith<R extends Machines, P extends string>(
     Partial<Pick<Attempt, 'isSpeculative' | 'thresholds' | 'pool'>> & {
       /** By property, the last version that this call has found violated, before its code was edited. */
       readonly edited?: ReadonlyMap<string, EarlierBug> | undefined
+      /** Will nobody look at its counterexamples? */
+      readonly isUnseen?: boolean
     },
   typed: Protocol<R, P>,
   given: CheckOptions<NoInfer<P>>,
@@ -70,7 +73,11 @@ export async function checkWith<R extends Machines, P extends string>(
   const cluster = sharedConnection(helpers.cluster ?? noCluster, warnings)
   let report: CheckReport
   try {
-    const first = firstAttempt(protocol, { ...options, untilViolation }, helpers.thresholds ?? thresholds)
+    const first = firstAttempt(
+      helpers.isUnseen ? unexplained(protocol) : protocol,
+      { ...options, untilViolation },
+      helpers.thresholds ?? thresholds,
+    )
     const own = { ...helpers, cluster: cluster.connect, warnings }
     const earlier = await earlierBugsOf(first, helpers.edited, warnings)
     const run = () => searchAndAudit({ ...first, isSpeculative, pool, earlier }, own)

@@ -10,7 +10,7 @@ import {
   type ShownRun,
   secondsOf,
 } from '../search/index.js'
-import { Minimiser } from '../traces/index.js'
+import { isUnexplained, Minimiser } from '../traces/index.js'
 
 /**
  * Runs that are shown in place of those that the search found, by property: a minimal run if few states precede the
@@ -34,6 +34,7 @@ export async function shownRuns(runner: SearchRunner): Promise<ReadonlyMap<strin
     maxSeconds === undefined || search.sampled || guaranteesOf(search).skipsOrders
       ? undefined
       : secondsForChoosing(maxSeconds, runner.seconds)
+  if (isUnexplained(search.model.protocol) && search.shortest) return runs
   await complete(minimise(search, runs))
   await complete(
     choose(search, runs),

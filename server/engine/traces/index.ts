@@ -28,3 +28,4 @@ export function traceWriter(): typeof Writer {
   invariant(writer !== undefined, 'the writer of traces is loaded before a run is shown')
   return writer
 }
+export { isUnexplained, unexplained } from './unexplained.js'

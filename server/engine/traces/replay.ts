@@ -65,6 +65,7 @@ import { lostText, type ShownAction, shownAction, shownInput, shownTimer, withCa
 import { untilFirstRound, withLassoStall } from './stall/stall.js'
 import { clockChange, clocksIn, clocksText, relatedChoices, startText } from './stateTexts.js'
 import { withStuckMessages } from './stuckMessages.js'
+import { isUnexplained } from './unexplained.js'
 
 /** A trace that is late shows only so many of its last steps. */
 const stepsWhenLate = 50
@@ -279,6 +280,7 @@ export function* explained(replay: Replay, trace: Trace): Hurriable<Trace> {
 }
 
 function* withExplanations(replay: Replay, trace: Trace): Generator<undefined, Trace> {
+  if (isUnexplained(replay.model.protocol)) return yield* replay.told(trace)
   const { inside, ...cone } = yield* coneOf(trace, replay)
   const steps = trace.steps.map((step, index) => ({ ...step, inCone: inside.has(index) }))
   yield

@@ -16,14 +16,10 @@ const passes: readonly { scope: Scope; pauseMs: number; factor: number }[] = [
 ]
 /** How long background work waits for the nearest verdict. */
 const nearestMs = 4000
-/** Time until an unused kernel is ended, in milliseconds. */
-const kernelKeepAliveMs = 60_000
 const defaultBudgetMs = 300
-/** Memory limit of a background kernel, in bytes. */
-const maxMemoryBytes = 512 * 2 ** 20
 
-/** @returns a function that stops all background checks, and resolves when their kernels have ended */
-export function register(server: Server): () => Promise<unknown> {
+/** @returns a function that stops all background checks */
+export function register(server: Server): () => void {
   const { notebooks, texts, unsaved } = server
   const watches = new Map<string, Watch>()
   notebooks.onChange((notebook) => {
@@ -32,9 +28,8 @@ export function register(server: Server): () => Promise<unknown> {
     else watches.set(notebook, new Watch(server, notebook))
   })
   const end = (notebook: string) => {
-    const watch = watches.get(notebook)
+    watches.get(notebook)?.end()
     watches.delete(notebook)
-    return watch?.end()
   }
   notebooks.onClose(end)
   unsaved.onChange((notebook) => watches.get(notebook)?.restart())
@@ -45,7 +40,7 @@ export function register(server: Server): () => Promise<unknown> {
     if (where === 'editor') return
     for (const watch of watches.values()) watch.filesChanged()
   })
-  return () => Promise.all([...watches.keys()].map(end))
+  return () => [...watches.keys()].forEach(end)
 }
 
 class Watch {
@@ -57,13 +52,7 @@ class Watch {
     readonly server: Server,
     readonly notebook: string,
   ) {
-    const { kernel, notebooks } = server
-    const folder = notebooks.folderOf(notebook)
-    const memoryLimitBytes = Math.min(kernel.memoryLimitBytes, maxMemoryBytes)
-    this.#lookAhead = new LookAhead(
-      { ...kernel, notebook, folder, memoryLimitBytes, background: true },
-      notebooks.analysed(notebook),
-    )
+    this.#lookAhead = new LookAhead(server.backgroundKernels.of(notebook), server.notebooks.analysed(notebook))
   }
 
   /** Cancels the running check, removes the outdated results, and checks again after a pause in typing. */
@@ -82,11 +71,9 @@ class Watch {
     if (this.#lookAhead.forgetIfOutdated()) this.restart()
   }
 
-  async end(): Promise<void> {
+  end(): void {
     this.#running?.abort()
-    const ended = this.#lookAhead.rest()
     this.#show([])
-    await ended
   }
 
   async #check(signal: AbortSignal): Promise<void> {
@@ -111,8 +98,6 @@ class Watch {
         await this.#lookAhead.check(scope, budget * factor, signal, () => this.#show(this.#lookAhead.standings))
       endWait()
     }
-    await setTimeout(kernelKeepAliveMs, undefined, { signal, ref: false })
-    this.#lookAhead.rest()
   }
 
   #show(standings: readonly CellStanding[]): void {

@@ -76,7 +76,7 @@ export function register(server: Server, ran: () => void): () => Promise<void> {
   })
   answer(connection, inspect, async ({ notebook, cell, inquiry }) => sessionOf(notebook).inspect(cell, inquiry))
 
-  const endWalks = registerWalks(server, sessions)
+  registerWalks(server, sessions)
   answer(
     connection,
     steer,
@@ -100,7 +100,7 @@ export function register(server: Server, ran: () => void): () => Promise<void> {
   notebooks.onClose(end)
   return async () => {
     for (const notebook of [...sessions.keys()]) end(notebook)
-    await Promise.all([ending, endWalks()])
+    await ending
   }
 }
 

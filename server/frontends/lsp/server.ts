@@ -18,6 +18,7 @@ import type {
 import type { KernelSettings } from '../../runtime/execution/session.js'
 import type { TypeService } from '../../runtime/language/types/typeServiceThread.js'
 import type { Asker } from './ask.js'
+import type { BackgroundKernels } from './backgroundKernels.js'
 import type { WorkspaceEdits } from './edits.js'
 import type { FileTexts } from './fileTexts.js'
 import type { LastReports, TypedReports } from './lastReports.js'
@@ -42,6 +43,7 @@ export interface Server {
   readonly reports: LastReports
   readonly typedReports: TypedReports
   readonly kernel: KernelSettings
+  readonly backgroundKernels: BackgroundKernels
 }
 
 /**

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { test } from 'node:test'
+import { BackgroundKernel } from '../../../server/runtime/execution/backgroundKernel.js'
 import { LookAhead } from '../../../server/runtime/execution/lookAhead.js'
 import { kernelPath } from '../../bundles.js'
 import { cellsIn } from '../../server/runtime/language/machines/gallery.js'
@@ -21,16 +22,16 @@ for (const lesson of [
     const notebook = fileOf(lesson)
     const cells = cellsIn(readFileSync(notebook, 'utf8'))
     const lookAhead = new LookAhead(
-      {
+      new BackgroundKernel({
         kernelPath,
         notebook,
         folder: dirname(notebook),
         memoryLimitBytes: 2 ** 29,
         trusted: () => true,
-      },
+      }),
       cells,
     )
-    context.after(() => lookAhead.rest())
+    context.after(() => lookAhead.kernel.rest())
     await lookAhead.check('all', 1000, new AbortController().signal)
     const reports = lookAhead.standings.flatMap(({ reports }) => reports)
     assert.ok(reports.length > 0)

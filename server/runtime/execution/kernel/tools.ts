@@ -119,6 +119,7 @@ async function checkInCell(
   const found = await checkWith(
     {
       edited,
+      isUnseen: settings.trial !== undefined,
       warnings: warningsOfMaxima(options),
       pool: workers.threads(options.order === 'hunt' ? 'hunt' : undefined, row?.index),
       cluster: async () => (await workers.cluster())?.forCheck(),

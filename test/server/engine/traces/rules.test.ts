@@ -87,7 +87,7 @@ scaledTest('a planted rule is listed, with its values and its line, however it i
         const { rules, conditions } = await traceOf(chain(length, place % length, form, first))
         const text = `\`event.epoch + 1\` (${first + 1}) >= \`context.epoch\` (${first + 1})`
         assert.match(lineOf(conditions!.find((each) => each.text.includes(text))!), /event\.epoch \+ 1/)
-        assert.equal(rules, undefined)
+        assert.deepEqual(rules, [])
       }
     },
   )

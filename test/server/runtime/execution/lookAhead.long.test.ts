@@ -4,12 +4,16 @@ import os from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
+import { BackgroundKernel } from '../../../../server/runtime/execution/backgroundKernel.js'
 import { LookAhead } from '../../../../server/runtime/execution/lookAhead.js'
 import type { CellSource } from '../../../../server/runtime/language/cell.js'
 import { kernelPath } from '../../../bundles.js'
 
 const lookAheadOf = (cells: readonly CellSource[], folder = os.tmpdir()): LookAhead =>
-  new LookAhead({ kernelPath, notebook: 'notebook', folder, memoryLimitBytes: 2 ** 29, trusted: () => true }, cells)
+  new LookAhead(
+    new BackgroundKernel({ kernelPath, notebook: 'notebook', folder, memoryLimitBytes: 2 ** 29, trusted: () => true }),
+    cells,
+  )
 const { signal } = new AbortController()
 
 /**
@@ -58,7 +62,7 @@ test('an unfinished check is repeated with more time, and an endless cell does n
     assert.deepEqual(found, ['clocks: violated'])
   } finally {
     clearInterval(late)
-    lookAhead.rest()
+    lookAhead.kernel.rest()
   }
 })
 
@@ -105,7 +109,7 @@ const verdictsOf = ({ standings }: LookAhead): string =>
 
 test('the nearest cell comes first, then the other touched cells, and each result is shown at once', async (context) => {
   const lookAhead = lookAheadOf(withLimit(1))
-  context.after(() => lookAhead.rest())
+  context.after(() => lookAhead.kernel.rest())
   lookAhead.update(withLimit(0))
   await lookAhead.check('nearest', 20_000, signal)
   const shown = new Set<string>()
@@ -127,7 +131,7 @@ test('a design that is violated as expected is not the nearest verdict', async (
     ]
   }
   const lookAhead = lookAheadOf(withMistake(1))
-  context.after(() => lookAhead.rest())
+  context.after(() => lookAhead.kernel.rest())
   lookAhead.update(withMistake(0))
   await lookAhead.check('nearest', 20_000, signal)
   assert.match(verdictsOf(lookAhead), /checking violated$/)
@@ -139,7 +143,7 @@ test('a design that is violated as expected is not the nearest verdict', async (
 
 test('the late report of an aborted check does not count for the new text', async (context) => {
   const lookAhead = lookAheadOf([])
-  context.after(() => lookAhead.rest())
+  context.after(() => lookAhead.kernel.rest())
   const typeLimit = (limit: string) => lookAhead.update([withLimit(0)[0], below('typed', limit)])
   typeLimit('2')
   await lookAhead.check('all', 20_000, signal)
