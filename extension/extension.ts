@@ -1,5 +1,5 @@
 /** Entry of the extension. Creates its parts and connects them. */
-import { Disposable, type ExtensionContext, l10n, workspace } from 'vscode'
+import { type ExtensionContext, l10n, workspace } from 'vscode'
 import { notebookType } from '../server/common/wire/editor/messages.js'
 import { l10n as words } from '../server/common/wire/text/l10n.js'
 import { registerAssistantTools } from './assistants/tools.js'
@@ -92,10 +92,11 @@ export function activate(context: ExtensionContext): void {
     registerRunNotebook(server, controller),
     registerStages(controller),
     registerCheckFunction(server, controller),
+    registerAssistantTools(context, server),
     withNotebooks(() => {
       // Do not await the server, so that the notebook renders while it starts.
       void server.start()
-      return Disposable.from(registerTesting(server, controller), registerAssistantTools(context, server))
+      return registerTesting(server, controller)
     }),
   )
 }

@@ -39,6 +39,7 @@ import { OpenNotebooks } from './frontends/lsp/notebooks.js'
 import { DiagnosticPublisher } from './frontends/lsp/publisher.js'
 import * as renaming from './frontends/lsp/renaming.js'
 import * as run from './frontends/lsp/run.js'
+import { meantNames } from './frontends/lsp/runErrors.js'
 import type { Contributor, Server } from './frontends/lsp/server.js'
 import { followTrust, Settings } from './frontends/lsp/settings.js'
 import * as statechart from './frontends/lsp/statechart.js'
@@ -129,6 +130,7 @@ function start({ initializationOptions, workspaceFolders, capabilities }: Initia
     lint.register(server, places.rules),
     refactorings(server),
     acceptFindings(server),
+    meantNames(server),
   ]
   diagnostics.register(server)
   cells.register(server, contributors)

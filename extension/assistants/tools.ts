@@ -1,6 +1,5 @@
 /** Offers the tools for assistants to the language models of VS Code. The language server answers them. */
 import {
-  commands,
   Disposable,
   type ExtensionContext,
   LanguageModelTextPart,
@@ -33,8 +32,6 @@ interface ShownInput {
 }
 
 export function registerAssistantTools({ extension }: ExtensionContext, server: Server): Disposable {
-  // Language models get the tools only in a window that has notebooks.
-  void commands.executeCommand('setContext', 'protocolNotebook.isActive', true)
   const declared: readonly DeclaredTool[] = extension.packageJSON.contributes.languageModelTools
   return Disposable.from(...declared.map((tool) => lm.registerTool(tool.name, answering(tool, server))))
 }

@@ -1,6 +1,8 @@
 /** Registers the marks in the source, and the commands that open the selected trace beside it and move through it. */
+
 import { commands, Disposable, l10n, Range, Uri, window } from 'vscode'
 import type { Server } from '../client.js'
+import { isFolded } from '../notebook/folding.js'
 import { traceFor } from '../traces/chooseTrace.js'
 import { type SelectedTrace, type Selection, selectionAt } from '../traces/selectedTrace.js'
 import type { TraceEditor } from '../traces/traceEditor.js'
@@ -28,14 +30,17 @@ export function registerMarks(
    * Shows the line of the selected step. Calls are serialised, and outdated ones are skipped, as when a key is held
    * down.
    *
+   * @param unfolds `false` to stay where the user is if the line is in a folded cell
    * @returns `false` if the step has no line
    */
-  const showLine = (preserveFocus: boolean): Promise<boolean> => {
+  const showLine = (preserveFocus: boolean, unfolds = true): Promise<boolean> => {
     const selection = selected.current
     const shown = showing.then(async () => {
       const [place] = selection ? await marks.placesOf(selection) : []
       if (!selection || !place) return false
       if (selected.current?.step !== selection.step) return true
+      const cell = selection.cell.notebook.getCells().find(({ document }) => server.uriOf(document.uri) === place.uri)
+      if (!unfolds && cell && isFolded(cell)) return true
       const { line, character } = place.range.start
       const cursor = new Range(line, character, line, character)
       await showSource(Uri.parse(place.uri), cursor, selection.cell.notebook, preserveFocus)
@@ -47,7 +52,7 @@ export function registerMarks(
   const openBeside = async (selection: Selection | undefined) => {
     if (!selection) return
     await editor.open(selection, false)
-    await showLine(true)
+    await showLine(true, false)
   }
   /**
    * Reveal the step's source line only if the trace has its own editor. Otherwise the trace would scroll out of view.

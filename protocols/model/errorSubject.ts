@@ -18,6 +18,8 @@ export interface ErrorSubject {
   readonly call?: string
   /** A name that the code has written, such as that of a node. */
   readonly name?: string
+  /** The known name that is nearest to an unknown one. */
+  readonly meant?: string
   /** Path of the value at fault: `context.log[2]`. */
   readonly value?: string
 }

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useMemo, useRef } from 'preact/hooks'
 import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { scrollNotebookTo } from '../beside/scrollTo.js'
 import { useWalk, type Walked } from '../explore/useWalk.js'
 import { useHost } from '../host.js'
 import { Code } from '../report/Code.js'
@@ -17,6 +18,9 @@ export function HeldRun(props: HeldRunProps) {
   const { trace, run, isBeside } = props
   const { fillWindow } = useHost()
   const { opened, trouble, hold, reopen } = useHeldWalk(props)
+  const top = useRef<HTMLDivElement>(null)
+  // The stage opens above the diagram, whose button may be a screen further down.
+  useEffect(() => void (isBeside || scrollNotebookTo(top.current!)), [])
   const buttons = (
     <>
       {run.isSteered && !props.breaks && (
@@ -33,7 +37,7 @@ export function HeldRun(props: HeldRunProps) {
   )
   return (
     <>
-      <div role="status" class={isBeside && opened?.isCurrent ? 'pn-follows' : undefined}>
+      <div role="status" ref={top} class={isBeside && opened?.isCurrent ? 'pn-follows' : undefined}>
         <Parting {...props} />
       </div>
       {opened ? (

@@ -2,6 +2,7 @@
  * Validators ("shapes") for user-written options. An object's shape needs an entry for every key of its type, so an
  * option without a validator does not compile.
  */
+import { about, subjectOf } from '../errorSubject.js'
 import { isMisspelt, meantBy, nearest, synonymOf } from './nearest.js'
 
 /** Throws an error with the message. @param path place of the value at fault */
@@ -157,7 +158,11 @@ function nameAmong({ known, lack, open }: Names, name: string, subject: string, 
   const more = known.length > maxNamed ? ` and ${known.length - maxNamed} more` : ''
   const there =
     known.length === 0 ? 'There are none' : known.length === 1 ? `There is only ${some}` : `There are ${some}${more}`
-  fail(`${subject} ${lack}${meant === undefined ? '.' : `; did you mean ${quoted(meant)}?`} ${there}.`)
+  try {
+    fail(`${subject} ${lack}${meant === undefined ? '.' : `; did you mean ${quoted(meant)}?`} ${there}.`)
+  } catch (error) {
+    throw meant === undefined ? error : about(error as Error, { ...subjectOf(error), name, meant })
+  }
 }
 
 /** Largest number of names that a message lists. */

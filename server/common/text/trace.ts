@@ -71,11 +71,11 @@ export function runLines(trace: Trace, layout: Layout, isWhole = false): string[
   const rules = (trace.rules ?? []).flatMap(({ text, place }) =>
     wrap(place ? `${text} (${place.text})` : text, layout.width, '', '  '),
   )
+  const conditions = rules.length > 0 && layout.verbose === false ? [] : conditionLines(trace, layout)
   const blocks = [
     [...causes, ...rules],
-    lanes ?? [],
-    isDrawn ? [] : listLines(trace, all, layout, isWhole),
-    rules.length > 0 && layout.verbose === false ? [] : conditionLines(trace, layout),
+    // The conditions take the place of the list of steps.
+    ...(isDrawn ? [[...lanes, ...conditions]] : [lanes ?? [], listLines(trace, all, layout, isWhole), conditions]),
     pictureLines(pictureAfter(trace, trace.steps.length), 'Picture of the last state', layout),
   ]
   return [...blocks.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : [])), ...operationLines(trace, layout)]

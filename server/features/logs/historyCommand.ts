@@ -1,6 +1,6 @@
 /** `protocol-notebook history FILE`: judges a Jepsen history. */
 
-import { shortened } from '../../common/wire/text/amounts.js'
+import { plural, shortened } from '../../common/wire/text/amounts.js'
 import { printableLines } from '../../common/wire/text/printable.js'
 import type { CommandLineOptions } from '../../frontends/terminal/commands.js'
 import { pollSignals } from '../../frontends/terminal/ending/ending.js'
@@ -27,6 +27,8 @@ export async function history(
 
 /** A read of a set may return many thousands of elements. */
 const maxResultLength = 1000
+/** In a long history, the search for a small conflict may give up. The operation at fault comes last. */
+const maxOperations = 16
 
 /**
  * What `protocol-notebook history` prints.
@@ -39,7 +41,11 @@ export function historyText(
   const headline = `${file}: ${Object.keys(properties)[0]} ${verdict === 'holds' ? verdict : `is ${verdict}`}`
   const placeOf = ({ line, process, operation, answer }: HistoryVerdict['conflict'][number]) =>
     `${file}:${line}: ${process} calls ${operation}${answer ? ` → ${shortened(answer.result ?? 'ok', maxResultLength)} (line ${answer.line})` : ''}`
-  if (!cycle) return [`${headline}. ${text}`, ...conflict.map(placeOf)].join('\n')
+  if (!cycle) {
+    const earlier = conflict.length - maxOperations
+    const leftOut = earlier > 0 ? [`After ${plural(earlier, 'earlier operation')}, which --json lists:`] : []
+    return [`${headline}. ${text}`, ...leftOut, ...conflict.slice(-maxOperations).map(placeOf)].join('\n')
+  }
   // The sentences number the transactions in the order in which the cycle meets them.
   const met = [...new Set(cycle.map(({ from }) => from))]
   return [

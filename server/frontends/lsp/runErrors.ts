@@ -8,7 +8,9 @@ import type { Failure } from '../../runtime/execution/lookAhead.js'
 import type { LinkedCell } from '../../runtime/language/cells.js'
 import { withUsedCells } from '../../runtime/language/sideEffects/neededCells.js'
 import { calledName, isLiteralFunction, nodesIn } from '../../runtime/language/syntax.js'
+import { editOrReason } from './edits.js'
 import type { Found } from './publisher.js'
+import type { Contributor, Server } from './server.js'
 
 /** The diagnostic for the error that ended a cell, and the URI of the cell or file that it is in. */
 export function failureDiagnostic(
@@ -29,6 +31,28 @@ export function failureDiagnostic(
     followsFrom: causesOf(cells, [at, ...positions]),
   }
   return { uri: at.uri, diagnostic }
+}
+
+/** The quick fix at an unknown name that a check has refused. */
+export function meantNames({ notebooks, typedReports, machines, edits }: Server): Contributor {
+  return {
+    codeActions({ textDocument: { uri }, range }) {
+      const notebook = notebooks.findCell(uri)?.notebook
+      if (!notebook) return undefined
+      const fixes = typedReports.of(notebook).flatMap(({ failure }) => {
+        const { name, meant } = failure ? subjectIn(failure.error) : {}
+        const at = failure?.error.frames[0]?.position
+        const node = at?.uri === uri && at.line === range.start.line && nodeAtPosition(notebooks.analysed(notebook), at)
+        if (!meant || !node || !ts.isStringLiteralLike(node) || node.text !== name) return []
+        return { source: uri, start: node.getStart() + 1, end: node.end - 1, text: meant }
+      })
+      return fixes.slice(0, 1).map((fix) => ({
+        title: `Change to '${fix.text}'`,
+        kind: 'quickfix',
+        ...editOrReason(edits.ofIndex(machines.of(notebook).index, [fix])),
+      }))
+    },
+  }
 }
 
 /** The step of a cell's only `replay` that an error is about. The error's stack leads to the protocol instead. */

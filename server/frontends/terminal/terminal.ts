@@ -122,6 +122,8 @@ export class Terminal {
   #latest: string | undefined
   /** The protocols of the running checks whose reports so far are printed. */
   readonly #reported = new Set<string>()
+  /** The latest report of each running check, in case its kernel does not stop in time to send the last one. */
+  readonly #soFar = new Map<string, { readonly place: string; readonly report: CheckReport }>()
   readonly #drawn = new DrawnRuns()
   /** The latest state of a running table, if it has verdicts and is not printed yet. */
   #waiting: { readonly table: CheckTable; readonly since: number } | undefined
@@ -165,6 +167,7 @@ export class Terminal {
         this.#print(this.#out, `${this.#style.dim(place)}\n${this.#checkText(place, output.report)}\n\n`)
         break
       default: {
+        this.#soFar.clear()
         const text = textOfReport(output.type, output.report, this.#layout())
         this.#print(this.#out, `${this.#style.dim(place)}\n${text}\n\n`)
       }
@@ -188,6 +191,7 @@ export class Terminal {
 
   /** Prints the report of a long check once. It depends on the clock, so it goes where the progress does. */
   reportSoFar(place: string, report: CheckReport): void {
+    this.#soFar.set(report.protocol, { place, report })
     if (report.statistics.seconds < reportAfterSeconds || this.#reported.has(report.protocol)) return
     this.#reported.add(report.protocol)
     const text = undecidedText(report, { ...this.#layout(), style: this.#errorStyle })
@@ -204,8 +208,13 @@ export class Terminal {
     this.#print(this.#errors, `${this.#errorStyle.dim('The check is still running. So far:')}\n${text}\n\n`)
   }
 
-  /** Forgets the verdicts of checks that have ended without a report. */
+  /** Prints what is known of the checks that have ended without a report. */
   cellEnded(): void {
+    for (const { place, report } of this.#soFar.values()) {
+      const lead = this.#style.dim(`${place}: the check has ended without a report. Until then:`)
+      this.#print(this.#out, `${lead}\n${undecidedText(report, this.#layout())}\n\n`)
+    }
+    this.#soFar.clear()
     this.#waiting = undefined
     this.#early.clear()
     this.#reported.clear()
@@ -213,6 +222,7 @@ export class Terminal {
 
   #checkText(place: string, report: CheckReport): string {
     this.#reported.delete(report.protocol)
+    this.#soFar.delete(report.protocol)
     const own = [...this.#early].filter(([, { protocol }]) => protocol === report.protocol)
     for (const [key] of own) this.#early.delete(key)
     const isPrinted = (other: Trace) =>

@@ -39,7 +39,7 @@ const terms: Readonly<Record<string, RegExp>> = {
   큐: /대기열/,
   락: /잠금/,
   '장애 조치': /페일오버/,
-  '모두 실행': /Run All/,
+  '모두 실행': /(?<!\*\()Run All/,
 }
 
 for (const [term, others] of Object.entries(terms))
@@ -58,3 +58,22 @@ for (const name of translations) {
     assert.deepEqual(bareAsterisks(translation), [])
   })
 }
+
+test('a button has both its names, because VS Code may be in English', () => {
+  const bundle = JSON.parse(readFileSync(new URL('../../../../l10n/bundle.l10n.ko.json', import.meta.url), 'utf8'))
+  const buttons = translations.flatMap((name) => {
+    const [korean, english] = [name, name.slice(0, -'.ko'.length)].map((each) => readFileSync(fileOf(each), 'utf8'))
+    const named = [...english.matchAll(/(?<!\*)\*([A-Z][^*\n]*)\*(?!\*)/g)].map(([, label]) => label)
+    return named.flatMap((label) =>
+      korean
+        .split(`*${bundle[label]}*`)
+        .slice(1)
+        .map((rest) => ({ name, label, hasBoth: rest.startsWith(`(${label})`) })),
+    )
+  })
+  assert.ok(buttons.length > 10)
+  assert.deepEqual(
+    buttons.filter(({ hasBoth }) => !hasBoth),
+    [],
+  )
+})

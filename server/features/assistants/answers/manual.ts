@@ -15,8 +15,13 @@ interface Section {
 
 const maxOthers = 6
 
-/** @param root folder that has the manual and the rules */
-export function lookUp({ about }: ToolInputs['look_up_protocol_manual'], root: string): object {
+/** @param root has the manual and the rules. The skill needs it, because VS Code copies a skill's folder elsewhere. */
+export const lookUp = ({ about }: ToolInputs['look_up_protocol_manual'], root: string): object => ({
+  ...sectionAbout(about, root),
+  root,
+})
+
+function sectionAbout(about: string, root: string): object {
   const sections = sectionsIn(root)
   const wanted = about
     .trim()

@@ -8,7 +8,7 @@ import type { CheckReport } from '../../../common/wire/report.js'
 import type { EarlierBug } from '../../../engine/checker/index.js'
 
 /** By property. */
-export type LastBugs = Map<string, EarlierBug>
+export type LastBugs = Map<string, EarlierBug & { readonly wasGone?: true }>
 
 export class Counterexamples {
   readonly #last = new Map<string, LastBugs>()
@@ -26,11 +26,18 @@ export class Counterexamples {
 
 /** Notes the counterexamples of a report. @returns the report, in which the properties that an edit has fixed are marked */
 export function remember(last: LastBugs, protocol: Protocol, report: CheckReport): CheckReport {
+  const hasBug = Object.values(report.properties).some(({ trace }) => trace?.purpose === 'violation')
   const properties = mapValues(report.properties, (property, name: string) => {
     const { expected, trace } = property
+    const bug = last.get(name)
     if (trace?.purpose === 'violation') last.set(name, { protocol, trace })
-    const isFixed = outcomeOf(property) === 'holds' && expected === 'violated' && last.has(name)
-    return isFixed ? { ...property, isFixed } : property
+    if (!bug || outcomeOf(property) !== 'holds') return property
+    if (expected === 'violated') return { ...property, isFixed: true as const }
+    // The author has seen that fix, and has gone on to another bug.
+    if (bug.wasGone && hasBug) last.delete(name)
+    else last.set(name, { ...bug, wasGone: true })
+    return property
   })
-  return { ...report, properties }
+  const fixes = report.fixes?.filter(({ property, of }) => of !== undefined || last.has(property))
+  return { ...report, properties, ...(fixes && { fixes }) }
 }

@@ -19,8 +19,9 @@ import * as xstate from 'xstate'
 import { exercisesIn, parseNotebook } from '../../../../notebooks/format/index.js'
 import * as library from '../../../../server/api.js'
 import { getOrMake } from '../../../../server/common/wire/collections.js'
+import { workDone } from '../../../../server/common/wire/workDone.js'
 import { runFunctions } from '../../../../server/runtime/language/cellFacts.js'
-import { gallery } from '../notebooks.js'
+import { gallery, mainLessons } from '../notebooks.js'
 import { evaluateCell, evaluateModule } from './evaluate.js'
 
 // Cells name logs and programs relative to their notebook.
@@ -32,6 +33,9 @@ type Edit = readonly [from: string | RegExp, to: string]
 
 /** An answer to an exercise: the code for its first block of lines that end with a bare `// ←`, or edits of its cell. */
 type Answer = string | readonly Edit[]
+
+/** What the solution of an exercise in a main lesson may cost. Each of these takes a second or two. */
+const workOfSolution = { successors: 1_000_000, expansions: 20_000, xstateRuns: 20_000, simulatedEvents: 100_000 }
 
 export const lessonOf = (name: string): Lesson => new Lesson(`${name}.protocol.md`, name, {}, (options) => options)
 
@@ -94,7 +98,14 @@ export class Lesson {
 
   /** @param right default: the code of the printed solution */
   async assertExercise(number: number, wrong: readonly Answer[], right: Answer = this.solution(number)): Promise<void> {
+    const before = { ...workDone }
     const solved = this.assertPasses(await this.answer(number, right))
+    if (mainLessons.includes(this.file.split('.')[0]))
+      for (const [counter, most] of Object.entries(workOfSolution))
+        assert.ok(
+          workDone[counter] - before[counter] <= most,
+          `${this.title}: too many ${counter} in solution ${number}`,
+        )
     assert.ok(agrees(solved), `${this.title}: exercise ${number} rejects ${right}`)
     for (const answer of wrong)
       assert.ok(!agrees(await this.answer(number, answer)), `${this.title}: exercise ${number} accepts ${answer}`)

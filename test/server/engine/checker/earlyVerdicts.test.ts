@@ -38,6 +38,21 @@ test('progress has the counterexample of the report, and nothing about an open p
   assert.deepEqual([far.verdict, others, report.properties.natural.verdict], ['holds', {}, 'unknown'])
 })
 
+test('a terminal prints the latest report of a check whose kernel has not stopped in time', async () => {
+  const { report } = await interrupted()
+  let written = ''
+  const output = { isTTY: false, write: (text: string) => (written += text) }
+  const terminal = new Terminal(output, output, false)
+  terminal.reportSoFar('a.md:1', report)
+  terminal.cellEnded()
+  assert.match(written, /^a\.md:1: the check has ended without a report\. Until then:\n.*“natural”/s)
+  terminal.reportSoFar('a.md:1', report)
+  terminal.output('a.md:1', { type: 'check', report, text: '' })
+  written = ''
+  terminal.cellEnded()
+  assert.equal(written, '')
+})
+
 test('a terminal and a log print each verdict and each trace once, and no check mark', async () => {
   const { shown, report } = await interrupted()
   const { trace: _, ...untraced } = shown.verdicts!.low

@@ -13,7 +13,6 @@ export const languageModelTools = Object.entries<Tool>(tools).map(([name, { desc
     toolReferenceName: name.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase()),
     canBeReferencedInPrompt: true,
     icon: '$(type-hierarchy)',
-    when: 'protocolNotebook.isActive',
     tags: ['protocol', ...(runsCode ? ['runs-code'] : [])],
     inputSchema,
   }

@@ -325,6 +325,23 @@ test('an invalid option of a simulation is underlined, and the cells below a sim
   await notebook.close()
 })
 
+test('a node that does not exist has a quick fix', async () => {
+  const crashing = (node: string) => `import { protocol } from 'protocol-notebook'
+import { createMachine } from 'xstate'
+const lone = protocol({
+  name: 'Lone',
+  nodes: { server: { machine: createMachine({}) } },
+  faults: { crash: { max: 1, nodes: ['${node}'] } },
+})`
+  const notebook = await editor.open('meant.protocol.md', [crashing('server1')])
+  await notebook.type(0, crashing('server2'))
+  const [{ range }] = await shown(editor, notebook, 0, some)
+  const asked = { textDocument: { uri: notebook.cell(0) }, range, context: { diagnostics: [] } }
+  const actions = await editor.connection.sendRequest('textDocument/codeAction', asked)
+  assert.match(JSON.stringify(actions), /"title":"Change to 'server'".*?"newText":"server"/)
+  await notebook.close()
+})
+
 test('the lens of a real design says violated after the faulty edit, although no search gets that deep', async () => {
   const study = readFileSync(`${gallery}/../case-studies/cloudnativepg-failover.protocol.md`, 'utf8')
   const [, model] = /^```ts protocol[^\n]*\n(.*?)^```$/ms.exec(study)!

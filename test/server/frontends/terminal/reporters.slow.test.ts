@@ -67,7 +67,7 @@ test('the page has all outputs of a cell below it, in their order, and marks a c
     const command = [cli, 'run', '--types', 'ignore', '--reporter', 'html', ...more, 'a.protocol.md']
     const { stdout } = spawnSync(process.execPath, command, { cwd: folder, encoding: 'utf8' })
     const [main = ''] = /<main>.*?<\/main>/s.exec(stdout) ?? []
-    assert.deepEqual(main.match(/(?<=class=")[^"]*/g), [
+    assert.deepEqual(main.match(/(?<=class=")(?!token-)[^"]*/g), [
       ...['code', 'output', 'output', 'output'],
       ...['code failed', 'output error'],
       ...['code', 'output'],
@@ -145,7 +145,7 @@ test('one run writes all reports, and marks the lines that are wrong', async (co
   const page = read('run.html')
   assert.match(page, /<h1>1 of 1 notebook failed: 1 property not as expected<\/h1>/)
   // The text of the notebook stands before the results of its cells.
-  assert.match(page, /<pre><code>[^<]*await check\(.*?<\/div>\n<div class="output"><div data-report="2">/s)
+  assert.match(page, /<pre><code>.*?await<\/span> check\(.*?<\/div>\n<div class="output"><div data-report="2">/s)
   const [, report = ''] = /id="report2">(.*?)<\/script>/s.exec(page) ?? []
   assert.equal(JSON.parse(report).properties['never done'].verdict, 'violated')
 

@@ -15,6 +15,7 @@ scene('the first minute with Raft', async (code, page) => {
     .getByText(/server\d and server\d are both leader, with currentTerm 1/)
     .first()
     .waitFor()
+  await outputs.getByText('Stored with the lesson').waitFor()
   await page.locator('.statusbar-item', { hasText: 'Kernel: idle' }).waitFor()
   // The lens comes late, and pushes the output down.
   await page.locator('.codelens-decoration:visible', { hasText: 'Check' }).first().waitFor()
@@ -44,11 +45,12 @@ async function walkCounterexample(page, outputs) {
   await press('End', last)
 }
 
-/** The trace opens beside the machine, whose cell is unfolded for it. */
+/** The trace opens beside the line that the reader has to edit, and the machine stays folded. */
 async function openBeside(page, outputs) {
   await outputs.getByRole('button', { name: 'Open Beside' }).first().press('Enter')
   await frameWith(page, '.pn-beside .pn-trace')
-  await page.locator('.view-line', { hasText: lastRule }).waitFor()
+  await page.locator('.view-line', { hasText: /what\sis\son\sdisk/ }).waitFor()
+  assert.equal(await page.locator('.view-line:visible', { hasText: lastRule }).count(), 0)
 }
 
 /** For a module, VS Code starts its own TypeScript server. */

@@ -301,3 +301,16 @@ test('each read of a bank has the total, in known accounts that are not overdraw
     assert.match(historyText('h', await judged(history, { model: 'bank', ...options })), expected)
   }
 })
+
+test('a conflict of many operations prints its last ones', async () => {
+  const conflict = Array.from({ length: 6000 }, (_, at) => ({
+    line: at + 1,
+    process: 'process 1',
+    operation: 'read()',
+  }))
+  const lines = historyText('h', { ...(await judged(maps(read(9)))), conflict }).split('\n')
+  assert.deepEqual(
+    [lines.length, lines[1], lines.at(-1)],
+    [18, 'After 5,984 earlier operations, which --json lists:', 'h:6000: process 1 calls read()'],
+  )
+})
