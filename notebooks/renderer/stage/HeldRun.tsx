@@ -20,7 +20,7 @@ export function HeldRun(props: HeldRunProps) {
   const { opened, trouble, hold, reopen } = useHeldWalk(props)
   const top = useRef<HTMLDivElement>(null)
   // The stage opens above the diagram, whose button may be a screen further down.
-  useEffect(() => void (isBeside || scrollNotebookTo(top.current!)), [])
+  useEffect(() => void (isBeside || scrollNotebookTo(top.current!.closest('section')!)), [])
   const buttons = (
     <>
       {run.isSteered && !props.breaks && (

@@ -113,3 +113,64 @@ scene('the challenge of a live cluster has hints', async (code, page) => {
   await outputs.getByRole('button', { name: 'Back to the live cluster' }).click()
   await scene.locator('.pn-standsout').waitFor()
 })
+
+/** Opens the cluster of the lesson's challenge. */
+async function openChallenge(code, name) {
+  await openRaft(code, name, 'await play(')
+  const outputs = await frameWith(code.page, '.pn-cluster[data-state=live]')
+  const cluster = outputs.locator('.pn-cluster').first()
+  const press = (name) => cluster.getByRole('button', { name, exact: true }).first().press('Enter')
+  const interventions = cluster.locator('.pn-history li')
+  const intervene = async (work) => {
+    const before = await interventions.count()
+    await work()
+    await until('the intervention is listed', async () => (await interventions.count()) > before)
+  }
+  const at = (node, name) =>
+    intervene(async () => {
+      await cluster
+        .getByRole('button', { name: new RegExp(`^${node} `) })
+        .first()
+        .press('Enter')
+      await cluster.getByRole('dialog').getByRole('button', { name }).press('Enter')
+    })
+  return { outputs, cluster, press, intervene, at }
+}
+
+scene('a hint follows an isolation, and does not tell its end', async (code, page) => {
+  const { outputs, press, at } = await openChallenge(code, 'isolated.protocol.md')
+  await at('server3', 'Isolate')
+  await press('Break it from here')
+  await outputs.locator('.pn-hint').waitFor()
+  assert.equal(await outputs.locator('.pn-hinted .pn-reason').count(), 0)
+  await screenshot(page, 'held/isolated-hint')
+  await followHints(outputs.locator('.pn-hinted .pn-tracestage'))
+  await outputs.locator('.pn-hinted .pn-reason', { hasText: 'both leader' }).waitFor()
+})
+
+scene("the steps of Raft's challenge give two leaders, and are kept once, as they were taken", async (code) => {
+  const { cluster, press, intervene, at } = await openChallenge(code, 'kept.protocol.md')
+  const stepUntil = (what, locator) =>
+    until(what, async () => (await locator.count()) > 0 || void (await press('Next event')))
+  await at('server3', 'Isolate')
+  await at('server1', 'Fire electionTimeout')
+  await stepUntil('server1 leads', cluster.getByRole('button', { name: /^server1 leader/ }))
+  await at('server2', 'Crash')
+  await at('server2', 'Restart')
+  await intervene(() => press('Heal'))
+  await at('server1', 'Isolate')
+  await at('server3', 'Fire electionTimeout')
+  await stepUntil('two servers lead', cluster.locator('.pn-isviolated'))
+  await cluster.getByRole('button', { name: 'Keep as a cell' }).dblclick()
+  const [cells, cuts] = await until('the new cell has a report', () => code.evaluate(keptRun))
+  assert.deepEqual([cells, cuts], [3, 2])
+})
+
+/** Runs in the extension host. @returns the number of cells, and that of the partitions in the last one's trace */
+function keptRun({ window }) {
+  const cells = window.visibleNotebookEditors[0].notebook.getCells()
+  const item = cells[2]?.outputs.flatMap(({ items }) => items).find(({ mime }) => mime.includes('.simulation+'))
+  if (!item) return undefined
+  const [{ trace }] = JSON.parse(Buffer.from(item.data).toString()).properties['election safety'].causes
+  return [cells.length, trace.steps.filter(({ action }) => action.type === 'partition').length]
+}

@@ -55,7 +55,7 @@ export async function holdLease(code) {
   await code.runAll()
   await code.reveal(1)
   const outputs = await frameWith(code.page, '.pn-trace')
-  await outputs.getByRole('button', { name: 'Open Beside' }).click()
+  await outputs.getByRole('button', { name: 'Open Beside' }).press('Enter')
   const pane = await frameWith(code.page, '.pn-beside .pn-stage')
   await pane.getByRole('button', { name: 'Break it from here' }).waitFor()
   return pane
