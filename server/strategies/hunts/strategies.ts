@@ -77,8 +77,11 @@ abstract class BugSearch extends Strategy {
     return trace?.raised !== undefined && mayHaveLimit(this.attempt.protocol, trace.raised)
   }
 
-  appliesTo({ profile: { levels, isSample }, awaits }: Status): boolean {
-    const isSpent = levels > deep.levels && this.work >= deep.portions * this.attempt.thresholds.portion
+  appliesTo({ profile: { levels, states, isSample }, awaits }: Status): boolean {
+    const { protocol, thresholds } = this.attempt
+    // A search that hardly branches is itself one long run, but it finds no loop in which a counter rises.
+    const isOneRun = states < 2 * levels && propertiesOf(protocol).every(([, { decidedBy }]) => decidedBy !== 'path')
+    const isSpent = levels > deep.levels && (isOneRun || this.work >= deep.portions * thresholds.portion)
     // Each search computes the initial states again, so their cost alone is no reason for another one.
     const isOfUse = (isSample || levels > 1) && !isSpent && !asksForBrevity(this.attempt)
     return (isOfUse || this.isUrgent) && awaits(this.#scope)
