@@ -22,6 +22,7 @@ const rows = [
     must: 0.35,
     aim: 0.1,
   },
+  { key: 'mending', text: 'a keystroke that mends it, until its verdict, CPU s' },
   { key: 'verdict', text: 'a later keystroke until its verdict, CPU s', must: 0.35, aim: 0.1 },
   { key: 'allVerdicts', text: 'the same until the other cells have followed, CPU s' },
   { key: 'typeError', text: 'a keystroke until its type error, CPU s', must: 0.4, aim: 0.2 },

@@ -15,7 +15,7 @@ const machineCell = 0
 
 /** CPU seconds of the server and its children, from an action until its result. */
 export type RaftCosts = Record<
-  'output' | 'firstVerdict' | 'verdict' | 'allVerdicts' | 'typeError' | 'completion',
+  'output' | 'firstVerdict' | 'mending' | 'verdict' | 'allVerdicts' | 'typeError' | 'completion',
   number
 >
 
@@ -68,6 +68,7 @@ export async function replayRaft(build: string): Promise<RaftCosts> {
   return {
     output,
     firstVerdict: first.untilResult,
+    mending: fixed.untilResult,
     verdict: (fixed.untilResult + broken.untilResult) / 2,
     allVerdicts: (fixed.untilRest + broken.untilRest) / 2,
     typeError: typeError.untilResult,
