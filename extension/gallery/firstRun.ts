@@ -3,9 +3,11 @@
  * unmodified gallery code runs automatically.
  */
 
-import { Disposable, type NotebookDocument, type NotebookEditor, Uri, window, workspace } from 'vscode'
+import { Disposable, type NotebookDocument, type NotebookEditor, notebooks, Uri, window, workspace } from 'vscode'
 import { parseNotebook } from '../../notebooks/format/index.js'
 import { cellFacts } from '../../server/common/wire/editor/cellFacts.js'
+import { notebookType } from '../../server/common/wire/editor/messages.js'
+import type { ViewerMessage } from '../../server/common/wire/editor/viewer.js'
 import type { Server } from '../client.js'
 import { read } from '../examples/files.js'
 import type { NotebookController } from '../notebook/controller.js'
@@ -31,6 +33,7 @@ export function registerFirstRun(
     if (!(await controller.select(editor))) return void seen.delete(notebook)
     const shipped = await shippedResults(original, notebook)
     controller.results.adopt(notebook, shipped)
+    if (shipped.length > 0) await drawn()
     const given = parseNotebook(text).cells
     const texts = [
       ...new Set([...given, ...cellsOf(notebook)].flatMap((cell) => (cell.kind === 'code' ? cell.text : []))),
@@ -50,6 +53,19 @@ export function registerFirstRun(
     window.onDidChangeVisibleNotebookEditors(runVisible),
     workspace.onDidGrantWorkspaceTrust(runVisible),
   )
+}
+
+/** An output that is out of view is not drawn. */
+const maxDrawingMs = 3000
+
+/** Resolves when an output has been drawn. A kernel that starts before that would delay it. */
+function drawn(): Promise<void> {
+  const { promise, resolve } = Promise.withResolvers<void>()
+  const listening = notebooks
+    .createRendererMessaging(notebookType)
+    .onDidReceiveMessage(({ message }: { message: ViewerMessage }) => message.type === 'rendered' && resolve())
+  setTimeout(resolve, maxDrawingMs)
+  return promise.finally(() => listening.dispose())
 }
 
 /** True if the files are identical in both folders. An extra `raft.js` beside `raft.ts` counts as a difference. */
