@@ -85,6 +85,7 @@ const bundles = [
   { file: 'kernel.cjs', entry: 'server/kernel.ts', options: cjs, startsQuickly: true, v8Flags: defaultHeapFlags },
   { file: 'cli.cjs', entry: 'server/cli.ts', options: cjs, startsQuickly: true },
   { file: 'run-cli.cjs', entry: 'server/cli.ts', options: cjs, startsQuickly: true },
+  { file: 'page.cjs', entry: 'server/frontends/terminal/exporting/page.ts', options: cjs },
   { file: 'mcp.js', entry: 'server/features/assistants/mcp.ts', options: esm, names: 'short' },
   { file: 'api.cjs', entry: 'server/api.ts', options: { ...cjs, external: ['xstate', 'xstate/*'] } },
   { file: 'drivers.cjs', entry: 'protocols/drivers/index.ts', options: { ...cjs, external: ['xstate', 'xstate/*'] } },

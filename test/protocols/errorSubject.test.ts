@@ -22,7 +22,7 @@ const step = { role: 'p', state: 'idle', trigger: 'go' }
 test('an error says as data what it is about', async () => {
   const cases: [() => Promise<unknown>, ErrorSubject][] = [
     [async () => model([], { faults: { crash: { max: -1 } } }), { option: 'faults.crash.max' }],
-    [async () => model([], { faults: { crush: 1 } }), { option: 'faults.crush' }],
+    [async () => model([], { faults: { crush: 1 } }), { option: 'faults.crush', name: 'crush', meant: 'crash' }],
     [() => check(model(send('q1', { type: 'hello' }))), { ...step, call: 'send', name: 'q1' }],
     [() => check(model(assign({ id: () => Symbol() }))), { ...step, value: 'context.id' }],
     [

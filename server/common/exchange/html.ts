@@ -96,7 +96,7 @@ main .text table { border-collapse: collapse; } main .text :is(th, td) { border:
 main :is(code, pre) { font-family: var(--vscode-editor-font-family); font-size: 13px; }
 main .code summary { color: var(--vscode-descriptionForeground); cursor: pointer; }
 main :is(.code, .output) { margin: 12px 0; } main .code details[open] { margin: 0; } main pre.output { white-space: pre-wrap; }
-main .code pre { overflow-x: auto; padding: 12px; border: 1px solid var(--line); border-radius: 4px; }
+main .code pre { white-space: pre-wrap; overflow-wrap: anywhere; padding: 12px; border: 1px solid var(--line); border-radius: 4px; }
 main .text kbd { padding: 0 4px; border: 1px solid var(--line); border-radius: 3px; }
 main .token-Keyword { color: light-dark(#0000ff, #569cd6); } main :is(.token-String, .token-Template) { color: light-dark(#a31515, #ce9178); }
 main .token-Comment { color: light-dark(#007000, #6a9955); } main .token-Numeric { color: light-dark(#098658, #b5cea8); }

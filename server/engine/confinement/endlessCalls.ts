@@ -8,20 +8,23 @@ import { defer, unwind } from '../../../protocols/model/cleanups.js'
 import { endlessStepName } from '../../../protocols/model/roles/failedNodes.js'
 
 /** The CPU time after which a call counts as endless. */
-export const maxCallSeconds = 3
+const maxCallSeconds = 3
 
 /** Rises when a call begins and when it ends, so it is odd during one. */
-export const userCalls = new Int32Array(new SharedArrayBuffer(4))
+const userCalls = new Int32Array(new SharedArrayBuffer(4))
 
 /** The stack of the first call that was given up. */
 export let endlessAt: string | undefined
 let isRestarted = false
 const endlessInputs = new Set<string>()
 
-export function giveUp(stack: string): void {
+function giveUp(stack: string): void {
   endlessAt = stack
   isRestarted = true
 }
+
+/** What the watchdog needs. */
+export const watchedCalls = { userCalls, maxCallSeconds, giveUp }
 
 /** For the next run, whose code may be right. */
 export function forgetEndlessCall(): void {

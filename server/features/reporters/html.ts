@@ -7,6 +7,7 @@ import { markup } from '../../common/wire/text/markup.js'
 import type { CommandLineOptions } from '../../frontends/terminal/commands.js'
 import type { FinishedRun } from '../../frontends/terminal/ending/reporting.js'
 import { type Charts, chartsIn } from '../../frontends/terminal/exporting/charts.js'
+import { loadPage } from '../../frontends/terminal/exporting/loadPage.js'
 import { cellsOf, drawing } from '../../frontends/terminal/exporting/ranCells.js'
 import { failureTexts, headline, isWrong } from '../../frontends/terminal/findings/counts.js'
 import { type ExaminedNotebook, type Finding, placeText } from '../../frontends/terminal/findings/finding.js'
@@ -36,7 +37,7 @@ export async function htmlPage(
   const report = findingsForExport(whole)
   const { cells, charts, viewer } = ran ? await getOrMake(drawings, ran, () => drawn(ran, options)) : nothingDrawn
   const { notebooks } = report
-  const { Page } = await import('../../frontends/terminal/exporting/page.js')
+  const Page = loadPage(options.viewerPath)
   const page = new Page(viewer, charts)
   const section = (notebook: ExaminedNotebook): string => {
     const { file, errors } = notebook

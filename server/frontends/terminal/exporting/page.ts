@@ -1,4 +1,4 @@
-/** The cells of notebooks on an HTML page, each with its outputs as the editor shows them. Load it on demand: its libraries are large. */
+/** The cells of notebooks on an HTML page, each with its outputs as the editor shows them. See `loadPage.ts`. */
 import { assumedBy } from '../../../common/exchange/assumed.js'
 import { pageOf, placeOf, type ShownReport } from '../../../common/exchange/html.js'
 import type { ExportedCell } from '../../../common/wire/editor/notebookExport.js'

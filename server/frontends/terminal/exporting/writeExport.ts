@@ -10,6 +10,7 @@ import { forExport } from './cells.js'
 import { chartsIn } from './charts.js'
 import { documentOf } from './document.js'
 import { markedDocument } from './documentMark.js'
+import { loadPage } from './loadPage.js'
 
 /**
  * @returns the images that are left out, because they are outside the project
@@ -29,7 +30,7 @@ export async function writeExport(given: NotebookExport, drawing: Drawing): Prom
 async function writePage(asked: NotebookExport, { viewerPath, layout }: Drawing): Promise<string[]> {
   const { cells, notebook, file } = asked
   const outputs = cells.flatMap((cell) => cell.outputs)
-  const { Page } = await import('./page.js')
+  const Page = loadPage(viewerPath)
   const page = new Page(readFileSync(viewerPath, 'utf8'), await chartsIn(outputs, layout))
   const heading = cells[0]?.kind === 'text' ? /^# (.+)/.exec(cells[0].text)?.[1] : undefined
   writeWhole(file, page.text(heading ?? basename(notebook), page.cellsText(cells, asked)))

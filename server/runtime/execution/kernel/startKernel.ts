@@ -1,4 +1,5 @@
 /** The process of a kernel. It receives cells from its parent, and ends together with it. */
+
 import { setFlagsFromString } from 'node:v8'
 import { after, once } from 'es-toolkit'
 import { simulationFlag } from '../../../common/threads/editorFlag.js'
@@ -7,6 +8,7 @@ import { storeCode } from '../../../common/threads/storeCode.js'
 import { isSimulating } from '../../../common/wire/progress.js'
 import type { SimulationProgress } from '../../../common/wire/simulation/simulation.js'
 import { watchTemporaryFiles } from '../../../engine/checker/index.js'
+import { watchedCalls } from '../../../engine/confinement/index.js'
 import { lacksGlobal, reasonOf } from '../modules/failedModule.js'
 import { isTopLevel } from '../modules/topLevelActors.js'
 import { printSummaries } from '../values/summary.js'
@@ -36,7 +38,7 @@ function tuneForSimulations(): void {
 
 export function startKernel(): void {
   const { folder, parent, memoryLimitBytes, lingers } = JSON.parse(process.argv[2] ?? '{}') as KernelStart
-  const tellWatchdog = startWatchdog(parent, memoryLimitBytes, () => endFor('memory'))
+  const tellWatchdog = startWatchdog(parent, memoryLimitBytes, () => endFor('memory'), watchedCalls)
   const releaseIn = whenIdle(() => server.isBusy || releaseMemory())
   const tune = once(tuneForSimulations)
   const onSimulating = after(longSimulation, tune)

@@ -3,7 +3,7 @@
  * Node.js limits. It also ends a call of a protocol's code that never returns; see `endlessCalls.ts`.
  */
 import { Worker } from 'node:worker_threads'
-import { giveUp, maxCallSeconds, userCalls } from '../../../engine/confinement/index.js'
+import type { watchedCalls } from '../../../engine/confinement/index.js'
 import type { FromKernel } from './kernelMessages.js'
 
 /** Line that the kernel prints when it ends because of its memory limit. */
@@ -107,6 +107,7 @@ export function startWatchdog(
   parent: number,
   memoryLimitBytes: number,
   onFull: () => void,
+  { giveUp, maxCallSeconds, userCalls }: typeof watchedCalls,
 ): (message: FromKernel) => void {
   Object.assign(globalThis, { [Symbol.for(giveUpKey)]: giveUp })
   const worker = new Worker(watch, {
