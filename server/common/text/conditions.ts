@@ -4,9 +4,9 @@ import type { Trace } from '../wire/trace/trace.js'
 import { toLeft } from './columns.js'
 import { type Layout, wrap } from './style.js'
 
-export function conditionLines(trace: Trace, { width }: Pick<Layout, 'width'>): string[] {
+export function conditionLines(trace: Trace, { width, file: named }: Pick<Layout, 'width' | 'file'>): string[] {
   const digits = String(trace.steps.length).length
-  let lastFile: string | undefined
+  let lastFile = named
   const placeText = (place: string) => {
     const [, file, line] = /^(.*?):(\d+)(?::\d+)?$/.exec(place) ?? []
     const isSame = file !== undefined && file === lastFile

@@ -68,6 +68,8 @@ export interface Layout {
   readonly verbose?: boolean
   /** Was this counterexample printed while its check was running? Then a report only refers to it. */
   readonly isPrinted?: (trace: Trace) => boolean
+  /** The file that the heading of the report names. Places in it need only their lines. */
+  readonly file?: string
   /** The place of an earlier check that has drawn the same run, apart from the numbers of its nodes. */
   readonly drawnAt?: (trace: Trace) => string | undefined
 }

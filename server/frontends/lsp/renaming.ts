@@ -34,7 +34,7 @@ export function renamedEverywhere(
   const shared = new Set(
     [...declarationsOf(machines, notebook)].flatMap(([key, each]) => (each.entity === entity ? key : [])),
   )
-  const paths = [...shared].map((key) => JSON.parse(key)[0] as string)
+  const paths = [...shared].map((key) => filePath(JSON.parse(key)[0])!)
   const others = notebooksAround(machines, paths).filter(
     (other) => other !== notebook && paths.some((path) => unlessThrown(() => imports(filePath(other)!, path))),
   )

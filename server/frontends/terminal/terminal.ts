@@ -228,7 +228,7 @@ export class Terminal {
     const isPrinted = (other: Trace) =>
       own.some(([, { trace }]) => trace?.property === other.property && identityOf(trace) === identityOf(other))
     const drawnAt = (trace: Trace) => (trace.steps.length > 0 ? this.#drawn.earlierThan(place, trace) : undefined)
-    return textOfReport('check', report, { ...this.#layout(), isPrinted, drawnAt })
+    return textOfReport('check', report, { ...this.#layout(), isPrinted, drawnAt, file: place.replace(/:\d+$/, '') })
   }
 
   error(error: ErrorResult, details: readonly string[] = []): void {

@@ -382,3 +382,30 @@ await replay(p, [
     for (const place of places) assert.ok(text.includes(place), `${place} in ${text}`)
   }
 })
+
+test('renames a state in a closed notebook that imports this one, and its import when this one moves', async () => {
+  const fenced = (...cells: string[]) =>
+    cells.map((cell) => `Prose.\n\n\`\`\`ts protocol\n${cell}\n\`\`\`\n`).join('\n')
+  const machine = `import { createMachine } from 'xstate'
+export const bulb = createMachine({ initial: 'dark', states: { dark: {}, bright: {} } })`
+  const hall = fenced(`import { protocol } from 'protocol-notebook'
+import { bulb } from './bulb.protocol.md'
+protocol({ name: 'p', nodes: { bulb: { machine: bulb } }, properties: ({ always }) => ({ p: always(({ bulb }) => bulb[0].matches('bright')) }) })`)
+  await writeFile(join(editor.folder, 'bulb.protocol.md'), fenced('// first', machine))
+  await writeFile(join(editor.folder, 'hall.protocol.md'), hall)
+  const notebook = await editor.open('bulb.protocol.md', ['// edited, and not saved', machine])
+  const inHall = async (method: string, params: object) => {
+    const { changes = {}, documentChanges = [] } = await editor.connection.sendRequest<WorkspaceEdit>(method, params)
+    const all = documentChanges.flatMap((each) =>
+      'edits' in each ? [[each.textDocument.uri, each.edits] as const] : [],
+    )
+    return applied(hall, [...all, ...Object.entries(changes)].find(([uri]) => uri.includes('hall'))![1] as TextEdit[])
+  }
+  const position = { line: 1, character: machine.split('\n')[1].indexOf('bright') }
+  assert.equal(
+    await inHall('textDocument/rename', { textDocument: { uri: notebook.cell(1) }, position, newName: 'lit' }),
+    hall.replace('bright', 'lit'),
+  )
+  const files = [{ oldUri: notebook.uri, newUri: notebook.uri.replace('bulb.', 'parts/lamp.') }]
+  assert.equal(await inHall('workspace/willRenameFiles', { files }), hall.replace('./bulb.', './parts/lamp.'))
+})
