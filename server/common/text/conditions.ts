@@ -4,7 +4,10 @@ import type { Trace } from '../wire/trace/trace.js'
 import { toLeft } from './columns.js'
 import { type Layout, wrap } from './style.js'
 
-export function conditionLines(trace: Trace, { width, file: named }: Pick<Layout, 'width' | 'file'>): string[] {
+export function conditionLines(
+  trace: Trace,
+  { width, file: named, verbose }: Pick<Layout, 'width' | 'file' | 'verbose'>,
+): string[] {
   const digits = String(trace.steps.length).length
   let lastFile = named
   const placeText = (place: string) => {
@@ -14,6 +17,8 @@ export function conditionLines(trace: Trace, { width, file: named }: Pick<Layout
     return isSame ? `line ${line}` : place
   }
   const lines = conditionsByStep(trace).flatMap(({ step, subject, conditions }) => {
+    // A brief report has such a step in its diagram.
+    if (verbose === false && conditions.length === 0) return []
     const texts = conditions.map(({ text, place }) => (place ? `${text} (${placeText(place.text)})` : text))
     const text = texts.length > 0 ? `${subject}: ${texts.join('; ')}` : subject
     return wrap(text, width, `${toLeft(String(step), digits)}  `, ' '.repeat(digits + 4))
