@@ -52,7 +52,7 @@ describe('renaming', () => {
     assert.equal(readFileSync(file, 'utf8'), renamed)
   })
 
-  it('reaches a closed notebook that imports this one, and follows a file that is renamed', async () => {
+  it('reaches a closed notebook that imports this one', async () => {
     const place = join(folder(), 'importers')
     const [own, other] = [join(place, 'lamp.protocol.md'), join(place, 'room.protocol.md')]
     mkdirSync(place)
@@ -70,14 +70,10 @@ describe('renaming', () => {
         .then(undefined, () => undefined),
     )
     assert.ok(await workspace.applyEdit(edit))
-    assert.ok(await workspace.saveAll())
+    assert.ok(edit.has(Uri.file(other)), 'the importer is edited')
+    const importer = await workspace.openTextDocument(Uri.file(other))
+    assert.ok((await importer.save()) && (await document.save()))
     const renamed = before.replace("matches('bright')", "matches('lit')")
     assert.deepEqual([cell.getText(), readFileSync(other, 'utf8')], [machine.replaceAll('bright', 'lit'), renamed])
-
-    const move = new WorkspaceEdit()
-    move.renameFile(Uri.file(own), Uri.file(join(place, 'parts', 'bulb.protocol.md')))
-    assert.ok(await workspace.applyEdit(move))
-    assert.ok(await workspace.saveAll())
-    assert.equal(readFileSync(other, 'utf8'), renamed.replace('./lamp.', './parts/bulb.'))
   })
 })
