@@ -111,7 +111,8 @@ abstract class BugSearch extends Strategy {
     if (leg.hasEnded && !leg.isSpent) for (const run of leg.plan.firstRuns ?? []) this.#given.delete(run)
     // Elsewhere the search of all states has a better use for the processors.
     const isEndless = profile && (profile.isSample || doValuesRise(profile) || profile.network === 'piling')
-    const isWorthThreads = isEndless && this.work > this.attempt.thresholds.leg / 4
+    // What other threads do is wasted unless the first leg ends, and most checks end before that.
+    const isWorthThreads = isEndless && this.work > 0.75 * this.attempt.thresholds.leg
     const { pool } = this.attempt
     if (pool && isWorthThreads && this.member === 'randomRuns')
       (this.#ahead ??= new LegsAhead(this.attempt, pool as LegsAhead['pool'])).prepare(this.#nextPlan(isOpen))
