@@ -1,6 +1,7 @@
 /**
  * Runs cells. Passes requests of the editor to the session of the notebook, and events of the session to the editor.
  */
+import { once } from 'es-toolkit'
 import { ErrorCodes, ResponseError } from 'vscode-languageserver/node'
 import { getOrMake } from '../../common/wire/collections.js'
 import {
@@ -85,6 +86,13 @@ export function register(server: Server, ran: () => void): () => Promise<void> {
 
   const update = (notebook: string) => sessions.get(notebook)?.update(notebooks.analysed(notebook))
   notebooks.onChange(update)
+  // The first notebook of a window is likely to be run. Its kernel starts while the user looks at it.
+  notebooks.onChange(
+    once(async (notebook: string) => {
+      await notebooks.foreground.idle('types')
+      if (kernel.trusted() && notebooks.has(notebook)) sessionOf(notebook).prepare()
+    }),
+  )
   unsaved.onChange(update)
   // The kernel reads the files that cells import from the disk.
   texts.onChange((where) => {

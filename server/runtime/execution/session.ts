@@ -152,7 +152,7 @@ export class NotebookSession {
 
   /** Starts the kernel, so that the first cell need not wait for it. */
   prepare(): void {
-    this.#liveKernel()
+    this.#kernel ??= this.#newKernel()
   }
 
   /** Updates the code cells after an edit of the notebook, and reports the stale cells. */
@@ -310,24 +310,25 @@ export class NotebookSession {
 
   #liveKernel(): KernelProcess {
     this.#setStatus(this.#kernel ? 'busy' : 'starting')
-    if (!this.#kernel) {
-      // Messages of a kernel that was replaced are ignored.
-      const guard = (listen: () => void) => {
-        if (this.#kernel === kernel) listen()
-      }
-      const kernel = new KernelProcess(this.options, {
-        message: (message) => guard(() => this.#receive(message)),
-        died: (reason) => guard(() => this.#afterKernel(this.#kernelEnd ?? { reason, status: 'dead' })),
-      })
-      this.#kernel = kernel
+    return (this.#kernel ??= this.#newKernel())
+  }
+
+  #newKernel(): KernelProcess {
+    // Messages of a kernel that was replaced are ignored.
+    const guard = (listen: () => void) => {
+      if (this.#kernel === kernel) listen()
     }
-    return this.#kernel
+    const kernel = new KernelProcess(this.options, {
+      message: (message) => guard(() => this.#receive(message)),
+      died: (reason) => guard(() => this.#afterKernel(this.#kernelEnd ?? { reason, status: 'dead' })),
+    })
+    return kernel
   }
 
   #receive(message: FromKernel): void {
     switch (message.type) {
       case 'ready':
-        this.#setStatus('busy')
+        if (this.#running) this.#setStatus('busy')
         break
       case 'output': {
         const output = this.#explained(message.output)
