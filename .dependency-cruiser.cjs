@@ -3,7 +3,7 @@ const folder = (name) => `^${name}/`
 
 /** The folders of `server`, from the bottom up. Each may import those before it. */
 const layers = {
-  common: ['wire', 'threads', 'plots', 'text', 'exchange', 'charts', 'debugger'],
+  common: ['util', 'report', 'wording', 'editor', 'threads', 'plots', 'text', 'exchange', 'charts'],
   engine: [
     'code',
     'interning',
@@ -38,14 +38,13 @@ const only = {
   'protocols/drivers': ['protocols'],
   'server/common': ['protocols/model'],
   'server/(engine|tools|strategies|audits)': ['protocols/model', 'server/common', leaves],
-  'server/common/wire': [],
-  'server/common/debugger': ['server/common/wire'],
+  'server/common/(util|report|wording|editor)': [],
   'server/runtime/language': ['server/common', 'protocols/model', 'notebooks/format'],
   // Its types are those of its user; see server/features/cluster/workers/clusterPackage.ts.
   'server/cluster': ['server/features/cluster'],
   'notebooks/format': [],
-  'notebooks/renderer': ['server/common/(wire|plots)'],
-  extension: ['server/common/(wire|debugger)', 'notebooks/format'],
+  'notebooks/renderer': ['server/common/(util|report|wording|editor|plots)'],
+  extension: ['server/common/(util|report|wording|editor)', 'notebooks/format'],
 }
 
 const importsOnly = (name, from, allowed) => ({

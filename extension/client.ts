@@ -14,7 +14,7 @@ import {
   workspace,
 } from 'vscode'
 import { LanguageClient, type LanguageClientOptions, State, TransportKind } from 'vscode-languageclient/node'
-import { fileAddress } from '../server/common/wire/editor/fileAddress.js'
+import { fileAddress } from '../server/common/editor/fileAddress.js'
 import {
   languageId,
   type NotificationOf,
@@ -24,8 +24,8 @@ import {
   type ThemeKind,
   themeChanged,
   trustChanged,
-} from '../server/common/wire/editor/messages.js'
-import { errorMessage } from '../server/common/wire/errors.js'
+} from '../server/common/editor/messages.js'
+import { errorMessage } from '../server/common/util/errors.js'
 import { supplyFallbackTypes } from './fallbackTypes.js'
 import { informServer, newCompletions } from './importedFiles.js'
 import { targetsInCells } from './notebook/cellPlaces.js'

@@ -1,7 +1,7 @@
 /** Entry of the extension. Creates its parts and connects them. */
 import { type ExtensionContext, l10n, workspace } from 'vscode'
-import { notebookType } from '../server/common/wire/editor/messages.js'
-import { l10n as words } from '../server/common/wire/text/l10n.js'
+import { notebookType } from '../server/common/editor/messages.js'
+import { l10n as words } from '../server/common/util/l10n.js'
 import { registerAssistantTools } from './assistants/tools.js'
 import { registerCharts } from './charts/answers.js'
 import { registerStatechart } from './charts/statechart.js'

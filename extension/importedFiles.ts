@@ -15,8 +15,8 @@ import {
   type TextDocument,
   type Uri,
 } from 'vscode'
-import { notebooksOnDisk, type TypeErrorInFile, typeErrorsInFile } from '../server/common/wire/editor/importedFiles.js'
-import type { NotificationOf } from '../server/common/wire/editor/messages.js'
+import { notebooksOnDisk, type TypeErrorInFile, typeErrorsInFile } from '../server/common/editor/importedFiles.js'
+import type { NotificationOf } from '../server/common/editor/messages.js'
 import { watchNotebookFiles } from './notebook/notebookFiles.js'
 
 type Notify = <Params>(notification: NotificationOf<Params>, params: Params) => void

@@ -1,8 +1,8 @@
 /** Rejects edits from the server if their text has changed since. Such edits would damage the text. */
 
 import type { CodeAction, WorkspaceEdit } from 'vscode-languageclient'
-import { documentName } from '../server/common/wire/editor/fileAddress.js'
-import { l10n } from '../server/common/wire/text/l10n.js'
+import { documentName } from '../server/common/editor/fileAddress.js'
+import { l10n } from '../server/common/util/l10n.js'
 
 /** Version and state of a text in the editor. */
 export interface TextNow {

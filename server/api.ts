@@ -23,14 +23,14 @@ import {
 export * from '../protocols/library/index.js'
 export * from '../protocols/model/index.js'
 export { type AxisOptions, type CurvesOptions, type PlotOptions, plot, type TradeOff } from './common/plots/index.js'
-export type { ImpossibleFault } from './common/wire/assumptions.js'
-export type { BoundReport } from './common/wire/bounds.js'
-export type { DoubtReport, MutantReport, VariationReport } from './common/wire/doubt.js'
-export type { Estimate } from './common/wire/estimate.js'
-export type { EnabledAction, Exploration, Moment, PropertyValue } from './common/wire/exploring/exploring.js'
-export type { Breaking, Budgets, FrontierProperty, FrontierReport } from './common/wire/frontier.js'
-export type { HistoryModel } from './common/wire/historyModels.js'
-export type { LogEntry, LogFormat, OperationEvent, SeenNode, SystemLog } from './common/wire/log.js'
+export type { ImpossibleFault } from './common/report/assumptions.js'
+export type { BoundReport } from './common/report/bounds.js'
+export type { DoubtReport, MutantReport, VariationReport } from './common/report/doubt.js'
+export type { Estimate } from './common/report/estimate.js'
+export type { EnabledAction, Exploration, Moment, PropertyValue } from './common/report/exploring/exploring.js'
+export type { Breaking, Budgets, FrontierProperty, FrontierReport } from './common/report/frontier.js'
+export type { HistoryModel } from './common/report/historyModels.js'
+export type { LogEntry, LogFormat, OperationEvent, SeenNode, SystemLog } from './common/report/log.js'
 export type {
   CheckProgress,
   CheckReport,
@@ -40,8 +40,8 @@ export type {
   PropertyReport,
   VacuityReport,
   Verdict,
-} from './common/wire/report.js'
-export type { Axis, Curve, CurvePlot, HeatPlot, LanePlot, Plot } from './common/wire/simulation/plot.js'
+} from './common/report/report.js'
+export type { Axis, Curve, CurvePlot, HeatPlot, LanePlot, Plot } from './common/report/simulation/plot.js'
 export type {
   Histogram,
   Interval,
@@ -52,10 +52,10 @@ export type {
   SimulationReport,
   SweepPoint,
   SweepReport,
-} from './common/wire/simulation/simulation.js'
-export type { FaultBand } from './common/wire/simulation/spans.js'
-export type { Trace, TraceAction, TraceMessage, TraceStep } from './common/wire/trace/trace.js'
-export type { Untested } from './common/wire/untested.js'
+} from './common/report/simulation/simulation.js'
+export type { FaultBand } from './common/report/simulation/spans.js'
+export type { Trace, TraceAction, TraceMessage, TraceStep } from './common/report/trace/trace.js'
+export type { Untested } from './common/report/untested.js'
 export { type CheckOptions, check, type RowReports, type TableOptions, withoutEffects } from './engine/checker/index.js'
 export { checkHistory, type HistoryEvent, type HistoryReport, type Operation } from './engine/history/index.js'
 export { type CoverOptions, cover } from './features/cover/coverToFiles.js'

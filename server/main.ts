@@ -12,9 +12,9 @@ import {
   TextDocumentSyncKind,
 } from 'vscode-languageserver/node'
 import { ChartThread } from './common/charts/chartThread.js'
+import { filePath } from './common/editor/fileAddress.js'
+import { languageId, notebookType, type ServerOptions } from './common/editor/messages.js'
 import { idleMs, releaseMemory, whenIdle } from './common/threads/idleMemory.js'
-import { filePath } from './common/wire/editor/fileAddress.js'
-import { languageId, notebookType, type ServerOptions } from './common/wire/editor/messages.js'
 import * as assistants from './features/assistants/requests.js'
 import * as init from './features/init/requests.js'
 import { Asker } from './frontends/lsp/ask.js'

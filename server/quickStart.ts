@@ -16,7 +16,7 @@ import { once } from 'es-toolkit'
 import { bundleDigest } from './common/threads/bundleDigest.js'
 import { editorFlag, editorFlagReset } from './common/threads/editorFlag.js'
 import { warmedUp } from './common/threads/storeCode.js'
-import { unlessThrown } from './common/wire/errors.js'
+import { unlessThrown } from './common/util/errors.js'
 import { userCacheFolder } from './frontends/terminal/cache/cacheFolder.js'
 import { makeFolder, writeWhole } from './runtime/execution/files.js'
 

@@ -6,8 +6,8 @@
 import { posix } from 'node:path'
 import type TypeScript from 'typescript'
 import { isSupported } from '../protocols/model/validation/xstateVersions.js'
-import { isInGalleryFolder } from './common/wire/galleryFolder.js'
-import { isOwnModule } from './common/wire/ownModules.js'
+import { isInGalleryFolder } from './common/editor/galleryFolder.js'
+import { isOwnModule } from './common/util/ownModules.js'
 
 /** How many levels of a project's folders are searched for a notebook. */
 const searchDepth = 4

@@ -11,7 +11,7 @@ import {
   type PreparedToolInvocation,
   workspace,
 } from 'vscode'
-import { askAssistant, notebookType } from '../../server/common/wire/editor/messages.js'
+import { askAssistant, notebookType } from '../../server/common/editor/messages.js'
 import type { Server } from '../client.js'
 import { textOfNotebook } from '../notebook/serializer.js'
 import { unsavedPaths } from '../notebook/unsavedFiles.js'

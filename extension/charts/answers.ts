@@ -1,6 +1,6 @@
 /** Answers requests of drawn machines, in outputs and in panels: for layouts, and for places in the source. */
 import { type Disposable, type NotebookDocument, Uri } from 'vscode'
-import { layoutChart, layoutGraph, placeOfPart } from '../../server/common/wire/editor/messages.js'
+import { layoutChart, layoutGraph, placeOfPart } from '../../server/common/editor/messages.js'
 import type { Server } from '../client.js'
 import { rangeOf } from '../notebook/cellPlaces.js'
 import type { OutputOrigin } from '../traces/selectedTrace.js'

@@ -1,11 +1,11 @@
 /** State of a node's machine at a step of a trace. */
 
-import type { MachineMoment, MachineOfRole } from '../../server/common/wire/chart/chart.js'
-import { activeStates, actorOf, takenIn } from '../../server/common/wire/editor/activity.js'
-import type { StateOutline } from '../../server/common/wire/outline.js'
-import { happeningText } from '../../server/common/wire/trace/happening.js'
-import { startOf, stepOf } from '../../server/common/wire/trace/stepNumbers.js'
-import type { NodeId, Trace } from '../../server/common/wire/trace/trace.js'
+import { activeStates, actorOf, takenIn } from '../../server/common/editor/activity.js'
+import type { MachineMoment, MachineOfRole } from '../../server/common/report/chart/chart.js'
+import type { StateOutline } from '../../server/common/report/outline.js'
+import type { NodeId, Trace } from '../../server/common/report/trace/trace.js'
+import { happeningText } from '../../server/common/wording/trace/happening.js'
+import { startOf, stepOf } from '../../server/common/wording/trace/stepNumbers.js'
 
 export interface TracedMoment {
   /** Name of the protocol. */

@@ -14,17 +14,17 @@ import {
   window,
   workspace,
 } from 'vscode'
-import type { CheckedMachine, MachineOfRole, StatechartAt } from '../../server/common/wire/chart/chart.js'
 import {
   languageId,
   notebookType,
   showStatechart,
   statechartAt,
   statechartOf,
-} from '../../server/common/wire/editor/messages.js'
-import type { SourceOffset } from '../../server/common/wire/editor/places.js'
-import type { ViewerCommand } from '../../server/common/wire/editor/viewer.js'
-import type { NodeId } from '../../server/common/wire/trace/trace.js'
+} from '../../server/common/editor/messages.js'
+import type { ViewerCommand } from '../../server/common/editor/viewer.js'
+import type { CheckedMachine, MachineOfRole, StatechartAt } from '../../server/common/report/chart/chart.js'
+import type { SourceOffset } from '../../server/common/report/places.js'
+import type { NodeId } from '../../server/common/report/trace/trace.js'
 import type { Server } from '../client.js'
 import { checkedMachine } from '../testing/shownReports.js'
 import type { SelectedTrace } from '../traces/selectedTrace.js'

@@ -12,10 +12,10 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { debugType } from '../../server/common/wire/editor/debugSession.js'
-import { notebookType } from '../../server/common/wire/editor/messages.js'
-import type { TraceInCell } from '../../server/common/wire/editor/places.js'
-import type { Trace } from '../../server/common/wire/trace/trace.js'
+import { debugType } from '../../server/common/editor/debugSession.js'
+import { notebookType } from '../../server/common/editor/messages.js'
+import type { TraceInCell } from '../../server/common/report/places.js'
+import type { Trace } from '../../server/common/report/trace/trace.js'
 import { chooseTrace, traceFor } from '../traces/chooseTrace.js'
 import { runsIn, type ShownTrace } from '../traces/shownTraces.js'
 import type { TraceEditor } from '../traces/traceEditor.js'

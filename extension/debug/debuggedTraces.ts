@@ -11,9 +11,8 @@ import {
   Uri,
   workspace,
 } from 'vscode'
-import { TraceDebugSession } from '../../server/common/debugger/traceDebugSession.js'
-import { callsAny } from '../../server/common/wire/editor/cellFacts.js'
-import { identityOf } from '../../server/common/wire/trace/traceIdentity.js'
+import { callsAny } from '../../server/common/editor/cellFacts.js'
+import { identityOf } from '../../server/common/report/trace/traceIdentity.js'
 import type { Server } from '../client.js'
 import { firstLinesOf } from '../notebook/cellPlaces.js'
 import type { NotebookController } from '../notebook/controller.js'
@@ -23,6 +22,7 @@ import type { Selection } from '../traces/selectedTrace.js'
 import { runsIn, type ShownTrace } from '../traces/shownTraces.js'
 import type { TraceEditor } from '../traces/traceEditor.js'
 import { showNotebook } from '../viewers/columns.js'
+import { TraceDebugSession } from './adapter/traceDebugSession.js'
 import { handedOver, type TraceConfiguration, uriNamed } from './configurations.js'
 
 /** The trace that a session debugs. */

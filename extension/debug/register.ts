@@ -1,6 +1,6 @@
 /** Registers everything for debugging traces with VS Code. */
 import { DebugConfigurationProviderTriggerKind, type DebugSession, Disposable, debug } from 'vscode'
-import { type DebugMoved, debugType, movedEvent } from '../../server/common/wire/editor/debugSession.js'
+import { type DebugMoved, debugType, movedEvent } from '../../server/common/editor/debugSession.js'
 import type { Server } from '../client.js'
 import type { NotebookController } from '../notebook/controller.js'
 import type { SelectedTrace } from '../traces/selectedTrace.js'

@@ -16,10 +16,10 @@ import {
   TreeItemCollapsibleState,
   window,
 } from 'vscode'
-import { getOrMake } from '../../server/common/wire/collections.js'
-import { type DebugRuns, debugRequests, debugType, movedEvent } from '../../server/common/wire/editor/debugSession.js'
-import { errorMessage } from '../../server/common/wire/errors.js'
-import type { Possibility } from '../../server/common/wire/exploring/inspection.js'
+import { type DebugRuns, debugRequests, debugType, movedEvent } from '../../server/common/editor/debugSession.js'
+import type { Possibility } from '../../server/common/report/exploring/inspection.js'
+import { getOrMake } from '../../server/common/util/collections.js'
+import { errorMessage } from '../../server/common/util/errors.js'
 import { stepCount } from '../traces/chooseTrace.js'
 
 /** A run or one of its steps; step 0 is the start. */

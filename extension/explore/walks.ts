@@ -1,8 +1,8 @@
 /** Starts walks, and serves those in outputs and panels: passes their requests on to the notebook's kernel. */
 import { commands, type Disposable, l10n, Uri } from 'vscode'
-import { exploringCell, walk } from '../../server/common/wire/editor/messages.js'
-import { momentOf } from '../../server/common/wire/editor/viewer.js'
-import type { ProtocolCall } from '../../server/common/wire/exploring/exploring.js'
+import { exploringCell, walk } from '../../server/common/editor/messages.js'
+import { momentOf } from '../../server/common/editor/viewer.js'
+import type { ProtocolCall } from '../../server/common/report/exploring/exploring.js'
 import type { Server } from '../client.js'
 import type { NotebookController } from '../notebook/controller.js'
 import { addBelow, chooseProtocolOf, runAndReveal } from '../notebook/protocols/protocolCall.js'

@@ -1,7 +1,7 @@
 /** The learner's copies of the gallery's notebooks. Each is created once and reopened afterwards. */
 import { Disposable, type ExtensionContext, type NotebookDocument, Uri, workspace } from 'vscode'
 import { encodeText } from '../../notebooks/format/index.js'
-import { galleryFolder } from '../../server/common/wire/galleryFolder.js'
+import { galleryFolder } from '../../server/common/editor/galleryFolder.js'
 import { suffix } from '../examples/fileNames.js'
 import { defaultFolder, exists, onDisk, read, showNotebook, unusedIn } from '../examples/files.js'
 import type { Example, InstalledGallery } from './installed.js'

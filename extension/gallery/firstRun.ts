@@ -5,9 +5,9 @@
 
 import { Disposable, type NotebookDocument, type NotebookEditor, notebooks, Uri, window, workspace } from 'vscode'
 import { parseNotebook } from '../../notebooks/format/index.js'
-import { cellFacts } from '../../server/common/wire/editor/cellFacts.js'
-import { notebookType } from '../../server/common/wire/editor/messages.js'
-import type { ViewerMessage } from '../../server/common/wire/editor/viewer.js'
+import { cellFacts } from '../../server/common/editor/cellFacts.js'
+import { notebookType } from '../../server/common/editor/messages.js'
+import type { ViewerMessage } from '../../server/common/editor/viewer.js'
 import type { Server } from '../client.js'
 import { read } from '../examples/files.js'
 import type { NotebookController } from '../notebook/controller.js'

@@ -2,7 +2,7 @@
 import { readdir } from 'node:fs/promises'
 import { NotebookCellKind, type NotebookDocument, Uri } from 'vscode'
 import type { Cell } from '../../notebooks/format/index.js'
-import { notebookType } from '../../server/common/wire/editor/messages.js'
+import { notebookType } from '../../server/common/editor/messages.js'
 import { suffix, withGalleryLinks } from '../examples/fileNames.js'
 import { read } from '../examples/files.js'
 import { type CaseStudy, readCaseStudies, studyFolders } from './caseStudies.js'

@@ -1,8 +1,8 @@
 /** The opening of a notebook of the gallery: the cells that run by themselves, so that the reader sees a counterexample. */
 
 import type { Cell } from '../../notebooks/format/index.js'
-import type { CellFacts } from '../../server/common/wire/editor/cellFacts.js'
-import type { CellOutput } from '../../server/common/wire/output.js'
+import type { CellFacts } from '../../server/common/editor/cellFacts.js'
+import type { CellOutput } from '../../server/common/report/output.js'
 
 /** Indexes of the cells to run. */
 type Opening = readonly number[]

@@ -1,5 +1,5 @@
 /** The gallery as an HTML page. It has no scripts: its links run commands of the extension. */
-import { markup } from '../../server/common/wire/text/markup.js'
+import { markup } from '../../server/common/util/markup.js'
 import { pageStyle } from './pageStyle.js'
 
 interface Link {

@@ -13,7 +13,7 @@ import {
   workspace,
 } from 'vscode'
 import { exerciseAt } from '../../notebooks/format/index.js'
-import { notebookType } from '../../server/common/wire/editor/messages.js'
+import { notebookType } from '../../server/common/editor/messages.js'
 import { agrees, isChanged } from './exercises.js'
 import type { GalleryNotebook } from './gallery.js'
 import { cellsOf, type InstalledGallery } from './installed.js'

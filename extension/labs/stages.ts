@@ -1,7 +1,7 @@
 /** Judges the stages of a lab by their results, as `grade` does, and words the student's progress. */
-import { checksOf } from '../../server/common/wire/checkTable.js'
-import { leavesTaskOpen } from '../../server/common/wire/samples.js'
-import { l10n } from '../../server/common/wire/text/l10n.js'
+import { checksOf } from '../../server/common/report/checkTable.js'
+import { leavesTaskOpen } from '../../server/common/report/samples.js'
+import { l10n } from '../../server/common/util/l10n.js'
 import type { KeptOutput, Result } from '../results/result.js'
 
 export interface Stage {

@@ -25,8 +25,8 @@ import {
   mayHaveMachines,
   type TrialStage,
   trialProgress,
-} from '../../server/common/wire/editor/firstNotebook.js'
-import { handlerNotebook, handlersInFile, standInsByImport } from '../../server/common/wire/editor/handlerNotebook.js'
+} from '../../server/common/editor/firstNotebook.js'
+import { handlerNotebook, handlersInFile, standInsByImport } from '../../server/common/editor/handlerNotebook.js'
 import type { Server } from '../client.js'
 import { showNotebook, writeIfAbsent } from '../examples/files.js'
 import { runStages, stageCommands } from '../labs/register.js'

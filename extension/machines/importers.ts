@@ -11,7 +11,7 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { type Importer, importersOfFile } from '../../server/common/wire/editor/importedFiles.js'
+import { type Importer, importersOfFile } from '../../server/common/editor/importedFiles.js'
 import type { Server } from '../client.js'
 import { suffix } from '../examples/fileNames.js'
 import type { NotebookController } from '../notebook/controller.js'

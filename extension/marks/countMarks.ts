@@ -13,8 +13,8 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { countsChanged, languageId, notebookType, transitionCounts } from '../../server/common/wire/editor/messages.js'
-import type { CountPlace } from '../../server/common/wire/editor/places.js'
+import { countsChanged, languageId, notebookType, transitionCounts } from '../../server/common/editor/messages.js'
+import type { CountPlace } from '../../server/common/report/places.js'
 import type { Server } from '../client.js'
 import type { SelectedTrace } from '../traces/selectedTrace.js'
 import { countText, hasUntaken } from './markText.js'

@@ -1,10 +1,10 @@
 /** Texts beside a source line: the numbers of steps in its indentation, and words, values or counts at its end. */
 
-import { getOrMake } from '../../server/common/wire/collections.js'
-import type { CountPlace, StepPlace } from '../../server/common/wire/editor/places.js'
-import { l10n } from '../../server/common/wire/text/l10n.js'
-import { type ExplainedExpression, type Explanation, valueIn } from '../../server/common/wire/trace/explanation.js'
-import type { TraceStep } from '../../server/common/wire/trace/trace.js'
+import type { CountPlace, StepPlace } from '../../server/common/report/places.js'
+import { type ExplainedExpression, type Explanation, valueIn } from '../../server/common/report/trace/explanation.js'
+import type { TraceStep } from '../../server/common/report/trace/trace.js'
+import { getOrMake } from '../../server/common/util/collections.js'
+import { l10n } from '../../server/common/util/l10n.js'
 
 /** A step of the trace, shown at its place in the source. */
 export interface Mark {

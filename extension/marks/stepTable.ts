@@ -1,11 +1,11 @@
 /** Markdown text for the hover of a step: its action, and the state of the node before and after. */
 
-import { childRows } from '../../server/common/wire/text/children.js'
-import { l10n } from '../../server/common/wire/text/l10n.js'
-import { eventText, nodeText, valueText } from '../../server/common/wire/text/values.js'
-import { happeningText } from '../../server/common/wire/trace/happening.js'
-import { stepOf } from '../../server/common/wire/trace/stepNumbers.js'
-import type { NodeId, NodeState, Trace } from '../../server/common/wire/trace/trace.js'
+import type { NodeId, NodeState, Trace } from '../../server/common/report/trace/trace.js'
+import { l10n } from '../../server/common/util/l10n.js'
+import { childRows } from '../../server/common/wording/children.js'
+import { happeningText } from '../../server/common/wording/trace/happening.js'
+import { stepOf } from '../../server/common/wording/trace/stepNumbers.js'
+import { eventText, nodeText, valueText } from '../../server/common/wording/values.js'
 
 const maxValueChars = 80
 

@@ -14,12 +14,12 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { getOrMake } from '../../server/common/wire/collections.js'
-import { languageId, placesOfTrace } from '../../server/common/wire/editor/messages.js'
-import type { StepPlace, TracePlaces } from '../../server/common/wire/editor/places.js'
-import { l10n } from '../../server/common/wire/text/l10n.js'
-import type { ExplainedExpression } from '../../server/common/wire/trace/explanation.js'
-import { numberOf } from '../../server/common/wire/trace/stepNumbers.js'
+import { languageId, placesOfTrace } from '../../server/common/editor/messages.js'
+import type { StepPlace, TracePlaces } from '../../server/common/report/places.js'
+import type { ExplainedExpression } from '../../server/common/report/trace/explanation.js'
+import { getOrMake } from '../../server/common/util/collections.js'
+import { l10n } from '../../server/common/util/l10n.js'
+import { numberOf } from '../../server/common/wording/trace/stepNumbers.js'
 import type { Server } from '../client.js'
 import type { SelectedTrace, Selection } from '../traces/selectedTrace.js'
 import { EditorWidths } from './editorWidths.js'

@@ -1,6 +1,6 @@
 /** Finds the notebook that a command applies to. */
 import { l10n, type NotebookDocument, window, workspace } from 'vscode'
-import { notebookType } from '../../server/common/wire/editor/messages.js'
+import { notebookType } from '../../server/common/editor/messages.js'
 
 /**
  * The notebook whose toolbar called the command. Without a toolbar, the active notebook. If that is not a protocol

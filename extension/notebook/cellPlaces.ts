@@ -12,7 +12,7 @@ import {
   workspace,
 } from 'vscode'
 import { parseNotebook } from '../../notebooks/format/index.js'
-import type { SourceRange } from '../../server/common/wire/editor/places.js'
+import type { SourceRange } from '../../server/common/report/places.js'
 import { textOfNotebook } from './serializer.js'
 
 /** The first line of each code cell in the notebook's file, from 0, by the URI of the cell. */

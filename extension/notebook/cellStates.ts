@@ -2,8 +2,8 @@
  * State of cells and kernels, apart from outputs. The keys are the URIs by which the server knows cells and notebooks.
  */
 import { type Disposable, EventEmitter } from 'vscode'
-import type { KernelStatus } from '../../server/common/wire/editor/messages.js'
-import type { Progress } from '../../server/common/wire/progress.js'
+import type { KernelStatus } from '../../server/common/editor/messages.js'
+import type { Progress } from '../../server/common/report/progress.js'
 
 export interface KernelState {
   readonly status: KernelStatus

@@ -1,6 +1,6 @@
 /** Registers commands of the category "Protocol". */
 import { commands, type Disposable, type ExtensionContext, Position, Uri } from 'vscode'
-import { renameAt } from '../../server/common/wire/editor/messages.js'
+import { renameAt } from '../../server/common/editor/messages.js'
 import { registerNewNotebook } from '../examples/newNotebook.js'
 import { activeNotebook } from './activeNotebook.js'
 import type { NotebookController } from './controller.js'

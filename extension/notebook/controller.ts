@@ -25,8 +25,8 @@ import {
   restartKernel,
   runCells,
   stopChecks,
-} from '../../server/common/wire/editor/messages.js'
-import { errorMessage } from '../../server/common/wire/errors.js'
+} from '../../server/common/editor/messages.js'
+import { errorMessage } from '../../server/common/util/errors.js'
 import type { Server } from '../client.js'
 import type { RunEnd } from '../results/result.js'
 import type { Results } from '../results/results.js'

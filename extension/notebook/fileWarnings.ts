@@ -5,7 +5,7 @@
 import { debounce } from 'es-toolkit'
 import { Diagnostic, DiagnosticSeverity, Disposable, languages, type NotebookDocument, workspace } from 'vscode'
 import { lineInCell, warningsOf } from '../../notebooks/format/index.js'
-import { notebookType } from '../../server/common/wire/editor/messages.js'
+import { notebookType } from '../../server/common/editor/messages.js'
 import { textOfNotebook } from './serializer.js'
 
 /** Time without edits before the text is examined again. */

@@ -19,7 +19,7 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { notebookType } from '../../server/common/wire/editor/messages.js'
+import { notebookType } from '../../server/common/editor/messages.js'
 
 export function registerFolding(): Disposable {
   showMarks()

@@ -1,6 +1,6 @@
 /** Finds the notebook files of the workspace, and follows them as they come and go. */
 import { Disposable, FileType, type Uri, workspace } from 'vscode'
-import { notebookType } from '../../server/common/wire/editor/messages.js'
+import { notebookType } from '../../server/common/editor/messages.js'
 import { suffix } from '../examples/fileNames.js'
 
 const notebookGlob = `**/*${suffix}`

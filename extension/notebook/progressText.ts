@@ -1,20 +1,13 @@
 /** Text for a running check or simulation. */
 
-import { rowsText } from '../../server/common/wire/blocks/checkTable.js'
-import { estimateText, growthText } from '../../server/common/wire/estimate.js'
-import { mainPartText } from '../../server/common/wire/largeParts.js'
-import {
-  checkingText,
-  endingText,
-  followingText,
-  isFollowing,
-  isSimulating,
-  type Progress,
-  simulatingText,
-} from '../../server/common/wire/progress.js'
-import type { CheckProgress } from '../../server/common/wire/report.js'
-import { compact } from '../../server/common/wire/text/amounts.js'
-import { l10n } from '../../server/common/wire/text/l10n.js'
+import { isFollowing, isSimulating, type Progress } from '../../server/common/report/progress.js'
+import type { CheckProgress } from '../../server/common/report/report.js'
+import { compact } from '../../server/common/util/amounts.js'
+import { l10n } from '../../server/common/util/l10n.js'
+import { rowsText } from '../../server/common/wording/blocks/checkTable.js'
+import { estimateText, growthText } from '../../server/common/wording/estimate.js'
+import { mainPartText } from '../../server/common/wording/largeParts.js'
+import { checkingText, endingText, followingText, simulatingText } from '../../server/common/wording/progress.js'
 
 /** Number of survivors that are listed while a doubt runs. */
 const maxSurvivors = 10

@@ -1,6 +1,6 @@
 /** Asks the language server what cells declare and call. The extension has no parser. */
 import { type NotebookCell, NotebookCellKind } from 'vscode'
-import { type CellFacts, cellFacts } from '../../server/common/wire/editor/cellFacts.js'
+import { type CellFacts, cellFacts } from '../../server/common/editor/cellFacts.js'
 import type { Server } from '../client.js'
 
 export interface ReadCell extends CellFacts {

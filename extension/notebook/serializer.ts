@@ -15,7 +15,7 @@ import {
   parseNotebook,
   serializeNotebook,
 } from '../../notebooks/format/index.js'
-import { languageId } from '../../server/common/wire/editor/messages.js'
+import { languageId } from '../../server/common/editor/messages.js'
 
 /**
  * Reads any bytes, and writes all parts that were not edited exactly as they were. For this, the metadata of

@@ -1,8 +1,8 @@
 /** Text for the error of a cell. */
 
-import { documentName, fileAddress, filePath } from '../../server/common/wire/editor/fileAddress.js'
-import { type CellError, isNotice } from '../../server/common/wire/output.js'
-import type { SourceLink, SourcePosition } from '../../server/common/wire/sourcePosition.js'
+import { documentName, fileAddress, filePath } from '../../server/common/editor/fileAddress.js'
+import { type CellError, isNotice } from '../../server/common/report/output.js'
+import type { SourceLink, SourcePosition } from '../../server/common/report/sourcePosition.js'
 
 /** The first line of each code cell in the notebook's file, by the URI of the cell, in the order of the cells. */
 export type FirstLines = Readonly<Record<string, number>>

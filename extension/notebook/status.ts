@@ -13,9 +13,9 @@ import {
   type Uri,
   window,
 } from 'vscode'
-import { type KernelStatus, notebookType } from '../../server/common/wire/editor/messages.js'
-import type { ResultAge } from '../../server/common/wire/editor/resultAge.js'
-import { isSimulating } from '../../server/common/wire/progress.js'
+import { type KernelStatus, notebookType } from '../../server/common/editor/messages.js'
+import type { ResultAge } from '../../server/common/editor/resultAge.js'
+import { isSimulating } from '../../server/common/report/progress.js'
 import { showsPlainText } from '../results/keptOutputs.js'
 import type { Results } from '../results/results.js'
 import type { CellStates } from './cellStates.js'

@@ -1,8 +1,8 @@
 /** Files with unsaved edits. A kernel reads imports from the disk, so a run must not pass over these silently. */
 import { basename } from 'node:path'
 import { Disposable, EventEmitter, l10n, type NotebookDocument, type TextDocument, workspace } from 'vscode'
-import { unsavedImports } from '../../server/common/wire/editor/importedFiles.js'
-import { notebookType } from '../../server/common/wire/editor/messages.js'
+import { unsavedImports } from '../../server/common/editor/importedFiles.js'
+import { notebookType } from '../../server/common/editor/messages.js'
 import type { Server } from '../client.js'
 
 type Document = TextDocument | NotebookDocument

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { readFileSync, statSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import { memoize } from 'es-toolkit'
-import type { ReadFile } from '../../server/common/wire/editor/messages.js'
+import type { ReadFile } from '../../server/common/editor/messages.js'
 
 export interface HashedFile {
   /** Path relative to the notebook's folder, so that it resolves as the imports do if the notebook moves. */

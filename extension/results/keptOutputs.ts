@@ -1,8 +1,8 @@
 /** Converts between the outputs that VS Code shows and those that are kept. */
 import { l10n, type NotebookCell, NotebookCellOutput, NotebookCellOutputItem } from 'vscode'
-import { type PrintedText, printedMime, type ResultAge } from '../../server/common/wire/editor/resultAge.js'
-import { liveMime, outputKinds } from '../../server/common/wire/output.js'
-import { valueMime } from '../../server/common/wire/value/display.js'
+import { type PrintedText, printedMime, type ResultAge } from '../../server/common/editor/resultAge.js'
+import { valueMime } from '../../server/common/report/display.js'
+import { liveMime, outputKinds } from '../../server/common/report/output.js'
 import { errorMime } from '../notebook/outputs.js'
 import { linksIn, withoutLinks } from '../notebook/stackText.js'
 import type { OutputOrigin } from '../traces/selectedTrace.js'

@@ -1,6 +1,6 @@
 /** The results of one notebook, and which of them are old or stale. Cells are given by their URIs. */
-import type { NotebookCode } from '../../server/common/wire/editor/messages.js'
-import type { ResultAge } from '../../server/common/wire/editor/resultAge.js'
+import type { NotebookCode } from '../../server/common/editor/messages.js'
+import type { ResultAge } from '../../server/common/editor/resultAge.js'
 import { ImportedFiles } from './importedFiles.js'
 import { matchCells } from './matching.js'
 import { type CellText, type KeptCell, type KeptOutput, type Result, type RunEnd, withUris } from './result.js'

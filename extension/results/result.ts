@@ -1,7 +1,7 @@
 /** The result of a cell's run, as plain data that outlives the window. */
-import type { ReadFile } from '../../server/common/wire/editor/messages.js'
-import type { OutputKind } from '../../server/common/wire/output.js'
-import type { SourceLink } from '../../server/common/wire/sourcePosition.js'
+import type { ReadFile } from '../../server/common/editor/messages.js'
+import type { OutputKind } from '../../server/common/report/output.js'
+import type { SourceLink } from '../../server/common/report/sourcePosition.js'
 import type { HashedFile } from './importedFiles.js'
 
 /** Kinds of outputs that the renderer draws from their JSON. */

@@ -8,7 +8,7 @@
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { isAbsolute, join } from 'node:path'
-import { unlessThrown } from '../../server/common/wire/errors.js'
+import { unlessThrown } from '../../server/common/util/errors.js'
 import type { CellText, KeptCell } from './result.js'
 
 const format = 'protocol-notebook results 1'

@@ -12,8 +12,8 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { cellCode, notebookType, staleCells } from '../../server/common/wire/editor/messages.js'
-import type { ResultAge } from '../../server/common/wire/editor/resultAge.js'
+import { cellCode, notebookType, staleCells } from '../../server/common/editor/messages.js'
+import type { ResultAge } from '../../server/common/editor/resultAge.js'
 import type { Server } from '../client.js'
 import { type UnsavedFiles, unsavedPaths } from '../notebook/unsavedFiles.js'
 import { keptOutputsOf } from './keptOutputs.js'

@@ -1,7 +1,7 @@
 /** Puts restored outputs below their cells, and tells the renderer which outputs are old or stale. */
 import { Disposable, type NotebookDocument, type NotebookEditor, window } from 'vscode'
-import { notebookType } from '../../server/common/wire/editor/messages.js'
-import type { ViewerCommand } from '../../server/common/wire/editor/viewer.js'
+import { notebookType } from '../../server/common/editor/messages.js'
+import type { ViewerCommand } from '../../server/common/editor/viewer.js'
 import type { NotebookController } from '../notebook/controller.js'
 import type { Viewers } from '../viewers/viewers.js'
 import { restoredOutputs } from './keptOutputs.js'

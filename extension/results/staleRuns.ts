@@ -9,7 +9,7 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { notebookType } from '../../server/common/wire/editor/messages.js'
+import { notebookType } from '../../server/common/editor/messages.js'
 import { activeNotebook } from '../notebook/activeNotebook.js'
 import type { NotebookController } from '../notebook/controller.js'
 import type { Results } from './results.js'

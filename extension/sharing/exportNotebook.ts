@@ -2,8 +2,8 @@
 import { homedir } from 'node:os'
 import { basename, join } from 'node:path'
 import { commands, env, l10n, type NotebookDocument, ProgressLocation, Uri, window, workspace } from 'vscode'
-import { exportNotebook, type NotebookExport } from '../../server/common/wire/editor/notebookExport.js'
-import { errorMessage } from '../../server/common/wire/errors.js'
+import { exportNotebook, type NotebookExport } from '../../server/common/editor/notebookExport.js'
+import { errorMessage } from '../../server/common/util/errors.js'
 import type { NotebookController } from '../notebook/controller.js'
 import { shownCells } from './shownCells.js'
 

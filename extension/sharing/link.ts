@@ -1,6 +1,6 @@
 /** Links that hold a whole notebook. The text is in the URL's fragment, so no server ever gets it. */
 import { deflateSync, inflateSync } from 'node:zlib'
-import { unlessThrown } from '../../server/common/wire/errors.js'
+import { unlessThrown } from '../../server/common/util/errors.js'
 
 /** URI path of the links that contain a shared notebook. */
 export const sharedPath = '/shared'

@@ -1,11 +1,11 @@
 /** The cells of a notebook as they are on the screen, for an export. */
 import { type NotebookCell, NotebookCellKind, type NotebookCellOutput, type NotebookDocument } from 'vscode'
-import type { CheckTable } from '../../server/common/wire/checkTable.js'
-import type { ExportedCell } from '../../server/common/wire/editor/notebookExport.js'
-import { type PrintedText, printedMime } from '../../server/common/wire/editor/resultAge.js'
-import { type CellOutput, liveMime, outputKinds, type ReportOutput } from '../../server/common/wire/output.js'
-import type { EarlyOutput, LiveOutput } from '../../server/common/wire/progress.js'
-import { type DisplayedValue, valueMime } from '../../server/common/wire/value/display.js'
+import type { ExportedCell } from '../../server/common/editor/notebookExport.js'
+import { type PrintedText, printedMime } from '../../server/common/editor/resultAge.js'
+import type { CheckTable } from '../../server/common/report/checkTable.js'
+import { type DisplayedValue, valueMime } from '../../server/common/report/display.js'
+import { type CellOutput, liveMime, outputKinds, type ReportOutput } from '../../server/common/report/output.js'
+import type { EarlyOutput, LiveOutput } from '../../server/common/report/progress.js'
 import type { NotebookController } from '../notebook/controller.js'
 import { errorMime, valuesIn } from '../notebook/outputs.js'
 

@@ -13,7 +13,7 @@ import {
   TestCoverageCount,
   Uri,
 } from 'vscode'
-import type { CoveredPart, CoveredText, CoveredTransition } from '../../server/common/wire/editor/tests.js'
+import type { CoveredPart, CoveredText, CoveredTransition } from '../../server/common/editor/tests.js'
 import { firstLinesOf, rangeOf } from '../notebook/cellPlaces.js'
 
 /** Coverage of a notebook's cells, as one file, and of the files that they import. */

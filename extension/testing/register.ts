@@ -10,7 +10,7 @@ import {
   tests,
   workspace,
 } from 'vscode'
-import { notebookType } from '../../server/common/wire/editor/messages.js'
+import { notebookType } from '../../server/common/editor/messages.js'
 import type { Server } from '../client.js'
 import type { NotebookController } from '../notebook/controller.js'
 import { detailsOf } from './coverage.js'

@@ -1,7 +1,8 @@
 /** Matches the tests that the text of a cell declares with the reports that the cell shows. */
-import { type CheckTable, checksOf } from '../../server/common/wire/checkTable.js'
-import type { DeclaredTest } from '../../server/common/wire/editor/tests.js'
-import type { CheckReport } from '../../server/common/wire/report.js'
+
+import type { DeclaredTest } from '../../server/common/editor/tests.js'
+import { type CheckTable, checksOf } from '../../server/common/report/checkTable.js'
+import type { CheckReport } from '../../server/common/report/report.js'
 
 /**
  * @returns a function that hands out each report once. A test gets one, or all of a table whose rows the text does not

@@ -1,10 +1,11 @@
 /** Reads the outputs of cells that have run. */
 import { type Disposable, type NotebookCell, type NotebookDocument, workspace } from 'vscode'
-import { type CheckedMachine, type StatechartAt, statesOf } from '../../server/common/wire/chart/chart.js'
-import type { CheckTable } from '../../server/common/wire/checkTable.js'
-import type { StateOutline } from '../../server/common/wire/outline.js'
-import { outputKinds } from '../../server/common/wire/output.js'
-import type { CheckReport } from '../../server/common/wire/report.js'
+import type { CheckedMachine, StatechartAt } from '../../server/common/report/chart/chart.js'
+import type { CheckTable } from '../../server/common/report/checkTable.js'
+import type { StateOutline } from '../../server/common/report/outline.js'
+import { outputKinds } from '../../server/common/report/output.js'
+import type { CheckReport } from '../../server/common/report/report.js'
+import { statesOf } from '../../server/common/wording/chartStates.js'
 import type { Server } from '../client.js'
 import { checksIn, errorMime, valuesIn } from '../notebook/outputs.js'
 

@@ -3,11 +3,11 @@
  * read when a user opens its item.
  */
 import { Disposable, l10n, type NotebookDocument, type TestController, type TestItem, Uri, workspace } from 'vscode'
-import { countIn } from '../../server/common/wire/collections.js'
-import { notebookType, testsIn } from '../../server/common/wire/editor/messages.js'
-import type { SourceRange } from '../../server/common/wire/editor/places.js'
-import type { DeclaredTest } from '../../server/common/wire/editor/tests.js'
-import { errorMessage } from '../../server/common/wire/errors.js'
+import { notebookType, testsIn } from '../../server/common/editor/messages.js'
+import type { DeclaredTest } from '../../server/common/editor/tests.js'
+import type { SourceRange } from '../../server/common/report/places.js'
+import { countIn } from '../../server/common/util/collections.js'
+import { errorMessage } from '../../server/common/util/errors.js'
 import type { Server } from '../client.js'
 import { firstLinesOf, rangeOf } from '../notebook/cellPlaces.js'
 import { findNotebookFiles, watchNotebookFiles } from '../notebook/notebookFiles.js'

@@ -1,5 +1,5 @@
 import { l10n, type NotebookDocument, window } from 'vscode'
-import { isRepeatable } from '../../server/common/wire/trace/trace.js'
+import { isRepeatable } from '../../server/common/report/trace/trace.js'
 import { activeNotebook } from '../notebook/activeNotebook.js'
 import { fixedRunsIn, runsIn, type ShownTrace, tracesIn } from './shownTraces.js'
 import type { TraceEditor } from './traceEditor.js'

@@ -5,9 +5,9 @@
 
 import { basename, dirname, relative } from 'node:path'
 import { commands, type Disposable, l10n, type NotebookDocument, Uri, window, workspace } from 'vscode'
-import { notebookType } from '../../server/common/wire/editor/messages.js'
-import { historyModels } from '../../server/common/wire/historyModels.js'
-import { quotedText } from '../../server/common/wire/text/source.js'
+import { notebookType } from '../../server/common/editor/messages.js'
+import { historyModels } from '../../server/common/report/historyModels.js'
+import { quotedText } from '../../server/common/wording/source.js'
 import type { Server } from '../client.js'
 import { openUntitled } from '../examples/files.js'
 import { activeNotebook } from '../notebook/activeNotebook.js'

@@ -8,14 +8,9 @@ import {
   window,
   workspace,
 } from 'vscode'
-import {
-  momentOf,
-  type TraceBranch,
-  type TraceMoment,
-  type ViewerCommand,
-} from '../../server/common/wire/editor/viewer.js'
-import type { Trace } from '../../server/common/wire/trace/trace.js'
-import { identityOf } from '../../server/common/wire/trace/traceIdentity.js'
+import { momentOf, type TraceBranch, type TraceMoment, type ViewerCommand } from '../../server/common/editor/viewer.js'
+import type { Trace } from '../../server/common/report/trace/trace.js'
+import { identityOf } from '../../server/common/report/trace/traceIdentity.js'
 import type { TracedMoment } from '../charts/machineMoment.js'
 import type { Received, Viewers } from '../viewers/viewers.js'
 import { fixedRunsIn, type ShownTrace, tracesIn, tracesInCell } from './shownTraces.js'

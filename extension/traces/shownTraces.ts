@@ -1,17 +1,17 @@
 /** Finds the traces that the outputs of a notebook show. */
 import type { NotebookCell, NotebookCellOutput, NotebookDocument } from 'vscode'
-import type { CheckTable } from '../../server/common/wire/checkTable.js'
-import type { Exploration } from '../../server/common/wire/exploring/exploring.js'
-import { reportOfWalk } from '../../server/common/wire/exploring/walkReport.js'
-import { liveMime, outputKinds } from '../../server/common/wire/output.js'
 import {
   type ReportedTrace,
   tracedMimes,
   tracesOfEarly,
   tracesOfReport,
-} from '../../server/common/wire/outputTraces.js'
-import type { EarlyOutput, LiveOutput } from '../../server/common/wire/progress.js'
-import { isRepeatable } from '../../server/common/wire/trace/trace.js'
+} from '../../server/common/editor/outputTraces.js'
+import type { CheckTable } from '../../server/common/report/checkTable.js'
+import type { Exploration } from '../../server/common/report/exploring/exploring.js'
+import { liveMime, outputKinds } from '../../server/common/report/output.js'
+import type { EarlyOutput, LiveOutput } from '../../server/common/report/progress.js'
+import { isRepeatable } from '../../server/common/report/trace/trace.js'
+import { reportOfWalk } from '../../server/common/wording/walkReport.js'
 import { checksIn, valuesIn } from '../notebook/outputs.js'
 
 export interface ShownTrace extends ReportedTrace {

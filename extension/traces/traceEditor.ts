@@ -13,8 +13,8 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { type TraceBeside, typingPauseMs, type ViewerCommand } from '../../server/common/wire/editor/viewer.js'
-import { identityOf } from '../../server/common/wire/trace/traceIdentity.js'
+import { type TraceBeside, typingPauseMs, type ViewerCommand } from '../../server/common/editor/viewer.js'
+import { identityOf } from '../../server/common/report/trace/traceIdentity.js'
 import { checksIn } from '../notebook/outputs.js'
 import { showNotebook } from '../viewers/columns.js'
 import { render, type Viewers } from '../viewers/viewers.js'

@@ -16,10 +16,10 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { languageId, notebookType } from '../../server/common/wire/editor/messages.js'
-import type { ViewerCommand, ViewerMessage } from '../../server/common/wire/editor/viewer.js'
-import { liveMime, outputKinds } from '../../server/common/wire/output.js'
-import type { CheckReport } from '../../server/common/wire/report.js'
+import { languageId, notebookType } from '../../server/common/editor/messages.js'
+import type { ViewerCommand, ViewerMessage } from '../../server/common/editor/viewer.js'
+import { liveMime, outputKinds } from '../../server/common/report/output.js'
+import type { CheckReport } from '../../server/common/report/report.js'
 import { failedCellBefore } from '../notebook/cellExecution.js'
 import { isFolded } from '../notebook/folding.js'
 import { showNotebook, showSource } from './columns.js'

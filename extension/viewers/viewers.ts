@@ -11,8 +11,8 @@ import {
   type WebviewPanel,
   window,
 } from 'vscode'
-import { notebookType } from '../../server/common/wire/editor/messages.js'
-import type { ViewerCommand, ViewerMessage } from '../../server/common/wire/editor/viewer.js'
+import { notebookType } from '../../server/common/editor/messages.js'
+import type { ViewerCommand, ViewerMessage } from '../../server/common/editor/viewer.js'
 
 export interface Received {
   readonly message: ViewerMessage

@@ -1,7 +1,7 @@
 /** A view in a bundle of its own, which is loaded when it is first shown. */
 import { type ComponentChildren, render } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import { l10n } from '../../server/common/wire/text/l10n.js'
+import { l10n } from '../../server/common/util/l10n.js'
 import { type Host, HostContext, useHost } from './host.js'
 import { useLoaded } from './useLoaded.js'
 

@@ -1,13 +1,14 @@
 /**
  * Host of outputs in VS Code: turns calls of the views into messages to the extension, and its answers into results.
  */
-import type { Chart } from '../../server/common/wire/chart/chart.js'
-import type { LaidGraph } from '../../server/common/wire/chart/graph.js'
-import type { ResultAge } from '../../server/common/wire/editor/resultAge.js'
-import { momentOf, type ViewerCommand, type ViewerMessage } from '../../server/common/wire/editor/viewer.js'
-import type { WalkAnswer } from '../../server/common/wire/exploring/exploring.js'
-import { OpenRequests } from '../../server/common/wire/openRequests.js'
-import type { LiveAnswer } from '../../server/common/wire/simulation/playback.js'
+
+import type { ResultAge } from '../../server/common/editor/resultAge.js'
+import { momentOf, type ViewerCommand, type ViewerMessage } from '../../server/common/editor/viewer.js'
+import type { Chart } from '../../server/common/report/chart/chart.js'
+import type { LaidGraph } from '../../server/common/report/chart/graph.js'
+import type { WalkAnswer } from '../../server/common/report/exploring/exploring.js'
+import type { LiveAnswer } from '../../server/common/report/simulation/playback.js'
+import { OpenRequests } from '../../server/common/util/openRequests.js'
 import type { Host } from './host.js'
 
 type PostMessage = (message: ViewerMessage) => void

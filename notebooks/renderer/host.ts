@@ -4,22 +4,22 @@
  */
 import { createContext } from 'preact'
 import { useContext } from 'preact/hooks'
+import type { ResultAge } from '../../server/common/editor/resultAge.js'
+import type { RunningCheck, TraceMoment, WalkFormat } from '../../server/common/editor/viewer.js'
 import type {
   Chart,
   ChartRequest,
   MachineOfRole,
   MachineRef,
   StatechartAt,
-} from '../../server/common/wire/chart/chart.js'
-import type { GraphRequest, LaidGraph } from '../../server/common/wire/chart/graph.js'
-import type { ResultAge } from '../../server/common/wire/editor/resultAge.js'
-import type { RunningCheck, TraceMoment, WalkFormat } from '../../server/common/wire/editor/viewer.js'
-import type { Exploration, WalkAnswer, WalkRequest } from '../../server/common/wire/exploring/exploring.js'
-import type { CheckReport } from '../../server/common/wire/report.js'
-import type { LiveAnswer, LiveRequest, LiveRequests } from '../../server/common/wire/simulation/playback.js'
-import type { SimulationProgress } from '../../server/common/wire/simulation/simulation.js'
-import type { SourcePosition } from '../../server/common/wire/sourcePosition.js'
-import type { NodeId, Trace } from '../../server/common/wire/trace/trace.js'
+} from '../../server/common/report/chart/chart.js'
+import type { GraphRequest, LaidGraph } from '../../server/common/report/chart/graph.js'
+import type { Exploration, WalkAnswer, WalkRequest } from '../../server/common/report/exploring/exploring.js'
+import type { CheckReport } from '../../server/common/report/report.js'
+import type { LiveAnswer, LiveRequest, LiveRequests } from '../../server/common/report/simulation/playback.js'
+import type { SimulationProgress } from '../../server/common/report/simulation/simulation.js'
+import type { SourcePosition } from '../../server/common/report/sourcePosition.js'
+import type { NodeId, Trace } from '../../server/common/report/trace/trace.js'
 
 export interface Host {
   /** Whether the output is old or stale, and since when; `undefined` if it is current. */

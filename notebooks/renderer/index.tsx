@@ -1,8 +1,8 @@
 /**
  * Entry of the notebook renderer for VS Code. Mounts the outputs, and passes messages between them and the extension.
  */
-import type { ViewerCommand, ViewerMessage } from '../../server/common/wire/editor/viewer.js'
-import { l10n, type Translations } from '../../server/common/wire/text/l10n.js'
+import type { ViewerCommand, ViewerMessage } from '../../server/common/editor/viewer.js'
+import { l10n, type Translations } from '../../server/common/util/l10n.js'
 import { scrollNotebookTo } from './beside/scrollTo.js'
 import { ExtensionHost } from './extensionHost.js'
 import type { Host } from './host.js'

@@ -1,7 +1,7 @@
 /** Makes PNG files from SVG drawings, because only a page can do so. */
 
-import type { RasterAnswer, RasterRequest } from '../../server/common/wire/editor/viewer.js'
-import { l10n } from '../../server/common/wire/text/l10n.js'
+import type { RasterAnswer, RasterRequest } from '../../server/common/editor/viewer.js'
+import { l10n } from '../../server/common/util/l10n.js'
 
 /** Pixels for each CSS pixel, so that texts are sharp on any screen. */
 const scale = 2

@@ -1,7 +1,7 @@
 /** Fits texts into the available width. */
 
-import { bisect } from '../../server/common/wire/collections.js'
-import { isWide } from '../../server/common/wire/text/wideCharacters.js'
+import { bisect } from '../../server/common/util/collections.js'
+import { isWide } from '../../server/common/util/wideCharacters.js'
 
 /** Returns the width of a text in CSS pixels, in the font of the diagram's labels. */
 export type Measure = (text: string) => number

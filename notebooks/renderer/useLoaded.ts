@@ -1,6 +1,6 @@
 /** Loads a bundle that a first view does not need. It has its own Preact, and draws into an element of ours. */
 import { useEffect, useState } from 'preact/hooks'
-import { l10n } from '../../server/common/wire/text/l10n.js'
+import { l10n } from '../../server/common/util/l10n.js'
 
 /** The bundles that have arrived, by the functions that load them. */
 const arrived = new WeakMap<object, object>()

@@ -1,6 +1,6 @@
 /** Measures elements and texts in the page. */
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
-import { getOrMake } from '../../server/common/wire/collections.js'
+import { getOrMake } from '../../server/common/util/collections.js'
 import { type Measure, roughly } from './textWidth.js'
 
 /** Width of an element in CSS pixels, updated when it changes; 0 until it is known. */

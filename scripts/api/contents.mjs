@@ -25,7 +25,7 @@ export const topics = {
     sources: /library|linearizability/,
   },
   checking: { title: 'Checking', exports: 'check doubt frontier', sources: /^server/ },
-  reports: { title: 'Reports of checks', exports: 'assertExpected', sources: /wire|terminal/ },
+  reports: { title: 'Reports of checks', exports: 'assertExpected', sources: /common|terminal/ },
   traces: { title: 'Traces', exports: 'explore replay', sources: /trace|explor|model\/(runs|pictures)/ },
   simulation: {
     title: 'Simulation',

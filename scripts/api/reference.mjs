@@ -27,7 +27,7 @@ const ofArguments = new Set(
 )
 for (const type of ofArguments) {
   // Some functions take a report, whose parts are not options.
-  if (type.getSourceFile().fileName.includes('/server/common/wire/')) continue
+  if (type.getSourceFile().fileName.includes('/server/common/report/')) continue
   if (!types.has(nameOf(type))) types.set(nameOf(type), type)
   // Its fields are hooks for the kernel, and lead to all the simulator's types.
   if (nameOf(type) === 'EmbeddingOptions') continue

@@ -1,8 +1,9 @@
 /** What the verdicts of a search assume: the declared model, and what the search adds. */
 
-import { type Assumption, assuming, type ImpossibleFault } from '../common/wire/assumptions.js'
-import { getOrMake } from '../common/wire/collections.js'
-import { clockStart } from '../common/wire/text/times.js'
+import type { Assumption, ImpossibleFault } from '../common/report/assumptions.js'
+import { getOrMake } from '../common/util/collections.js'
+import { assuming } from '../common/wording/assumptions.js'
+import { clockStart } from '../common/wording/times.js'
 import type { Audit, FinishedSearch } from '../engine/checker/audit.js'
 import { assumptionsOf } from '../engine/checker/declared/assumptions.js'
 import { impossibleFaults, type Reasons } from '../engine/checker/declared/impossibleFaults.js'

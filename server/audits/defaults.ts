@@ -2,7 +2,7 @@
 
 import type { Protocol } from '../../protocols/model/index.js'
 import { unsavedWrite } from '../../protocols/model/roles/asyncRoles.js'
-import type { TraceStep } from '../common/wire/trace/trace.js'
+import type { TraceStep } from '../common/report/trace/trace.js'
 import type { Audit } from '../engine/checker/audit.js'
 import { withWarnings } from '../engine/checker/report.js'
 

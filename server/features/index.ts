@@ -1,7 +1,7 @@
 /** The list of the features: their tools, commands and reporters. Each is loaded on demand. */
 
 import { pagePattern } from '../common/exchange/html.js'
-import type { ToolName } from '../common/wire/tools.js'
+import type { ToolName } from '../common/report/tools.js'
 import { lint, merge, run, simulate, types } from '../frontends/terminal/arguments/coreRows.js'
 import { command } from '../frontends/terminal/arguments/row.js'
 import { printingErrors } from '../frontends/terminal/commands.js'

@@ -1,8 +1,8 @@
 /** An `unknown` names what has ruled out each stronger search, so that the author knows what to change. */
 
 import { ProtocolError } from '../../protocols/model/index.js'
-import { type StrongerSearch, searchNames } from '../common/wire/obstacles.js'
-import type { CheckReport } from '../common/wire/report.js'
+import { type StrongerSearch, searchNames } from '../common/report/obstacles.js'
+import type { CheckReport } from '../common/report/report.js'
 import type { Attempt } from '../engine/checker/attempts/attempt.js'
 import { isLimitOfSize } from '../engine/checker/limits.js'
 import { declaredNames } from '../engine/properties/index.js'

@@ -25,14 +25,14 @@ import { basename, resolve } from 'node:path'
 import { performance } from 'node:perf_hooks'
 import { setTimeout } from 'node:timers/promises'
 import { parseNotebook } from '../../notebooks/format/index.js'
-import type { ChartRequest, StatechartAt } from '../../server/common/wire/chart/chart.js'
 import {
   cellProgress,
   interruptKernel,
   layoutChart,
   runCells,
   statechartAt,
-} from '../../server/common/wire/editor/messages.js'
+} from '../../server/common/editor/messages.js'
+import type { ChartRequest, StatechartAt } from '../../server/common/report/chart/chart.js'
 import { type EditedNotebook, Editor } from '../server/frontends/lsp/editor.js'
 import { megabytesOf } from './editing/processes.js'
 

@@ -8,7 +8,7 @@
  * Default: `raft`.
  */
 import { poisson, seconds, uniform, workload } from '../../protocols/model/index.js'
-import type { SimulationProgress } from '../../server/common/wire/simulation/simulation.js'
+import type { SimulationProgress } from '../../server/common/report/simulation/simulation.js'
 import { Random } from '../../server/engine/search/random.js'
 import { simulate } from '../../server/tools/simulator/simulate.js'
 import { gossipOf } from '../models/gossip.js'

@@ -1,6 +1,6 @@
 /** The kernel that runs the examples of the manual. */
 import { join } from 'node:path'
-import type { CellOutput } from '../../server/common/wire/output.js'
+import type { CellOutput } from '../../server/common/report/output.js'
 import { NotebookSession } from '../../server/runtime/execution/session.js'
 import { root } from './pages.js'
 

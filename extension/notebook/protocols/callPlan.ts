@@ -1,6 +1,6 @@
 /** Plans the cell that a lens adds: which protocols it can refer to, where it belongs, and what it must import. */
 import { takeWhile } from 'es-toolkit'
-import type { CellFacts } from '../../../server/common/wire/editor/cellFacts.js'
+import type { CellFacts } from '../../../server/common/editor/cellFacts.js'
 
 export type LensFunction = 'check' | 'doubt' | 'explore' | 'play' | 'simulate'
 

@@ -18,7 +18,7 @@ import {
   doubtProtocol,
   exploreProtocol,
   playProtocol,
-} from '../../../server/common/wire/editor/messages.js'
+} from '../../../server/common/editor/messages.js'
 import type { Server } from '../../client.js'
 import { addCell, revealResult } from '../../viewers/results.js'
 import { activeNotebook } from '../activeNotebook.js'

@@ -1,8 +1,8 @@
 /** A run in an editor of its own, or the reason why its cell has none. */
 import { useEffect, useMemo, useRef } from 'preact/hooks'
-import type { TraceBeside } from '../../../server/common/wire/editor/viewer.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
-import { traceTitle } from '../../../server/common/wire/trace/traceTexts.js'
+import type { TraceBeside } from '../../../server/common/editor/viewer.js'
+import { l10n } from '../../../server/common/util/l10n.js'
+import { traceTitle } from '../../../server/common/wording/trace/traceTexts.js'
 import { HostContext, useHost } from '../host.js'
 import { Heading } from '../report/frame/Heading.js'
 import { OpenedTrace } from '../trace/OpenedTrace.js'

@@ -1,9 +1,9 @@
 /** The machine at the author's cursor. The view follows the cursor, edits of the text, and the selected trace. */
 
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
-import type { MachineMoment, StatechartAt } from '../../../server/common/wire/chart/chart.js'
-import { coverageOf } from '../../../server/common/wire/chart/chartCoverage.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import type { MachineMoment, StatechartAt } from '../../../server/common/report/chart/chart.js'
+import { l10n } from '../../../server/common/util/l10n.js'
+import { coverageOf } from '../../../server/common/wording/chartCoverage.js'
 import { useHost } from '../host.js'
 import { MachineChart } from './MachineChart.js'
 import { NodeChoice } from './NodeChoice.js'

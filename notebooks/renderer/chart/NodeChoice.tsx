@@ -1,8 +1,8 @@
 /** Choice of the node that a statechart shows: the acting node, or a fixed one. */
 
 import type { ComponentChildren } from 'preact'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
-import type { NodeId } from '../../../server/common/wire/trace/trace.js'
+import type { NodeId } from '../../../server/common/report/trace/trace.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 
 interface Props {
   readonly nodes: readonly NodeId[]

@@ -1,8 +1,9 @@
 /** A machine as a list: the text equivalent of its drawing. */
 
-import { type Located, statesOf } from '../../../server/common/wire/chart/chart.js'
-import type { StateOutline } from '../../../server/common/wire/outline.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import type { Located } from '../../../server/common/report/chart/chart.js'
+import type { StateOutline } from '../../../server/common/report/outline.js'
+import { l10n } from '../../../server/common/util/l10n.js'
+import { statesOf } from '../../../server/common/wording/chartStates.js'
 
 interface Props {
   readonly machine: StateOutline

@@ -1,10 +1,10 @@
 /** Drawing of a machine. The positions come with the chart; this component adds styles and keyboard handling. */
 
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import type { Chart, ChartArrow, ChartLine, ChartState } from '../../../server/common/wire/chart/chart.js'
-import type { Coverage } from '../../../server/common/wire/chart/chartCoverage.js'
-import { orderOf, type Palette, paletteOf } from '../../../server/common/wire/chart/stateColours.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import type { Chart, ChartArrow, ChartLine, ChartState } from '../../../server/common/report/chart/chart.js'
+import { orderOf, type Palette, paletteOf } from '../../../server/common/report/chart/stateColours.js'
+import { l10n } from '../../../server/common/util/l10n.js'
+import type { Coverage } from '../../../server/common/wording/chartCoverage.js'
 import { roundedWay, tipOf } from './arrowPaths.js'
 import { neighbour } from './neighbour.js'
 

@@ -1,10 +1,10 @@
 /** Statechart of a node beside a trace: its state after the selected step, and the transitions of that step. */
 
 import { useMemo, useState } from 'preact/hooks'
-import { activeStates, actorOf, takenIn } from '../../../server/common/wire/editor/activity.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
-import { nodeText } from '../../../server/common/wire/text/values.js'
-import type { NodeId } from '../../../server/common/wire/trace/trace.js'
+import { activeStates, actorOf, takenIn } from '../../../server/common/editor/activity.js'
+import type { NodeId } from '../../../server/common/report/trace/trace.js'
+import { l10n } from '../../../server/common/util/l10n.js'
+import { nodeText } from '../../../server/common/wording/values.js'
 import type { Reading } from '../trace/reading/reading.js'
 import type { Charted } from './charted.js'
 import { NodeChoice } from './NodeChoice.js'

@@ -1,5 +1,5 @@
 /** Paths of a chart's arrows. */
-import type { ChartArrow } from '../../../server/common/wire/chart/chart.js'
+import type { ChartArrow } from '../../../server/common/report/chart/chart.js'
 
 type Points = ChartArrow['points']
 

@@ -1,8 +1,8 @@
 /** Machines of a report, with the data for their charts. */
 import { useMemo } from 'preact/hooks'
-import type { Exercised } from '../../../server/common/wire/chart/chart.js'
-import { type Coverage, coverageOf } from '../../../server/common/wire/chart/chartCoverage.js'
-import type { StateOutline } from '../../../server/common/wire/outline.js'
+import type { Exercised } from '../../../server/common/report/chart/chart.js'
+import type { StateOutline } from '../../../server/common/report/outline.js'
+import { type Coverage, coverageOf } from '../../../server/common/wording/chartCoverage.js'
 
 export interface Charted {
   /** Name of the protocol. */

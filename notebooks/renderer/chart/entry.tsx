@@ -1,9 +1,9 @@
 /** Entry of the file that draws a machine, and lists it as text. MachineChart.tsx loads it. */
 
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
-import type { Chart, ChartRequest } from '../../../server/common/wire/chart/chart.js'
-import type { StateOutline } from '../../../server/common/wire/outline.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import type { Chart, ChartRequest } from '../../../server/common/report/chart/chart.js'
+import type { StateOutline } from '../../../server/common/report/outline.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 import { awaitLayout } from '../awaitLayout.js'
 import { useHost } from '../host.js'
 import { drawingOf } from '../Lazy.js'

@@ -1,7 +1,7 @@
 /** What a machine's drawing shares with its placeholder. */
-import type { MachineRef } from '../../../server/common/wire/chart/chart.js'
-import { sumOf } from '../../../server/common/wire/collections.js'
-import type { StateOutline } from '../../../server/common/wire/outline.js'
+import type { MachineRef } from '../../../server/common/report/chart/chart.js'
+import type { StateOutline } from '../../../server/common/report/outline.js'
+import { sumOf } from '../../../server/common/util/collections.js'
 import type { ChartMarks } from './StateChart.js'
 
 export interface MachineProps extends ChartMarks {

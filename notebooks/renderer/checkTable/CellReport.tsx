@@ -1,10 +1,10 @@
 /** The report of a table's open cell. It is an output of its own, so it looks and works as that of a single check. */
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import { type CheckTable, reportOfRow } from '../../../server/common/wire/checkTable.js'
-import type { TraceMoment } from '../../../server/common/wire/editor/viewer.js'
-import type { EarlyOutput } from '../../../server/common/wire/progress.js'
-import type { CheckReport } from '../../../server/common/wire/report.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import type { TraceMoment } from '../../../server/common/editor/viewer.js'
+import { type CheckTable, reportOfRow } from '../../../server/common/report/checkTable.js'
+import type { EarlyOutput } from '../../../server/common/report/progress.js'
+import type { CheckReport } from '../../../server/common/report/report.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 import { type Host, useHost } from '../host.js'
 import type { OpenCell } from './useOpenCell.js'
 

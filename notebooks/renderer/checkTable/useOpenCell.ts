@@ -1,8 +1,8 @@
 /** Which cell of a table is open. The user chooses it, or the host, by asking for a step of its trace. */
 import { useEffect, useState } from 'preact/hooks'
-import { type CheckTable, checksOf, hasEnded } from '../../../server/common/wire/checkTable.js'
-import type { TraceMoment } from '../../../server/common/wire/editor/viewer.js'
-import { byUrgency } from '../../../server/common/wire/text/headline.js'
+import type { TraceMoment } from '../../../server/common/editor/viewer.js'
+import { type CheckTable, checksOf, hasEnded } from '../../../server/common/report/checkTable.js'
+import { byUrgency } from '../../../server/common/wording/headline.js'
 import { useHost } from '../host.js'
 
 export interface OpenCell {

@@ -1,10 +1,11 @@
 /** Report of a doubt: one screen of findings, worst first. Traces and all other results open on demand. */
 
 import { useMemo } from 'preact/hooks'
-import { doubtHeading, otherResults, type Results } from '../../../server/common/wire/blocks/doubt.js'
-import { effortText } from '../../../server/common/wire/blocks/stateSpace.js'
-import { type DoubtReport, doubtSections, isFlaw, killsText } from '../../../server/common/wire/doubt.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import type { DoubtReport } from '../../../server/common/report/doubt.js'
+import { l10n } from '../../../server/common/util/l10n.js'
+import { doubtHeading, otherResults, type Results } from '../../../server/common/wording/blocks/doubt.js'
+import { effortText } from '../../../server/common/wording/blocks/stateSpace.js'
+import { doubtSections, isFlaw, killsText } from '../../../server/common/wording/doubt.js'
 import { Blocks } from '../report/Blocks.js'
 import { Assumptions } from '../report/frame/Assumptions.js'
 import { Details } from '../report/frame/Details.js'

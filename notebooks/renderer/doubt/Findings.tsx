@@ -1,9 +1,9 @@
 /** One section of a doubt: its first entries, each with a link to its line or a button for its trace. */
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
-import type { DoubtEntry } from '../../../server/common/wire/doubt.js'
-import type { Tone } from '../../../server/common/wire/text/headline.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { l10n } from '../../../server/common/util/l10n.js'
+import type { DoubtEntry } from '../../../server/common/wording/doubt.js'
+import type { Tone } from '../../../server/common/wording/headline.js'
 import { Code } from '../report/Code.js'
 import { Disclosure } from '../report/frame/Disclosure.js'
 import { ToneIcon } from '../report/ToneIcon.js'

@@ -1,11 +1,11 @@
 /** A walk through a protocol: its stage, its diagram with the next steps, and a search for a state. The rest is folded. */
 
 import { useMemo, useState } from 'preact/hooks'
-import { momentOf } from '../../../server/common/wire/editor/viewer.js'
-import type { Exploration } from '../../../server/common/wire/exploring/exploring.js'
-import { listed } from '../../../server/common/wire/text/headline.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
-import { happeningText } from '../../../server/common/wire/trace/happening.js'
+import { momentOf } from '../../../server/common/editor/viewer.js'
+import type { Exploration } from '../../../server/common/report/exploring/exploring.js'
+import { l10n } from '../../../server/common/util/l10n.js'
+import { listed } from '../../../server/common/wording/headline.js'
+import { happeningText } from '../../../server/common/wording/trace/happening.js'
 import { useHost } from '../host.js'
 import { Lazy } from '../Lazy.js'
 import { Details } from '../report/frame/Details.js'

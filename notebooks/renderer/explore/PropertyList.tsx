@@ -1,12 +1,9 @@
 /** Values of all properties at the current moment. */
 
-import {
-  type Exploration,
-  type PropertyValue,
-  propertyValueText,
-} from '../../../server/common/wire/exploring/exploring.js'
-import { traitsOf } from '../../../server/common/wire/propertyKinds.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import type { Exploration, PropertyValue } from '../../../server/common/report/exploring/exploring.js'
+import { traitsOf } from '../../../server/common/report/propertyKinds.js'
+import { l10n } from '../../../server/common/util/l10n.js'
+import { propertyValueText } from '../../../server/common/wording/walkReport.js'
 import { Icon, type IconName } from '../icons.js'
 
 /** Icons for the values that need attention. Only a violation is a verdict, so true and false get no icon or colour. */

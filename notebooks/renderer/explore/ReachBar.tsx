@@ -2,7 +2,7 @@
 
 import type { RefObject } from 'preact'
 import { useState } from 'preact/hooks'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 import { useOwnId } from '../useOwnId.js'
 
 interface Props {

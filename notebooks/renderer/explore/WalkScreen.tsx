@@ -1,6 +1,6 @@
 /** The diagram of a walk, with the next steps beside it. Steps that can be redone are dimmed. */
 import { useMemo, useRef } from 'preact/hooks'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 import type { IconName } from '../icons.js'
 import { optionsFor, viewOf } from '../trace/reading/options.js'
 import type { Reading } from '../trace/reading/reading.js'

@@ -1,5 +1,5 @@
 /** Entry of the file that draws the explorer. */
-import type { Reports } from '../../../server/common/wire/output.js'
+import type { Reports } from '../../../server/common/report/output.js'
 import { drawingOf } from '../Lazy.js'
 import { stageStyle } from '../stage/stageStyle.js'
 import { ExplorerView } from './ExplorerView.js'

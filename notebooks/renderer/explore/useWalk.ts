@@ -1,6 +1,11 @@
 /** State of a walk, with a function that sends requests to its kernel. */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { Exploration, StateMap, WalkAnswer, WalkRequest } from '../../../server/common/wire/exploring/exploring.js'
+import type {
+  Exploration,
+  StateMap,
+  WalkAnswer,
+  WalkRequest,
+} from '../../../server/common/report/exploring/exploring.js'
 import { useHost } from '../host.js'
 
 /** A request about the current walk. */

@@ -1,11 +1,11 @@
 /** Report of a frontier: for each property, the minimal budgets that break it, with their runs. */
 
 import { useMemo } from 'preact/hooks'
-import { muted, section } from '../../../server/common/wire/blocks/block.js'
-import { limitText } from '../../../server/common/wire/blocks/check.js'
-import { frontierBlocks, frontierRuns } from '../../../server/common/wire/blocks/frontier.js'
-import type { FrontierReport } from '../../../server/common/wire/frontier.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import type { FrontierReport } from '../../../server/common/report/frontier.js'
+import { l10n } from '../../../server/common/util/l10n.js'
+import { muted, section } from '../../../server/common/wording/blocks/block.js'
+import { limitText } from '../../../server/common/wording/blocks/check.js'
+import { frontierBlocks, frontierRuns } from '../../../server/common/wording/blocks/frontier.js'
 import { Blocks } from '../report/Blocks.js'
 import { Assumptions } from '../report/frame/Assumptions.js'
 import { Details } from '../report/frame/Details.js'

@@ -1,11 +1,11 @@
 /** Entry of the file with the views that a first counterexample does not need. */
 
 import type { JSX } from 'preact'
-import { stateSpace } from '../../../server/common/wire/blocks/stateSpace.js'
-import { exerciseHeading } from '../../../server/common/wire/exercise.js'
-import type { Reports } from '../../../server/common/wire/output.js'
-import type { EarlyOutput } from '../../../server/common/wire/progress.js'
-import type { DisplayedValue } from '../../../server/common/wire/value/display.js'
+import type { DisplayedValue } from '../../../server/common/report/display.js'
+import type { Reports } from '../../../server/common/report/output.js'
+import type { EarlyOutput } from '../../../server/common/report/progress.js'
+import { stateSpace } from '../../../server/common/wording/blocks/stateSpace.js'
+import { exerciseHeading } from '../../../server/common/wording/exercise.js'
 import { DoubtView } from '../doubt/DoubtView.js'
 import { doubtStyle } from '../doubt/doubtStyle.js'
 import { FrontierView } from '../frontier/FrontierView.js'

@@ -1,9 +1,9 @@
 /** Log of a system, in the viewer of traces. */
 
 import { useMemo } from 'preact/hooks'
-import type { LogReport } from '../../../server/common/wire/log.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
-import { traceTitle } from '../../../server/common/wire/trace/traceTexts.js'
+import type { LogReport } from '../../../server/common/report/log.js'
+import { l10n } from '../../../server/common/util/l10n.js'
+import { traceTitle } from '../../../server/common/wording/trace/traceTexts.js'
 import { Heading } from '../report/frame/Heading.js'
 import { OpenedTrace } from '../trace/OpenedTrace.js'
 import { useOpenTrace } from '../trace/useOpenTrace.js'

@@ -1,7 +1,7 @@
 /** How much of the coverage was new in the later runs. */
-import type { SimulationReport } from '../../../server/common/wire/simulation/simulation.js'
-import { number } from '../../../server/common/wire/text/amounts.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import type { SimulationReport } from '../../../server/common/report/simulation/simulation.js'
+import { number } from '../../../server/common/util/amounts.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 
 const width = 320
 const height = 60

@@ -1,6 +1,6 @@
 /** Placeholder for plots in an output. The code that draws them is loaded when the first one is needed. */
 
-import type { Plot } from '../../../server/common/wire/simulation/plot.js'
+import type { Plot } from '../../../server/common/report/simulation/plot.js'
 import { Lazy } from '../Lazy.js'
 import { gridHeight } from './charts/heights.js'
 import type { Plotted } from './entry.js'

@@ -1,7 +1,7 @@
 /** Legend of a plot. A click on an entry hides or shows it. */
 
-import { type Plot, violatedPrefix } from '../../../server/common/wire/simulation/plot.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { type Plot, violatedPrefix } from '../../../server/common/report/simulation/plot.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 import { laneMarksOf, statesOf } from './charts/laneChart.js'
 import { faultMark, marksOf } from './charts/markStyles.js'
 

@@ -2,8 +2,8 @@
 
 import { area, curveLinear, curveStepAfter, line } from 'd3-shape'
 import type { VNode } from 'preact'
-import type { CurvePlot, Plot } from '../../../server/common/wire/simulation/plot.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import type { CurvePlot, Plot } from '../../../server/common/report/simulation/plot.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 import { cursorOf } from './charts/chartOf.js'
 import type { Chart, Frame, PlotView } from './charts/frame.js'
 import { curveRowHeight } from './charts/heights.js'

@@ -1,8 +1,8 @@
 /** One plot: title, drawing, legend, table and export. The drawing has a cursor and can be zoomed. */
 import { useMemo, useRef, useState } from 'preact/hooks'
-import type { Plot } from '../../../server/common/wire/simulation/plot.js'
-import { rounded } from '../../../server/common/wire/text/amounts.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import type { Plot } from '../../../server/common/report/simulation/plot.js'
+import { rounded } from '../../../server/common/util/amounts.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 import { TableHead } from '../TableHead.js'
 import { toggled } from '../toggled.js'
 import { useOwnId } from '../useOwnId.js'

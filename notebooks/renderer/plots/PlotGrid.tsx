@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks'
 import { isOverTime } from '../../../server/common/plots/axes.js'
-import type { Plot } from '../../../server/common/wire/simulation/plot.js'
+import type { Plot } from '../../../server/common/report/simulation/plot.js'
 import { type PlotView, wholeView } from './charts/frame.js'
 import { PlotFigure, type SharedView } from './PlotFigure.js'
 

@@ -1,5 +1,5 @@
 /** Buttons of a plot: zoom, the numbers as a table, and files to save. */
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 import { zoomStep } from './charts/viewChanges.js'
 import type { ChartInput } from './useChart.js'
 

@@ -1,7 +1,7 @@
 /** Values at the cursor, beside it and as text for screen readers. */
 
 import { placeText } from '../../../server/common/plots/amounts.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 import { type Chart, faultsAt } from './charts/frame.js'
 
 /** Largest number of values that are listed. */

@@ -1,7 +1,7 @@
 /** The plots that cells have drawn in this page. Reports leave these out, so that no plot is shown twice. */
 import { useEffect, useState } from 'preact/hooks'
 import { contentOf } from '../../../server/common/plots/plotsOf.js'
-import type { Plot } from '../../../server/common/wire/simulation/plot.js'
+import type { Plot } from '../../../server/common/report/simulation/plot.js'
 
 /** For each output, the contents of its plots. */
 const outputs = new Set<readonly string[]>()

@@ -1,7 +1,7 @@
 /** Entry of the file that draws plots. LazyPlots.tsx loads it. */
 import { useLayoutEffect } from 'preact/hooks'
-import type { PlotGroup } from '../../../server/common/wire/simulation/plot.js'
-import type { SimulationReport, SweepReport } from '../../../server/common/wire/simulation/simulation.js'
+import type { PlotGroup } from '../../../server/common/report/simulation/plot.js'
+import type { SimulationReport, SweepReport } from '../../../server/common/report/simulation/simulation.js'
 import { drawingOf } from '../Lazy.js'
 import { addAuthorsPlots } from './authorsPlots.js'
 import { CoverageView } from './CoverageView.js'

@@ -3,9 +3,9 @@
 import { sum } from 'd3-array'
 import { amountText } from '../../../server/common/plots/amounts.js'
 import { isOverTime } from '../../../server/common/plots/axes.js'
-import type { CurvePlot, Plot } from '../../../server/common/wire/simulation/plot.js'
-import type { RunRecord } from '../../../server/common/wire/simulation/simulation.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import type { CurvePlot, Plot } from '../../../server/common/report/simulation/plot.js'
+import type { RunRecord } from '../../../server/common/report/simulation/simulation.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 
 /** The axis is this much longer than the activity, so that the last states can be seen. */
 const spanFactor = 1.3

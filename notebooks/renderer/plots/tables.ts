@@ -7,8 +7,8 @@ import {
   type LanePlot,
   type Plot,
   violatedPrefix,
-} from '../../../server/common/wire/simulation/plot.js'
-import { csvText, textField } from '../../../server/common/wire/text/csv.js'
+} from '../../../server/common/report/simulation/plot.js'
+import { csvText, textField } from '../../../server/common/util/csv.js'
 
 export interface Table {
   readonly head: readonly string[]

@@ -1,10 +1,10 @@
 /** Card of a protocol: the statechart of one role at a time. Its nodes, assumptions and properties are folded. */
 
 import { useState } from 'preact/hooks'
-import { line, muted, section } from '../../../server/common/wire/blocks/block.js'
-import { propertyLines, roleLines } from '../../../server/common/wire/blocks/card.js'
-import type { ProtocolCard } from '../../../server/common/wire/output.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import type { ProtocolCard } from '../../../server/common/report/output.js'
+import { l10n } from '../../../server/common/util/l10n.js'
+import { line, muted, section } from '../../../server/common/wording/blocks/block.js'
+import { propertyLines, roleLines } from '../../../server/common/wording/blocks/card.js'
 import { RoleChart } from '../chart/Statecharts.js'
 import { Blocks } from '../report/Blocks.js'
 import { Details } from '../report/frame/Details.js'

@@ -1,5 +1,7 @@
 /** Draws the blocks of a report. */
 import type { JSX } from 'preact'
+import { capital } from '../../../server/common/util/amounts.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 import {
   type Block,
   muted,
@@ -8,9 +10,7 @@ import {
   type Table,
   type TraceLink,
   type Verdicts,
-} from '../../../server/common/wire/blocks/block.js'
-import { capital } from '../../../server/common/wire/text/amounts.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+} from '../../../server/common/wording/blocks/block.js'
 import { TableHead } from '../TableHead.js'
 import { Code } from './Code.js'
 import { Heading } from './frame/Heading.js'

@@ -1,19 +1,19 @@
 /** Report of a check on one screen: the verdict, then its trace or what it assumed. The rest is folded. */
 
 import { useMemo } from 'preact/hooks'
-import { present, section } from '../../../server/common/wire/blocks/block.js'
+import type { CheckReport, PropertyReport } from '../../../server/common/report/report.js'
+import type { Trace } from '../../../server/common/report/trace/trace.js'
+import { l10n } from '../../../server/common/util/l10n.js'
+import { present, section } from '../../../server/common/wording/blocks/block.js'
 import {
   holdingNotes,
   reachedLimits,
   traceNameOf,
   verdicts,
   whatRan,
-} from '../../../server/common/wire/blocks/check.js'
-import { headingIn } from '../../../server/common/wire/exercise.js'
-import { asFixed, fixedIn } from '../../../server/common/wire/fixes.js'
-import type { CheckReport, PropertyReport } from '../../../server/common/wire/report.js'
-import { scopeNotes } from '../../../server/common/wire/scope.js'
-import { storedDistanceText } from '../../../server/common/wire/storedReports.js'
+} from '../../../server/common/wording/blocks/check.js'
+import { headingIn } from '../../../server/common/wording/exercise.js'
+import { asFixed, fixedIn } from '../../../server/common/wording/fixes.js'
 import {
   byUrgency,
   expectationNote,
@@ -21,12 +21,12 @@ import {
   isPlain,
   othersHold,
   scopeOfHolding,
-} from '../../../server/common/wire/text/headline.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
-import { briefAssumptions, warningsOf, withOpenLimits } from '../../../server/common/wire/text/smallPrint.js'
-import { unknownSummaries } from '../../../server/common/wire/text/unknown/summary.js'
-import { distanceText } from '../../../server/common/wire/trace/reason.js'
-import type { Trace } from '../../../server/common/wire/trace/trace.js'
+} from '../../../server/common/wording/headline.js'
+import { scopeNotes } from '../../../server/common/wording/scope.js'
+import { briefAssumptions, warningsOf, withOpenLimits } from '../../../server/common/wording/smallPrint.js'
+import { storedDistanceText } from '../../../server/common/wording/storedReports.js'
+import { distanceText } from '../../../server/common/wording/trace/reason.js'
+import { unknownSummaries } from '../../../server/common/wording/unknown/summary.js'
 import { Statecharts } from '../chart/Statecharts.js'
 import { useHost } from '../host.js'
 import { Lazy } from '../Lazy.js'

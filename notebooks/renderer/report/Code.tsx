@@ -1,4 +1,4 @@
-import type { SourceLink } from '../../../server/common/wire/sourcePosition.js'
+import type { SourceLink } from '../../../server/common/report/sourcePosition.js'
 import { useHost } from '../host.js'
 
 interface Props {

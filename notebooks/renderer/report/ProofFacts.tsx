@@ -1,8 +1,8 @@
 /** The facts behind the verdicts that a proof has given, each with links to its transitions. */
-import { transitionKey } from '../../../server/common/wire/chart/chart.js'
-import type { ProofReason } from '../../../server/common/wire/proof.js'
-import type { CheckReport } from '../../../server/common/wire/report.js'
-import { argumentText, provedIn, similarText } from '../../../server/common/wire/text/proofs.js'
+import { transitionKey } from '../../../server/common/report/chart/chart.js'
+import type { ProofReason } from '../../../server/common/report/proof.js'
+import type { CheckReport } from '../../../server/common/report/report.js'
+import { argumentText, provedIn, similarText } from '../../../server/common/wording/proofs.js'
 import { useHost } from '../host.js'
 import { Code } from './Code.js'
 import { Tabs } from './frame/Tabs.js'

@@ -1,6 +1,8 @@
 /** The properties of a check in one line. Choosing one that has a trace opens the trace. */
-import { toneIn } from '../../../server/common/wire/exercise.js'
-import type { CheckReport } from '../../../server/common/wire/report.js'
+
+import type { CheckReport } from '../../../server/common/report/report.js'
+import { l10n } from '../../../server/common/util/l10n.js'
+import { toneIn } from '../../../server/common/wording/exercise.js'
 import {
   byUrgency,
   expectationText,
@@ -8,8 +10,7 @@ import {
   othersHold,
   toneOf,
   verdictText,
-} from '../../../server/common/wire/text/headline.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+} from '../../../server/common/wording/headline.js'
 import { ToneIcon } from './ToneIcon.js'
 import type { Shown } from './TraceButton.js'
 

@@ -1,6 +1,6 @@
 /** Icon of a verdict: a check mark, a cross or a question mark. */
 
-import type { Tone } from '../../../server/common/wire/text/headline.js'
+import type { Tone } from '../../../server/common/wording/headline.js'
 import { Icon } from '../icons.js'
 
 const names = { good: 'ok', bad: 'wrong', open: 'unknown' } as const satisfies Record<Tone, string>

@@ -1,5 +1,5 @@
 /** Button that opens and closes a trace below a table. */
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 export interface Shown {
   /** Key of the open trace; `undefined` if none is open. */
   readonly open: string | undefined

@@ -1,9 +1,9 @@
 /** Opens the facts behind the verdicts that a proof has given. */
 import { useState } from 'preact/hooks'
-import type { CheckReport } from '../../../server/common/wire/report.js'
-import { listed } from '../../../server/common/wire/text/headline.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
-import { provedIn } from '../../../server/common/wire/text/proofs.js'
+import type { CheckReport } from '../../../server/common/report/report.js'
+import { l10n } from '../../../server/common/util/l10n.js'
+import { listed } from '../../../server/common/wording/headline.js'
+import { provedIn } from '../../../server/common/wording/proofs.js'
 import { Lazy } from '../Lazy.js'
 import { useOwnId } from '../useOwnId.js'
 import { Disclosure } from './frame/Disclosure.js'

@@ -1,9 +1,9 @@
 /** A playback that the reader can steer, as long as a kernel has its run. Otherwise it plays its recording. */
 import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
-import type { LiveRequests, Playback } from '../../../server/common/wire/simulation/playback.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
-import type { Trace } from '../../../server/common/wire/trace/trace.js'
+import type { LiveRequests, Playback } from '../../../server/common/report/simulation/playback.js'
+import type { Trace } from '../../../server/common/report/trace/trace.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 import { useHost } from '../host.js'
 import { Icon } from '../icons.js'
 import type { Steering } from '../stage/Stage.js'

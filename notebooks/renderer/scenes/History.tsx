@@ -1,7 +1,7 @@
 /** What the reader has done to a run, and the button that keeps it. */
 import { useState } from 'preact/hooks'
-import { moment } from '../../../server/common/wire/text/amounts.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { moment } from '../../../server/common/util/amounts.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 import { useHost } from '../host.js'
 import { Icon } from '../icons.js'
 import { interventionText } from './interventions.js'

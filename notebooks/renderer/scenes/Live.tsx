@@ -4,10 +4,10 @@
  */
 
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
-import { simulatingText } from '../../../server/common/wire/progress.js'
-import type { Scene } from '../../../server/common/wire/simulation/scene.js'
-import type { SimulationProgress } from '../../../server/common/wire/simulation/simulation.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import type { Scene } from '../../../server/common/report/simulation/scene.js'
+import type { SimulationProgress } from '../../../server/common/report/simulation/simulation.js'
+import { l10n } from '../../../server/common/util/l10n.js'
+import { simulatingText } from '../../../server/common/wording/progress.js'
 import { useHost } from '../host.js'
 import { ScenePlayer } from './ScenePlayer.js'
 import { sceneRecording } from './sources.js'

@@ -1,6 +1,6 @@
 /** A trace of a live cluster. No output has it, so the editor could not find it for most of its buttons. */
 import { useMemo } from 'preact/hooks'
-import type { Trace } from '../../../server/common/wire/trace/trace.js'
+import type { Trace } from '../../../server/common/report/trace/trace.js'
 import { type Host, HostContext, useHost } from '../host.js'
 import { type Surroundings, TraceView } from '../trace/TraceView.js'
 

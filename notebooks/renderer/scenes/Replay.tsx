@@ -1,10 +1,10 @@
 /** Playback of the run that a simulation's report shows, from shortly before one of its moments. */
 
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
-import { type Playback, sessionOf } from '../../../server/common/wire/simulation/playback.js'
-import type { SimulationReport } from '../../../server/common/wire/simulation/simulation.js'
-import { inSeconds } from '../../../server/common/wire/text/amounts.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { type Playback, sessionOf } from '../../../server/common/report/simulation/playback.js'
+import type { SimulationReport } from '../../../server/common/report/simulation/simulation.js'
+import { inSeconds } from '../../../server/common/util/amounts.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 import { scrollNotebookTo } from '../beside/scrollTo.js'
 import { useHost } from '../host.js'
 import { Cluster } from './Cluster.js'

@@ -1,8 +1,8 @@
 /** The controls of a playback: its buttons, speed and time, and the keys that do the same. */
 import type { ComponentChildren } from 'preact'
 import { amountText } from '../../../server/common/plots/amounts.js'
-import { clockTime, rounded } from '../../../server/common/wire/text/amounts.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { clockTime, rounded } from '../../../server/common/util/amounts.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 import { Icon } from '../icons.js'
 import type { Playhead } from './playhead.js'
 

@@ -1,9 +1,9 @@
 /** A violation in a steered run, with the sequence diagram of a short run that has it too. */
 import { useEffect, useState } from 'preact/hooks'
-import type { FrameViolation } from '../../../server/common/wire/simulation/frame.js'
-import { moment } from '../../../server/common/wire/text/amounts.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
-import type { Trace } from '../../../server/common/wire/trace/trace.js'
+import type { FrameViolation } from '../../../server/common/report/simulation/frame.js'
+import type { Trace } from '../../../server/common/report/trace/trace.js'
+import { moment } from '../../../server/common/util/amounts.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 import { Heading } from '../report/frame/Heading.js'
 import { LooseTrace } from './LooseTrace.js'
 import type { Live } from './useLive.js'

@@ -1,7 +1,7 @@
 /** Moments of a run that are worth watching, and where and how fast their playback starts. */
-import type { Scene } from '../../../server/common/wire/simulation/scene.js'
-import type { RunRecord } from '../../../server/common/wire/simulation/simulation.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import type { Scene } from '../../../server/common/report/simulation/scene.js'
+import type { RunRecord } from '../../../server/common/report/simulation/simulation.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 
 export interface Cue {
   readonly kind: 'fault' | 'violation' | 'beginning' | 'end'

@@ -1,8 +1,8 @@
 /** Entry of the file that plays runs: those of `play` and `simulate`, and a simulation under way. */
 import { useMemo } from 'preact/hooks'
-import type { LiveOutput } from '../../../server/common/wire/progress.js'
-import type { Playback } from '../../../server/common/wire/simulation/playback.js'
-import type { SimulationReport } from '../../../server/common/wire/simulation/simulation.js'
+import type { LiveOutput } from '../../../server/common/report/progress.js'
+import type { Playback } from '../../../server/common/report/simulation/playback.js'
+import type { SimulationReport } from '../../../server/common/report/simulation/simulation.js'
 import { drawingOf } from '../Lazy.js'
 import { stageStyle } from '../stage/stageStyle.js'
 import { Cluster } from './Cluster.js'

@@ -1,9 +1,9 @@
 /** The interventions that a frame offers, and their words. */
-import type { Cast, Excess, Frame, Pace } from '../../../server/common/wire/simulation/frame.js'
-import type { Intervention } from '../../../server/common/wire/simulation/playback.js'
-import { moment } from '../../../server/common/wire/text/amounts.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
-import { eventText } from '../../../server/common/wire/text/values.js'
+import type { Cast, Excess, Frame, Pace } from '../../../server/common/report/simulation/frame.js'
+import type { Intervention } from '../../../server/common/report/simulation/playback.js'
+import { moment } from '../../../server/common/util/amounts.js'
+import { l10n } from '../../../server/common/util/l10n.js'
+import { eventText } from '../../../server/common/wording/values.js'
 
 type Fault = { readonly fault: string; readonly [field: string]: unknown }
 

@@ -1,4 +1,4 @@
-import type { Intervention } from '../../../server/common/wire/simulation/playback.js'
+import type { Intervention } from '../../../server/common/report/simulation/playback.js'
 import { pageWide } from '../pageWide.js'
 
 interface KeptRun {

@@ -2,7 +2,7 @@
  * The time of a playback, and its frame. Messages and timers move between two events without a new frame, so the source
  * is only asked once the time has passed the next event, and never about the future.
  */
-import type { Frame } from '../../../server/common/wire/simulation/frame.js'
+import type { Frame } from '../../../server/common/report/simulation/frame.js'
 import { messageSeconds } from './cues.js'
 import type { Source } from './sources.js'
 

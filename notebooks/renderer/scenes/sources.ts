@@ -1,10 +1,10 @@
 /** Where the frames of a playback come from, and the two kinds of recordings. */
-import type { Cast, Frame, FrameMessage, Pace } from '../../../server/common/wire/simulation/frame.js'
-import { unpacked } from '../../../server/common/wire/simulation/parts.js'
-import type { Playback } from '../../../server/common/wire/simulation/playback.js'
-import { fates, type Scene } from '../../../server/common/wire/simulation/scene.js'
-import { storedCutOff } from '../../../server/common/wire/storedReports.js'
-import type { Picture } from '../../../server/common/wire/trace/picture.js'
+import type { Cast, Frame, FrameMessage, Pace } from '../../../server/common/report/simulation/frame.js'
+import { unpacked } from '../../../server/common/report/simulation/parts.js'
+import type { Playback } from '../../../server/common/report/simulation/playback.js'
+import { fates, type Scene } from '../../../server/common/report/simulation/scene.js'
+import type { Picture } from '../../../server/common/report/trace/picture.js'
+import { storedCutOff } from '../../../server/common/wording/storedReports.js'
 import { latencyOf } from './cues.js'
 
 export interface Source {

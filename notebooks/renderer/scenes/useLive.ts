@@ -5,8 +5,8 @@ import type {
   LiveRequest,
   LiveRequests,
   Playback,
-} from '../../../server/common/wire/simulation/playback.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+} from '../../../server/common/report/simulation/playback.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 import { useHost } from '../host.js'
 import { keptRuns } from './keptRuns.js'
 import type { Playhead } from './playhead.js'

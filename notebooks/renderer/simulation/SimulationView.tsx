@@ -2,7 +2,13 @@
 
 import { useMemo } from 'preact/hooks'
 import { keyFigures, keyNotes } from '../../../server/common/plots/keyFigures.js'
-import { muted } from '../../../server/common/wire/blocks/block.js'
+import {
+  firstRunOf,
+  type SimulatedProperty,
+  type SimulationReport,
+} from '../../../server/common/report/simulation/simulation.js'
+import { l10n } from '../../../server/common/util/l10n.js'
+import { muted } from '../../../server/common/wording/blocks/block.js'
 import {
   causeLine,
   causesTitle,
@@ -14,15 +20,9 @@ import {
   simulationSummary,
   slowPropertyLine,
   toneOfJudged,
-} from '../../../server/common/wire/blocks/simulation.js'
-import { coverageOfRuns } from '../../../server/common/wire/chart/chartCoverage.js'
-import { notSimulatedText } from '../../../server/common/wire/simulation/simulatedText.js'
-import {
-  firstRunOf,
-  type SimulatedProperty,
-  type SimulationReport,
-} from '../../../server/common/wire/simulation/simulation.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+} from '../../../server/common/wording/blocks/simulation.js'
+import { coverageOfRuns } from '../../../server/common/wording/chartCoverage.js'
+import { notSimulatedText } from '../../../server/common/wording/simulatedText.js'
 import { Statecharts } from '../chart/Statecharts.js'
 import { LazyPlots } from '../plots/LazyPlots.js'
 import { Blocks } from '../report/Blocks.js'

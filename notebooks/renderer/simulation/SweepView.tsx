@@ -1,8 +1,8 @@
 /** Report of a sweep: the varied parameter, and the main plot of the results. The rest is folded. */
 
-import { sweepHeading } from '../../../server/common/wire/blocks/simulation.js'
-import type { SweepReport } from '../../../server/common/wire/simulation/simulation.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import type { SweepReport } from '../../../server/common/report/simulation/simulation.js'
+import { l10n } from '../../../server/common/util/l10n.js'
+import { sweepHeading } from '../../../server/common/wording/blocks/simulation.js'
 import { LazyPlots } from '../plots/LazyPlots.js'
 import { Blocks } from '../report/Blocks.js'
 import { Assumptions } from '../report/frame/Assumptions.js'

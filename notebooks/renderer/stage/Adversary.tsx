@@ -1,6 +1,6 @@
 /** *Break it from here*: lets the checker search from the moment on the stage, and offers what it finds as hints. */
-import { l10n } from '../../../server/common/wire/text/l10n.js'
-import { happeningText } from '../../../server/common/wire/trace/happening.js'
+import { l10n } from '../../../server/common/util/l10n.js'
+import { happeningText } from '../../../server/common/wording/trace/happening.js'
 import type { WalkInView } from '../explore/useWalk.js'
 
 interface Props {

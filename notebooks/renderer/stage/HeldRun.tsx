@@ -1,7 +1,7 @@
 /** A trace that the reader has taken over. A walk in a kernel goes along it, so that each step can be steered. */
 import type { ComponentChildren } from 'preact'
 import { useEffect, useMemo, useRef } from 'preact/hooks'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 import { scrollNotebookTo } from '../beside/scrollTo.js'
 import { useWalk, type Walked } from '../explore/useWalk.js'
 import { useHost } from '../host.js'

@@ -1,6 +1,6 @@
 /** Says what has just happened on the stage, and by which rule. */
-import type { FrameEvent } from '../../../server/common/wire/simulation/frame.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import type { FrameEvent } from '../../../server/common/report/simulation/frame.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 import { Code } from '../report/Code.js'
 
 interface Props {

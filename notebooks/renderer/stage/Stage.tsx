@@ -1,8 +1,8 @@
 /** Draws a frame of any run, be it simulated, stored or explored: the nodes on a ring, and the messages between them. */
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
-import { countIn } from '../../../server/common/wire/collections.js'
-import type { Cast, Frame, FrameMessage } from '../../../server/common/wire/simulation/frame.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import type { Cast, Frame, FrameMessage } from '../../../server/common/report/simulation/frame.js'
+import { countIn } from '../../../server/common/util/collections.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 import type { Point } from '../trace/geometry/box.js'
 import { between, layoutOf } from './layout.js'
 import { Menu, type Move } from './Menu.js'

@@ -1,6 +1,7 @@
 /** The properties that are watched, each with its value at the moment on the stage. */
-import { type PropertyValue, propertyValueText } from '../../../server/common/wire/exploring/exploring.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import type { PropertyValue } from '../../../server/common/report/exploring/exploring.js'
+import { l10n } from '../../../server/common/util/l10n.js'
+import { propertyValueText } from '../../../server/common/wording/walkReport.js'
 import { Icon } from '../icons.js'
 
 export type Values = readonly (readonly [name: string, value: PropertyValue])[]

@@ -1,5 +1,5 @@
 /** Places the nodes of the stage on a ring, on which those of one role stand together. */
-import type { Cast } from '../../../server/common/wire/simulation/frame.js'
+import type { Cast } from '../../../server/common/report/simulation/frame.js'
 import type { Point } from '../trace/geometry/box.js'
 
 export interface Layout {

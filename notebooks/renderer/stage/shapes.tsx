@@ -1,8 +1,8 @@
 /** The shapes of the stage: a node with its timers and label, and a message. */
 import type { SVGAttributes } from 'preact'
-import type { CastNode, FrameMessage, FrameNode } from '../../../server/common/wire/simulation/frame.js'
-import { number, shortened } from '../../../server/common/wire/text/amounts.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import type { CastNode, FrameMessage, FrameNode } from '../../../server/common/report/simulation/frame.js'
+import { number, shortened } from '../../../server/common/util/amounts.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 import { type Mark, markOf } from '../plots/charts/markStyles.js'
 import type { Point } from '../trace/geometry/box.js'
 import { gapPx, type Layout, linePx } from './layout.js'

@@ -1,7 +1,7 @@
 /** The states of a trace as frames of the stage, whose time is the number of the step. */
-import type { Cast, Frame, FrameMessage } from '../../../server/common/wire/simulation/frame.js'
-import { eventText, isStateless, nodeText, valueText } from '../../../server/common/wire/text/values.js'
-import type { NodeId, Trace } from '../../../server/common/wire/trace/trace.js'
+import type { Cast, Frame, FrameMessage } from '../../../server/common/report/simulation/frame.js'
+import type { NodeId, Trace } from '../../../server/common/report/trace/trace.js'
+import { eventText, isStateless, nodeText, valueText } from '../../../server/common/wording/values.js'
 import type { Reading } from '../trace/reading/reading.js'
 import { contextOf } from '../trace/reading/states.js'
 import { fieldsOf, tellingKeys } from '../trace/step/summary.js'

@@ -1,8 +1,8 @@
 /** Opens a walk along the run that the stage holds, and opens it anew after an edit of the code. */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { Exploration, WalkAnswer } from '../../../server/common/wire/exploring/exploring.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
-import { isRepeatable, type Trace } from '../../../server/common/wire/trace/trace.js'
+import type { Exploration, WalkAnswer } from '../../../server/common/report/exploring/exploring.js'
+import { isRepeatable, type Trace } from '../../../server/common/report/trace/trace.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 import { useHost } from '../host.js'
 import type { ShownRun } from '../trace/useShownRun.js'
 

@@ -1,7 +1,7 @@
 /** Puts the possible steps of a walk on the nodes and messages of the stage. */
-import type { EnabledAction } from '../../../server/common/wire/exploring/exploring.js'
-import type { Cast } from '../../../server/common/wire/simulation/frame.js'
-import { happeningText } from '../../../server/common/wire/trace/happening.js'
+import type { EnabledAction } from '../../../server/common/report/exploring/exploring.js'
+import type { Cast } from '../../../server/common/report/simulation/frame.js'
+import { happeningText } from '../../../server/common/wording/trace/happening.js'
 import { warningsOf } from '../explore/actions/actionGroups.js'
 import type { WalkInView } from '../explore/useWalk.js'
 import type { IconName } from '../icons.js'

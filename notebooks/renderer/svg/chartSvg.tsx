@@ -1,5 +1,5 @@
 /** Picture of a statechart, as an SVG file. */
-import type { Chart } from '../../../server/common/wire/chart/chart.js'
+import type { Chart } from '../../../server/common/report/chart/chart.js'
 import { chartStyle } from '../chart/chartStyle.js'
 import { ChartShapes } from '../chart/StateChart.js'
 import { drawingStyle } from '../trace/diagram/drawingStyle.js'

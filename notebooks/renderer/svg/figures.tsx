@@ -1,8 +1,8 @@
 /** The protocol's own picture of a state, for an SVG file: rings as on the page, other figures as rows of texts. */
 import type { JSX } from 'preact'
-import { colours } from '../../../server/common/wire/chart/stateColours.js'
-import type { Figure, Picture, Ring, Thing } from '../../../server/common/wire/trace/picture.js'
-import type { NodeId } from '../../../server/common/wire/trace/trace.js'
+import { colours } from '../../../server/common/report/chart/stateColours.js'
+import type { Figure, Picture, Ring, Thing } from '../../../server/common/report/trace/picture.js'
+import type { NodeId } from '../../../server/common/report/trace/trace.js'
 import { fitting } from '../textWidth.js'
 import { RingDrawing } from '../trace/picture/RingFigure.js'
 import { cardOf, ringLayout } from '../trace/picture/ringLayout.js'

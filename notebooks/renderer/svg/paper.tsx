@@ -1,6 +1,6 @@
 /** The frame of an SVG file that needs no other files. */
 import type { ComponentChildren, VNode } from 'preact'
-import { type PaletteName, palettes } from '../../../server/common/wire/text/palettes.js'
+import { type PaletteName, palettes } from '../../../server/common/util/palettes.js'
 import { variables } from '../variables.js'
 import { Cascade, declarationsIn } from './cascade.js'
 import { svgText } from './svgText.js'

@@ -1,6 +1,6 @@
 /** Picture of a plot with its title and legend, as an SVG file. */
 import type { VNode } from 'preact'
-import type { Plot } from '../../../server/common/wire/simulation/plot.js'
+import type { Plot } from '../../../server/common/report/simulation/plot.js'
 import { chartOf } from '../plots/charts/chartOf.js'
 import { wholeView } from '../plots/charts/frame.js'
 import { legendOf } from '../plots/Legend.js'

@@ -1,7 +1,7 @@
 /** Writes a drawing as an SVG file without a style sheet: all styles become attributes. */
 import { kebabCase } from 'es-toolkit'
 import { type ComponentChild, type ComponentChildren, Fragment, isValidElement, type VNode } from 'preact'
-import { markup } from '../../../server/common/wire/text/markup.js'
+import { markup } from '../../../server/common/util/markup.js'
 import { measureCodeAt } from '../textWidth.js'
 import { type Cascade, type Declarations, declarationsIn, resolved, type Styled } from './cascade.js'
 import { measureAt } from './widths.js'

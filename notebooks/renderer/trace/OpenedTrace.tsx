@@ -1,5 +1,5 @@
 /** The open trace of a report, or the branch that a debugger shows in its place. */
-import { l10n } from '../../../server/common/wire/text/l10n.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 import type { Charted } from '../chart/charted.js'
 import { Icon } from '../icons.js'
 import { type Surroundings, TraceView } from './TraceView.js'

@@ -1,8 +1,8 @@
 /** The rule that a counterexample names, with a link to its line. */
-import { transitionKey } from '../../../server/common/wire/chart/chart.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
-import { actsOn } from '../../../server/common/wire/trace/actions.js'
-import type { Trace, TraceRule } from '../../../server/common/wire/trace/trace.js'
+import { transitionKey } from '../../../server/common/report/chart/chart.js'
+import { actsOn } from '../../../server/common/report/trace/actions.js'
+import type { Trace, TraceRule } from '../../../server/common/report/trace/trace.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 import { type Host, useHost } from '../host.js'
 import { Code } from '../report/Code.js'
 

@@ -1,7 +1,7 @@
 /** Traces of all reports on the page, from which the user can choose one for comparison. */
 
-import { l10n } from '../../../server/common/wire/text/l10n.js'
-import type { Trace } from '../../../server/common/wire/trace/trace.js'
+import type { Trace } from '../../../server/common/report/trace/trace.js'
+import { l10n } from '../../../server/common/util/l10n.js'
 import { pageWide } from '../pageWide.js'
 
 export interface PageTrace {

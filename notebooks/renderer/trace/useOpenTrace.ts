@@ -3,9 +3,9 @@
  * to those of the page, for comparisons.
  */
 import { useEffect, useState } from 'preact/hooks'
-import { momentOf, type TraceBranch } from '../../../server/common/wire/editor/viewer.js'
-import type { Trace } from '../../../server/common/wire/trace/trace.js'
-import { identityOf } from '../../../server/common/wire/trace/traceIdentity.js'
+import { momentOf, type TraceBranch } from '../../../server/common/editor/viewer.js'
+import type { Trace } from '../../../server/common/report/trace/trace.js'
+import { identityOf } from '../../../server/common/report/trace/traceIdentity.js'
 import { useHost } from '../host.js'
 import { addPageTraces } from './pageTraces.js'
 

@@ -1,8 +1,8 @@
 /** The run that a viewer shows: its trace, or what the stage has made of it. */
 import { useEffect, useMemo, useState } from 'preact/hooks'
-import { momentOf } from '../../../server/common/wire/editor/viewer.js'
-import type { Parting } from '../../../server/common/wire/trace/parting.js'
-import type { Trace } from '../../../server/common/wire/trace/trace.js'
+import { momentOf } from '../../../server/common/editor/viewer.js'
+import type { Parting } from '../../../server/common/report/exploring/exploring.js'
+import type { Trace } from '../../../server/common/report/trace/trace.js'
 import { type Host, useHost } from '../host.js'
 
 export interface ShownRun {

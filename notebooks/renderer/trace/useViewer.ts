@@ -1,6 +1,6 @@
 /** State of the viewer of a trace, with everything that the user can do by keys, clicks and buttons. */
 import { useMemo, useState } from 'preact/hooks'
-import type { Trace } from '../../../server/common/wire/trace/trace.js'
+import type { Trace } from '../../../server/common/report/trace/trace.js'
 import type { ScheduleView } from './diagram/scheduleView.js'
 import { keyed } from './navigation/traceKeys.js'
 import { type Player, usePlayer } from './navigation/usePlayer.js'

@@ -1,9 +1,9 @@
 /** Records as a table. A long one shows its first rows, and the others on request. */
 import { useState } from 'preact/hooks'
-import { number } from '../../../server/common/wire/text/amounts.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
-import type { Datum, Table } from '../../../server/common/wire/value/display.js'
-import { cellText } from '../../../server/common/wire/value/notation.js'
+import type { Datum, Table } from '../../../server/common/report/display.js'
+import { number } from '../../../server/common/util/amounts.js'
+import { l10n } from '../../../server/common/util/l10n.js'
+import { cellText } from '../../../server/common/wording/notation.js'
 import { Tree } from './Tree.js'
 
 const firstRows = 25

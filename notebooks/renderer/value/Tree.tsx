@@ -1,9 +1,9 @@
 /** Nested data. A part that does not fit into a line is folded, and drawn when it is opened. */
 import { useState } from 'preact/hooks'
-import { number, shortened } from '../../../server/common/wire/text/amounts.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
-import { type Compound, type Datum, isCompound } from '../../../server/common/wire/value/display.js'
-import { keyText, lineOf } from '../../../server/common/wire/value/notation.js'
+import { type Compound, type Datum, isCompound } from '../../../server/common/report/display.js'
+import { number, shortened } from '../../../server/common/util/amounts.js'
+import { l10n } from '../../../server/common/util/l10n.js'
+import { keyText, lineOf } from '../../../server/common/wording/notation.js'
 
 /** Data that is no longer than this is not worth folding. */
 const maxFlatLength = 60

@@ -1,6 +1,7 @@
 /** The value of a cell: a statechart, a text, a table or a tree. */
-import { statesOf } from '../../../server/common/wire/chart/chart.js'
-import type { Display } from '../../../server/common/wire/value/display.js'
+
+import type { Display } from '../../../server/common/report/display.js'
+import { statesOf } from '../../../server/common/wording/chartStates.js'
 import { MachineChart } from '../chart/MachineChart.js'
 import { RecordTable } from './RecordTable.js'
 import { Tree } from './Tree.js'

@@ -157,7 +157,7 @@ export interface NodeOfRuns {
   readonly memory?: NodeMemory | undefined
 }
 
-/** A way in which a service differs from a real one. server/common/wire/caveats.ts words each. */
+/** A way in which a service differs from a real one. server/common/wording/caveats.ts words each. */
 type Approximation =
   | { kind: 'orderedCalls'; names: string[] }
   | { kind: 'restartedTimeouts' | 'sampledLifetimes' | 'noExpiry' }

@@ -1,10 +1,10 @@
 /** Advice on a slow or unfinished check: what to try, and what has ruled out each stronger search. */
 
-import { quoted } from '../../common/wire/assumptions.js'
-import type { Hint } from '../../common/wire/hints.js'
-import { type Obstacle, searchNames } from '../../common/wire/obstacles.js'
-import type { CheckReport } from '../../common/wire/report.js'
-import { listed, number } from '../../common/wire/text/amounts.js'
+import type { Hint } from '../../common/report/hints.js'
+import { type Obstacle, searchNames } from '../../common/report/obstacles.js'
+import type { CheckReport } from '../../common/report/report.js'
+import { listed, number } from '../../common/util/amounts.js'
+import { quoted } from '../../common/wording/caveats/phrases.js'
 import type { Audit } from '../../engine/checker/audit.js'
 import { isLimitOfSize } from '../../engine/checker/limits.js'
 import type { Model } from '../../engine/semantics/index.js'

@@ -1,10 +1,10 @@
 /** What to try after a search has run out of states, time or memory. */
 import { ProtocolError } from '../../../protocols/model/index.js'
-import { unlessThrown } from '../../common/wire/errors.js'
-import type { Growing } from '../../common/wire/estimate.js'
-import type { Hint } from '../../common/wire/hints.js'
-import { traitsOf } from '../../common/wire/propertyKinds.js'
-import type { CheckReport, LimitReport } from '../../common/wire/report.js'
+import type { Growing } from '../../common/report/estimate.js'
+import type { Hint } from '../../common/report/hints.js'
+import { traitsOf } from '../../common/report/propertyKinds.js'
+import type { CheckReport, LimitReport } from '../../common/report/report.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import type { FinishedSearch } from '../../engine/checker/audit.js'
 import { isLimitOfSize } from '../../engine/checker/limits.js'
 import {

@@ -1,6 +1,6 @@
 /** Says what makes a search large, and where that is in the source: a value that grows, or parts that multiply the states. */
-import type { Growing } from '../../common/wire/estimate.js'
-import type { LargeParts } from '../../common/wire/largeParts.js'
+import type { Growing } from '../../common/report/estimate.js'
+import type { LargeParts } from '../../common/report/largeParts.js'
 import { Growth } from '../../engine/search/growth/growth.js'
 import { type Advisor, type Search, workOf } from '../../engine/search/index.js'
 import { placeOf } from '../../engine/traces/index.js'

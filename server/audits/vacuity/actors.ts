@@ -1,8 +1,8 @@
 /** What the model of a node's actors leaves untested. */
 import type { AnyStateMachine } from 'xstate'
 import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
-import type { Assumption } from '../../common/wire/assumptions.js'
-import type { Untested } from '../../common/wire/untested.js'
+import type { Assumption } from '../../common/report/assumptions.js'
+import type { Untested } from '../../common/report/untested.js'
 import { knownActors } from '../../engine/checker/actors/knownActors.js'
 import { decidesBy } from '../../engine/code/decisions.js'
 import { type AnyFunction, isFunction, mayContain } from '../../engine/code/functions.js'

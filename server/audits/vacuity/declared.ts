@@ -1,6 +1,7 @@
 /** What the code of a protocol shows to be untested: a property that cannot fail. */
-import { unlessThrown } from '../../common/wire/errors.js'
-import type { Untested } from '../../common/wire/untested.js'
+
+import type { Untested } from '../../common/report/untested.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import { type AnyFunction, nodesIn } from '../../engine/code/functions.js'
 import { type AnyNode, childrenOf, descendantsOf, memberOf, nameOf } from '../../engine/code/syntax.js'
 import { pure } from '../../engine/confinement/index.js'

@@ -2,8 +2,8 @@
 
 import type { AnyStateMachine, EventObject } from 'xstate'
 import { rolesWithNodes } from '../../../protocols/model/roles/nodes.js'
-import { sumOf } from '../../common/wire/collections.js'
-import { type CheckReport, type ExercisedRole, unknownVacuity } from '../../common/wire/report.js'
+import { type CheckReport, type ExercisedRole, unknownVacuity } from '../../common/report/report.js'
+import { sumOf } from '../../common/util/collections.js'
 import { knownActors } from '../../engine/checker/actors/knownActors.js'
 import type { AnyTransition } from '../../engine/confinement/index.js'
 import { raisedBy, sentBy } from '../../engine/properties/index.js'

@@ -4,8 +4,8 @@
  * values cannot be listed, so a predicate that reads one counts as one that can fail.
  */
 import type { AnyMachineSnapshot, AnyStateNode, StateValue } from 'xstate'
-import { getOrMake } from '../../common/wire/collections.js'
-import { unlessThrown } from '../../common/wire/errors.js'
+import { getOrMake } from '../../common/util/collections.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import { writesOutside } from '../../engine/code/effects/reader.js'
 import { memoize } from '../../engine/code/syntax.js'
 import { pure, tryBriefly } from '../../engine/confinement/index.js'

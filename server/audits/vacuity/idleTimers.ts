@@ -1,5 +1,5 @@
 /** Timers that fire, and never lead to anything. The retry that could break a property has then never run. */
-import type { Untested } from '../../common/wire/untested.js'
+import type { Untested } from '../../common/report/untested.js'
 import { kindOf } from '../../engine/code/nodeKind.js'
 import { type AnyTransition, stateNodes } from '../../engine/confinement/index.js'
 import { type Model, snapshotKey, transitionId } from '../../engine/semantics/index.js'

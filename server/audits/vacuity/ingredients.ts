@@ -5,8 +5,8 @@
  */
 
 import { rolesWithNodes } from '../../../protocols/model/roles/nodes.js'
-import { unlessThrown } from '../../common/wire/errors.js'
-import { valueText } from '../../common/wire/text/values.js'
+import { unlessThrown } from '../../common/util/errors.js'
+import { valueText } from '../../common/wording/values.js'
 import { writesOutside } from '../../engine/code/effects/reader.js'
 import { nodesIn } from '../../engine/code/functions.js'
 import { kindOf } from '../../engine/code/nodeKind.js'

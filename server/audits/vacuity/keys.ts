@@ -1,7 +1,7 @@
 /** The parts of contexts that a safety property reads, and which some code has to change if it is to be tested. */
 
 import type { AnyStateMachine } from 'xstate'
-import { unlessThrown } from '../../common/wire/errors.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import { writesOutside } from '../../engine/code/effects/reader.js'
 import { nodesIn } from '../../engine/code/functions.js'
 import { kindOf } from '../../engine/code/nodeKind.js'

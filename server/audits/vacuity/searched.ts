@@ -1,7 +1,7 @@
 /** What the tables of a search show to be untested. They hold at least all that has happened, so nothing is made up. */
 import type { Protocol } from '../../../protocols/model/index.js'
-import { transientWarning } from '../../common/wire/caveats/properties.js'
-import type { Untested } from '../../common/wire/untested.js'
+import type { Untested } from '../../common/report/untested.js'
+import { transientWarning } from '../../common/wording/caveats/properties.js'
 import type { Audit, FinishedSearch, SearchNotes } from '../../engine/checker/audit.js'
 import { propertiesOf } from '../../engine/properties/index.js'
 import { impossibleFaultsIn } from '../assumptions.js'

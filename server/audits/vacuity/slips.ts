@@ -7,7 +7,7 @@ import { idsByRole, type NodeId, type Protocol, ProtocolError } from '../../../p
 import { propertyError } from '../../../protocols/model/refusal.js'
 import { isOneList } from '../../../protocols/model/roles/oneOf.js'
 import { nearest } from '../../../protocols/model/validation/nearest.js'
-import type { CheckReport } from '../../common/wire/report.js'
+import type { CheckReport } from '../../common/report/report.js'
 import { outsideWritesOf, readsOf } from '../../engine/code/effects/reader.js'
 import type { AnyFunction } from '../../engine/code/functions.js'
 import { consultedBy, stateNodes } from '../../engine/confinement/index.js'

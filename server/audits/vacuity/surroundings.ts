@@ -2,9 +2,9 @@
 
 import type { Protocol } from '../../../protocols/model/index.js'
 import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
-import type { Assumption, ImpossibleFault } from '../../common/wire/assumptions.js'
-import { rowOf } from '../../common/wire/caveats.js'
-import type { Untested } from '../../common/wire/untested.js'
+import type { Assumption, ImpossibleFault } from '../../common/report/assumptions.js'
+import type { Untested } from '../../common/report/untested.js'
+import { rowOf } from '../../common/wording/caveats.js'
 import { knownActors } from '../../engine/checker/actors/knownActors.js'
 import { kindOf } from '../../engine/code/nodeKind.js'
 import { lossIn, stateNodes } from '../../engine/confinement/index.js'

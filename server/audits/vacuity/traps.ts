@@ -1,6 +1,6 @@
 import type { Fairness } from '../../../protocols/model/index.js'
-import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
-import type { Untested } from '../../common/wire/untested.js'
+import type { CheckReport, PropertyReport } from '../../common/report/report.js'
+import type { Untested } from '../../common/report/untested.js'
 import { type Attempt, type FollowUp, only } from '../../engine/checker/attempts/attempt.js'
 import { checkVariant } from '../../engine/checker/attempts/extraSearches.js'
 import { propertiesOf } from '../../engine/properties/index.js'

@@ -1,8 +1,8 @@
 /** Did the premises of a property ever occur, and did the code that could break it run? All searches answer together. */
 import type { Protocol } from '../../../protocols/model/index.js'
-import { getOrMake } from '../../common/wire/collections.js'
-import type { CheckReport } from '../../common/wire/report.js'
-import type { Untested } from '../../common/wire/untested.js'
+import type { CheckReport } from '../../common/report/report.js'
+import type { Untested } from '../../common/report/untested.js'
+import { getOrMake } from '../../common/util/collections.js'
 import { type Attempt, forReader, only, type SearchingAudit } from '../../engine/checker/attempts/attempt.js'
 import { checkVariant, huntVariant } from '../../engine/checker/attempts/extraSearches.js'
 import { hasProbedSteps } from '../../engine/checker/audit.js'

@@ -2,8 +2,8 @@
  * Finds the members that a function reads in vain. Proxies are too slow for every state, so it runs on states that are put
  * together from the model's tables. Every kind of search has these.
  */
-import { getOrMake } from '../../common/wire/collections.js'
-import { unlessThrown } from '../../common/wire/errors.js'
+import { getOrMake } from '../../common/util/collections.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import { writesOutside } from '../../engine/code/effects/reader.js'
 import type { AnyFunction } from '../../engine/code/functions.js'
 import { isObject } from '../../engine/code/objects.js'

@@ -2,9 +2,10 @@
  * Lays out charts and graphs in a thread of its own, so that the language server stays free
  * for the editor while ELK works.
  */
+
+import type { Chart, ChartRequest } from '../report/chart/chart.js'
+import type { GraphRequest, LaidGraph } from '../report/chart/graph.js'
 import { Thread } from '../threads/thread.js'
-import type { Chart, ChartRequest } from '../wire/chart/chart.js'
-import type { GraphRequest, LaidGraph } from '../wire/chart/graph.js'
 
 export type LayoutTask = { readonly chart: ChartRequest } | { readonly graph: GraphRequest }
 

@@ -3,9 +3,10 @@
  * same two states are one edge.
  */
 import type { ElkExtendedEdge, ElkNode } from 'elkjs'
-import { type ChartArrow, type ChartRequest, type ChartState, type Keyed, keyed } from '../wire/chart/chart.js'
-import { getOrMake } from '../wire/collections.js'
-import type { StateOutline } from '../wire/outline.js'
+import type { ChartArrow, ChartRequest, ChartState, Keyed } from '../report/chart/chart.js'
+import type { StateOutline } from '../report/outline.js'
+import { getOrMake } from '../util/collections.js'
+import { keyed } from '../wording/chartStates.js'
 import {
   lineHeight,
   type Notes,

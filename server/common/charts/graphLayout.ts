@@ -1,5 +1,5 @@
 /** Lays out the map of a small state space with ELK (Schulze, Spönemann, von Hanxleden 2014). */
-import type { GraphRequest, LaidGraph } from '../wire/chart/graph.js'
+import type { GraphRequest, LaidGraph } from '../report/chart/graph.js'
 import { boxOf, laidOutByElk, pointsOf } from './layout.js'
 
 /**

@@ -1,7 +1,7 @@
 /** Lays out the statechart of a machine with ELK (Schulze, Spönemann, von Hanxleden 2014). */
 import type { ElkEdgeSection, ElkNode } from 'elkjs'
 import elkjs from 'elkjs/lib/elk.bundled.js'
-import type { Box, Chart, ChartArrow, ChartLine, ChartRequest, ChartState } from '../wire/chart/chart.js'
+import type { Box, Chart, ChartArrow, ChartLine, ChartRequest, ChartState } from '../report/chart/chart.js'
 import { type Direction, type Graph, graphOf } from './graph.js'
 import { lineHeight, type Text, titleHeight } from './texts.js'
 

@@ -1,8 +1,8 @@
 /** Texts of a chart, and the room that they need. */
 
-import type { ChartLine, Keyed } from '../wire/chart/chart.js'
-import type { StateOutline } from '../wire/outline.js'
-import { isWide } from '../wire/text/wideCharacters.js'
+import type { ChartLine, Keyed } from '../report/chart/chart.js'
+import type { StateOutline } from '../report/outline.js'
+import { isWide } from '../util/wideCharacters.js'
 
 /** Line heights in pixels: for the name of a state, and for all other texts. */
 export const titleHeight = 20

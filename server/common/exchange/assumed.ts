@@ -1,7 +1,8 @@
 /** What an exported verdict assumes. Its reader may never unfold a report, so an export says it below each one. */
-import { rankedTexts } from '../wire/assumptions.js'
-import { type CheckTable, checksOf } from '../wire/checkTable.js'
-import type { OutputKind, Reports } from '../wire/output.js'
+
+import { type CheckTable, checksOf } from '../report/checkTable.js'
+import type { OutputKind, Reports } from '../report/output.js'
+import { rankedTexts } from '../wording/assumptions.js'
 
 export interface Assumed {
   /** The words before the assumptions, such as `Assumes`. */

@@ -1,9 +1,9 @@
 /** Traces as files for other programs. */
 
-import type { ReportedTrace } from '../wire/outputTraces.js'
-import type { PaletteName } from '../wire/text/palettes.js'
-import type { Trace } from '../wire/trace/trace.js'
-import { type TextFormat, type TraceFormat, traceFormats } from '../wire/trace/traceFormats.js'
+import type { ReportedTrace } from '../editor/outputTraces.js'
+import type { Trace } from '../report/trace/trace.js'
+import { type TextFormat, type TraceFormat, traceFormats } from '../report/trace/traceFormats.js'
+import type { PaletteName } from '../util/palettes.js'
 import { type DrawnMachines, htmlOf, pagePattern } from './html.js'
 import { itfOf } from './itf.js'
 import { mermaidOf } from './mermaid.js'

@@ -1,9 +1,9 @@
 /** Reports as a single HTML page. The page contains the viewer and loads nothing. */
 
-import type { Chart } from '../wire/chart/chart.js'
-import { markup } from '../wire/text/markup.js'
-import { declarationsOf } from '../wire/text/palettes.js'
-import { printableJson } from '../wire/text/printable.js'
+import type { Chart } from '../report/chart/chart.js'
+import { markup } from '../util/markup.js'
+import { declarationsOf } from '../util/palettes.js'
+import { printableJson } from '../util/printable.js'
 
 /** Charts of each machine, one for each of several widths: by role, or in a table by the JSON of `[role, machine]`. */
 export type DrawnMachines = { readonly [role: string]: readonly Chart[] }

@@ -2,9 +2,10 @@
  * Traces as ITF, the Informal Trace Format of Apalache (ADR-015), which Quint and the ITF trace viewer read. Each node
  * is a variable, and so are the network, the cut links and the action.
  */
-import { removedBy } from '../wire/trace/actions.js'
-import { statesOf } from '../wire/trace/presentState.js'
-import type { JsonValue, NodeId, NodeState, Trace, TraceMessage, TraceStep } from '../wire/trace/trace.js'
+import { removedBy } from '../report/trace/actions.js'
+import { statesOf } from '../report/trace/presentState.js'
+import type { NodeId, NodeState, Trace, TraceMessage, TraceStep } from '../report/trace/trace.js'
+import type { JsonValue } from '../util/json.js'
 import { recordedSteps } from './recorded.js'
 
 /** A value of ITF. Records are plain objects, sequences are arrays; values that JSON lacks are objects with a tag. */

@@ -1,7 +1,8 @@
 /** Traces as Mermaid sequence diagrams, which Markdown viewers and wikis draw. */
-import { withSigns } from '../wire/text/printable.js'
-import { messagesOf } from '../wire/trace/actions.js'
-import type { Trace, TraceMessage, TraceStep } from '../wire/trace/trace.js'
+
+import { messagesOf } from '../report/trace/actions.js'
+import type { Trace, TraceMessage, TraceStep } from '../report/trace/trace.js'
+import { withSigns } from '../util/printable.js'
 import { writtenNames } from './writtenNames.js'
 
 /** Makes Mermaid break long texts into lines. */

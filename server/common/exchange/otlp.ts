@@ -3,9 +3,10 @@
  * service, a step is a span; the step that handles a message is a child of the step that sent it.
  */
 
-import { appendTo } from '../wire/collections.js'
-import type { JsonValue, Trace } from '../wire/trace/trace.js'
-import { networkHost } from '../wire/trace/vectorClocks.js'
+import type { Trace } from '../report/trace/trace.js'
+import { networkHost } from '../report/trace/vectorClocks.js'
+import { appendTo } from '../util/collections.js'
+import type { JsonValue } from '../util/json.js'
 
 /** Attribute that holds a step as JSON, in the format of `replay` and `conforms`. */
 export const entryAttribute = 'protocol.entry'

@@ -3,8 +3,9 @@
  * they can be read again.
  */
 
-import { messagesOf, writtenStep } from '../wire/trace/actions.js'
-import type { JsonValue, NodeId, NodeState, Trace } from '../wire/trace/trace.js'
+import { messagesOf, writtenStep } from '../report/trace/actions.js'
+import type { NodeId, NodeState, Trace } from '../report/trace/trace.js'
+import type { JsonValue } from '../util/json.js'
 
 /** Entry of a log: what happened, and the state of its node afterwards. */
 export interface Recorded {

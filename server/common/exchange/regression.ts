@@ -1,9 +1,9 @@
 /** A trace as a cell that replays it, so that a counterexample becomes a test. */
 
-import { literal } from '../wire/text/expressions.js'
-import { l10n } from '../wire/text/l10n.js'
-import { messagesOf, writtenStep } from '../wire/trace/actions.js'
-import type { Trace, TraceStep } from '../wire/trace/trace.js'
+import { messagesOf, writtenStep } from '../report/trace/actions.js'
+import type { Trace, TraceStep } from '../report/trace/trace.js'
+import { l10n } from '../util/l10n.js'
+import { literal } from '../wording/expressions.js'
 import { type Recorded, recordedStart } from './recorded.js'
 
 /**

@@ -2,8 +2,8 @@
  * Traces as logs for ShiViz: a regular expression, an empty line, and three lines for each event. ShiViz shows data
  * that it does not know among the fields of an event.
  */
-import type { Trace } from '../wire/trace/trace.js'
-import { type ClockedEvent, clockedEvents } from '../wire/trace/vectorClocks.js'
+import type { Trace } from '../report/trace/trace.js'
+import { type ClockedEvent, clockedEvents } from '../report/trace/vectorClocks.js'
 import { recordedStart, recordedSteps } from './recorded.js'
 import { writtenNames } from './writtenNames.js'
 

@@ -1,7 +1,7 @@
 /** Amounts and positions on axes as people read them: in a suitable unit, and with few digits. */
-import type { Axis } from '../wire/simulation/plot.js'
-import { number } from '../wire/text/amounts.js'
-import { unitOfOne } from '../wire/text/names.js'
+import type { Axis } from '../report/simulation/plot.js'
+import { number } from '../util/amounts.js'
+import { unitOfOne } from '../wording/names.js'
 
 type Unit = Pick<Axis, 'unit'>
 

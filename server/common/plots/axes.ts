@@ -1,8 +1,8 @@
 /** Units and axes of plots. */
 
-import { metricOf, shownUnit } from '../wire/simulation/metrics.js'
-import type { Axis, AxisScale, Plot } from '../wire/simulation/plot.js'
-import type { Series, SimulationReport } from '../wire/simulation/simulation.js'
+import { metricOf, shownUnit } from '../report/simulation/metrics.js'
+import type { Axis, AxisScale, Plot } from '../report/simulation/plot.js'
+import type { Series, SimulationReport } from '../report/simulation/simulation.js'
 
 /** Options of an axis. */
 export interface AxisOptions {

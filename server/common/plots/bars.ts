@@ -1,8 +1,8 @@
 /** Plots with a bar for each name: for nodes, types of messages, or an author's own numbers. */
-import { metricOf } from '../wire/simulation/metrics.js'
-import type { Axis, Curve, CurvePlot } from '../wire/simulation/plot.js'
-import type { SimulationReport, SweepReport } from '../wire/simulation/simulation.js'
-import { capital } from '../wire/text/amounts.js'
+import { metricOf } from '../report/simulation/metrics.js'
+import type { Axis, Curve, CurvePlot } from '../report/simulation/plot.js'
+import type { SimulationReport, SweepReport } from '../report/simulation/simulation.js'
+import { capital } from '../util/amounts.js'
 import { type AxisOptions, axis, commonName, type PlotOptions, sideOf } from './axes.js'
 import type { BarsOptions, NumbersByName } from './options.js'
 import {

@@ -1,9 +1,9 @@
 /** Plots that compare: sweeps, scaling, trade-offs. */
 
-import type { Metric } from '../wire/simulation/metrics.js'
-import type { Axis, Curve, CurvePlot } from '../wire/simulation/plot.js'
-import type { SimulationReport, SweepPoint, SweepReport } from '../wire/simulation/simulation.js'
-import { capital } from '../wire/text/amounts.js'
+import type { Metric } from '../report/simulation/metrics.js'
+import type { Axis, Curve, CurvePlot } from '../report/simulation/plot.js'
+import type { SimulationReport, SweepPoint, SweepReport } from '../report/simulation/simulation.js'
+import { capital } from '../util/amounts.js'
 import { axis, commonName, type PlotOptions } from './axes.js'
 import type { TradeOff } from './options.js'
 import { drawnIntervals, intervalOf, labelsOfParts, pointsOf, shownName, unitAt, violationsTitle } from './points.js'

@@ -1,8 +1,8 @@
 /** Plots of an author's own numbers. */
 
-import { sumOf } from '../wire/collections.js'
-import type { Curve, CurvePlot } from '../wire/simulation/plot.js'
-import { number } from '../wire/text/amounts.js'
+import type { Curve, CurvePlot } from '../report/simulation/plot.js'
+import { number } from '../util/amounts.js'
+import { sumOf } from '../util/collections.js'
 import { axis, sideOf } from './axes.js'
 import type { CurvesOptions } from './options.js'
 import { PlotError } from './sources.js'

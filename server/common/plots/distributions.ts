@@ -1,9 +1,9 @@
 /** Plots of distributions of measured values. */
 
-import { type Metric, shownUnit, unitOfNumber } from '../wire/simulation/metrics.js'
-import type { Curve, CurvePlot, HeatPlot } from '../wire/simulation/plot.js'
-import type { Histogram, SimulationReport, SweepReport } from '../wire/simulation/simulation.js'
-import { capital, outOf } from '../wire/text/amounts.js'
+import { type Metric, shownUnit, unitOfNumber } from '../report/simulation/metrics.js'
+import type { Curve, CurvePlot, HeatPlot } from '../report/simulation/plot.js'
+import type { Histogram, SimulationReport, SweepReport } from '../report/simulation/simulation.js'
+import { capital, outOf } from '../util/amounts.js'
 import { axis, type PlotOptions, timeAxis } from './axes.js'
 import { quantileOf } from './points.js'
 import { missing, type Named, namedReports, oneUnit, PlotError, sourceText, valueInRun } from './sources.js'

@@ -1,9 +1,9 @@
 /** The head of a simulation's report, for the terminal and the renderer. */
 
-import type { Plain } from '../wire/simulation/metrics.js'
-import type { Interval, SimulationReport } from '../wire/simulation/simulation.js'
-import { number, percent, rounded } from '../wire/text/amounts.js'
-import { l10n } from '../wire/text/l10n.js'
+import type { Plain } from '../report/simulation/metrics.js'
+import type { Interval, SimulationReport } from '../report/simulation/simulation.js'
+import { number, percent, rounded } from '../util/amounts.js'
+import { l10n } from '../util/l10n.js'
 import { amountText, displayOf } from './amounts.js'
 import { leastValues } from './points.js'
 

@@ -10,7 +10,7 @@ import {
   type Shape,
   text,
 } from '../../../protocols/model/validation/shape.js'
-import type { Curve } from '../wire/simulation/plot.js'
+import type { Curve } from '../report/simulation/plot.js'
 import type { AxisOptions, PlotOptions } from './axes.js'
 import { PlotError } from './sources.js'
 

@@ -1,6 +1,6 @@
 /** The functions with which a cell plots. Only these validate their options, so the renderer needs no validators. */
-import type { Plot } from '../wire/simulation/plot.js'
-import { isObject } from '../wire/text/values.js'
+import type { Plot } from '../report/simulation/plot.js'
+import { isObject } from '../wording/values.js'
 import { bars } from './bars.js'
 import { scaling, scatter, sweepCurves } from './comparisons.js'
 import { curves } from './curves.js'

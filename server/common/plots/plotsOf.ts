@@ -1,9 +1,9 @@
 /** Default plots of a report, chosen by what was measured. The first one is the most informative. */
 
-import { formsOf, type Metric, type MetricWith, metricOf, type Plain } from '../wire/simulation/metrics.js'
-import type { CurvePlot, Plot } from '../wire/simulation/plot.js'
-import type { Histogram, SimulationReport, SweepReport } from '../wire/simulation/simulation.js'
-import { isUp, type StateSpan } from '../wire/simulation/spans.js'
+import { formsOf, type Metric, type MetricWith, metricOf, type Plain } from '../report/simulation/metrics.js'
+import type { CurvePlot, Plot } from '../report/simulation/plot.js'
+import type { Histogram, SimulationReport, SweepReport } from '../report/simulation/simulation.js'
+import { isUp, type StateSpan } from '../report/simulation/spans.js'
 import { isOverTime } from './axes.js'
 import { bars } from './bars.js'
 import { scatter, sweepCurves } from './comparisons.js'

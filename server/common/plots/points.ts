@@ -1,9 +1,10 @@
 /** Values of metrics at the points that a plot compares: points of a sweep, runs of a simulation, or simulations. */
-import { firstResult } from '../wire/collections.js'
-import { formsOf, metricOf, shownUnit, unitOfNumber } from '../wire/simulation/metrics.js'
-import { type Curve, violatedPrefix } from '../wire/simulation/plot.js'
-import type { Histogram, Interval, SimulationReport, SweepPoint, SweepReport } from '../wire/simulation/simulation.js'
-import { number, outOf } from '../wire/text/amounts.js'
+
+import { formsOf, metricOf, shownUnit, unitOfNumber } from '../report/simulation/metrics.js'
+import { type Curve, violatedPrefix } from '../report/simulation/plot.js'
+import type { Histogram, Interval, SimulationReport, SweepPoint, SweepReport } from '../report/simulation/simulation.js'
+import { number, outOf } from '../util/amounts.js'
+import { firstResult } from '../util/collections.js'
 import { missing, PlotError, valueInRun } from './sources.js'
 
 const confidence = '95% confidence'

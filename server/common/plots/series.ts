@@ -1,10 +1,11 @@
 /** Plots over the time of a run. */
 
-import { stateOrderOf } from '../wire/chart/stateColours.js'
-import { metricOf, titleOf } from '../wire/simulation/metrics.js'
-import type { Curve, CurvePlot, LanePlot } from '../wire/simulation/plot.js'
-import type { RunRecord, Series, SimulationReport } from '../wire/simulation/simulation.js'
-import { capital } from '../wire/text/amounts.js'
+import { stateOrderOf } from '../report/chart/stateColours.js'
+import { metricOf } from '../report/simulation/metrics.js'
+import type { Curve, CurvePlot, LanePlot } from '../report/simulation/plot.js'
+import type { RunRecord, Series, SimulationReport } from '../report/simulation/simulation.js'
+import { capital } from '../util/amounts.js'
+import { titleOf } from '../wording/metrics.js'
 import { axis, commonName, type PlotOptions, timeAxis, unitOfSeries } from './axes.js'
 import type { SeriesOptions } from './options.js'
 import { missing, type Named, namedReports, oneUnit, perSecond, sourceText } from './sources.js'

@@ -1,8 +1,8 @@
 /** Reports from which plots are made: one simulation or sweep, or several by name. */
 import { nearest } from '../../../protocols/model/validation/nearest.js'
-import { metricOf } from '../wire/simulation/metrics.js'
-import type { SimulationReport, SweepReport } from '../wire/simulation/simulation.js'
-import { number, plural } from '../wire/text/amounts.js'
+import { metricOf } from '../report/simulation/metrics.js'
+import type { SimulationReport, SweepReport } from '../report/simulation/simulation.js'
+import { number, plural } from '../util/amounts.js'
 
 /** Several reports, by the names under which they are compared. */
 export interface Named<T> {

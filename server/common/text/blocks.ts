@@ -1,6 +1,15 @@
 /** Draws the blocks of a report as lines of a terminal. */
-import { type Block, type Heading, muted, present, type Some, type Table, type Verdicts } from '../wire/blocks/block.js'
-import { capital } from '../wire/text/amounts.js'
+
+import { capital } from '../util/amounts.js'
+import {
+  type Block,
+  type Heading,
+  muted,
+  present,
+  type Some,
+  type Table,
+  type Verdicts,
+} from '../wording/blocks/block.js'
 import { columnsOf, tableLines, toLeft } from './columns.js'
 import { indentAfter, type Layout, marks, type Style, wrap } from './style.js'
 

@@ -1,8 +1,8 @@
 /** A protocol's card as text. */
 
-import { propertyLines, roleLines } from '../wire/blocks/card.js'
-import type { StateOutline } from '../wire/outline.js'
-import type { ProtocolCard } from '../wire/output.js'
+import type { StateOutline } from '../report/outline.js'
+import type { ProtocolCard } from '../report/output.js'
+import { propertyLines, roleLines } from '../wording/blocks/card.js'
 import { assuming, draw } from './blocks.js'
 import { type Layout, linesText, plainLayout } from './style.js'
 

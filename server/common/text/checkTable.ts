@@ -1,6 +1,7 @@
 /** A check of several protocols as text: the table, its footnotes, and the reports that are not as expected. */
-import { type ShortVerdict, type WordedRow, type WordedTable, wordedTable } from '../wire/blocks/checkTable.js'
-import { type CheckTable, checksOf } from '../wire/checkTable.js'
+
+import { type CheckTable, checksOf } from '../report/checkTable.js'
+import { type ShortVerdict, type WordedRow, type WordedTable, wordedTable } from '../wording/blocks/checkTable.js'
 import { draw } from './blocks.js'
 import { briefReportText } from './briefReport.js'
 import { columnsOf, toLeft } from './columns.js'

@@ -1,7 +1,7 @@
 /** Text in the columns of a terminal. Hangul, Han, Kana and most emoji take two columns, combining marks none. */
 import { once } from 'es-toolkit'
 import stringWidth from 'string-width'
-import { withSigns } from '../wire/text/printable.js'
+import { withSigns } from '../util/printable.js'
 
 /** Splits a text into the characters that a reader sees. */
 const characters = once(() => new Intl.Segmenter('en', { granularity: 'grapheme' }))

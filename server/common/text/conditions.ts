@@ -1,6 +1,7 @@
 /** The code that a violation depends on, as a list of steps. */
-import { conditionsByStep, conditionsTitle } from '../wire/trace/conditions.js'
-import type { Trace } from '../wire/trace/trace.js'
+
+import type { Trace } from '../report/trace/trace.js'
+import { conditionsByStep, conditionsTitle } from '../wording/trace/conditions.js'
 import { toLeft } from './columns.js'
 import { type Layout, wrap } from './style.js'
 

@@ -1,17 +1,17 @@
 /** A doubt as text: one screen of findings, worst first, then the worst counterexample. */
 
-import { muted, present } from '../wire/blocks/block.js'
-import { doubtHeading, otherResults } from '../wire/blocks/doubt.js'
-import { effortText } from '../wire/blocks/stateSpace.js'
+import type { DoubtReport } from '../report/doubt.js'
+import { muted, present } from '../wording/blocks/block.js'
+import { doubtHeading, otherResults } from '../wording/blocks/doubt.js'
+import { effortText } from '../wording/blocks/stateSpace.js'
 import {
   type DoubtEntry,
   type DoubtKind,
-  type DoubtReport,
   type DoubtSection,
   doubtSections,
   isFlaw,
   killsText,
-} from '../wire/doubt.js'
+} from '../wording/doubt.js'
 import { draw } from './blocks.js'
 import { blocksText, type Layout, plainLayout, wrap } from './style.js'
 import { indent, indentedTrace } from './trace.js'

@@ -1,6 +1,6 @@
 /** Explains as text why a property has its value: in a sentence, and with the values of the expressions that decide. */
-import type { ExplainedExpression } from '../wire/trace/explanation.js'
-import type { Trace } from '../wire/trace/trace.js'
+import type { ExplainedExpression } from '../report/trace/explanation.js'
+import type { Trace } from '../report/trace/trace.js'
 import { columnsOf, cutInside, toLeft } from './columns.js'
 import { type Layout, wrap } from './style.js'
 

@@ -1,10 +1,10 @@
 /**
  * Current state of an interactive exploration as text, for readers of files and terminals, who cannot choose an action.
  */
-import type { EnabledAction, Exploration } from '../wire/exploring/exploring.js'
-import { plural } from '../wire/text/amounts.js'
-import { nodeChangesTexts, nodeText, valueText } from '../wire/text/values.js'
-import { nodesAfter, pictureAfter } from '../wire/trace/presentState.js'
+import type { EnabledAction, Exploration } from '../report/exploring/exploring.js'
+import { nodesAfter, pictureAfter } from '../report/trace/presentState.js'
+import { plural } from '../util/amounts.js'
+import { nodeChangesTexts, nodeText, valueText } from '../wording/values.js'
 import { columnsOf, cut, toLeft } from './columns.js'
 import { shortText } from './laneTexts.js'
 import { pictureLines } from './picture.js'

@@ -1,8 +1,9 @@
 /** A frontier as text: a table of the smallest budgets that break each property, then the runs. */
-import { line } from '../wire/blocks/block.js'
-import { limitText } from '../wire/blocks/check.js'
-import { frontierBlocks, frontierRuns } from '../wire/blocks/frontier.js'
-import type { FrontierReport } from '../wire/frontier.js'
+
+import type { FrontierReport } from '../report/frontier.js'
+import { line } from '../wording/blocks/block.js'
+import { limitText } from '../wording/blocks/check.js'
+import { frontierBlocks, frontierRuns } from '../wording/blocks/frontier.js'
 import { assuming, draw, warningLines } from './blocks.js'
 import { blocksText, type Layout, plainLayout } from './style.js'
 import { indentedTrace } from './trace.js'

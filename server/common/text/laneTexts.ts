@@ -1,14 +1,16 @@
 /** What a diagram of characters says of messages and nodes: the cause of the verdict, and little else. */
-import { changesText, eventText, itemText, nodeText } from '../wire/text/values.js'
-import { callLabels, failedCallText, isAboutFailure } from '../wire/trace/awaits.js'
-import { evidenceOf, isLate } from '../wire/trace/notes/evidence.js'
-import { notedWrites } from '../wire/trace/notes/notedWrites.js'
-import { payloadLabels } from '../wire/trace/notes/payloads.js'
-import { watcherNote } from '../wire/trace/notes/watcherNote.js'
-import { isSetBack, writeText } from '../wire/trace/notes/writes.js'
-import { emittedIn } from '../wire/trace/skippedActions.js'
-import { numberOf } from '../wire/trace/stepNumbers.js'
-import type { JsonValue, NodeState, Trace, TraceMessage, TraceStep } from '../wire/trace/trace.js'
+
+import type { NodeState, Trace, TraceMessage, TraceStep } from '../report/trace/trace.js'
+import type { JsonValue } from '../util/json.js'
+import { callLabels, failedCallText, isAboutFailure } from '../wording/trace/awaits.js'
+import { evidenceOf, isLate } from '../wording/trace/notes/evidence.js'
+import { notedWrites } from '../wording/trace/notes/notedWrites.js'
+import { payloadLabels } from '../wording/trace/notes/payloads.js'
+import { watcherNote } from '../wording/trace/notes/watcherNote.js'
+import { isSetBack, writeText } from '../wording/trace/notes/writes.js'
+import { emittedIn } from '../wording/trace/skippedActions.js'
+import { numberOf } from '../wording/trace/stepNumbers.js'
+import { changesText, eventText, itemText, nodeText } from '../wording/values.js'
 import { cut } from './columns.js'
 
 const valueWidth = 60

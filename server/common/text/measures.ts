@@ -2,9 +2,10 @@
 import { amountText, rangeText } from '../plots/amounts.js'
 import { keyFigures, keyNotes } from '../plots/keyFigures.js'
 import { leastValues, usualPercentiles } from '../plots/points.js'
-import { formsOf, type Metric, metricOf, nameOf, titleOf, unitOfNumber } from '../wire/simulation/metrics.js'
-import type { Histogram, Interval, SimulationReport } from '../wire/simulation/simulation.js'
-import { number, outOf, percent, plural } from '../wire/text/amounts.js'
+import { formsOf, type Metric, metricOf, nameOf, unitOfNumber } from '../report/simulation/metrics.js'
+import type { Histogram, Interval, SimulationReport } from '../report/simulation/simulation.js'
+import { number, outOf, percent, plural } from '../util/amounts.js'
+import { titleOf } from '../wording/metrics.js'
 import { columnsOf, tableLines, toLeft } from './columns.js'
 import { type Layout, wrap } from './style.js'
 

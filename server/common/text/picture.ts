@@ -1,5 +1,5 @@
 /** The protocol's picture of a state, as text. */
-import type { Figure, Item, Picture, Thing } from '../wire/trace/picture.js'
+import type { Figure, Item, Picture, Thing } from '../report/trace/picture.js'
 import { columnsOf, toLeft } from './columns.js'
 import { type Layout, wrap } from './style.js'
 

@@ -1,8 +1,8 @@
 /** The beginning of a live cluster as text, for a reader who cannot steer it. */
-import type { Frame } from '../wire/simulation/frame.js'
-import { unpacked } from '../wire/simulation/parts.js'
-import type { Playback } from '../wire/simulation/playback.js'
-import { moment } from '../wire/text/amounts.js'
+import type { Frame } from '../report/simulation/frame.js'
+import { unpacked } from '../report/simulation/parts.js'
+import type { Playback } from '../report/simulation/playback.js'
+import { moment } from '../util/amounts.js'
 import { type Layout, plainLayout } from './style.js'
 
 export function playbackText({ protocol, cast, recording }: Playback, { style }: Layout = plainLayout): string {

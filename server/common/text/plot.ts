@@ -1,9 +1,9 @@
 /** Plots as text: sparklines where there are many values, tables where there are few. */
 import { amountText, axisTitle, displayOf, placesText, placeText, rangeText } from '../plots/amounts.js'
 import { leastValues, quantileOf, usualPercentiles } from '../plots/points.js'
-import type { Axis, Curve, CurvePlot, HeatPlot, LanePlot, Plot, PlotGroup } from '../wire/simulation/plot.js'
-import type { FaultBand } from '../wire/simulation/spans.js'
-import { number, plural } from '../wire/text/amounts.js'
+import type { Axis, Curve, CurvePlot, HeatPlot, LanePlot, Plot, PlotGroup } from '../report/simulation/plot.js'
+import type { FaultBand } from '../report/simulation/spans.js'
+import { number, plural } from '../util/amounts.js'
 import { columnsOf, cut, tableLines, toLeft, toRight } from './columns.js'
 import { type Layout, linesText, plainLayout, wrap } from './style.js'
 

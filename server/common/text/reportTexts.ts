@@ -1,6 +1,7 @@
 /** The text of each kind of report. */
-import { exerciseHeading } from '../wire/exercise.js'
-import type { OutputKind, Reports } from '../wire/output.js'
+
+import type { OutputKind, Reports } from '../report/output.js'
+import { exerciseHeading } from '../wording/exercise.js'
 import { draw } from './blocks.js'
 import { briefReportText } from './briefReport.js'
 import { cardText } from './card.js'

@@ -1,6 +1,10 @@
 /** Reports of simulations as text. */
 
-import { muted } from '../wire/blocks/block.js'
+import type { CoverageReport } from '../report/simulation/campaign.js'
+import type { SimulatedProperty, SimulationReport } from '../report/simulation/simulation.js'
+import type { Trace } from '../report/trace/trace.js'
+import { duration, number, plural } from '../util/amounts.js'
+import { muted } from '../wording/blocks/block.js'
 import {
   causeLine,
   causesTitle,
@@ -9,12 +13,8 @@ import {
   judgements,
   simulationSummary,
   slowPropertyLine,
-} from '../wire/blocks/simulation.js'
-import type { CoverageReport } from '../wire/simulation/campaign.js'
-import type { SimulatedProperty, SimulationReport } from '../wire/simulation/simulation.js'
-import { duration, number, plural } from '../wire/text/amounts.js'
-import { lengthText } from '../wire/trace/mergedTicks.js'
-import type { Trace } from '../wire/trace/trace.js'
+} from '../wording/blocks/simulation.js'
+import { lengthText } from '../wording/trace/mergedTicks.js'
 import { draw, warningLines } from './blocks.js'
 import { tableLines } from './columns.js'
 import { maxDrawnSteps } from './lanes.js'

@@ -1,7 +1,7 @@
 /** Layout of text: colours and width. */
 
-import { printable, withSigns } from '../wire/text/printable.js'
-import type { Trace } from '../wire/trace/trace.js'
+import type { Trace } from '../report/trace/trace.js'
+import { printable, withSigns } from '../util/printable.js'
 import { columnsOf } from './columns.js'
 
 /** Colours of a terminal, or none. Each function takes text without colours, and returns it as one line. */

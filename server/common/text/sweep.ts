@@ -1,11 +1,12 @@
 /** Sweeps as text: the quantities that differ between the values of the parameter, the most important first. */
 
 import { hasEnough } from '../plots/points.js'
-import { muted } from '../wire/blocks/block.js'
-import { sweepHeading } from '../wire/blocks/simulation.js'
-import { type Metric, metricOf, titleOf, unitOfNumber } from '../wire/simulation/metrics.js'
-import type { Interval, SweepPoint, SweepReport } from '../wire/simulation/simulation.js'
-import { decimalsOf, fixed, number, withError } from '../wire/text/amounts.js'
+import { type Metric, metricOf, unitOfNumber } from '../report/simulation/metrics.js'
+import type { Interval, SweepPoint, SweepReport } from '../report/simulation/simulation.js'
+import { decimalsOf, fixed, number, withError } from '../util/amounts.js'
+import { muted } from '../wording/blocks/block.js'
+import { sweepHeading } from '../wording/blocks/simulation.js'
+import { titleOf } from '../wording/metrics.js'
 import { draw, warningLines } from './blocks.js'
 import { columnsOf, tableLines } from './columns.js'
 import { isInteresting, isOfOneOfMany } from './measures.js'

@@ -1,10 +1,11 @@
 /** The rows of a trace as text, which its diagram and its list of steps share. */
-import { foldText } from '../wire/trace/folds.js'
-import { mergedTicks, numbersText, type ShownStep } from '../wire/trace/mergedTicks.js'
-import { isShown, storyOf } from '../wire/trace/shownSteps.js'
-import { numberOf } from '../wire/trace/stepNumbers.js'
-import type { Trace } from '../wire/trace/trace.js'
-import { loopTexts, roundText } from '../wire/trace/traceTexts.js'
+
+import { isShown, storyOf } from '../report/trace/shownSteps.js'
+import type { Trace } from '../report/trace/trace.js'
+import { foldText } from '../wording/trace/folds.js'
+import { mergedTicks, numbersText, type ShownStep } from '../wording/trace/mergedTicks.js'
+import { numberOf } from '../wording/trace/stepNumbers.js'
+import { loopTexts, roundText } from '../wording/trace/traceTexts.js'
 
 export interface TraceRow extends ShownStep {
   /** Text of a row whose steps are left out. Its `step` has the states of all nodes that they change. */

@@ -1,8 +1,9 @@
 /** The display of a value as text. */
-import { number, plural } from '../wire/text/amounts.js'
-import { printableLines } from '../wire/text/printable.js'
-import type { Datum, Form, Table, ValueOutput } from '../wire/value/display.js'
-import { cellText, lineOf, notationOf } from '../wire/value/notation.js'
+
+import type { Datum, Form, Table, ValueOutput } from '../report/display.js'
+import { number, plural } from '../util/amounts.js'
+import { printableLines } from '../util/printable.js'
+import { cellText, lineOf, notationOf } from '../wording/notation.js'
 import { machineLines } from './card.js'
 import { columnsOf, toLeft, toRight } from './columns.js'
 import { type Layout, linesText, plainLayout, wrap } from './style.js'

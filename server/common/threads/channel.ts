@@ -1,7 +1,7 @@
 /** Requests from one thread to another, and their responses. Tasks and results must be plain data. */
 
-import { errorMessage } from '../wire/errors.js'
-import { OpenRequests } from '../wire/openRequests.js'
+import { errorMessage } from '../util/errors.js'
+import { OpenRequests } from '../util/openRequests.js'
 
 export type Request<Task> =
   | { readonly type: 'request'; readonly id: number; readonly request: Task }

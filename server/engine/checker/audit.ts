@@ -1,7 +1,7 @@
 /** An audit adds to the verdicts: what they assume, what they have not tested, or what to try next. */
 
-import type { CheckReport } from '../../common/wire/report.js'
-import type { Untested } from '../../common/wire/untested.js'
+import type { CheckReport } from '../../common/report/report.js'
+import type { Untested } from '../../common/report/untested.js'
 import type { KnownProperty } from '../properties/index.js'
 import type { EndedEarly, Search, SearchOptions } from '../search/index.js'
 

@@ -1,7 +1,7 @@
 /** Adds to a report the bounds that have cut its search. */
-import { type BoundReport, joinBounds } from '../../common/wire/bounds.js'
-import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
-import { listed, plural } from '../../common/wire/text/amounts.js'
+import { type BoundReport, joinBounds } from '../../common/report/bounds.js'
+import type { CheckReport, PropertyReport } from '../../common/report/report.js'
+import { listed, plural } from '../../common/util/amounts.js'
 import { alwaysCutting, type CheckOptions, type CutFacts, childBound, type Search } from '../search/index.js'
 
 /** Has a search met the same bounds as with any number of threads? One that has ended early may not have. */

@@ -1,7 +1,7 @@
 /** The limits that a search has met, and the sentences of the verdicts that they leave unknown. */
 
-import type { LimitReport } from '../../common/wire/report.js'
-import { number, plural, rounded } from '../../common/wire/text/amounts.js'
+import type { LimitReport } from '../../common/report/report.js'
+import { number, plural, rounded } from '../../common/util/amounts.js'
 import type { KnownProperty } from '../properties/index.js'
 import {
   type CheckOptions,

@@ -1,11 +1,11 @@
 /** Verdict on a liveness property, with its sentence. */
 
 import type { Protocol } from '../../../protocols/model/index.js'
-import { assumptionText } from '../../common/wire/assumptions.js'
-import type { PathDemand } from '../../common/wire/propertyKinds.js'
-import type { PropertyReport } from '../../common/wire/report.js'
-import { listed } from '../../common/wire/text/amounts.js'
-import { distanceText } from '../../common/wire/trace/reason.js'
+import type { PathDemand } from '../../common/report/propertyKinds.js'
+import type { PropertyReport } from '../../common/report/report.js'
+import { listed } from '../../common/util/amounts.js'
+import { assumptionText } from '../../common/wording/assumptions.js'
+import { distanceText } from '../../common/wording/trace/reason.js'
 import type { Hurriable } from '../confinement/index.js'
 import { fairnessFor, isAlmostSure, propertyOf } from '../properties/index.js'
 import type { FairViolation, Liveness, Search } from '../search/index.js'

@@ -1,6 +1,7 @@
 /** Writes the verdicts of one search. */
-import { assuming } from '../../common/wire/assumptions.js'
-import { type CheckReport, type PropertyReport, unknownVacuity, type Verdict } from '../../common/wire/report.js'
+
+import { type CheckReport, type PropertyReport, unknownVacuity, type Verdict } from '../../common/report/report.js'
+import { assuming } from '../../common/wording/assumptions.js'
 import type { Hurriable } from '../confinement/index.js'
 import { awaitedNames, isAlmostSure, isImplied, propertiesOf, propertyOf } from '../properties/index.js'
 import { type Liveness, mayPend, type Search, type ShownRun } from '../search/index.js'

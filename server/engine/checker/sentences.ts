@@ -1,9 +1,9 @@
 import type { Protocol } from '../../../protocols/model/index.js'
-import { guaranteesOf } from '../../common/wire/guarantees.js'
-import type { PropertyReport, Restriction } from '../../common/wire/report.js'
-import { listed, number, plural } from '../../common/wire/text/amounts.js'
-import { keyText } from '../../common/wire/text/source.js'
-import type { Trace } from '../../common/wire/trace/trace.js'
+import { guaranteesOf } from '../../common/report/guarantees.js'
+import type { PropertyReport, Restriction } from '../../common/report/report.js'
+import type { Trace } from '../../common/report/trace/trace.js'
+import { listed, number, plural } from '../../common/util/amounts.js'
+import { keyText } from '../../common/wording/source.js'
 import {
   hasOnlyExpiries,
   prefixRunsByEnd,

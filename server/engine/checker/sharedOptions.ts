@@ -4,7 +4,7 @@
  */
 import type { Protocol, SimulationOptions } from '../../../protocols/model/index.js'
 import { validateOptions } from '../../../protocols/model/validation/validation.js'
-import { listed } from '../../common/wire/text/amounts.js'
+import { listed } from '../../common/util/amounts.js'
 import { type CheckOptions, checkFields, optionNamesFor } from '../search/index.js'
 
 const onlyOfCheck: readonly string[] = optionNamesFor('checkOnly')

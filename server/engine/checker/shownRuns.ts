@@ -1,5 +1,5 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
-import { guaranteesOf } from '../../common/wire/guarantees.js'
+import { guaranteesOf } from '../../common/report/guarantees.js'
 import { now, TimedOut } from '../confinement/index.js'
 import {
   directSearch,

@@ -1,14 +1,14 @@
 /** Verdicts on the properties that need no paths: `noDeadEnd`, `noUnreachableState`, and all that a finding decides. */
 import type { DeadEndOptions, StateOptions } from '../../../protocols/model/index.js'
 import { isListed, stateEntry } from '../../../protocols/model/roles/stateEntries.js'
-import { assumptionText } from '../../common/wire/assumptions.js'
-import { untestedFields } from '../../common/wire/caveats.js'
-import { invariant } from '../../common/wire/invariant.js'
-import type { PropertyReport } from '../../common/wire/report.js'
-import { listed, number, plural } from '../../common/wire/text/amounts.js'
-import { distanceText } from '../../common/wire/trace/reason.js'
-import type { Trace } from '../../common/wire/trace/trace.js'
-import type { Untested } from '../../common/wire/untested.js'
+import type { PropertyReport } from '../../common/report/report.js'
+import type { Trace } from '../../common/report/trace/trace.js'
+import type { Untested } from '../../common/report/untested.js'
+import { listed, number, plural } from '../../common/util/amounts.js'
+import { invariant } from '../../common/util/invariant.js'
+import { assumptionText } from '../../common/wording/assumptions.js'
+import { untestedFields } from '../../common/wording/caveats.js'
+import { distanceText } from '../../common/wording/trace/reason.js'
 import {
   type AnyStateNode,
   type AnyTransition,

@@ -2,10 +2,10 @@
  * A trace may come from another search than the one that has counted what the check exercised. What a trace does must
  * not be listed as never done.
  */
-import type { CheckReport, VacuityReport } from '../../common/wire/report.js'
-import { transitionText } from '../../common/wire/text/transitions.js'
-import { messagesOf } from '../../common/wire/trace/actions.js'
-import type { Trace, TransitionId } from '../../common/wire/trace/trace.js'
+import type { CheckReport, VacuityReport } from '../../common/report/report.js'
+import { messagesOf } from '../../common/report/trace/actions.js'
+import type { Trace, TransitionId } from '../../common/report/trace/trace.js'
+import { transitionText } from '../../common/wording/transitions.js'
 
 type Done = readonly [gap: keyof VacuityReport, name: string]
 

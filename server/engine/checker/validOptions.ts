@@ -2,7 +2,7 @@
 import { withCure } from '../../../protocols/model/errorSubject.js'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { validateOptions } from '../../../protocols/model/validation/validation.js'
-import { keyText } from '../../common/wire/text/source.js'
+import { keyText } from '../../common/wording/source.js'
 import { fromFields } from '../following/writtenSteps.js'
 import { type CheckOptions, checkFields } from '../search/index.js'
 import { undeclaredDelays } from '../semantics/index.js'

@@ -5,8 +5,8 @@
 import { readFileSync, statSync } from 'node:fs'
 import { builtinModules, createRequire } from 'node:module'
 import { dirname, resolve } from 'node:path'
-import { getOrMake } from '../../common/wire/collections.js'
-import { unlessThrown } from '../../common/wire/errors.js'
+import { getOrMake } from '../../common/util/collections.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import { loadedUrls } from './inspector.js'
 import { isOfEngine, pathOfScript } from './scripts.js'
 

@@ -1,6 +1,6 @@
 /** Parses a live function from its source text, and finds the names that it takes from outside. */
 import { type Options, parseExpressionAt } from 'acorn'
-import { workDone } from '../../common/wire/workDone.js'
+import { workDone } from '../../common/util/workDone.js'
 import {
   type AnyNode,
   type Class,

@@ -2,9 +2,9 @@
 import { type Debugger, url as debuggerUrl, type Runtime, Session } from 'node:inspector'
 import { runInThisContext } from 'node:vm'
 import { defer, unwind } from '../../../protocols/model/cleanups.js'
-import { getOrMake } from '../../common/wire/collections.js'
-import { unlessThrown } from '../../common/wire/errors.js'
-import { workDone } from '../../common/wire/workDone.js'
+import { getOrMake } from '../../common/util/collections.js'
+import { unlessThrown } from '../../common/util/errors.js'
+import { workDone } from '../../common/util/workDone.js'
 import type { AnyFunction } from './functions.js'
 import { globalScopes } from './standIns.js'
 

@@ -1,7 +1,7 @@
 /** What the engines need to know about a machine that the library has generated, such as that of an async function. */
 import type { AnyStateMachine } from 'xstate'
 import type { Protocol } from '../../../protocols/model/index.js'
-import type { Untested } from '../../common/wire/untested.js'
+import type { Untested } from '../../common/report/untested.js'
 import { hooks } from './hooks.js'
 
 export interface NodeKind {

@@ -2,7 +2,7 @@
 import { types } from 'node:util'
 import type { AnyStateMachine } from 'xstate'
 import { unchangedIds } from '../../../protocols/model/roles/sharedIds.js'
-import { unlessThrown } from '../../common/wire/errors.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import { inspect, isStandIn } from './standIns.js'
 
 export const isObject = (value: unknown): value is object => Object(value) === value

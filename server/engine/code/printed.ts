@@ -1,5 +1,5 @@
 /** Follows the result of a running call through the syntax of its callers, to see whether it is only printed. */
-import { traitsOf } from '../../common/wire/globals.js'
+import { traitsOf } from '../../common/util/globals.js'
 import { callersOf, expressionAt, isOfEngine, type Path, pathsIn } from './scripts.js'
 import { memberOf, textOf } from './syntax.js'
 

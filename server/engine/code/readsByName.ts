@@ -1,5 +1,5 @@
 import { types } from 'node:util'
-import { traitsOf } from '../../common/wire/globals.js'
+import { traitsOf } from '../../common/util/globals.js'
 import { type AnyFunction, isFunction, nodesIn, referencesOf, syntaxOf } from './functions.js'
 import { itemsOf } from './objects.js'
 import { type AnyNode, nameOf, operandsOf, stringOf } from './syntax.js'

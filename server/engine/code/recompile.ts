@@ -1,6 +1,6 @@
 /** Compiles a changed copy of a function. The copy sees the variables that the original has captured. */
 import { compileFunction } from 'node:vm'
-import { unlessThrown } from '../../common/wire/errors.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import { type AnyFunction, nodesIn, referencesOf, sourceOf, syntaxOf } from './functions.js'
 import { type Closure, noteScript, scopeWith } from './inspector.js'
 import type { AnyNode } from './syntax.js'

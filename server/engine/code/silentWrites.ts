@@ -2,8 +2,8 @@
  * Decides whether freezing is enough to notice the writes of a function. It is if each write to a frozen object throws,
  * nothing catches the error, and nothing asks whether an object is frozen. Only code that is known to be so passes.
  */
-import { getOrMake } from '../../common/wire/collections.js'
-import { traitsOf } from '../../common/wire/globals.js'
+import { getOrMake } from '../../common/util/collections.js'
+import { traitsOf } from '../../common/util/globals.js'
 import { type AnyFunction, mayContain, sourceOf } from './functions.js'
 import { type Closure, closureOf, sourceOfScript } from './inspector.js'
 import { authorsCode, maxScriptLength, parseScript } from './scripts.js'

@@ -1,6 +1,6 @@
 /** Follows a value through top-level code, which has run before any check could replace its source. */
 import { parse, parseExpressionAt } from 'acorn'
-import { unlessThrown } from '../../common/wire/errors.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import { calleeName } from './decisions.js'
 import { type AnyNode, descendantsOf, nameOf, namesOf, operandsOf, targetsOf, textOf } from './syntax.js'
 

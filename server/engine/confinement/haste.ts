@@ -1,5 +1,5 @@
 /** Work that goes on after an interruption, because the report needs it, gets a moment to finish, and then hurries. */
-import { getOrMake, runToEnd } from '../../common/wire/collections.js'
+import { getOrMake, runToEnd } from '../../common/util/collections.js'
 import { Slices } from './realTime.js'
 import { now } from './timeouts.js'
 import { pure } from './values/purity.js'

@@ -3,7 +3,7 @@
  * all modules, so it would copy the host's spies into imports, where they stay. This sets one export, as that function does.
  */
 import { syncBuiltinESMExports } from 'node:module'
-import { unlessThrown } from '../../common/wire/errors.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import { closureOf, scopeWith } from '../code/inspector.js'
 
 /** Node's record of one of its modules. It has a `module` from the first `import` on. */

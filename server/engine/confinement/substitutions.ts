@@ -2,8 +2,8 @@
 
 import { withCleanup } from '../../../protocols/model/cleanups.js'
 import type { Protocol } from '../../../protocols/model/index.js'
-import type { Assumption, AssumptionOf } from '../../common/wire/assumptions.js'
-import { appendTo, getOrMake } from '../../common/wire/collections.js'
+import type { Assumption, AssumptionOf } from '../../common/report/assumptions.js'
+import { appendTo, getOrMake } from '../../common/util/collections.js'
 import { browserTestsIn } from '../code/browserTests.js'
 import { perCheck } from '../code/perCheck.js'
 import { authorsCode } from '../code/scripts.js'

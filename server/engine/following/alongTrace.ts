@@ -3,8 +3,8 @@
  * and in how they number messages, ids and calls, so a step is recognised by its effect or, failing that, by its action.
  */
 import { ProtocolError } from '../../../protocols/model/index.js'
-import { appendTo } from '../../common/wire/collections.js'
-import type { Trace, TraceMessage, TraceStep } from '../../common/wire/trace/trace.js'
+import type { Trace, TraceMessage, TraceStep } from '../../common/report/trace/trace.js'
+import { appendTo } from '../../common/util/collections.js'
 import { StateSpace } from '../properties/index.js'
 import {
   type CodedAction,

@@ -3,7 +3,7 @@
  * because a log can have very many entries and messages.
  */
 import type { RunStep } from '../../../protocols/model/index.js'
-import { appendTo, getOrMake } from '../../common/wire/collections.js'
+import { appendTo, getOrMake } from '../../common/util/collections.js'
 import type { Model } from '../semantics/index.js'
 import { fitsMessage, kindOf, messageOf } from './fits.js'
 

@@ -3,7 +3,7 @@
  */
 import type { EventObject } from 'xstate'
 import type { Input, RunStep } from '../../../protocols/model/index.js'
-import { nodeOf } from '../../common/wire/text/steps.js'
+import { nodeOf } from '../../common/wording/steps.js'
 import type { StateSpace } from '../properties/index.js'
 import {
   ActionKind,

@@ -8,11 +8,11 @@ import {
   runStepKinds,
   type SeenAfterwards,
 } from '../../../protocols/model/index.js'
-import { kindsWithNode } from '../../common/wire/actionKinds.js'
-import { instanceOf, opaqueName, shownInstance } from '../../common/wire/text/instances.js'
-import { fromJson, toJson } from '../../common/wire/text/json.js'
-import { nodeOf } from '../../common/wire/text/steps.js'
-import { isObject, valueText } from '../../common/wire/text/values.js'
+import { kindsWithNode } from '../../common/report/actionKinds.js'
+import { instanceOf, opaqueName, shownInstance } from '../../common/util/instances.js'
+import { fromJson, toJson } from '../../common/util/json.js'
+import { nodeOf } from '../../common/wording/steps.js'
+import { isObject, valueText } from '../../common/wording/values.js'
 import { chosenIn, type Model, type Step } from '../semantics/index.js'
 import { narratorOf } from '../traces/index.js'
 

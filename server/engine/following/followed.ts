@@ -4,7 +4,7 @@
  * Distributed Programs Against TLA+ Specifications", 2024).
  */
 import type { RunStep } from '../../../protocols/model/index.js'
-import { appendTo } from '../../common/wire/collections.js'
+import { appendTo } from '../../common/util/collections.js'
 import { StateSpace } from '../properties/index.js'
 import type { CodedAction, Model, Overdrawn } from '../semantics/index.js'
 import { EntryPaths, type Path, type PathStep } from './entryPaths.js'

@@ -1,7 +1,7 @@
 /** The option `from`, which `check`, `simulate` and `explore` share. */
 import { createHash } from 'node:crypto'
 import { type Protocol, ProtocolError, type RunStep } from '../../../protocols/model/index.js'
-import type { Trace } from '../../common/wire/trace/trace.js'
+import type { Trace } from '../../common/report/trace/trace.js'
 import { evaluate, pure } from '../confinement/index.js'
 import { propertiesOf, type StateSpace } from '../properties/index.js'
 import {

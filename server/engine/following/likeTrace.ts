@@ -1,9 +1,9 @@
 /** Recognises the initial state and the steps of a trace in a model. */
 
 import type { RunStep } from '../../../protocols/model/index.js'
-import { fromJson } from '../../common/wire/text/json.js'
-import { clockStart } from '../../common/wire/text/times.js'
-import type { Trace, TraceStep } from '../../common/wire/trace/trace.js'
+import type { Trace, TraceStep } from '../../common/report/trace/trace.js'
+import { fromJson } from '../../common/util/json.js'
+import { clockStart } from '../../common/wording/times.js'
 import { CanonicalValues } from '../confinement/index.js'
 import type { StateSpace } from '../properties/index.js'
 import { chosenIn, type Model } from '../semantics/index.js'

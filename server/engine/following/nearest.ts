@@ -4,11 +4,11 @@
  * with other values, may wait for the steps that it now needs, and is left out only if neither helps.
  */
 import { ProtocolError, type RunStep } from '../../../protocols/model/index.js'
-import { chainTo } from '../../common/wire/collections.js'
-import { unlessThrown } from '../../common/wire/errors.js'
-import { fromJson } from '../../common/wire/text/json.js'
-import { messagesOf, writtenStep } from '../../common/wire/trace/actions.js'
-import type { TraceStep } from '../../common/wire/trace/trace.js'
+import { messagesOf, writtenStep } from '../../common/report/trace/actions.js'
+import type { TraceStep } from '../../common/report/trace/trace.js'
+import { chainTo } from '../../common/util/collections.js'
+import { unlessThrown } from '../../common/util/errors.js'
+import { fromJson } from '../../common/util/json.js'
 import { StateSpace } from '../properties/index.js'
 import type { Model } from '../semantics/index.js'
 import { Replay } from '../traces/writer.js'

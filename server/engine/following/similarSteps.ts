@@ -1,8 +1,8 @@
 /** The ways in which an edited protocol can take a written step, or one like it. */
 import { type Action, type EventPattern, ProtocolError, type RunStep } from '../../../protocols/model/index.js'
-import { kindsWithEvent } from '../../common/wire/actionKinds.js'
-import { toJson } from '../../common/wire/text/json.js'
-import type { JsonValue } from '../../common/wire/trace/trace.js'
+import { kindsWithEvent } from '../../common/report/actionKinds.js'
+import type { JsonValue } from '../../common/util/json.js'
+import { toJson } from '../../common/util/json.js'
 import type { StateSpace } from '../properties/index.js'
 import {
   ActionKind,

@@ -3,7 +3,7 @@
  * If any number of messages may be lost without an entry, the surplus is lost as soon as a mailbox is crowded.
  */
 import type { RunStep } from '../../../protocols/model/index.js'
-import { bisect, countIn, getOrMake } from '../../common/wire/collections.js'
+import { bisect, countIn, getOrMake } from '../../common/util/collections.js'
 import type { Model } from '../semantics/index.js'
 import { EntriesAbout } from './entriesAbout.js'
 import type { EntryPaths, PathStep } from './entryPaths.js'

@@ -10,11 +10,11 @@ import {
   type Shape,
   whole,
 } from '../../../protocols/model/validation/shape.js'
-import { kindsWithNode, namesAbout } from '../../common/wire/actionKinds.js'
-import { capital } from '../../common/wire/text/amounts.js'
-import { stepClause } from '../../common/wire/text/steps.js'
-import { stateText, valueText } from '../../common/wire/text/values.js'
-import { isRepeatable, type Trace } from '../../common/wire/trace/trace.js'
+import { kindsWithNode, namesAbout } from '../../common/report/actionKinds.js'
+import { isRepeatable, type Trace } from '../../common/report/trace/trace.js'
+import { capital } from '../../common/util/amounts.js'
+import { stepClause } from '../../common/wording/steps.js'
+import { stateText, valueText } from '../../common/wording/values.js'
 import type { Model } from '../semantics/index.js'
 import { kindOf, nodeKeys } from './fits.js'
 

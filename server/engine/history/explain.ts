@@ -1,5 +1,5 @@
-import { listed, plural } from '../../common/wire/text/amounts.js'
-import { operationText, resultText, valueText } from '../../common/wire/text/values.js'
+import { listed, plural } from '../../common/util/amounts.js'
+import { operationText, resultText, valueText } from '../../common/wording/values.js'
 import type { Sequential } from '../semantics/index.js'
 import { type Demand, Linearization } from './linearize.js'
 import type { Operation } from './operations.js'

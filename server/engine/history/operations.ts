@@ -1,5 +1,5 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
-import { bisect } from '../../common/wire/collections.js'
+import { bisect } from '../../common/util/collections.js'
 
 /** An event of a recorded history. Events are in the order in which they were recorded. */
 export type HistoryEvent = {

@@ -1,7 +1,7 @@
 import type { IsolationLevel, SequentialSpec, WeakPromise } from '../../../protocols/model/index.js'
-import { listed } from '../../common/wire/text/amounts.js'
-import { operationText, valueText } from '../../common/wire/text/values.js'
-import type { TraceCycle } from '../../common/wire/trace/trace.js'
+import type { TraceCycle } from '../../common/report/trace/trace.js'
+import { listed } from '../../common/util/amounts.js'
+import { operationText, valueText } from '../../common/wording/values.js'
 import { withPatches } from '../confinement/index.js'
 import {
   breaksCausality,

@@ -1,8 +1,8 @@
 /** A property may compare a state with the results of another search, its baseline. A predicate cannot search. */
 import type { AnyStateMachine } from 'xstate'
 import type { Protocol } from '../../../protocols/model/index.js'
-import type { CheckProgress, CheckReport } from '../../common/wire/report.js'
-import type { Untested } from '../../common/wire/untested.js'
+import type { CheckProgress, CheckReport } from '../../common/report/report.js'
+import type { Untested } from '../../common/report/untested.js'
 import { hooks } from '../code/hooks.js'
 
 export interface BaselineLimits {

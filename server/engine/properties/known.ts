@@ -3,9 +3,9 @@
 import { overridden } from '../../../protocols/model/fairness.js'
 import type { Fairness, Property, Protocol } from '../../../protocols/model/index.js'
 import { oneOf } from '../../../protocols/model/validation/shape.js'
-import { type PropertyTraits, type propertyKinds, traitsOf } from '../../common/wire/propertyKinds.js'
-import type { Verdict } from '../../common/wire/report.js'
-import { eventText } from '../../common/wire/text/values.js'
+import { type PropertyTraits, type propertyKinds, traitsOf } from '../../common/report/propertyKinds.js'
+import type { Verdict } from '../../common/report/report.js'
+import { eventText } from '../../common/wording/values.js'
 import { Causality, type Observer, type Seen } from '../semantics/index.js'
 
 type Kind = Property<never>['kind']

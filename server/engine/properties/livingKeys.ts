@@ -5,7 +5,7 @@
  * without faults count, because a lifetime is often meant to repair a fault.
  */
 import type { Protocol } from '../../../protocols/model/index.js'
-import { distinctBy, getOrMake } from '../../common/wire/collections.js'
+import { distinctBy, getOrMake } from '../../common/util/collections.js'
 import { evaluate, unlessFailing } from '../confinement/index.js'
 import type { Model, VectorPair, Views } from '../semantics/index.js'
 import { faultlessEnds, hasLifetimes } from './runEnds.js'

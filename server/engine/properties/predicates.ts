@@ -1,7 +1,7 @@
 /** Predicates of properties. A predicate that does not look at the network runs once for each configuration. */
 import type { Action } from '../../../protocols/model/index.js'
 import { finished, truthOf } from '../../../protocols/model/results.js'
-import { getOrMake } from '../../common/wire/collections.js'
+import { getOrMake } from '../../common/util/collections.js'
 import { evaluate, NotPlainError } from '../confinement/index.js'
 import { grown } from '../interning/index.js'
 import { continuesStep, StateFunction, type StateVectors, type Views } from '../semantics/index.js'

@@ -2,7 +2,7 @@
 import type { StateValue } from 'xstate'
 import type { AbstractState, Property } from '../../../protocols/model/index.js'
 import { finished } from '../../../protocols/model/results.js'
-import { eventText, stateText, valueText } from '../../common/wire/text/values.js'
+import { eventText, stateText, valueText } from '../../common/wording/values.js'
 import { evaluate } from '../confinement/index.js'
 import { type Model, Refinement, StateFunction, type StateVectors, type Views } from '../semantics/index.js'
 import { ConfigurationCache, type StepRule } from './predicates.js'

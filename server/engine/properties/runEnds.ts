@@ -1,6 +1,6 @@
 /** The ends of the runs, before the keys that are still alive expire. */
 import { ProtocolError } from '../../../protocols/model/index.js'
-import { unlessThrown } from '../../common/wire/errors.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import {
   ActionKind,
   choosesFault,

@@ -1,6 +1,6 @@
 /** Asserts that a search which has run out of states has done all its work. The cost does not grow with the states. */
-import { unlessThrown } from '../../common/wire/errors.js'
-import { invariant } from '../../common/wire/invariant.js'
+import { unlessThrown } from '../../common/util/errors.js'
+import { invariant } from '../../common/util/invariant.js'
 import { assertPrepared } from './incidents.js'
 import type { Search } from './search.js'
 

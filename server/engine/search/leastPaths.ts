@@ -3,7 +3,7 @@
  * fewest nodes.
  */
 
-import { chainTo } from '../../common/wire/collections.js'
+import { chainTo } from '../../common/util/collections.js'
 import {
   ActionKind,
   actorOf,

@@ -17,10 +17,10 @@ import {
   that,
   whole,
 } from '../../../protocols/model/validation/shape.js'
-import type { Growing } from '../../common/wire/estimate.js'
-import type { LargeParts } from '../../common/wire/largeParts.js'
-import type { CheckProgress, PropertyOutcome } from '../../common/wire/report.js'
-import type { Trace } from '../../common/wire/trace/trace.js'
+import type { Growing } from '../../common/report/estimate.js'
+import type { LargeParts } from '../../common/report/largeParts.js'
+import type { CheckProgress, PropertyOutcome } from '../../common/report/report.js'
+import type { Trace } from '../../common/report/trace/trace.js'
 import { type Limits, limitFields, type SearchOrder } from './limits.js'
 
 /** Reductions of a check; see {@link CheckOptions}. */

@@ -1,9 +1,9 @@
 /** The four parts of a search. `plan.ts` chooses them, and `assemble.ts` builds them. */
 
 import type { ProtocolError } from '../../../protocols/model/index.js'
-import type { Established } from '../../common/wire/established.js'
-import type { ProofReport } from '../../common/wire/proof.js'
-import type { CheckReport, ReductionReport } from '../../common/wire/report.js'
+import type { Established } from '../../common/report/established.js'
+import type { ProofReport } from '../../common/report/proof.js'
+import type { CheckReport, ReductionReport } from '../../common/report/report.js'
 import type { Finding, ReplayableStates } from '../properties/index.js'
 import type { CodedAction, MovableNumbers, States, SuccessorSink, VectorPair, Vectors } from '../semantics/index.js'
 import type { RecordFiles } from './storage/recordFiles.js'

@@ -2,9 +2,9 @@
 
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { refuseHandlers } from '../../../protocols/model/roles/asyncRoles.js'
-import { sumOf } from '../../common/wire/collections.js'
-import type { CheckProgress } from '../../common/wire/report.js'
-import type { Trace } from '../../common/wire/trace/trace.js'
+import type { CheckProgress } from '../../common/report/report.js'
+import type { Trace } from '../../common/report/trace/trace.js'
+import { sumOf } from '../../common/util/collections.js'
 import { propertiesOf, propertyOf, seesLivingKeys } from '../properties/index.js'
 import { type Model, mayJump, prefixOf } from '../semantics/index.js'
 import { incidentsOf } from './incidents.js'

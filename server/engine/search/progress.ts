@@ -1,8 +1,8 @@
 /** Reports the progress of a check, a few times a second. */
 
-import type { Estimate, Growing, Range } from '../../common/wire/estimate.js'
-import type { LargeParts } from '../../common/wire/largeParts.js'
-import type { CheckProgress } from '../../common/wire/report.js'
+import type { Estimate, Growing, Range } from '../../common/report/estimate.js'
+import type { LargeParts } from '../../common/report/largeParts.js'
+import type { CheckProgress } from '../../common/report/report.js'
 import { now } from '../confinement/index.js'
 import type { Search } from './search.js'
 

@@ -2,7 +2,7 @@
  * Random numbers from a seed, equal on every computer (xoshiro128**, David Blackman and Sebastiano Vigna, 2018, public
  * domain).
  */
-import { sumOf } from '../../common/wire/collections.js'
+import { sumOf } from '../../common/util/collections.js'
 import { imul, mix } from '../interning/index.js'
 
 export class Random {

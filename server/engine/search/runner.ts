@@ -3,8 +3,8 @@
 import os from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import { traitsOf } from '../../common/wire/propertyKinds.js'
-import type { CheckProgress } from '../../common/wire/report.js'
+import { traitsOf } from '../../common/report/propertyKinds.js'
+import type { CheckProgress } from '../../common/report/report.js'
 import {
   type ForgottenOrders,
   inTask,

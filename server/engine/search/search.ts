@@ -1,7 +1,7 @@
 import type { ProtocolError } from '../../../protocols/model/index.js'
-import { guaranteesOf } from '../../common/wire/guarantees.js'
-import type { ReductionReport, StorageReport } from '../../common/wire/report.js'
-import { workDone } from '../../common/wire/workDone.js'
+import { guaranteesOf } from '../../common/report/guarantees.js'
+import type { ReductionReport, StorageReport } from '../../common/report/report.js'
+import { workDone } from '../../common/util/workDone.js'
 import { type Finding, JudgedStates, propertyOf } from '../properties/index.js'
 import {
   type CodedAction,

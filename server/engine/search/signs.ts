@@ -1,5 +1,5 @@
 /** Signs in a search of all states that messages make it large or endless. */
-import { countIn, sumOf } from '../../common/wire/collections.js'
+import { countIn, sumOf } from '../../common/util/collections.js'
 import { areEqual, mix } from '../interning/index.js'
 import { isDownForGood, type Model, type VectorPair } from '../semantics/index.js'
 import type { Search } from './search.js'

@@ -1,7 +1,7 @@
 /** Actions as numbers: their traits, and their decoding into the form that properties and people read. */
 import type { EventObject } from 'xstate'
 import type { Action, NodeId } from '../../../protocols/model/index.js'
-import { type ActionName, type ActionTraits, actionKinds, actionNames } from '../../common/wire/actionKinds.js'
+import { type ActionName, type ActionTraits, actionKinds, actionNames } from '../../common/report/actionKinds.js'
 import { indexIn, outcomeIn } from './choices/operands.js'
 import type { Step } from './locals/steps.js'
 import type { Model } from './model.js'

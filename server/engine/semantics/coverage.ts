@@ -1,14 +1,9 @@
 /** Coverage: the states, transitions, guards and messages that computed steps have used. */
 import { type AnyMachineSnapshot, type AnyStateMachine, and, not, or, stateIn } from 'xstate'
-import { getOrMake } from '../../common/wire/collections.js'
-import type { VacuityReport } from '../../common/wire/report.js'
-import {
-  actorTrigger,
-  anonymousGuard,
-  transitionText as describe,
-  siteText,
-} from '../../common/wire/text/transitions.js'
-import type { TransitionId } from '../../common/wire/trace/trace.js'
+import type { VacuityReport } from '../../common/report/report.js'
+import type { TransitionId } from '../../common/report/trace/trace.js'
+import { getOrMake } from '../../common/util/collections.js'
+import { actorTrigger, anonymousGuard, transitionText as describe, siteText } from '../../common/wording/transitions.js'
 import { kindOf } from '../code/nodeKind.js'
 import { type AnyStateNode, type AnyTransition, stateNodes, transitionsOf } from '../confinement/effects/stateNodes.js'
 import type { Substitutions } from '../confinement/substitutions.js'

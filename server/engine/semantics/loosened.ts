@@ -4,7 +4,7 @@
  */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { refusal } from '../../../protocols/model/refusal.js'
-import type { Restriction } from '../../common/wire/report.js'
+import type { Restriction } from '../../common/report/report.js'
 
 export interface Loosened extends Protocol {
   /** `undefined` in the declared model. */

@@ -5,9 +5,9 @@
  */
 import type { EventObject } from 'xstate'
 import { nodesOf, type Property, type Protocol, type RunStep } from '../../../protocols/model/index.js'
-import type { Assumption } from '../../common/wire/assumptions.js'
-import { traitsOf } from '../../common/wire/propertyKinds.js'
-import { workDone } from '../../common/wire/workDone.js'
+import type { Assumption } from '../../common/report/assumptions.js'
+import { traitsOf } from '../../common/report/propertyKinds.js'
+import { workDone } from '../../common/util/workDone.js'
 import { takeWritesBack } from '../confinement/outside/machines.js'
 import type { ForgottenOrders } from '../confinement/values/forgottenOrders.js'
 import { needsTraps } from '../confinement/values/inPlace/needsTraps.js'

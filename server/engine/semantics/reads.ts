@@ -5,9 +5,9 @@
 
 import { inspect } from 'node:util'
 import { heedingRefusals } from '../../../protocols/model/refusal.js'
-import { getOrMake } from '../../common/wire/collections.js'
-import { unlessThrown } from '../../common/wire/errors.js'
-import { toJson } from '../../common/wire/text/json.js'
+import { getOrMake } from '../../common/util/collections.js'
+import { unlessThrown } from '../../common/util/errors.js'
+import { toJson } from '../../common/util/json.js'
 import { countClosedMirrors, mirror, withTraps } from '../code/traps.js'
 import type { Model } from './model.js'
 import { type InnerNodeView as Node, Views } from './view.js'

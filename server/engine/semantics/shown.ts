@@ -1,6 +1,8 @@
 /** Local states, and the results of `choose()` and `toss()`, as traces show them. */
-import { toJson } from '../../common/wire/text/json.js'
-import type { ChildState, JsonValue, NodeState, Trace } from '../../common/wire/trace/trace.js'
+
+import type { ChildState, NodeState, Trace } from '../../common/report/trace/trace.js'
+import type { JsonValue } from '../../common/util/json.js'
+import { toJson } from '../../common/util/json.js'
 import { CanonicalValues } from '../confinement/values/values.js'
 import { type ActorState, actorsOf } from './actors/tree.js'
 import { anyNumber } from './choices/randomNumbers.js'

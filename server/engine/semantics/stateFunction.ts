@@ -10,7 +10,7 @@
 import { types } from 'node:util'
 import { promiseHooks } from 'node:v8'
 import { withCleanup } from '../../../protocols/model/cleanups.js'
-import { getOrMake } from '../../common/wire/collections.js'
+import { getOrMake } from '../../common/util/collections.js'
 import { visitReached } from '../code/graph/graph.js'
 import { sinceLastCheck } from '../code/perCheck.js'
 import { restartFor } from '../confinement/restart.js'

@@ -7,7 +7,7 @@
  * successor costs table look-ups and no allocation.
  */
 
-import { workDone } from '../../common/wire/workDone.js'
+import { workDone } from '../../common/util/workDone.js'
 import { areEqual, copyVector } from '../interning/hash.js'
 import { componentBit, differences } from '../interning/tupleTree.js'
 import { ActionKind, actorOf, type CodedAction } from './actions.js'

@@ -3,7 +3,7 @@ import { type AnyMachineSnapshot, type AnyStateMachine, type EventObject, matche
 import { hiddenField } from '../../../protocols/model/hiddenField.js'
 import type { ChildView, EnvelopeView, NodeView } from '../../../protocols/model/index.js'
 import { refusal } from '../../../protocols/model/refusal.js'
-import { getOrMake } from '../../common/wire/collections.js'
+import { getOrMake } from '../../common/util/collections.js'
 import { clockReads, lackingClocks, showClock } from '../confinement/values/nodeClock.js'
 import { type ActorState, actorsBeyondBound, type StoredChildren, type Tree, treeOf } from './actors/tree.js'
 import { everyOutcome } from './choices/everyOutcome.js'

@@ -4,7 +4,7 @@
  */
 
 import { originOf } from '../../../protocols/model/actions/action.js'
-import { assignLabel } from '../../common/wire/chart/labels.js'
+import { assignLabel } from '../../common/wording/chartLabels.js'
 import { creators } from '../code/effects/builtins.js'
 import { type AnyFunction, isFunction, referencesOf, syntaxOf } from '../code/functions.js'
 import { closureOf, scopeWith } from '../code/inspector.js'

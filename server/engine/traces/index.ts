@@ -1,5 +1,5 @@
 /** What every check needs of traces: places, outlines and minimal runs. The rest is in `writer.ts`. */
-import { invariant } from '../../common/wire/invariant.js'
+import { invariant } from '../../common/util/invariant.js'
 import type * as Writer from './writer.js'
 
 export {

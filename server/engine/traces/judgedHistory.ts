@@ -1,6 +1,6 @@
 import type { EventObject } from 'xstate'
-import { operationText, resultText } from '../../common/wire/text/values.js'
-import type { TraceCycle, TraceOperation } from '../../common/wire/trace/trace.js'
+import type { TraceCycle, TraceOperation } from '../../common/report/trace/trace.js'
+import { operationText, resultText } from '../../common/wording/values.js'
 import {
   disagreementOf,
   failedOperationsOf,

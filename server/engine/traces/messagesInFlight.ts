@@ -1,6 +1,6 @@
 import type { AnyEventObject, EventObject } from 'xstate'
-import { toJson } from '../../common/wire/text/json.js'
-import type { TraceMessage } from '../../common/wire/trace/trace.js'
+import type { TraceMessage } from '../../common/report/trace/trace.js'
+import { toJson } from '../../common/util/json.js'
 import { envelopesIn } from '../search/index.js'
 import {
   ActionKind,

@@ -1,6 +1,6 @@
 /** How a trace shows local states and steps. A feature whose machines keep records of their own has another way. */
-import { nodeChanges } from '../../common/wire/trace/changes.js'
-import type { Change, NodeState, TraceAction, TraceMessage, TraceStep } from '../../common/wire/trace/trace.js'
+import { nodeChanges } from '../../common/report/trace/changes.js'
+import type { Change, NodeState, TraceAction, TraceMessage, TraceStep } from '../../common/report/trace/trace.js'
 import { hooks } from '../code/hooks.js'
 import { type LocalEvent, type Model, nodeStateOf, type Step } from '../semantics/index.js'
 

@@ -1,8 +1,8 @@
 /** Runs the protocol's `picture`, which draws its states for the reader. */
 import type { Figure as DrawnFigure, FigureRow, Protocol, Shown } from '../../../protocols/model/index.js'
-import { number, shortened } from '../../common/wire/text/amounts.js'
-import { eventText, stateText, valueText } from '../../common/wire/text/values.js'
-import type { Figure, Picture, Thing } from '../../common/wire/trace/picture.js'
+import type { Figure, Picture, Thing } from '../../common/report/trace/picture.js'
+import { number, shortened } from '../../common/util/amounts.js'
+import { eventText, stateText, valueText } from '../../common/wording/values.js'
 import type { StateVectors, Views } from '../semantics/index.js'
 import { placeIn } from './sourcePlaces.js'
 

@@ -1,10 +1,10 @@
 /** Actions with their sentences, the same in the traces of checks, simulations and driven programs. */
 import type { EventObject } from 'xstate'
-import { toJson } from '../../common/wire/text/json.js'
-import { type StepDetails, stepText } from '../../common/wire/text/steps.js'
-import { eventText, stateText } from '../../common/wire/text/values.js'
-import { writtenStep } from '../../common/wire/trace/actions.js'
-import type { NodeId, TraceAction, TraceMessage, TraceStep } from '../../common/wire/trace/trace.js'
+import { writtenStep } from '../../common/report/trace/actions.js'
+import type { NodeId, TraceAction, TraceMessage, TraceStep } from '../../common/report/trace/trace.js'
+import { toJson } from '../../common/util/json.js'
+import { type StepDetails, stepText } from '../../common/wording/steps.js'
+import { eventText, stateText } from '../../common/wording/values.js'
 import type { LossCause, Model } from '../semantics/index.js'
 
 export type ShownAction = Pick<TraceStep, 'action' | 'text'>

@@ -2,7 +2,7 @@
 // biome-ignore lint/style/noRestrictedImports: the inspector makes its URLs as Node.js does
 import { fileURLToPath } from 'node:url'
 import { runInThisContext } from 'node:vm'
-import type { SourcePosition } from '../../common/wire/sourcePosition.js'
+import type { SourcePosition } from '../../common/report/sourcePosition.js'
 import { type AnyFunction, syntaxOf } from '../code/functions.js'
 import { type Closure, closureOf, urlOf } from '../code/inspector.js'
 import { parsedTextOf } from '../code/recompile.js'

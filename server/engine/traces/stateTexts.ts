@@ -1,11 +1,12 @@
 /** Texts about the start of a trace and about the clocks of its nodes. */
-import { plural } from '../../common/wire/text/amounts.js'
-import { toJson } from '../../common/wire/text/json.js'
-import { clockStart, timeText } from '../../common/wire/text/times.js'
-import { valueText } from '../../common/wire/text/values.js'
-import { actsOn } from '../../common/wire/trace/actions.js'
-import { isAboutFailure } from '../../common/wire/trace/awaits.js'
-import type { Change, Clocks, Trace } from '../../common/wire/trace/trace.js'
+
+import { actsOn } from '../../common/report/trace/actions.js'
+import type { Change, Clocks, Trace } from '../../common/report/trace/trace.js'
+import { plural } from '../../common/util/amounts.js'
+import { toJson } from '../../common/util/json.js'
+import { clockStart, timeText } from '../../common/wording/times.js'
+import { isAboutFailure } from '../../common/wording/trace/awaits.js'
+import { valueText } from '../../common/wording/values.js'
 import type { Model, StateVectors } from '../semantics/index.js'
 
 // Times that the clocks of the nodes show in a trace: as data, and in words if the clocks do not agree.

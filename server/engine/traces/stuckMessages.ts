@@ -1,7 +1,8 @@
 /** Finds out why the messages that are left at the end of a run never arrive. */
-import { unlessThrown } from '../../common/wire/errors.js'
-import { mapMessages } from '../../common/wire/trace/actions.js'
-import type { Trace, TraceMessage } from '../../common/wire/trace/trace.js'
+
+import { mapMessages } from '../../common/report/trace/actions.js'
+import type { Trace, TraceMessage } from '../../common/report/trace/trace.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import { tryBriefly } from '../confinement/index.js'
 import { propertyOf } from '../properties/index.js'
 import { ActionKind, type CodedAction, Successors, slot, stepsFrom } from '../semantics/index.js'

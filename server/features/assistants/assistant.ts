@@ -1,6 +1,6 @@
 /** Answers the calls of assistants, whatever client they come from. */
 
-import { shortened } from '../../common/wire/text/amounts.js'
+import { shortened } from '../../common/util/amounts.js'
 import { checkProtocol } from './answers/check.js'
 import { doubtProtocol } from './answers/doubt.js'
 import { explainTrace } from './answers/explain.js'

@@ -1,16 +1,10 @@
 /** A call of a tool: where it may look, and how it runs cells. */
 
-import { rowsText } from '../../common/wire/blocks/checkTable.js'
-import type { CellOutput } from '../../common/wire/output.js'
-import {
-  checkingText,
-  followingText,
-  isFollowing,
-  isSimulating,
-  type Progress,
-  simulatingText,
-} from '../../common/wire/progress.js'
-import { number, plural, shortened } from '../../common/wire/text/amounts.js'
+import type { CellOutput } from '../../common/report/output.js'
+import { isFollowing, isSimulating, type Progress } from '../../common/report/progress.js'
+import { number, plural, shortened } from '../../common/util/amounts.js'
+import { rowsText } from '../../common/wording/blocks/checkTable.js'
+import { checkingText, followingText, simulatingText } from '../../common/wording/progress.js'
 import type { FileCell } from '../../frontends/terminal/notebookFile.js'
 import type { ErrorResult, NotebookResult } from '../../frontends/terminal/result.js'
 import { CellsRun } from '../../frontends/terminal/run/cellsRun.js'

@@ -1,7 +1,7 @@
 /** Offers the tools over the Model Context Protocol, on the standard streams. */
 import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js'
 import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js'
-import { filePath } from '../../common/wire/editor/fileAddress.js'
+import { filePath } from '../../common/editor/fileAddress.js'
 import type { Assistant } from './assistant.js'
 import { type Tool, type ToolInputs, type ToolName, tools } from './tools.js'
 

@@ -1,8 +1,8 @@
 /** Finds and reads the notebooks that an assistant asks about, in the folders that its client has opened. */
 import { readFileSync, realpathSync } from 'node:fs'
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
-import { unlessThrown } from '../../common/wire/errors.js'
-import { listed } from '../../common/wire/text/amounts.js'
+import { listed } from '../../common/util/amounts.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import type { FileRange } from '../../frontends/terminal/findings/finding.js'
 import { type FileCell, type NotebookFile, notebookOf, readNotebook } from '../../frontends/terminal/notebookFile.js'
 import { notebooksIn } from '../../frontends/terminal/notebookPaths.js'

@@ -2,8 +2,8 @@
 
 import { dirname } from 'node:path'
 import ts from 'typescript'
-import { callsAny } from '../../common/wire/editor/cellFacts.js'
-import { cellFunctions } from '../../common/wire/tools.js'
+import { callsAny } from '../../common/editor/cellFacts.js'
+import { cellFunctions } from '../../common/report/tools.js'
 import { machineIndexOf } from '../../frontends/terminal/machineIndexOf.js'
 import type { FileCell } from '../../frontends/terminal/notebookFile.js'
 import { neededCells } from '../../runtime/execution/freshness.js'

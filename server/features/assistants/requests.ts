@@ -1,6 +1,6 @@
 /** Answers the editor's assistant. */
 
-import { askAssistant } from '../../common/wire/editor/messages.js'
+import { askAssistant } from '../../common/editor/messages.js'
 import { answer } from '../../frontends/lsp/requests.js'
 import type { Server } from '../../frontends/lsp/server.js'
 import { Assistant } from './assistant.js'

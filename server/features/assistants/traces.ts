@@ -1,13 +1,14 @@
 /** Stores the traces that answers refer to, and formats their steps concisely. */
+
+import { reasonedText } from '../../common/report/trace/explanation.js'
+import { isShown } from '../../common/report/trace/shownSteps.js'
+import type { Trace } from '../../common/report/trace/trace.js'
 import { shortText } from '../../common/text/laneTexts.js'
-import { plural } from '../../common/wire/text/amounts.js'
-import { nodeChangesTexts } from '../../common/wire/text/values.js'
-import { reasonedText } from '../../common/wire/trace/explanation.js'
-import { mishapsOf } from '../../common/wire/trace/mishaps.js'
-import { verdictText } from '../../common/wire/trace/reason.js'
-import { isShown } from '../../common/wire/trace/shownSteps.js'
-import type { Trace } from '../../common/wire/trace/trace.js'
-import { loopTexts } from '../../common/wire/trace/traceTexts.js'
+import { plural } from '../../common/util/amounts.js'
+import { mishapsOf } from '../../common/wording/trace/deviations.js'
+import { verdictText } from '../../common/wording/trace/reason.js'
+import { loopTexts } from '../../common/wording/trace/traceTexts.js'
+import { nodeChangesTexts } from '../../common/wording/values.js'
 import { type ReportedProperty, ReportPlaces } from '../../frontends/terminal/findings/reportPlaces.js'
 import { type Notebook, placeText, Refusal } from './notebooks.js'
 

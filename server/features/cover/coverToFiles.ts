@@ -6,8 +6,6 @@ import type { Machines, Protocol } from '../../../protocols/model/index.js'
 import { call, limit, listOf, nameOf, signal, text } from '../../../protocols/model/validation/shape.js'
 import { validateOptions } from '../../../protocols/model/validation/validation.js'
 import { slug } from '../../common/exchange/formats.js'
-import { printable } from '../../common/text/index.js'
-import { assuming } from '../../common/wire/assumptions.js'
 import {
   type CheckProgress,
   type CheckReport,
@@ -15,9 +13,11 @@ import {
   type LimitReport,
   type PropertyReport,
   unknownVacuity,
-} from '../../common/wire/report.js'
-import { plural } from '../../common/wire/text/amounts.js'
-import type { Trace } from '../../common/wire/trace/trace.js'
+} from '../../common/report/report.js'
+import type { Trace } from '../../common/report/trace/trace.js'
+import { printable } from '../../common/text/index.js'
+import { plural } from '../../common/util/amounts.js'
+import { assuming } from '../../common/wording/assumptions.js'
 import { assumptionsOf, overall, refuseConnections } from '../../engine/checker/index.js'
 import { holdingPatches, inTask } from '../../engine/confinement/index.js'
 import type { Tool } from '../../runtime/execution/kernel/call.js'

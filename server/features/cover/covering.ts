@@ -2,9 +2,9 @@
 
 import type { Protocol } from '../../../protocols/model/index.js'
 import { SizeAdvisor } from '../../audits/advice/sizeAdvisor.js'
-import type { Assumption } from '../../common/wire/assumptions.js'
-import type { CheckProgress } from '../../common/wire/report.js'
-import type { Trace, TransitionId } from '../../common/wire/trace/trace.js'
+import type { Assumption } from '../../common/report/assumptions.js'
+import type { CheckProgress } from '../../common/report/report.js'
+import type { Trace, TransitionId } from '../../common/report/trace/trace.js'
 import { atOnce, inTask, now, pause, pure, Slices, slice, substitutionsOf } from '../../engine/confinement/index.js'
 import { propertiesOf, withBoundOnChildren, withImpliedProperty } from '../../engine/properties/index.js'
 import { type CodedStep, Progress, pairOf, pathTo } from '../../engine/search/index.js'

@@ -1,7 +1,7 @@
 /** Coverage goals: the transitions, durable keys and guards that the traces must exercise. */
 
-import { countIn } from '../../common/wire/collections.js'
-import { branchText } from '../../common/wire/text/transitions.js'
+import { countIn } from '../../common/util/collections.js'
+import { branchText } from '../../common/wording/transitions.js'
 import { type AnyTransition, stateNodes, transitionsOf } from '../../engine/confinement/index.js'
 import { directSearch, type Search } from '../../engine/search/index.js'
 import {

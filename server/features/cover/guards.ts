@@ -1,7 +1,7 @@
 /** Computes single steps with a guard forced to true, to find runs that would expose a program that omits the guard. */
 import type { AnyStateMachine } from 'xstate'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import { getOrMake } from '../../common/wire/collections.js'
+import { getOrMake } from '../../common/util/collections.js'
 import {
   ActionKind,
   type CodedAction,

@@ -3,7 +3,7 @@
  * missed the step, lost a value in a crash, or skipped a guard. The difference is observable as soon as the node sends
  * something that the twin would not.
  */
-import { chainTo } from '../../common/wire/collections.js'
+import { chainTo } from '../../common/util/collections.js'
 import type { CodedStep } from '../../engine/search/index.js'
 import {
   ActionKind,

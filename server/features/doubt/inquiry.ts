@@ -1,9 +1,9 @@
 /** Decides which changed protocols to check, in which order, and what their results mean. */
 import { type Protocol, ProtocolError, type RunStep } from '../../../protocols/model/index.js'
-import { getOrMake } from '../../common/wire/collections.js'
-import type { MutantReport, VariationReport } from '../../common/wire/doubt.js'
-import { traitsOf } from '../../common/wire/propertyKinds.js'
-import { number, plural } from '../../common/wire/text/amounts.js'
+import type { MutantReport, VariationReport } from '../../common/report/doubt.js'
+import { traitsOf } from '../../common/report/propertyKinds.js'
+import { number, plural } from '../../common/util/amounts.js'
+import { getOrMake } from '../../common/util/collections.js'
 import type { Examiner, Result, Task } from './examiner.js'
 import type { Mutant } from './mutants/mutant.js'
 import type { DoubtOptions, Plan } from './options.js'

@@ -1,6 +1,6 @@
 import type { Protocol } from '../../../protocols/model/index.js'
 import { type Fields, flag, listOf, text } from '../../../protocols/model/validation/shape.js'
-import type { CheckReport } from '../../common/wire/report.js'
+import type { CheckReport } from '../../common/report/report.js'
 import { type CheckOptions, checkFields } from '../../engine/search/index.js'
 
 /** Limits and accepted survivors of `doubt`. */

@@ -1,6 +1,6 @@
 /** Environments that allow a little more than the declared one: another kind of fault, or a bound raised by one. */
 import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
-import { unlessThrown } from '../../common/wire/errors.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import { type AnyNode, descendantsOf, writtenText } from '../../engine/code/syntax.js'
 import { clockOf } from '../../engine/semantics/index.js'
 import { copyOf, opaque, type Rewrite } from './code/copy.js'

@@ -1,12 +1,12 @@
 /** The *box* of a frontier: all combinations of budgets (*points*), from no fault to the largest (the *corner*). */
 
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import { actionTraits } from '../../common/wire/actionKinds.js'
-import { type Budgets, budgetEntries, budgetText } from '../../common/wire/frontier.js'
-import type { Scope } from '../../common/wire/scope.js'
-import { number } from '../../common/wire/text/amounts.js'
-import { actionName } from '../../common/wire/trace/actions.js'
-import type { Trace, TraceAction } from '../../common/wire/trace/trace.js'
+import { actionTraits } from '../../common/report/actionKinds.js'
+import { type Budgets, budgetEntries, budgetText } from '../../common/report/frontier.js'
+import { actionName } from '../../common/report/trace/actions.js'
+import type { Trace, TraceAction } from '../../common/report/trace/trace.js'
+import { number } from '../../common/util/amounts.js'
+import type { Scope } from '../../common/wording/scope.js'
 import { allows } from '../../engine/checker/declared/impossibleFaults.js'
 
 /** One budget for each kind of fault, input or timer, in the order of the box's `#kinds`. */

@@ -1,18 +1,19 @@
 /** Makes the report of a frontier from the results at the points of a box. Undecided points are reported as unknown. */
 
 import { isDeepStrictEqual } from 'node:util'
-import { type Assumption, assuming, type ImpossibleFault, isFault } from '../../common/wire/assumptions.js'
+import { type Assumption, type ImpossibleFault, isFault } from '../../common/report/assumptions.js'
 import {
   type Budgets,
   budgetEntries,
   budgetText,
   type FrontierProperty,
   type FrontierReport,
-} from '../../common/wire/frontier.js'
-import { traitsOf } from '../../common/wire/propertyKinds.js'
-import type { LimitReport, Verdict } from '../../common/wire/report.js'
-import { type Scope, scopeNotes } from '../../common/wire/scope.js'
-import { plural } from '../../common/wire/text/amounts.js'
+} from '../../common/report/frontier.js'
+import { traitsOf } from '../../common/report/propertyKinds.js'
+import type { LimitReport, Verdict } from '../../common/report/report.js'
+import { plural } from '../../common/util/amounts.js'
+import { assuming } from '../../common/wording/assumptions.js'
+import { type Scope, scopeNotes } from '../../common/wording/scope.js'
 import { assumptionsOf } from '../../engine/checker/declared/assumptions.js'
 import { isImplied } from '../../engine/properties/index.js'
 import { machinesOf } from '../../engine/traces/index.js'

@@ -4,7 +4,7 @@ import type { Machines, Protocol } from '../../../protocols/model/index.js'
 import { propertiesOf } from '../../../protocols/model/simulation/validation.js'
 import { timerNames } from '../../../protocols/model/validation/environmentValidation.js'
 import { byName, type Fields, listOf, object, whole } from '../../../protocols/model/validation/shape.js'
-import type { Budgets } from '../../common/wire/frontier.js'
+import type { Budgets } from '../../common/report/frontier.js'
 import { type CheckOptions, explorationFields, type Limits, type Reductions } from '../../engine/search/index.js'
 
 /** Validation of budgets. */

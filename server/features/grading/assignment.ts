@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { exerciseAt, parseNotebook, readText } from '../../../notebooks/format/index.js'
-import { unlessThrown } from '../../common/wire/errors.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import { type FileCell, readNotebook } from '../../frontends/terminal/notebookFile.js'
 import { importsIn } from '../../runtime/language/importers.js'
 import { findImport } from '../../runtime/language/project/findImport.js'

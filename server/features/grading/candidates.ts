@@ -2,7 +2,7 @@
 import { readFileSync, realpathSync, statSync } from 'node:fs'
 import { basename, extname } from 'node:path'
 import { exercisesIn, parseNotebook, readText } from '../../../notebooks/format/index.js'
-import { unlessThrown } from '../../common/wire/errors.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import { dependenciesOf } from '../../frontends/terminal/dependencies/dependencies.js'
 import { type Assignment, wantedExports } from './assignment.js'
 import { withoutUploadNumber } from './downloads.js'

@@ -1,7 +1,7 @@
 /** Words an error for a student. The kernel's messages address a notebook's author, who can edit the cells. */
 import { basename, resolve } from 'node:path'
-import { authorsAdvice, unlessThrown } from '../../common/wire/errors.js'
-import { listed } from '../../common/wire/text/amounts.js'
+import { listed } from '../../common/util/amounts.js'
+import { authorsAdvice, unlessThrown } from '../../common/util/errors.js'
 import { dependenciesOf } from '../../frontends/terminal/dependencies/dependencies.js'
 import { placeText } from '../../frontends/terminal/findings/finding.js'
 import type { ErrorResult } from '../../frontends/terminal/result.js'

@@ -1,7 +1,7 @@
 /** What a student gets back: a text, a page with the drawn counterexamples, or the results for Gradescope. */
 import { pageOf, placeOf } from '../../common/exchange/html.js'
-import { markup } from '../../common/wire/text/markup.js'
-import { linesWithSigns } from '../../common/wire/text/printable.js'
+import { markup } from '../../common/util/markup.js'
+import { linesWithSigns } from '../../common/util/printable.js'
 import type { Search } from './judge.js'
 import { type Graded, ignoredText, labelOf, rivalsText, type ScoredGrade, scoreText } from './tables.js'
 

@@ -1,7 +1,7 @@
 /** Lists what students have handed in. */
 import { lstatSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { unlessThrown } from '../../common/wire/errors.js'
+import { unlessThrown } from '../../common/util/errors.js'
 
 /** A file that plays no part in a grade. */
 export interface Ignored {

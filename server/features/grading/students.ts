@@ -1,6 +1,6 @@
 /** Finds the students in a folder or an archive of submissions, and what each has handed in. */
 import { basename, join, resolve } from 'node:path'
-import { errorMessage } from '../../common/wire/errors.js'
+import { errorMessage } from '../../common/util/errors.js'
 import { archiveEnding, classLimits, unpack } from './archives.js'
 import type { Wanted } from './candidates.js'
 import { readDownloadName } from './downloads.js'

@@ -1,8 +1,8 @@
 /** The results of `grade` for the teacher: as JSON, as texts for the terminal, and for a spreadsheet. */
 
-import { listed, shortened } from '../../common/wire/text/amounts.js'
-import { csvText, textField } from '../../common/wire/text/csv.js'
-import { printable } from '../../common/wire/text/printable.js'
+import { listed, shortened } from '../../common/util/amounts.js'
+import { csvText, textField } from '../../common/util/csv.js'
+import { printable } from '../../common/util/printable.js'
 import { type Ignored, rivalReason } from './folders.js'
 import type { Grade } from './judge.js'
 import type { Student } from './students.js'

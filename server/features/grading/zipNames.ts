@@ -1,7 +1,7 @@
 /** Decodes the names in a zip archive. Without saying so, macOS writes them in UTF-8, and Korean Windows in CP949. */
 import { isUtf8 } from 'node:buffer'
 import { type Entry, getFileNameLowLevel } from 'yauzl'
-import { unlessThrown } from '../../common/wire/errors.js'
+import { unlessThrown } from '../../common/util/errors.js'
 
 /** Does a flag say that the name is UTF-8, or an extra field repeat it in UTF-8? */
 const isDeclared = ({ generalPurposeBitFlag, extraFields }: Entry): boolean =>

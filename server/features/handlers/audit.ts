@@ -2,7 +2,7 @@
 
 import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
 import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
-import type { Untested } from '../../common/wire/untested.js'
+import type { Untested } from '../../common/report/untested.js'
 import { forReader, type SearchingAudit } from '../../engine/checker/attempts/attempt.js'
 import { type Audit, type FinishedSearch, hasProbedSteps, type SearchNotes } from '../../engine/checker/audit.js'
 import type { Search } from '../../engine/search/index.js'

@@ -4,9 +4,9 @@
  */
 import type { Protocol } from '../../../protocols/model/index.js'
 import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
-import { traitsOf } from '../../common/wire/propertyKinds.js'
-import type { CheckReport } from '../../common/wire/report.js'
-import type { Untested } from '../../common/wire/untested.js'
+import { traitsOf } from '../../common/report/propertyKinds.js'
+import type { CheckReport } from '../../common/report/report.js'
+import type { Untested } from '../../common/report/untested.js'
 import { type Attempt, only } from '../../engine/checker/attempts/attempt.js'
 import { checkVariant } from '../../engine/checker/attempts/extraSearches.js'
 import { exhaustive, noteUntested } from '../../engine/checker/attempts/merge.js'

@@ -4,7 +4,7 @@
  */
 import './replay/runtime.js'
 import { type AsyncTraits, asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
-import { getOrMake } from '../../common/wire/collections.js'
+import { getOrMake } from '../../common/util/collections.js'
 import { installHooks } from '../../engine/code/hooks.js'
 import type { NodeKind } from '../../engine/code/nodeKind.js'
 import { handlerAudit, simulatedHandlers, untestedByDeclaration } from './audit.js'

@@ -1,5 +1,5 @@
 /** The contents of a machine's starter notebook, as plain data. Values are source text. */
-import type { FileMachine, MachineChoice } from '../../common/wire/editor/firstNotebook.js'
+import type { FileMachine, MachineChoice } from '../../common/editor/firstNotebook.js'
 import type {} from '../../runtime/language/questions.js'
 
 /** A way in which made-up values enter the machine: its input, an event, or an outcome of an actor. */

@@ -2,7 +2,7 @@
 
 import { randomUUID } from 'node:crypto'
 import { existsSync } from 'node:fs'
-import type { FirstNotebook, MachineChoice, TrialStage } from '../../common/wire/editor/firstNotebook.js'
+import type { FirstNotebook, MachineChoice, TrialStage } from '../../common/editor/firstNotebook.js'
 import type { KernelSettings } from '../../runtime/execution/session.js'
 import { xstateRefusalOf } from '../../runtime/language/project/importGraph.js'
 import type { TypeService } from '../../runtime/language/types/typeServiceThread.js'

@@ -2,9 +2,9 @@
 
 import { readFileSync, statSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { type FileMachine, mayHaveMachines, type TrialStage } from '../../common/wire/editor/firstNotebook.js'
-import { listed } from '../../common/wire/text/amounts.js'
-import { printable, printableLines } from '../../common/wire/text/printable.js'
+import { type FileMachine, mayHaveMachines, type TrialStage } from '../../common/editor/firstNotebook.js'
+import { listed } from '../../common/util/amounts.js'
+import { printable, printableLines } from '../../common/util/printable.js'
 import type { CommandLineOptions } from '../../frontends/terminal/commands.js'
 import { fault } from '../../frontends/terminal/ending/fault.js'
 import { isTooDeep } from '../../frontends/terminal/machineIndexOf.js'

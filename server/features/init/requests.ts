@@ -1,12 +1,7 @@
 /** *Check This Machine* and *Check This Function*: finds those of a file, and proposes a notebook for one. */
 
-import {
-  firstNotebook,
-  machinesInFile,
-  type TrialStage,
-  trialProgress,
-} from '../../common/wire/editor/firstNotebook.js'
-import { handlerNotebook, handlersInFile } from '../../common/wire/editor/handlerNotebook.js'
+import { firstNotebook, machinesInFile, type TrialStage, trialProgress } from '../../common/editor/firstNotebook.js'
+import { handlerNotebook, handlersInFile } from '../../common/editor/handlerNotebook.js'
 import { answer } from '../../frontends/lsp/requests.js'
 import type { Server } from '../../frontends/lsp/server.js'
 import { proposeNotebook } from './firstNotebook.js'

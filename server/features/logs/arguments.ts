@@ -1,6 +1,6 @@
 /** The arguments and the help of `validate` and `history`. */
 
-import { historyModels, isolationLevels } from '../../common/wire/historyModels.js'
+import { historyModels, isolationLevels } from '../../common/report/historyModels.js'
 import { protocol, running, runningCommand } from '../../frontends/terminal/arguments/options.js'
 import { type ArgumentsOf, row } from '../../frontends/terminal/arguments/row.js'
 import { atLeast, matching, oneOf } from '../../frontends/terminal/arguments/values.js'

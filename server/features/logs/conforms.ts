@@ -12,10 +12,10 @@ import {
   text,
 } from '../../../protocols/model/validation/shape.js'
 import { validateOptions } from '../../../protocols/model/validation/validation.js'
+import type { SystemLog } from '../../common/report/log.js'
+import type { LogProgress } from '../../common/report/progress.js'
+import type { CheckReport, Verdict } from '../../common/report/report.js'
 import { printable } from '../../common/text/index.js'
-import type { SystemLog } from '../../common/wire/log.js'
-import type { LogProgress } from '../../common/wire/progress.js'
-import type { CheckReport, Verdict } from '../../common/wire/report.js'
 import { unnoticed } from '../../engine/following/index.js'
 import type { explains, taken } from '../../tools/replay/claims.js'
 import type { LoggedFact, LogNames, LogReading } from '../../tools/replay/logSteps.js'

@@ -1,7 +1,7 @@
 /** `protocol-notebook history FILE`: judges a Jepsen history. */
 
-import { plural, shortened } from '../../common/wire/text/amounts.js'
-import { printableLines } from '../../common/wire/text/printable.js'
+import { plural, shortened } from '../../common/util/amounts.js'
+import { printableLines } from '../../common/util/printable.js'
 import type { CommandLineOptions } from '../../frontends/terminal/commands.js'
 import { pollSignals } from '../../frontends/terminal/ending/ending.js'
 import { killable } from '../../frontends/terminal/ending/processEnding.js'

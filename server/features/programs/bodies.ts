@@ -5,11 +5,11 @@
 
 import type { EventObject } from 'xstate'
 import { ProtocolError } from '../../../protocols/model/index.js'
-import { getOrMake } from '../../common/wire/collections.js'
-import { instanceOf, opaqueName } from '../../common/wire/text/instances.js'
-import { toJson } from '../../common/wire/text/json.js'
-import { eventText, valueText } from '../../common/wire/text/values.js'
-import type { JsonValue } from '../../common/wire/trace/trace.js'
+import { getOrMake } from '../../common/util/collections.js'
+import { instanceOf, opaqueName } from '../../common/util/instances.js'
+import type { JsonValue } from '../../common/util/json.js'
+import { toJson } from '../../common/util/json.js'
+import { eventText, valueText } from '../../common/wording/values.js'
 import { isLongInteger, jsonText, parseJson } from './processes/exactJson.js'
 import type { Body } from './processes/lines.js'
 

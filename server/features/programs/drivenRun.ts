@@ -6,9 +6,9 @@
 
 import { join } from 'node:path'
 import { isProgramOnly, nodesOf, orderOf, ProtocolError } from '../../../protocols/model/index.js'
-import { getOrMake } from '../../common/wire/collections.js'
-import { bytes, number, plural } from '../../common/wire/text/amounts.js'
-import { eventText } from '../../common/wire/text/values.js'
+import { bytes, number, plural } from '../../common/util/amounts.js'
+import { getOrMake } from '../../common/util/collections.js'
+import { eventText } from '../../common/wording/values.js'
 import { holdingPatches, now, pure, realTimers } from '../../engine/confinement/index.js'
 import { Directed, type Happening, type PacedRuns, type Run } from '../../tools/simulator/index.js'
 import { Bodies, bodyOf, messageOf } from './bodies.js'

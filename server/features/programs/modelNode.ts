@@ -4,8 +4,8 @@
  * possibilities are followed.
  */
 import type { EventObject } from 'xstate'
-import { appendTo, bisect, getOrMake, sumOf } from '../../common/wire/collections.js'
-import { eventText } from '../../common/wire/text/values.js'
+import { appendTo, bisect, getOrMake, sumOf } from '../../common/util/collections.js'
+import { eventText } from '../../common/wording/values.js'
 import { type Model, outcomesOf, type Step } from '../../engine/semantics/index.js'
 import { wordOf, wordsOf } from './bodies.js'
 

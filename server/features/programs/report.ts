@@ -5,8 +5,8 @@ import type {
   Judgement,
   SimulatedProperty,
   SimulationReport,
-} from '../../common/wire/simulation/simulation.js'
-import type { Trace } from '../../common/wire/trace/trace.js'
+} from '../../common/report/simulation/simulation.js'
+import type { Trace } from '../../common/report/trace/trace.js'
 import { type Answer, wayOf, withoutBug } from './counterexample.js'
 import { followsModel } from './options.js'
 import type { Visible } from './visible.js'

@@ -4,9 +4,9 @@
  */
 import { mkdtempSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Cause } from '../../common/wire/simulation/campaign.js'
-import { messagesOf } from '../../common/wire/trace/actions.js'
-import type { Trace, TraceStep } from '../../common/wire/trace/trace.js'
+import type { Cause } from '../../common/report/simulation/campaign.js'
+import { messagesOf } from '../../common/report/trace/actions.js'
+import type { Trace, TraceStep } from '../../common/report/trace/trace.js'
 import { PacedRuns, type Run, shorterLists } from '../../tools/simulator/index.js'
 import { drivenRun, type Place } from './drivenRun.js'
 import { Repeating } from './pace/repeating.js'

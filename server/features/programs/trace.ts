@@ -3,17 +3,17 @@
  */
 
 import type { EventObject } from 'xstate'
-import type { NameAbout } from '../../common/wire/actionKinds.js'
-import { appendTo, bisect } from '../../common/wire/collections.js'
-import type { Cause } from '../../common/wire/simulation/campaign.js'
-import { shortened } from '../../common/wire/text/amounts.js'
-import { toJson } from '../../common/wire/text/json.js'
-import { chosenText, stepText } from '../../common/wire/text/steps.js'
-import { clockStart } from '../../common/wire/text/times.js'
-import { eventText } from '../../common/wire/text/values.js'
-import { nodeAction } from '../../common/wire/trace/actions.js'
-import { nodeChanges } from '../../common/wire/trace/changes.js'
-import type { NodeState, Trace, TraceMessage, TraceStep } from '../../common/wire/trace/trace.js'
+import type { NameAbout } from '../../common/report/actionKinds.js'
+import type { Cause } from '../../common/report/simulation/campaign.js'
+import { nodeAction } from '../../common/report/trace/actions.js'
+import { nodeChanges } from '../../common/report/trace/changes.js'
+import type { NodeState, Trace, TraceMessage, TraceStep } from '../../common/report/trace/trace.js'
+import { shortened } from '../../common/util/amounts.js'
+import { appendTo, bisect } from '../../common/util/collections.js'
+import { toJson } from '../../common/util/json.js'
+import { chosenText, stepText } from '../../common/wording/steps.js'
+import { clockStart } from '../../common/wording/times.js'
+import { eventText } from '../../common/wording/values.js'
 import { pure } from '../../engine/confinement/index.js'
 import {
   chosenAtStart,

@@ -2,7 +2,7 @@
  * Writes results as commands of GitHub Actions, which annotate the lines of a pull request:
  * https://docs.github.com/en/actions/reference/workflows-and-actions/workflow-commands
  */
-import { printable, printableLines, withSigns } from '../../common/wire/text/printable.js'
+import { printable, printableLines, withSigns } from '../../common/util/printable.js'
 import {
   type Examined,
   type FileRange,

@@ -1,9 +1,9 @@
 /** Writes results as one HTML page: the notebooks, with the reports as the editor shows them. */
 
 import { readFileSync } from 'node:fs'
-import { getOrMake } from '../../common/wire/collections.js'
-import type { ExportedCell } from '../../common/wire/editor/notebookExport.js'
-import { markup } from '../../common/wire/text/markup.js'
+import type { ExportedCell } from '../../common/editor/notebookExport.js'
+import { getOrMake } from '../../common/util/collections.js'
+import { markup } from '../../common/util/markup.js'
 import type { CommandLineOptions } from '../../frontends/terminal/commands.js'
 import type { FinishedRun } from '../../frontends/terminal/ending/reporting.js'
 import { type Charts, chartsIn } from '../../frontends/terminal/exporting/charts.js'

@@ -1,8 +1,8 @@
 /** Writes results as JUnit XML, which Jenkins, GitLab, Azure Pipelines and others read. */
 
-import { sumOf } from '../../common/wire/collections.js'
-import { markup } from '../../common/wire/text/markup.js'
-import { withSigns } from '../../common/wire/text/printable.js'
+import { sumOf } from '../../common/util/collections.js'
+import { markup } from '../../common/util/markup.js'
+import { withSigns } from '../../common/util/printable.js'
 import { findingOfError } from '../../frontends/terminal/findings/claims.js'
 import { counted } from '../../frontends/terminal/findings/counts.js'
 import {

@@ -1,7 +1,7 @@
 /** Writes results as Markdown, for summaries and comments of pull requests. */
 
 import { escaped } from '../../common/exchange/markdown/syntax.js'
-import { number, plural } from '../../common/wire/text/amounts.js'
+import { number, plural } from '../../common/util/amounts.js'
 import { counted, failureTexts, headline, isWrong } from '../../frontends/terminal/findings/counts.js'
 import {
   type Examined,

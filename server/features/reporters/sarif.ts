@@ -3,10 +3,10 @@
  * https://docs.oasis-open.org/sarif/sarif/v2.1.0/sarif-v2.1.0.html
  */
 import { gzipSync } from 'node:zlib'
-import { sumOf } from '../../common/wire/collections.js'
-import { fileAddress } from '../../common/wire/editor/fileAddress.js'
-import { number, plural, shortened } from '../../common/wire/text/amounts.js'
-import { linesWithSigns, printableJson, withSigns } from '../../common/wire/text/printable.js'
+import { fileAddress } from '../../common/editor/fileAddress.js'
+import { number, plural, shortened } from '../../common/util/amounts.js'
+import { sumOf } from '../../common/util/collections.js'
+import { linesWithSigns, printableJson, withSigns } from '../../common/util/printable.js'
 import {
   bySeverity,
   type Examined,

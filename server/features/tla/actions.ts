@@ -1,6 +1,6 @@
 /** Generates the module's TLA+ actions, which model the network and the budgets of faults and inputs. */
 import type { Budget } from '../../../protocols/model/index.js'
-import { eventText } from '../../common/wire/text/values.js'
+import { eventText } from '../../common/wording/values.js'
 import { type InputCondition, type Model, slot } from '../../engine/semantics/index.js'
 import { defined, setOf, stringText, tuple } from './syntax.js'
 import type { Tables } from './tables.js'

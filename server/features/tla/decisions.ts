@@ -6,7 +6,7 @@
 import type { AnyStateMachine } from 'xstate'
 import type { EnvelopeView, NodeView } from '../../../protocols/model/index.js'
 import { truthOf } from '../../../protocols/model/results.js'
-import { getOrMake, sumOf } from '../../common/wire/collections.js'
+import { getOrMake, sumOf } from '../../common/util/collections.js'
 import { evaluate } from '../../engine/confinement/index.js'
 import { type Model, messagesView, Views, watchObject } from '../../engine/semantics/index.js'
 

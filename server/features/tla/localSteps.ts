@@ -5,8 +5,8 @@
 
 import { nodesOf, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { refuseHandlers } from '../../../protocols/model/roles/asyncRoles.js'
-import { getOrMake } from '../../common/wire/collections.js'
-import { number } from '../../common/wire/text/amounts.js'
+import { number } from '../../common/util/amounts.js'
+import { getOrMake } from '../../common/util/collections.js'
 import { ForgottenOrders, pure, restartFor } from '../../engine/confinement/index.js'
 import { pairOf, TableStore } from '../../engine/search/index.js'
 import {

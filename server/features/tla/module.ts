@@ -3,8 +3,8 @@
  * which of them are possible when, and so visits the global states independently of this checker.
  */
 import { type Faults, type Property, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import { assuming } from '../../common/wire/assumptions.js'
-import { traitsOf } from '../../common/wire/propertyKinds.js'
+import { traitsOf } from '../../common/report/propertyKinds.js'
+import { assuming } from '../../common/wording/assumptions.js'
 import { substitutionsOf } from '../../engine/confinement/index.js'
 import { budgetedTimers, type InputCondition, InputConditions } from '../../engine/semantics/index.js'
 import { Actions, operatorOf } from './actions.js'

@@ -1,6 +1,6 @@
 /** Small pieces of TLA+. */
 
-import { getOrMake } from '../../common/wire/collections.js'
+import { getOrMake } from '../../common/util/collections.js'
 import type { Decision } from './decisions.js'
 
 /** A TLA+ string literal. TLA+ supports only ASCII, so all other characters are written as `\u{...}`. */

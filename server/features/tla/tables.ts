@@ -1,5 +1,5 @@
 /** The tables of the module: local states, messages, and the steps of each node in each of its local states. */
-import { fullEventText, nodeText, valueText } from '../../common/wire/text/values.js'
+import { fullEventText, nodeText, valueText } from '../../common/wording/values.js'
 import { indexIn, nodeStateOf } from '../../engine/semantics/index.js'
 import { type LocalSteps, type NodeStep, StepsFrom } from './localSteps.js'
 import { type AnswerIndices, defined, setOf, stringText, tuple } from './syntax.js'

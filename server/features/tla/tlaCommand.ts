@@ -1,8 +1,8 @@
 /** `protocol-notebook tla FILE`: writes a protocol as a TLA+ module, for a second opinion by TLC. */
 
 import { join } from 'node:path'
-import { number } from '../../common/wire/text/amounts.js'
-import { printable } from '../../common/wire/text/printable.js'
+import { number } from '../../common/util/amounts.js'
+import { printable } from '../../common/util/printable.js'
 import type { CommandLineOptions } from '../../frontends/terminal/commands.js'
 import { pollSignals } from '../../frontends/terminal/ending/ending.js'
 import { killable } from '../../frontends/terminal/ending/processEnding.js'

@@ -8,7 +8,7 @@ import {
   type TextDocumentIdentifier,
 } from 'vscode-languageserver/node'
 import type { TextDocument } from 'vscode-languageserver-textdocument'
-import { errorMessage } from '../../common/wire/errors.js'
+import { errorMessage } from '../../common/util/errors.js'
 import type { TextSpan } from '../../runtime/language/cell.js'
 import type { Answer, Asked, QuestionKind } from '../../runtime/language/questions.js'
 import type { TypeService } from '../../runtime/language/types/typeServiceThread.js'

@@ -1,5 +1,5 @@
 /** The background kernel of each open notebook. */
-import { getOrMake } from '../../common/wire/collections.js'
+import { getOrMake } from '../../common/util/collections.js'
 import { BackgroundKernel } from '../../runtime/execution/backgroundKernel.js'
 import type { KernelSettings } from '../../runtime/execution/session.js'
 import type { OpenNotebooks } from './notebooks.js'

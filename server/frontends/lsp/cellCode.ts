@@ -3,9 +3,9 @@
  * answers its questions about what cells declare and call. Nothing is evaluated.
  */
 
-import { insertionsForAdvice, removalsOfExpect } from '../../common/wire/editor/advice.js'
-import { cellFacts } from '../../common/wire/editor/cellFacts.js'
-import { cellCode, keptRun, type NotebookCode } from '../../common/wire/editor/messages.js'
+import { insertionsForAdvice, removalsOfExpect } from '../../common/editor/advice.js'
+import { cellFacts } from '../../common/editor/cellFacts.js'
+import { cellCode, keptRun, type NotebookCode } from '../../common/editor/messages.js'
 import { unattendedCells } from '../../runtime/execution/compile/unattended.js'
 import { codeKeys } from '../../runtime/execution/freshness.js'
 import { typedInsertions } from '../../runtime/language/adviceInsertions.js'

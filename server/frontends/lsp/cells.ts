@@ -1,6 +1,6 @@
 /** Registers the language features of cells. TypeScript and the contributors answer their requests. */
 import { type Hover, MarkupKind, type Range, type ServerCapabilities } from 'vscode-languageserver/node'
-import { firstResult } from '../../common/wire/collections.js'
+import { firstResult } from '../../common/util/collections.js'
 import type { ItemOrigin } from '../../runtime/language/questions.js'
 import { at, over } from './ask.js'
 import { registerCodeActions } from './codeActions.js'

@@ -3,7 +3,6 @@
 import { basename } from 'node:path'
 import ts from 'typescript'
 import type { CodeLens, Command } from 'vscode-languageserver/node'
-import { distinctBy } from '../../common/wire/collections.js'
 import {
   type CheckProtocol,
   type ChosenProtocol,
@@ -12,13 +11,14 @@ import {
   exploreProtocol,
   playProtocol,
   showStatechart,
-} from '../../common/wire/editor/messages.js'
-import { outcomeOf } from '../../common/wire/outcome.js'
-import { traitsOf } from '../../common/wire/propertyKinds.js'
-import type { CheckReport, LimitReport, PropertyReport } from '../../common/wire/report.js'
-import { scopeNotes } from '../../common/wire/scope.js'
-import { verdictText } from '../../common/wire/text/headline.js'
-import { l10n, type Translations } from '../../common/wire/text/l10n.js'
+} from '../../common/editor/messages.js'
+import { outcomeOf } from '../../common/report/outcome.js'
+import { traitsOf } from '../../common/report/propertyKinds.js'
+import type { CheckReport, LimitReport, PropertyReport } from '../../common/report/report.js'
+import { distinctBy } from '../../common/util/collections.js'
+import { l10n, type Translations } from '../../common/util/l10n.js'
+import { verdictText } from '../../common/wording/headline.js'
+import { scopeNotes } from '../../common/wording/scope.js'
 import type { CellStanding } from '../../runtime/execution/lookAhead.js'
 import { typeErrorIn, withTypeError } from '../../runtime/execution/mistyped.js'
 import type { MachineIndex } from '../../runtime/language/machines/machineIndex.js'

@@ -6,7 +6,7 @@ import {
   DiagnosticTag,
 } from 'vscode-languageserver/node'
 import type { TextDocument } from 'vscode-languageserver-textdocument'
-import { getOrMake } from '../../common/wire/collections.js'
+import { getOrMake } from '../../common/util/collections.js'
 import { affectedCells } from '../../runtime/language/affectedCells.js'
 import type { LinkedCell } from '../../runtime/language/cells.js'
 import type { CellProblem } from '../../runtime/language/questions.js'

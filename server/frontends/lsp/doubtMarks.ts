@@ -1,7 +1,8 @@
 /** Shows the findings of `doubt` as diagnostics, for as long as its report is about the present text. */
 import { type Diagnostic, DiagnosticSeverity, type Location, uinteger } from 'vscode-languageserver/node'
-import { appendTo } from '../../common/wire/collections.js'
-import { type DoubtFinding, type DoubtReport, doubtFindings, isFlaw } from '../../common/wire/doubt.js'
+import type { DoubtReport } from '../../common/report/doubt.js'
+import { appendTo } from '../../common/util/collections.js'
+import { type DoubtFinding, doubtFindings, isFlaw } from '../../common/wording/doubt.js'
 import { reportedProtocol } from '../../runtime/language/machines/stepPlaces.js'
 import type { LastReport } from './lastReports.js'
 import type { Machines } from './machines.js'

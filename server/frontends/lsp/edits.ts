@@ -7,7 +7,7 @@ import {
   type TextEdit,
   type WorkspaceEdit,
 } from 'vscode-languageserver/node'
-import { documentName } from '../../common/wire/editor/fileAddress.js'
+import { documentName } from '../../common/editor/fileAddress.js'
 import { rangeOfText } from '../../runtime/language/answers/places.js'
 import type { Edit } from '../../runtime/language/lint/rule.js'
 import type { MachineIndex } from '../../runtime/language/machines/machineIndex.js'

@@ -3,10 +3,10 @@
  * cell that replays or explores it.
  */
 import type { Connection } from 'vscode-languageserver/node'
+import { exploringCell, exportTrace, regressionCell } from '../../common/editor/messages.js'
+import { exportNotebook } from '../../common/editor/notebookExport.js'
 import { fileNameOf } from '../../common/exchange/formats.js'
 import { exploringCell as exploringText } from '../../common/exchange/regression.js'
-import { exploringCell, exportTrace, regressionCell } from '../../common/wire/editor/messages.js'
-import { exportNotebook } from '../../common/wire/editor/notebookExport.js'
 import { withoutLocalPaths } from '../../runtime/execution/localPaths.js'
 import { type Drawing, traceFile } from '../../runtime/execution/traceFiles.js'
 import { regressionText } from '../../runtime/language/keptRun.js'

@@ -3,7 +3,7 @@ import { statSync } from 'node:fs'
 import ts from 'typescript'
 import { Emitter, type Event } from 'vscode-languageserver/node'
 import { TextDocument } from 'vscode-languageserver-textdocument'
-import { fileAddress, filePath } from '../../common/wire/editor/fileAddress.js'
+import { fileAddress, filePath } from '../../common/editor/fileAddress.js'
 import { fileKey } from '../../runtime/language/fileKey.js'
 
 interface Known {

@@ -14,8 +14,8 @@ import {
   TextDocumentSyncKind,
 } from 'vscode-languageserver/node'
 import { TextDocument } from 'vscode-languageserver-textdocument'
-import { filePath } from '../../common/wire/editor/fileAddress.js'
-import { importersOfFile, notebooksOnDisk } from '../../common/wire/editor/importedFiles.js'
+import { filePath } from '../../common/editor/fileAddress.js'
+import { importersOfFile, notebooksOnDisk } from '../../common/editor/importedFiles.js'
 import { importersOf } from '../../runtime/language/importers.js'
 import { answer } from './requests.js'
 import type { Server } from './server.js'

@@ -1,9 +1,9 @@
 /** Reports of the last checks and doubts in open notebooks, by the cells that made them. */
 import { Emitter } from 'vscode-languageserver/node'
-import { checksOf } from '../../common/wire/checkTable.js'
-import { getOrMake } from '../../common/wire/collections.js'
-import type { DoubtReport } from '../../common/wire/doubt.js'
-import type { CheckReport } from '../../common/wire/report.js'
+import { checksOf } from '../../common/report/checkTable.js'
+import type { DoubtReport } from '../../common/report/doubt.js'
+import type { CheckReport } from '../../common/report/report.js'
+import { getOrMake } from '../../common/util/collections.js'
 import type { CellStanding } from '../../runtime/execution/lookAhead.js'
 import type { SessionListener } from '../../runtime/execution/session.js'
 import type { OpenNotebooks } from './notebooks.js'

@@ -1,5 +1,5 @@
 /** Navigation from a name to its declarations, its uses and its callers, and by the structure of cells. */
-import { firstResult } from '../../common/wire/collections.js'
+import { firstResult } from '../../common/util/collections.js'
 import { at } from './ask.js'
 import type { Contributor, Server } from './server.js'
 

@@ -12,8 +12,8 @@ import {
   type TextDocumentItem,
 } from 'vscode-languageserver/node'
 import { TextDocument } from 'vscode-languageserver-textdocument'
-import { documentName, filePath } from '../../common/wire/editor/fileAddress.js'
-import { languageId } from '../../common/wire/editor/messages.js'
+import { documentName, filePath } from '../../common/editor/fileAddress.js'
+import { languageId } from '../../common/editor/messages.js'
 import { analyseCells, type CellSource, type LinkedCell, type TextSpan } from '../../runtime/language/cells.js'
 import { Foreground } from './foreground.js'
 

@@ -1,7 +1,7 @@
 /** Sends diagnostics to the editor. For each cell and file it joins the diagnostics of all sources. */
 import { isDeepStrictEqual } from 'node:util'
 import { type Connection, type Diagnostic, DiagnosticSeverity } from 'vscode-languageserver/node'
-import { appendTo, getOrMake } from '../../common/wire/collections.js'
+import { appendTo, getOrMake } from '../../common/util/collections.js'
 import type { OpenNotebooks } from './notebooks.js'
 
 /** Source of diagnostics. */

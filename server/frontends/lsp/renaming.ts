@@ -1,8 +1,8 @@
 /** Carries the renaming of a name or a file into the notebooks that import it, whether they are open or not. */
 import { dirname, extname, join, relative, sep } from 'node:path'
 import type { FileOperationRegistrationOptions, FileRename } from 'vscode-languageserver/node'
-import { filePath } from '../../common/wire/editor/fileAddress.js'
-import { unlessThrown } from '../../common/wire/errors.js'
+import { filePath } from '../../common/editor/fileAddress.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import { parseCell } from '../../runtime/language/cells.js'
 import { fileKey } from '../../runtime/language/fileKey.js'
 import { specifierOf } from '../../runtime/language/imports.js'

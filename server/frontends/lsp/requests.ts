@@ -1,7 +1,7 @@
 /** Answers the requests that this extension adds to the Language Server Protocol. */
 import { type CancellationToken, type Connection, LSPErrorCodes, ResponseError } from 'vscode-languageserver'
-import type { RequestOf } from '../../common/wire/editor/messages.js'
-import { errorMessage } from '../../common/wire/errors.js'
+import type { RequestOf } from '../../common/editor/messages.js'
+import { errorMessage } from '../../common/util/errors.js'
 
 /** Registers the handler of a request. The request's declaration gives the types of its data and of its answer. */
 export function answer<Params, Result>(

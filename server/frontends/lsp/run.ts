@@ -3,7 +3,6 @@
  */
 import { once } from 'es-toolkit'
 import { ErrorCodes, ResponseError } from 'vscode-languageserver/node'
-import { getOrMake } from '../../common/wire/collections.js'
 import {
   cellEnded,
   cellOutput,
@@ -18,7 +17,8 @@ import {
   staleCells,
   steer,
   stopChecks,
-} from '../../common/wire/editor/messages.js'
+} from '../../common/editor/messages.js'
+import { getOrMake } from '../../common/util/collections.js'
 import { heedingTypes } from '../../runtime/execution/mistyped.js'
 import { NotebookSession, type SessionListener } from '../../runtime/execution/session.js'
 import { answer } from './requests.js'

@@ -1,7 +1,7 @@
 /** Underlines the errors that a check while typing has met. */
 import ts from 'typescript'
 import { DiagnosticSeverity, type Range, uinteger } from 'vscode-languageserver/node'
-import type { SourcePosition } from '../../common/wire/sourcePosition.js'
+import type { SourcePosition } from '../../common/report/sourcePosition.js'
 import { nodeAtPosition } from '../../runtime/execution/errors/cellErrors.js'
 import { subjectIn } from '../../runtime/execution/errors/culprit.js'
 import type { Failure } from '../../runtime/execution/lookAhead.js'

@@ -6,8 +6,8 @@ import {
   Emitter,
   type Event,
 } from 'vscode-languageserver/node'
-import { getOrMake } from '../../common/wire/collections.js'
-import { trustChanged } from '../../common/wire/editor/messages.js'
+import { trustChanged } from '../../common/editor/messages.js'
+import { getOrMake } from '../../common/util/collections.js'
 import { allowPlugAndPlay } from '../../runtime/language/project/plugAndPlay.js'
 import type { Style } from '../../runtime/language/questions.js'
 

@@ -3,7 +3,7 @@
  * and a small drawing.
  */
 import type { Connection } from 'vscode-languageserver/node'
-import { type ThemeKind, themeChanged } from '../../common/wire/editor/messages.js'
+import { type ThemeKind, themeChanged } from '../../common/editor/messages.js'
 import type { StateNode } from '../../runtime/language/machines/machine.js'
 import {
   type Neighbour,

@@ -1,8 +1,8 @@
 /** Finds the machine at a place of the source, lays out its chart, and finds the places of a drawn machine's parts. */
 import type { ChartThread } from '../../common/charts/chartThread.js'
-import type { MachineRef, MachineValue, StatechartAt } from '../../common/wire/chart/chart.js'
-import { layoutChart, layoutGraph, placeOfPart, statechartAt, statechartOf } from '../../common/wire/editor/messages.js'
-import type { SourceOffset } from '../../common/wire/editor/places.js'
+import { layoutChart, layoutGraph, placeOfPart, statechartAt, statechartOf } from '../../common/editor/messages.js'
+import type { MachineRef, MachineValue, StatechartAt } from '../../common/report/chart/chart.js'
+import type { SourceOffset } from '../../common/report/places.js'
 import type { Machine } from '../../runtime/language/machines/machine.js'
 import { machineOutline, type Part, partsOf } from '../../runtime/language/machines/machineOutline.js'
 import { isAt, type Place } from '../../runtime/language/machines/reading/place.js'

@@ -1,11 +1,12 @@
 /** Lists the checks of a notebook as tests, from its text alone, and their coverage of the machines. */
 
-import { statesOf, transitionKey } from '../../common/wire/chart/chart.js'
-import { appendTo, getOrMake } from '../../common/wire/collections.js'
-import { coverageOf, testsIn } from '../../common/wire/editor/messages.js'
-import type { CoveredPart, CoveredText, CoveredTransition, DeclaredTest } from '../../common/wire/editor/tests.js'
-import type { CheckReport } from '../../common/wire/report.js'
-import { sourceText } from '../../common/wire/text/transitions.js'
+import { coverageOf, testsIn } from '../../common/editor/messages.js'
+import type { CoveredPart, CoveredText, CoveredTransition, DeclaredTest } from '../../common/editor/tests.js'
+import { transitionKey } from '../../common/report/chart/chart.js'
+import type { CheckReport } from '../../common/report/report.js'
+import { appendTo, getOrMake } from '../../common/util/collections.js'
+import { statesOf } from '../../common/wording/chartStates.js'
+import { sourceText } from '../../common/wording/transitions.js'
 import { headingOf } from '../../runtime/language/cellFacts.js'
 import { type Machine, type Transition, triggerText } from '../../runtime/language/machines/machine.js'
 import { type Part, partsOf } from '../../runtime/language/machines/machineOutline.js'

@@ -3,12 +3,12 @@
  * trace.
  */
 
-import { appendTo } from '../../common/wire/collections.js'
-import type { BreakpointPlace } from '../../common/wire/editor/breakpointPlaces.js'
-import { placesForBreakpoints, placesOfTrace } from '../../common/wire/editor/messages.js'
-import type { StepPlace } from '../../common/wire/editor/places.js'
-import { awaitPlaces } from '../../common/wire/trace/awaits.js'
-import type { Trace } from '../../common/wire/trace/trace.js'
+import type { BreakpointPlace } from '../../common/editor/breakpointPlaces.js'
+import { placesForBreakpoints, placesOfTrace } from '../../common/editor/messages.js'
+import type { StepPlace } from '../../common/report/places.js'
+import type { Trace } from '../../common/report/trace/trace.js'
+import { appendTo } from '../../common/util/collections.js'
+import { awaitPlaces } from '../../common/wording/trace/awaits.js'
 import { type Machine, triggerName, triggerText } from '../../runtime/language/machines/machine.js'
 import type { DeclaredProtocol } from '../../runtime/language/machines/reading/declaredProtocol.js'
 import { isAt, type Place } from '../../runtime/language/machines/reading/place.js'

@@ -1,9 +1,10 @@
 /** Shows counts from the last check beside a machine's source: its local states, and the steps of each transition. */
-import { getOrMake } from '../../common/wire/collections.js'
-import { countsChanged, transitionCounts } from '../../common/wire/editor/messages.js'
-import type { CountPlace } from '../../common/wire/editor/places.js'
-import type { CheckReport, ExercisedRole } from '../../common/wire/report.js'
-import { plural } from '../../common/wire/text/amounts.js'
+
+import { countsChanged, transitionCounts } from '../../common/editor/messages.js'
+import type { CountPlace } from '../../common/report/places.js'
+import type { CheckReport, ExercisedRole } from '../../common/report/report.js'
+import { plural } from '../../common/util/amounts.js'
+import { getOrMake } from '../../common/util/collections.js'
 import type { Machine } from '../../runtime/language/machines/machine.js'
 import { placeKey } from '../../runtime/language/machines/names/occurrences.js'
 import type { Place } from '../../runtime/language/machines/reading/place.js'

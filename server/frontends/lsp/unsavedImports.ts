@@ -1,6 +1,6 @@
 /** Knows which files that a notebook imports have unsaved edits. A kernel reads the disk, so it would not see them. */
 import { type Connection, Emitter } from 'vscode-languageserver/node'
-import { unsavedImports } from '../../common/wire/editor/importedFiles.js'
+import { unsavedImports } from '../../common/editor/importedFiles.js'
 import { fileKey, realFileKey } from '../../runtime/language/fileKey.js'
 import { importsFrom } from '../../runtime/language/project/importGraph.js'
 import type { OpenNotebooks } from './notebooks.js'

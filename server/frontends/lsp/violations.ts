@@ -4,12 +4,12 @@
  */
 
 import { type CodeAction, type DiagnosticRelatedInformation, DiagnosticSeverity } from 'vscode-languageserver/node'
-import { appendTo } from '../../common/wire/collections.js'
-import { endlessText } from '../../common/wire/estimate.js'
-import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
-import { acceptable, entryText } from '../../common/wire/text/exceptions.js'
-import { verdictText } from '../../common/wire/trace/reason.js'
-import type { Trace } from '../../common/wire/trace/trace.js'
+import type { CheckReport, PropertyReport } from '../../common/report/report.js'
+import type { Trace } from '../../common/report/trace/trace.js'
+import { appendTo } from '../../common/util/collections.js'
+import { endlessText } from '../../common/wording/estimate.js'
+import { acceptable, entryText } from '../../common/wording/exceptions.js'
+import { verdictText } from '../../common/wording/trace/reason.js'
 import { inAuthorsWords } from '../../runtime/execution/errors/authorsWords.js'
 import { nodeAtPosition } from '../../runtime/execution/errors/cellErrors.js'
 import type { CellReports } from '../../runtime/execution/lookAhead.js'

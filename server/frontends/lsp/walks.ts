@@ -1,7 +1,8 @@
 /** Passes each request about a walk to the kernel that has it, or that can follow an edit. */
-import { getOrMake } from '../../common/wire/collections.js'
-import { walk } from '../../common/wire/editor/messages.js'
-import type { WalkAnswer, WalkRequest } from '../../common/wire/exploring/exploring.js'
+
+import { walk } from '../../common/editor/messages.js'
+import type { WalkAnswer, WalkRequest } from '../../common/report/exploring/exploring.js'
+import { getOrMake } from '../../common/util/collections.js'
 import { AdaptedWalks } from '../../runtime/execution/adaptedWalks.js'
 import { kernelGone, type NotebookSession } from '../../runtime/execution/session.js'
 import { answer } from './requests.js'

@@ -1,6 +1,6 @@
 /** The CLI `protocol-notebook`. */
 
-import { printable } from '../../common/wire/text/printable.js'
+import { printable } from '../../common/util/printable.js'
 import { help } from './arguments/help.js'
 import { parseCommandLine } from './arguments/parse.js'
 import { runCommand } from './arguments/table.js'

@@ -1,5 +1,5 @@
 /** What the code of a command gets and returns. */
-import { printableLines } from '../../common/wire/text/printable.js'
+import { printableLines } from '../../common/util/printable.js'
 import type { TypeServiceOptions } from '../../runtime/language/types/typeServiceThread.js'
 import type { Ending } from './ending/ending.js'
 import type { ExitCode } from './result.js'

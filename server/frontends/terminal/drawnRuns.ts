@@ -1,7 +1,7 @@
 /** Remembers the counterexamples that a terminal has drawn, so that a later check can refer to one. */
 import { escapeRegExp } from 'es-toolkit'
-import { getOrMake } from '../../common/wire/collections.js'
-import type { Trace } from '../../common/wire/trace/trace.js'
+import type { Trace } from '../../common/report/trace/trace.js'
+import { getOrMake } from '../../common/util/collections.js'
 
 /** Equal for runs that differ only in the numbers of their nodes. */
 function shapeOf({ property, nodes, steps, rules }: Trace): string {

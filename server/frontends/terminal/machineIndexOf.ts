@@ -1,6 +1,6 @@
 /** Indexes the machines and protocols of a notebook from its file. */
 import ts from 'typescript'
-import { fileAddress, filePath } from '../../common/wire/editor/fileAddress.js'
+import { fileAddress, filePath } from '../../common/editor/fileAddress.js'
 import { parseCell, tooDeep } from '../../runtime/language/cells.js'
 import { libraryFiles } from '../../runtime/language/machines/libraryFiles.js'
 import { indexMachines, type MachineIndex } from '../../runtime/language/machines/machineIndex.js'

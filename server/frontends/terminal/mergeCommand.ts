@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { readText } from '../../../notebooks/format/index.js'
-import type { ReportOutput } from '../../common/wire/output.js'
+import type { ReportOutput } from '../../common/report/output.js'
 import type { MergeCommand } from './arguments/coreRows.js'
 import type { CommandLineOptions } from './commands.js'
 import { Failure } from './ending/ending.js'

@@ -1,6 +1,6 @@
 /** Finds problems in notebooks without running them, for the commands `lint` and `types`. */
 
-import { plural } from '../../common/wire/text/amounts.js'
+import { plural } from '../../common/util/amounts.js'
 import { TypeService } from '../../runtime/language/types/typeServiceThread.js'
 import type { ProblemsCommand } from './arguments/coreRows.js'
 import { chosenNotebooks } from './chosenNotebooks.js'

@@ -1,13 +1,14 @@
 /** Result of a run: the JSON document and the exit code. */
 
-import { checksOf } from '../../common/wire/checkTable.js'
-import { type DoubtReport, doubtFindings } from '../../common/wire/doubt.js'
-import type { FrontierProperty, FrontierReport } from '../../common/wire/frontier.js'
-import { isInExercise } from '../../common/wire/inExercise.js'
-import { isOpen } from '../../common/wire/outcome.js'
-import type { CellOutput, OutputKind, Reports } from '../../common/wire/output.js'
-import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
-import type { SimulatedProperty, SimulationReport, SweepReport } from '../../common/wire/simulation/simulation.js'
+import { checksOf } from '../../common/report/checkTable.js'
+import type { DoubtReport } from '../../common/report/doubt.js'
+import { isInExercise } from '../../common/report/exercise.js'
+import type { FrontierProperty, FrontierReport } from '../../common/report/frontier.js'
+import { isOpen } from '../../common/report/outcome.js'
+import type { CellOutput, OutputKind, Reports } from '../../common/report/output.js'
+import type { CheckReport, PropertyReport } from '../../common/report/report.js'
+import type { SimulatedProperty, SimulationReport, SweepReport } from '../../common/report/simulation/simulation.js'
+import { doubtFindings } from '../../common/wording/doubt.js'
 import type { FileCell } from './notebookFile.js'
 
 /** Document that `--json` prints. */

@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto'
 import { basename, dirname, join, relative, sep } from 'node:path'
-import { listed } from '../../common/wire/text/amounts.js'
+import { listed } from '../../common/util/amounts.js'
 import type { RunCommand } from './arguments/coreRows.js'
 import { dependenciesOf } from './dependencies/dependencies.js'
 import { realPathOf } from './dependencies/realPaths.js'

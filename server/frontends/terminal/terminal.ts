@@ -1,5 +1,12 @@
 /** Prints a run to a terminal, or to a file that the output is sent to. */
 
+import { type CheckTable, hasEnded } from '../../common/report/checkTable.js'
+import { type CellOutput, isNotice, type OutputKind, type Reports } from '../../common/report/output.js'
+import { isFollowing, isSimulating, type Progress } from '../../common/report/progress.js'
+import type { CheckProgress, CheckReport } from '../../common/report/report.js'
+import type { SimulationReport } from '../../common/report/simulation/simulation.js'
+import type { Trace } from '../../common/report/trace/trace.js'
+import { identityOf } from '../../common/report/trace/traceIdentity.js'
 import {
   betweenColours,
   coloured,
@@ -16,28 +23,14 @@ import {
   widest,
   wrap,
 } from '../../common/text/index.js'
-import { present } from '../../common/wire/blocks/block.js'
-import { rowsText } from '../../common/wire/blocks/checkTable.js'
-import { counterexampleOf, earlyKey, suspicionKey } from '../../common/wire/blocks/early.js'
-import { type CheckTable, hasEnded } from '../../common/wire/checkTable.js'
-import { estimateText, growthText } from '../../common/wire/estimate.js'
-import { mainPartText } from '../../common/wire/largeParts.js'
-import { type CellOutput, isNotice, type OutputKind, type Reports } from '../../common/wire/output.js'
-import {
-  checkingText,
-  endingText,
-  followingText,
-  isFollowing,
-  isSimulating,
-  type Progress,
-  simulatingText,
-} from '../../common/wire/progress.js'
-import type { CheckProgress, CheckReport } from '../../common/wire/report.js'
-import type { SimulationReport } from '../../common/wire/simulation/simulation.js'
-import { bytes, number, plural } from '../../common/wire/text/amounts.js'
-import { printable, printableLines, printablePieces } from '../../common/wire/text/printable.js'
-import type { Trace } from '../../common/wire/trace/trace.js'
-import { identityOf } from '../../common/wire/trace/traceIdentity.js'
+import { bytes, number, plural } from '../../common/util/amounts.js'
+import { printable, printableLines, printablePieces } from '../../common/util/printable.js'
+import { present } from '../../common/wording/blocks/block.js'
+import { rowsText } from '../../common/wording/blocks/checkTable.js'
+import { counterexampleOf, earlyKey, suspicionKey } from '../../common/wording/blocks/early.js'
+import { estimateText, growthText } from '../../common/wording/estimate.js'
+import { mainPartText } from '../../common/wording/largeParts.js'
+import { checkingText, endingText, followingText, simulatingText } from '../../common/wording/progress.js'
 import { DrawnRuns } from './drawnRuns.js'
 import type { Finding } from './findings/finding.js'
 import {

@@ -2,8 +2,8 @@
  * Walks in the protocols as the present text of a notebook makes them. They are in the background kernel, so they go on
  * while a cell runs, and only cells that can do no harm run for them.
  */
-import type { WalkAnswer, WalkRequest } from '../../common/wire/exploring/exploring.js'
-import { type CellOutput, isNotice } from '../../common/wire/output.js'
+import type { WalkAnswer, WalkRequest } from '../../common/report/exploring/exploring.js'
+import { type CellOutput, isNotice } from '../../common/report/output.js'
 import type { LinkedCell } from '../language/cells.js'
 import { harmlessCells } from '../language/sideEffects/harmless.js'
 import type { BackgroundKernel } from './backgroundKernel.js'

@@ -1,5 +1,5 @@
 /** The second kernel of a notebook. It runs cells while the author types: for the lenses, and for the run beside the code. */
-import type { WalkAnswer, WalkRequest } from '../../common/wire/exploring/exploring.js'
+import type { WalkAnswer, WalkRequest } from '../../common/report/exploring/exploring.js'
 import type { LinkedCell } from '../language/cells.js'
 import { kernelGone, NotebookSession, type SessionListener, type SessionOptions, silence } from './session.js'
 

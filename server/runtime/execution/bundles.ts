@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { constants, Script } from 'node:vm'
-import { filePath } from '../../common/wire/editor/fileAddress.js'
+import { filePath } from '../../common/editor/fileAddress.js'
 
 /**
  * The bundle behind an entry point. In a build, the entry point is only a launcher for the bundle in `code/` (see

@@ -1,8 +1,9 @@
 /** Judges the answer in the cell of an exercise by the outputs of that cell. */
+
+import type { ExerciseReport } from '../../common/report/exercise.js'
+import type { CellOutput, ReportOutput } from '../../common/report/output.js'
+import type { Progress } from '../../common/report/progress.js'
 import { textOfReport } from '../../common/text/index.js'
-import type { ExerciseReport } from '../../common/wire/exercise.js'
-import type { CellOutput, ReportOutput } from '../../common/wire/output.js'
-import type { Progress } from '../../common/wire/progress.js'
 
 /** What a value such as `{ right: true }` says about an answer; `undefined` for any other output. */
 export function isRightBy(output: CellOutput): boolean | undefined {

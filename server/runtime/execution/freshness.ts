@@ -3,8 +3,8 @@
  * that the cell uses.
  */
 import { createHash } from 'node:crypto'
-import { appendTo, distinctBy } from '../../common/wire/collections.js'
-import type { ReadFile } from '../../common/wire/editor/messages.js'
+import type { ReadFile } from '../../common/editor/messages.js'
+import { appendTo, distinctBy } from '../../common/util/collections.js'
 import type { LinkedCell } from '../language/cells.js'
 import { modifiedTime } from './files.js'
 

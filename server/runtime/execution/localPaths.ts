@@ -2,8 +2,8 @@
 import { homedir } from 'node:os'
 import { basename, dirname, isAbsolute, relative, resolve } from 'node:path'
 import { escapeRegExp } from 'es-toolkit'
-import { documentName, fileAddress } from '../../common/wire/editor/fileAddress.js'
-import { isSourcePosition } from '../../common/wire/sourcePosition.js'
+import { documentName, fileAddress } from '../../common/editor/fileAddress.js'
+import { isSourcePosition } from '../../common/report/sourcePosition.js'
 import { projectFolder, realPath } from '../language/project/projectFolder.js'
 
 /**

@@ -8,10 +8,10 @@
 
 import { isMainThread, workerData } from 'node:worker_threads'
 import { type Machines, type Protocol, ProtocolError, type SimulationOptions } from '../../../protocols/model/index.js'
+import type { SweepReport } from '../../common/report/simulation/simulation.js'
 import { printable } from '../../common/text/index.js'
 import { createPool, servePool } from '../../common/threads/pool.js'
-import { unlessThrown } from '../../common/wire/errors.js'
-import type { SweepReport } from '../../common/wire/simulation/simulation.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import {
   type EmbeddingOptions,
   identityOf,

@@ -1,7 +1,7 @@
 /** Names places in the source for a reader, as `file:line`, and cells for each other. */
 import { dirname, join, relative } from 'node:path'
-import { filePath } from '../../common/wire/editor/fileAddress.js'
-import type { SourcePosition } from '../../common/wire/sourcePosition.js'
+import { filePath } from '../../common/editor/fileAddress.js'
+import type { SourcePosition } from '../../common/report/sourcePosition.js'
 
 /** Where the cells of a notebook are. An edit of the prose changes this, but makes no cell stale. */
 export interface NotebookLayout {

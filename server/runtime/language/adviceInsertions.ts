@@ -1,7 +1,7 @@
 /** Finds where a notebook takes the advice of one of its checks. It only inserts text, and only for the right call. */
 import ts from 'typescript'
-import type { AdvisedCheck, Insertion, ReportedCheck } from '../../common/wire/editor/advice.js'
-import { baseName, extendsBound } from '../../common/wire/hints.js'
+import type { AdvisedCheck, Insertion, ReportedCheck } from '../../common/editor/advice.js'
+import { baseName, extendsBound } from '../../common/report/hints.js'
 import { parseCell } from './cells.js'
 import { calledName, nodesIn, plainName } from './syntax.js'
 import type { NotebookSource } from './types/typeService.js'

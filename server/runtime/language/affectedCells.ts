@@ -1,5 +1,5 @@
 /** Cells whose diagnostics an edit of the notebook may change. */
-import { getOrMake } from '../../common/wire/collections.js'
+import { getOrMake } from '../../common/util/collections.js'
 import type { LinkedCell } from './cell.js'
 
 /**

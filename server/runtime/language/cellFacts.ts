@@ -1,8 +1,8 @@
 /** Reads from a cell's syntax tree what it declares and calls. What it may change or touch is in `sideEffects`. */
 
 import ts from 'typescript'
-import type { CellFacts, CellVariable } from '../../common/wire/editor/cellFacts.js'
-import { toolsWith } from '../../common/wire/tools.js'
+import type { CellFacts, CellVariable } from '../../common/editor/cellFacts.js'
+import { toolsWith } from '../../common/report/tools.js'
 import { type CellSource, parseCell } from './cells.js'
 import { listedBy, originalName, specifierOf } from './imports.js'
 import { scopeOf } from './scopes.js'

@@ -6,7 +6,7 @@
  * declares the name again. A cell never sees the cells below it.
  */
 import ts from 'typescript'
-import { appendTo, getOrMake } from '../../common/wire/collections.js'
+import { appendTo, getOrMake } from '../../common/util/collections.js'
 import type {
   CellSource,
   Declaration,

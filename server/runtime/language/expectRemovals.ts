@@ -1,6 +1,6 @@
 /** Finds the text that makes a call of `check` expect something of some properties. */
 import ts from 'typescript'
-import type { FixedCheck, Removal } from '../../common/wire/editor/advice.js'
+import type { FixedCheck, Removal } from '../../common/editor/advice.js'
 import { reportingCall } from './adviceInsertions.js'
 import { plainName, unwrapped } from './syntax.js'
 

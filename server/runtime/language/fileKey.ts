@@ -2,8 +2,8 @@
 import { realpathSync } from 'node:fs'
 import { sep } from 'node:path'
 import ts from 'typescript'
-import { fileAddress, filePath } from '../../common/wire/editor/fileAddress.js'
-import { unlessThrown } from '../../common/wire/errors.js'
+import { fileAddress, filePath } from '../../common/editor/fileAddress.js'
+import { unlessThrown } from '../../common/util/errors.js'
 
 /**
  * Comparison key of a file. All paths and URIs of a file have the same key: with `%40` or `@`, with `C:\` or `c:/`, and

@@ -1,7 +1,7 @@
 /** Finds the notebooks near a file that import it, and the import that makes a notebook a lab. */
 import { dirname, parse, resolve } from 'node:path'
 import ts from 'typescript'
-import type { Importer } from '../../common/wire/editor/importedFiles.js'
+import type { Importer } from '../../common/editor/importedFiles.js'
 import { type CellSource, parseCell } from './cells.js'
 import { realFileKey } from './fileKey.js'
 import { specifierOf } from './imports.js'

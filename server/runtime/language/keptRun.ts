@@ -1,8 +1,8 @@
 /** Writes the cell that repeats a steered or simulated run: the call that has made the output, with more options. */
 import ts from 'typescript'
+import type { KeptRun, RegressionChoice } from '../../common/editor/messages.js'
 import { regressionCell, replayabilityIn, titleOf } from '../../common/exchange/regression.js'
-import type { KeptRun, RegressionChoice } from '../../common/wire/editor/messages.js'
-import { literal } from '../../common/wire/text/expressions.js'
+import { literal } from '../../common/wording/expressions.js'
 import { awaitedCalls } from './adviceInsertions.js'
 import { parseCell } from './cells.js'
 import { plainName, unwrapped } from './syntax.js'

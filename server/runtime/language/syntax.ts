@@ -1,6 +1,6 @@
 /** Finds and reads nodes of syntax trees. */
 import ts from 'typescript'
-import { getOrMake } from '../../common/wire/collections.js'
+import { getOrMake } from '../../common/util/collections.js'
 import type { TextSpan } from './cell.js'
 
 /** The innermost node at an offset. A word that ends at the offset counts, because the caret follows the typed text. */

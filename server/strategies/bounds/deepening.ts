@@ -3,11 +3,11 @@
  * assumes nothing new. But we have chosen the bound, and the author has not: so the property stays `unknown`.
  */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import { unlessThrown } from '../../common/wire/errors.js'
-import { type Hint, missesBug, type Rung } from '../../common/wire/hints.js'
-import { traitsOf } from '../../common/wire/propertyKinds.js'
-import type { CheckReport } from '../../common/wire/report.js'
-import { withHints } from '../../common/wire/withHints.js'
+import { type Hint, missesBug, type Rung } from '../../common/report/hints.js'
+import { traitsOf } from '../../common/report/propertyKinds.js'
+import type { CheckReport } from '../../common/report/report.js'
+import { withHints } from '../../common/report/withHints.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
 import { type Known, type LastTurns, type Status, Strategy } from '../../engine/checker/attempts/portfolio/strategy.js'
 import { portionsOf } from '../../engine/checker/attempts/thresholds.js'

@@ -2,8 +2,8 @@
 import { countBy } from 'es-toolkit'
 import type { Protocol } from '../../../protocols/model/index.js'
 import { rangesIn } from '../../../protocols/model/roles/anyNode.js'
-import { isPlain, sourceOf } from '../../common/wire/text/expressions.js'
-import type { Trace } from '../../common/wire/trace/trace.js'
+import type { Trace } from '../../common/report/trace/trace.js'
+import { isPlain, sourceOf } from '../../common/wording/expressions.js'
 import type { Change } from '../../engine/search/growth/valueBounds.js'
 
 /** @returns `undefined` if no budget is larger, or if one that is larger cannot be written as code */

@@ -1,8 +1,8 @@
 /** Which bounds include the bugs of an earlier version. One does if that version is violated under it. */
 import type { Protocol } from '../../../protocols/model/index.js'
-import { unlessThrown } from '../../common/wire/errors.js'
-import type { Rung } from '../../common/wire/hints.js'
-import type { CheckReport } from '../../common/wire/report.js'
+import type { Rung } from '../../common/report/hints.js'
+import type { CheckReport } from '../../common/report/report.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
 import { pure } from '../../engine/confinement/index.js'
 import type { Change } from '../../engine/search/growth/valueBounds.js'

@@ -1,6 +1,6 @@
 /** The bounds that a check tries by itself: on premature timeouts, on rising values, on both, and on inputs. */
-import type { Growing } from '../../common/wire/estimate.js'
-import type { CheckReport } from '../../common/wire/report.js'
+import type { Growing } from '../../common/report/estimate.js'
+import type { CheckReport } from '../../common/report/report.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
 import { inTask } from '../../engine/confinement/index.js'
 import { ValueBounds, withinOf } from '../../engine/search/growth/valueBounds.js'

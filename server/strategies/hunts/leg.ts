@@ -3,8 +3,8 @@
  * amount of work. A leg depends only on its plan, so any thread can run it: see threads/legsAhead.ts.
  */
 import type { Protocol } from '../../../protocols/model/index.js'
-import type { Established } from '../../common/wire/established.js'
-import type { HuntReport } from '../../common/wire/hunt.js'
+import type { Established } from '../../common/report/established.js'
+import type { HuntReport } from '../../common/report/randomSearch.js'
 import { type Attempt, derive, ofProtocol, only } from '../../engine/checker/attempts/attempt.js'
 import { Turns } from '../../engine/checker/attempts/turns.js'
 import { establishedBy } from '../../engine/checker/stalls.js'

@@ -3,11 +3,11 @@
  * nothing, and looks for the same in runs of the fix: the states that nodes enter, and the keys of contexts that change.
  */
 import type { Protocol } from '../../../protocols/model/index.js'
-import { countIn } from '../../common/wire/collections.js'
-import { unlessThrown } from '../../common/wire/errors.js'
-import type { Work } from '../../common/wire/hints.js'
-import { toJson } from '../../common/wire/text/json.js'
-import { enoughMeetings } from '../../common/wire/text/unknown/evidence.js'
+import type { Work } from '../../common/report/hints.js'
+import { countIn } from '../../common/util/collections.js'
+import { unlessThrown } from '../../common/util/errors.js'
+import { toJson } from '../../common/util/json.js'
+import { enoughMeetings } from '../../common/wording/unknown/evidence.js'
 import { stateNodes } from '../../engine/confinement/index.js'
 import type { Runs } from '../../engine/search/runs/runs.js'
 

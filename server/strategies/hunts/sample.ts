@@ -3,12 +3,12 @@
  * "No violation in 10,000 runs" means little, unless those runs have often met the old bug.
  */
 import type { Protocol } from '../../../protocols/model/index.js'
-import { sumOf } from '../../common/wire/collections.js'
-import type { Hint } from '../../common/wire/hints.js'
-import { traitsOf } from '../../common/wire/propertyKinds.js'
-import type { CheckReport } from '../../common/wire/report.js'
-import type { Trace } from '../../common/wire/trace/trace.js'
-import { withHints } from '../../common/wire/withHints.js'
+import type { Hint } from '../../common/report/hints.js'
+import { traitsOf } from '../../common/report/propertyKinds.js'
+import type { CheckReport } from '../../common/report/report.js'
+import type { Trace } from '../../common/report/trace/trace.js'
+import { withHints } from '../../common/report/withHints.js'
+import { sumOf } from '../../common/util/collections.js'
 import { type Attempt, only } from '../../engine/checker/attempts/attempt.js'
 import type { EarlierBugs } from '../../engine/checker/attempts/earlierBugs.js'
 import { isHarmless } from '../../engine/checker/attempts/harmless.js'

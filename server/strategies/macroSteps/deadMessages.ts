@@ -2,7 +2,7 @@
  * A message is dead if its receiver ignores it in every local state that it can still reach. A round takes the steps that
  * were known before it for all that there are, and verifies that later.
  */
-import { getOrMake } from '../../common/wire/collections.js'
+import { getOrMake } from '../../common/util/collections.js'
 import { PairMemo } from '../../engine/interning/index.js'
 import { everything } from './localGraph.js'
 import { type hasEffect, isHandled, type LocalConfig, type LocalMoves } from './localMoves.js'

@@ -2,7 +2,7 @@
  * Eager steps. If a node has one step, which is invisible, and nothing that others do can give it another, it takes
  * that step at once. What others can send it is taken from the rounds before, and verified later.
  */
-import { getOrMake } from '../../common/wire/collections.js'
+import { getOrMake } from '../../common/util/collections.js'
 import { envelopesIn } from '../../engine/search/vectorPairs.js'
 import { DeadMessages, questionOf } from './deadMessages.js'
 import type { LazySteps, NodeSlice, SmallStep } from './lazySteps.js'

@@ -3,7 +3,7 @@
  * (Lipton's right movers). Together they are one macro step, which depends only on the slice of the node, and on which
  * of its messages are dead on arrival.
  */
-import { getOrMake } from '../../common/wire/collections.js'
+import { getOrMake } from '../../common/util/collections.js'
 import { PairMemo } from '../../engine/interning/index.js'
 import { ActionKind, type VectorPair } from '../../engine/semantics/index.js'
 import { type DeadMessages, questionOf } from './deadMessages.js'

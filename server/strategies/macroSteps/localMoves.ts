@@ -1,6 +1,6 @@
 /** Asks the semantics what one node can do, whatever the others are doing. All answers go into the {@link LocalGraph}. */
 
-import { getOrMake } from '../../common/wire/collections.js'
+import { getOrMake } from '../../common/util/collections.js'
 import { PairMemo } from '../../engine/interning/index.js'
 import { unlessFailing } from '../../engine/search/contentRuns/endings.js'
 import { NumberedTexts } from '../../engine/search/reductions/numbered.js'

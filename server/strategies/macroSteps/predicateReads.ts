@@ -2,7 +2,7 @@
  * An abstract state is the projections of all nodes. A predicate that reads nothing else in one of its states has the
  * same value in all of them. This runs each predicate once for each abstract state, to see what it reads.
  */
-import { getOrMake } from '../../common/wire/collections.js'
+import { getOrMake } from '../../common/util/collections.js'
 import { readsOnlyByName } from '../../engine/code/readsByName.js'
 import { runOnProxies } from '../../engine/confinement/index.js'
 import { propertiesOf } from '../../engine/properties/index.js'

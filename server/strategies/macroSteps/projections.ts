@@ -1,5 +1,5 @@
 /** The projection of a local state is all that predicates are known to read of it. */
-import { getOrMake } from '../../common/wire/collections.js'
+import { getOrMake } from '../../common/util/collections.js'
 import { replaced } from '../../engine/confinement/index.js'
 import { NumberedTexts } from '../../engine/search/reductions/numbered.js'
 import { contextIdentity, type InnerNodeView, type Model, type NodeFact, Views } from '../../engine/semantics/index.js'

@@ -2,7 +2,7 @@
  * One round of a search in macro steps. It assumes that the earlier rounds have shown all steps of single nodes. If that
  * turns out to be wrong where it mattered, the next round begins.
  */
-import type { ReductionReport } from '../../common/wire/report.js'
+import type { ReductionReport } from '../../common/report/report.js'
 import { Restart } from '../../engine/confinement/index.js'
 import type { Finding } from '../../engine/properties/index.js'
 import { unlessFailing } from '../../engine/search/contentRuns/endings.js'

@@ -1,7 +1,7 @@
 /** Random walks before the first round. They meet most steps of the nodes, deep ones too, and so save many rounds. */
 import { ProtocolError } from '../../../protocols/model/index.js'
-import { getOrMake } from '../../common/wire/collections.js'
-import { unlessThrown } from '../../common/wire/errors.js'
+import { getOrMake } from '../../common/util/collections.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import { TupleTree } from '../../engine/interning/index.js'
 import { Judge } from '../../engine/properties/index.js'
 import { Random } from '../../engine/search/random.js'

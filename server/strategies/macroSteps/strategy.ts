@@ -1,7 +1,7 @@
 /** A search in macro steps, beside a search of all states that is large. */
 import type { Protocol } from '../../../protocols/model/index.js'
-import { foundAssumptions, withAssumptions } from '../../common/wire/assumptions.js'
-import type { CheckReport } from '../../common/wire/report.js'
+import type { CheckReport } from '../../common/report/report.js'
+import { foundAssumptions, withAssumptions } from '../../common/wording/assumptions.js'
 import { type Attempt, derive, ofRunning, only } from '../../engine/checker/attempts/attempt.js'
 import { noEvidence, unfinished } from '../../engine/checker/attempts/evidence.js'
 import { lookBeyondBound } from '../../engine/checker/attempts/followUps/beyondBound.js'

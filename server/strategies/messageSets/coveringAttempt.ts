@@ -1,7 +1,7 @@
 /** One search of sets, of links or for proofs, and which of its verdicts count for the declared protocol. */
 import type { Protocol } from '../../../protocols/model/index.js'
-import { foundAssumptions, withAssumptions } from '../../common/wire/assumptions.js'
-import type { CheckReport } from '../../common/wire/report.js'
+import type { CheckReport } from '../../common/report/report.js'
+import { foundAssumptions, withAssumptions } from '../../common/wording/assumptions.js'
 import { type Attempt, derive, only } from '../../engine/checker/attempts/attempt.js'
 import { mergeVerdicts } from '../../engine/checker/attempts/merge.js'
 import type { LastTurns } from '../../engine/checker/attempts/portfolio/strategy.js'

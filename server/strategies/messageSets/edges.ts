@@ -1,4 +1,4 @@
-import { getOrMake } from '../../common/wire/collections.js'
+import { getOrMake } from '../../common/util/collections.js'
 import { PairMemo } from '../../engine/interning/index.js'
 import type { Permutation } from '../../engine/search/symmetry/symmetricNodes.js'
 import type { Symmetry } from '../../engine/search/symmetry/symmetry.js'

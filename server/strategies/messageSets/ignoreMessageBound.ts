@@ -2,9 +2,10 @@
  * A bound on the number of messages that cuts some transition every time is no bound that the author meant: with
  * five servers, `messages.length <= 3` forbids every broadcast. So the check begins again without that bound.
  */
-import { foundAssumptions, withAssumptions } from '../../common/wire/assumptions.js'
-import type { BoundReport } from '../../common/wire/bounds.js'
-import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
+
+import type { BoundReport } from '../../common/report/bounds.js'
+import type { CheckReport, PropertyReport } from '../../common/report/report.js'
+import { foundAssumptions, withAssumptions } from '../../common/wording/assumptions.js'
 import { type Attempt, type FollowUp, only, restartWith } from '../../engine/checker/attempts/attempt.js'
 import { mergeVerdicts } from '../../engine/checker/attempts/merge.js'
 import { hasManyNodes } from '../../engine/checker/attempts/portfolio/profile.js'

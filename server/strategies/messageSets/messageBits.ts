@@ -1,5 +1,5 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
-import { getOrMake } from '../../common/wire/collections.js'
+import { getOrMake } from '../../common/util/collections.js'
 import { grown, PairMemo } from '../../engine/interning/index.js'
 import type { Symmetry } from '../../engine/search/symmetry/symmetry.js'
 import { type Model, nowhere } from '../../engine/semantics/index.js'

@@ -1,6 +1,6 @@
 /** Which checks and properties a search of message sets can decide. */
 import type { Protocol } from '../../../protocols/model/index.js'
-import type { AnyMessagesObstacle } from '../../common/wire/assumptions.js'
+import type { AnyMessagesObstacle } from '../../common/report/assumptions.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
 import { areNodesFinite, doMessagesGrow, type Profile } from '../../engine/checker/attempts/portfolio/profile.js'
 import { kindOf } from '../../engine/code/nodeKind.js'

@@ -1,6 +1,6 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
-import { obstacleText } from '../../common/wire/assumptions.js'
-import type { CheckReport } from '../../common/wire/report.js'
+import type { CheckReport } from '../../common/report/report.js'
+import { obstacleText } from '../../common/wording/caveats/phrases.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
 import { unfinished } from '../../engine/checker/attempts/evidence.js'
 import { isFound } from '../../engine/checker/attempts/portfolio/profile.js'

@@ -17,8 +17,9 @@
  * run is still possible after the invisible action, and decides the property, too. That action leads to a state that is
  * expanded later, and since the number of states is finite, this case cannot repeat for ever.
  */
-import { firstResult } from '../../common/wire/collections.js'
-import { number, plural } from '../../common/wire/text/amounts.js'
+
+import { number, plural } from '../../common/util/amounts.js'
+import { firstResult } from '../../common/util/collections.js'
 import { savesTooLittle } from '../../engine/search/reductions/refusal.js'
 import {
   ActionKind,

@@ -4,7 +4,7 @@
  * to be the first. Then the states that took such an ample set have to be expanded again.
  */
 
-import { getOrMake } from '../../common/wire/collections.js'
+import { getOrMake } from '../../common/util/collections.js'
 import { runOnProxies } from '../../engine/confinement/index.js'
 import type { Finding } from '../../engine/properties/index.js'
 import { NumberedPairs } from '../../engine/search/reductions/numbered.js'

@@ -1,4 +1,4 @@
-import { unlessThrown } from '../../common/wire/errors.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import { runOnProxies } from '../../engine/confinement/index.js'
 import { type Finding, propertiesOf } from '../../engine/properties/index.js'
 import { NumberedPairs, NumberedTexts } from '../../engine/search/reductions/numbered.js'

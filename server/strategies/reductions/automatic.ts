@@ -1,7 +1,7 @@
 /** Searches with a reduction that the author has not named, beside a full search that is large. */
 import { ProtocolError } from '../../../protocols/model/index.js'
-import { foundAssumptions, withAssumptions } from '../../common/wire/assumptions.js'
-import type { CheckReport } from '../../common/wire/report.js'
+import type { CheckReport } from '../../common/report/report.js'
+import { foundAssumptions, withAssumptions } from '../../common/wording/assumptions.js'
 import { type Attempt, derive } from '../../engine/checker/attempts/attempt.js'
 import { unfinished } from '../../engine/checker/attempts/evidence.js'
 import { mergeVerdicts, noteReductions, shownByRun } from '../../engine/checker/attempts/merge.js'

@@ -1,7 +1,7 @@
 /** The full search, with the reductions that the author has named. */
 import { ProtocolError } from '../../../protocols/model/index.js'
-import type { CheckReport } from '../../common/wire/report.js'
-import { listed } from '../../common/wire/text/amounts.js'
+import type { CheckReport } from '../../common/report/report.js'
+import { listed } from '../../common/util/amounts.js'
 import { type Attempt, catchProtocolError, derive, only } from '../../engine/checker/attempts/attempt.js'
 import { mergeVerdicts, noteReductions, shownByRun } from '../../engine/checker/attempts/merge.js'
 import { restartFor, TimedOut } from '../../engine/confinement/index.js'

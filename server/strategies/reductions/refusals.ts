@@ -1,6 +1,6 @@
 /** Why a search cannot use a reduction. */
 import type { Protocol } from '../../../protocols/model/index.js'
-import type { CheckReport } from '../../common/wire/report.js'
+import type { CheckReport } from '../../common/report/report.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
 import { restartFor, TimedOut } from '../../engine/confinement/index.js'
 import { propertiesOf } from '../../engine/properties/index.js'

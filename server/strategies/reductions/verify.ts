@@ -1,6 +1,6 @@
 /** `reductions: 'verify'`: compares the verdicts of a small instance with and without reductions. */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import type { CheckReport } from '../../common/wire/report.js'
+import type { CheckReport } from '../../common/report/report.js'
 import { type Attempt, derive } from '../../engine/checker/attempts/attempt.js'
 import { mergeVerdicts, noteReductions, shownByRun } from '../../engine/checker/attempts/merge.js'
 import { type Reductions, severalOf } from '../../engine/search/index.js'

@@ -7,9 +7,9 @@
  *   with a constant.
  */
 
-import { getOrMake } from '../../common/wire/collections.js'
-import { greatestCommonDivisor } from '../../common/wire/divisors.js'
-import { isTime } from '../../common/wire/text/times.js'
+import { getOrMake } from '../../common/util/collections.js'
+import { greatestCommonDivisor } from '../../common/util/divisors.js'
+import { isTime } from '../../common/wording/times.js'
 import { numbersIn } from '../../engine/code/digest.js'
 import { clockLooks, pure } from '../../engine/confinement/index.js'
 import type { Search } from '../../engine/search/search.js'

@@ -1,6 +1,6 @@
 import { type Action, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import { listed } from '../../common/wire/text/amounts.js'
-import { eventText, stateText } from '../../common/wire/text/values.js'
+import { listed } from '../../common/util/amounts.js'
+import { eventText, stateText } from '../../common/wording/values.js'
 import { clockReads, Restart, Speculation, TimedOut } from '../../engine/confinement/index.js'
 import { PairMemo } from '../../engine/interning/index.js'
 import { largestByKey } from '../../engine/search/growth/numbersByKey.js'

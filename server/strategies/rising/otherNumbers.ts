@@ -5,7 +5,7 @@
  * added.
  */
 import type { Protocol } from '../../../protocols/model/index.js'
-import { clockStart } from '../../common/wire/text/times.js'
+import { clockStart } from '../../common/wording/times.js'
 import { numbersIn } from '../../engine/code/digest.js'
 import { Random } from '../../engine/search/random.js'
 import { blocksOf, type Displacement, type Model, type Relative } from '../../engine/semantics/index.js'

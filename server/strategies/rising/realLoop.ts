@@ -1,6 +1,6 @@
 /** Takes a loop of a search with `growing` again and again, with the counters that it really has. */
 import { ProtocolError } from '../../../protocols/model/index.js'
-import { unlessThrown } from '../../common/wire/errors.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import { roundsToTake } from '../../engine/search/growth/limits.js'
 import { Goals } from '../../engine/search/liveness/pendingGoals.js'
 import type { LoopStep, ViolatingLoop } from '../../engine/search/parts.js'

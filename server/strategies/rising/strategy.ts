@@ -3,8 +3,8 @@
  * cuts every endless election. So this runs only for liveness properties, and then decides the others, too.
  */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
-import { listed } from '../../common/wire/text/amounts.js'
+import type { CheckReport, PropertyReport } from '../../common/report/report.js'
+import { listed } from '../../common/util/amounts.js'
 import { type Attempt, only } from '../../engine/checker/attempts/attempt.js'
 import { unfinished } from '../../engine/checker/attempts/evidence.js'
 import { variantOf } from '../../engine/checker/attempts/extraSearches.js'

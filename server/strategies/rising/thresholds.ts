@@ -3,7 +3,7 @@
  * numbers are linear in each of them. A comparison ends such a piece.
  */
 
-import { opaqueName } from '../../common/wire/text/instances.js'
+import { opaqueName } from '../../common/util/instances.js'
 import { fieldsOf, keysIn } from '../../engine/confinement/index.js'
 import { entriesIn, itemsIn } from '../../engine/semantics/index.js'
 

@@ -2,7 +2,7 @@
  * Probes try only some values of a counter. If a condition on it has always had one result, as `token === 1 << 10` has,
  * a value that they have missed may give the other. So the steps of a search are repeated, with breakpoints.
  */
-import { unlessThrown } from '../../common/wire/errors.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import type { Condition } from '../../engine/code/conditions.js'
 import { nodesIn, sourceOf } from '../../engine/code/functions.js'
 import { Breakpoints } from '../../engine/code/inspector.js'

@@ -1,7 +1,7 @@
 /** Checks of variants, beside a search that is long. What holds alone, or in a model with more runs, holds here, too. */
 import { subjectOf } from '../../../protocols/model/errorSubject.js'
 import { ProtocolError } from '../../../protocols/model/index.js'
-import type { CheckReport } from '../../common/wire/report.js'
+import type { CheckReport } from '../../common/report/report.js'
 import { type Attempt, only } from '../../engine/checker/attempts/attempt.js'
 import { unfinished } from '../../engine/checker/attempts/evidence.js'
 import { variantOf } from '../../engine/checker/attempts/extraSearches.js'

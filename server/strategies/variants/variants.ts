@@ -1,6 +1,6 @@
 /** Variants of a protocol in which a safety property may be easier to decide, and whose `holds` is true of it, too. */
 import { asynchronous, type Protocol } from '../../../protocols/model/index.js'
-import type { Restriction } from '../../common/wire/report.js'
+import type { Restriction } from '../../common/report/report.js'
 import type { Variant } from '../../engine/checker/attempts/otherChecks.js'
 import { type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
 import { mayPend, unprepared } from '../../engine/search/index.js'

@@ -1,8 +1,9 @@
 /** A walk along a run whose protocol may have been edited since. */
 import { isDeepStrictEqual } from 'node:util'
 import type { Protocol } from '../../../protocols/model/index.js'
-import { type Parting, partingOf, unordered } from '../../common/wire/trace/parting.js'
-import type { Trace } from '../../common/wire/trace/trace.js'
+import type { Parting } from '../../common/report/exploring/exploring.js'
+import type { Trace } from '../../common/report/trace/trace.js'
+import { partingOf, unordered } from '../../common/wording/trace/parting.js'
 import { pure } from '../../engine/confinement/index.js'
 import { followInEdited } from '../../engine/following/index.js'
 import { Walk } from './walk.js'

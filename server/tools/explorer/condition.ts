@@ -4,8 +4,8 @@
  */
 import type { AnyStateMachine, StateValue } from 'xstate'
 import { type NodeView, nodesOf, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import { sumOf } from '../../common/wire/collections.js'
-import { errorMessage } from '../../common/wire/errors.js'
+import { sumOf } from '../../common/util/collections.js'
+import { errorMessage } from '../../common/util/errors.js'
 import { stateNodes } from '../../engine/confinement/index.js'
 import { propertyOf } from '../../engine/properties/index.js'
 import type { Condition, GoalDescription } from './reach.js'

@@ -1,8 +1,8 @@
 /** The choices of a walk: its initial states, and the actions that are possible in a state. */
 
 import type { Action, RunStep } from '../../../protocols/model/index.js'
-import type { InitialState } from '../../common/wire/exploring/exploring.js'
-import { nodeOf } from '../../common/wire/text/steps.js'
+import type { InitialState } from '../../common/report/exploring/exploring.js'
+import { nodeOf } from '../../common/wording/steps.js'
 import { fitsAction, fitsChoices, fitsState } from '../../engine/following/index.js'
 import type { StateSpace } from '../../engine/properties/index.js'
 import {

@@ -10,11 +10,11 @@ import type {
   Possibility,
   ShownMember,
   ShownValue,
-} from '../../common/wire/exploring/inspection.js'
-import { instanceOf, isOpaque } from '../../common/wire/text/instances.js'
-import { codeText, eventText, nodeChangesTexts, stateText } from '../../common/wire/text/values.js'
-import type { ExplainedExpression } from '../../common/wire/trace/explanation.js'
-import type { NodeId, Trace, TraceStep } from '../../common/wire/trace/trace.js'
+} from '../../common/report/exploring/inspection.js'
+import type { ExplainedExpression } from '../../common/report/trace/explanation.js'
+import type { NodeId, Trace, TraceStep } from '../../common/report/trace/trace.js'
+import { instanceOf, isOpaque } from '../../common/util/instances.js'
+import { codeText, eventText, nodeChangesTexts, stateText } from '../../common/wording/values.js'
 import { pure, TimedOut, withTimeout } from '../../engine/confinement/index.js'
 import { faultBudgets, slot, Views, withoutAliasing } from '../../engine/semantics/index.js'
 import type { Replayed } from '../../engine/traces/index.js'

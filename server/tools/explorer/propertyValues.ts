@@ -1,6 +1,6 @@
 /** Evaluates the properties of a protocol in a single state, and for the step that led to it. */
 import { type Action, ProtocolError } from '../../../protocols/model/index.js'
-import type { PropertyValue } from '../../common/wire/exploring/exploring.js'
+import type { PropertyValue } from '../../common/report/exploring/exploring.js'
 import { evaluate } from '../../engine/confinement/index.js'
 import {
   awaitsOnlyExpiries,

@@ -1,6 +1,6 @@
 /** Finds the shortest path to a state that satisfies a goal. */
 
-import { plural } from '../../common/wire/text/amounts.js'
+import { plural } from '../../common/util/amounts.js'
 import { evaluate, Slices } from '../../engine/confinement/index.js'
 import { propertyOf, StatePredicate } from '../../engine/properties/index.js'
 import { pairOf, pathTo, TableStore } from '../../engine/search/index.js'

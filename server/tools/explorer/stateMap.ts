@@ -3,9 +3,9 @@
  * that is small enough to draw.
  */
 
-import { actionKinds } from '../../common/wire/actionKinds.js'
-import type { MapEdge, MapState, StateMap } from '../../common/wire/exploring/exploring.js'
-import { toJson } from '../../common/wire/text/json.js'
+import { actionKinds } from '../../common/report/actionKinds.js'
+import type { MapEdge, MapState, StateMap } from '../../common/report/exploring/exploring.js'
+import { toJson } from '../../common/util/json.js'
 import type { StateSpace } from '../../engine/properties/index.js'
 import { isFault, type StateVectors, vectorsOf } from '../../engine/semantics/index.js'
 import { type Enabled, enabledIn } from './enabled.js'

@@ -8,9 +8,9 @@ import {
   type Reached,
   type StateMap,
   walked,
-} from '../../common/wire/exploring/exploring.js'
-import { plural } from '../../common/wire/text/amounts.js'
-import type { Trace, TraceStep } from '../../common/wire/trace/trace.js'
+} from '../../common/report/exploring/exploring.js'
+import type { Trace, TraceStep } from '../../common/report/trace/trace.js'
+import { plural } from '../../common/util/amounts.js'
 import { inTask, pure } from '../../engine/confinement/index.js'
 import {
   Followed,

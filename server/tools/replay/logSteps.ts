@@ -11,9 +11,9 @@ import {
   type RunStep,
   runStepKinds,
 } from '../../../protocols/model/index.js'
-import { kindsWithEvent } from '../../common/wire/actionKinds.js'
-import type { LogEntry, OperationEvent, SystemLog } from '../../common/wire/log.js'
-import { fromJson } from '../../common/wire/text/json.js'
+import { kindsWithEvent } from '../../common/report/actionKinds.js'
+import type { LogEntry, OperationEvent, SystemLog } from '../../common/report/log.js'
+import { fromJson } from '../../common/util/json.js'
 import { nodeKeys } from '../../engine/following/index.js'
 import type { HistoryEvent } from '../../engine/history/index.js'
 import type { Model } from '../../engine/semantics/index.js'

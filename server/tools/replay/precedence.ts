@@ -4,9 +4,9 @@
  * to all others.
  */
 import type { RunStep } from '../../../protocols/model/index.js'
-import { kindsWithNode } from '../../common/wire/actionKinds.js'
-import { getOrMake, numberIn } from '../../common/wire/collections.js'
-import { nodeOf } from '../../common/wire/text/steps.js'
+import { kindsWithNode } from '../../common/report/actionKinds.js'
+import { getOrMake, numberIn } from '../../common/util/collections.js'
+import { nodeOf } from '../../common/wording/steps.js'
 import type { Model } from '../../engine/semantics/index.js'
 import type { LoggedStep } from './logSteps.js'
 

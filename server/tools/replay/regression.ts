@@ -1,8 +1,8 @@
 /** The option `regression` of `replay`: are the steps, or their nearest equivalent, still a counterexample of a property? */
 import { type Protocol, ProtocolError, type RunStep, type RunStepKind } from '../../../protocols/model/index.js'
-import { traitsOf } from '../../common/wire/propertyKinds.js'
-import type { CheckReport, PropertyReport } from '../../common/wire/report.js'
-import { plural } from '../../common/wire/text/amounts.js'
+import { traitsOf } from '../../common/report/propertyKinds.js'
+import type { CheckReport, PropertyReport } from '../../common/report/report.js'
+import { plural } from '../../common/util/amounts.js'
 import { check, overall } from '../../engine/checker/index.js'
 import { withImpliedProperty } from '../../engine/properties/index.js'
 import { isOfPathsIn } from '../../engine/search/index.js'

@@ -9,9 +9,9 @@ import {
 } from '../../../protocols/model/index.js'
 import { byName, flag, listOf, type Names, type Shape, text, whole } from '../../../protocols/model/validation/shape.js'
 import { validateOptions } from '../../../protocols/model/validation/validation.js'
+import type { SystemLog } from '../../common/report/log.js'
+import type { CheckReport, PropertyReport, Verdict } from '../../common/report/report.js'
 import { printable } from '../../common/text/index.js'
-import type { SystemLog } from '../../common/wire/log.js'
-import type { CheckReport, PropertyReport, Verdict } from '../../common/wire/report.js'
 import { holdingPatches, inTask, now, pure } from '../../engine/confinement/index.js'
 import {
   Followed,

@@ -1,9 +1,9 @@
 /** The report of `replay` and `conforms`: a check of one run. */
 
 import { type Property, type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import { assuming } from '../../common/wire/assumptions.js'
-import { traitsOf } from '../../common/wire/propertyKinds.js'
-import { type CheckReport, type PropertyReport, unknownVacuity, type Verdict } from '../../common/wire/report.js'
+import { traitsOf } from '../../common/report/propertyKinds.js'
+import { type CheckReport, type PropertyReport, unknownVacuity, type Verdict } from '../../common/report/report.js'
+import { assuming } from '../../common/wording/assumptions.js'
 import { assumptionsOf, overall, sentenceOf } from '../../engine/checker/index.js'
 import { now, substitutionsOf } from '../../engine/confinement/index.js'
 import type { Followed, FollowedRun, TakenStep } from '../../engine/following/index.js'

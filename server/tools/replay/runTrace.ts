@@ -1,9 +1,9 @@
 /** Makes a trace of a run that was followed. */
 
-import { runToEnd } from '../../common/wire/collections.js'
-import { number, plural } from '../../common/wire/text/amounts.js'
-import { removedBy } from '../../common/wire/trace/actions.js'
-import type { Trace, TraceMessage, TraceStep } from '../../common/wire/trace/trace.js'
+import { removedBy } from '../../common/report/trace/actions.js'
+import type { Trace, TraceMessage, TraceStep } from '../../common/report/trace/trace.js'
+import { number, plural } from '../../common/util/amounts.js'
+import { runToEnd } from '../../common/util/collections.js'
 import type { TakenStep } from '../../engine/following/index.js'
 import type { StateSpace } from '../../engine/properties/index.js'
 import { vectorsOf } from '../../engine/semantics/index.js'

@@ -1,11 +1,11 @@
 /** Verdict on a written run or a log itself: can it happen? */
 
-import type { PropertyReport } from '../../common/wire/report.js'
-import { capital, number, plural } from '../../common/wire/text/amounts.js'
-import { toJson } from '../../common/wire/text/json.js'
-import { nodeOf } from '../../common/wire/text/steps.js'
-import { shownValue, stateText, valueText } from '../../common/wire/text/values.js'
-import type { Trace, TraceStep } from '../../common/wire/trace/trace.js'
+import type { PropertyReport } from '../../common/report/report.js'
+import type { Trace, TraceStep } from '../../common/report/trace/trace.js'
+import { capital, number, plural } from '../../common/util/amounts.js'
+import { toJson } from '../../common/util/json.js'
+import { nodeOf } from '../../common/wording/steps.js'
+import { shownValue, stateText, valueText } from '../../common/wording/values.js'
 import { inTask, pure } from '../../engine/confinement/index.js'
 import { Followed, type FollowedRun, type Middle, writtenStepText } from '../../engine/following/index.js'
 import { vectorsOf } from '../../engine/semantics/index.js'

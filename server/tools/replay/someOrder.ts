@@ -9,8 +9,8 @@
  * reduction; Flanagan, Godefroid 2005).
  */
 
-import { appendTo, getOrMake } from '../../common/wire/collections.js'
-import { unlessThrown } from '../../common/wire/errors.js'
+import { appendTo, getOrMake } from '../../common/util/collections.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import type { FollowedRun, Following, Middle, TakenStep } from '../../engine/following/index.js'
 import { EntriesAbout, EntryPaths, fitsState, type PathStep, Surplus } from '../../engine/following/index.js'
 import { StateSpace } from '../../engine/properties/index.js'

@@ -20,8 +20,8 @@ import {
 } from '../../../protocols/model/index.js'
 import { eventsFor } from '../../../protocols/model/roles/anyNode.js'
 import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
-import { sourceOf } from '../../common/wire/text/expressions.js'
-import { nodeOf } from '../../common/wire/text/steps.js'
+import { sourceOf } from '../../common/wording/expressions.js'
+import { nodeOf } from '../../common/wording/steps.js'
 import { fitsEvent, type WrittenInput } from '../../engine/following/index.js'
 import { isNameOfHeld, midStepOf, withGivenPartitions, withMidStep } from '../../engine/semantics/index.js'
 

@@ -1,6 +1,6 @@
 /** Compares what was declared or scripted with what the runs did, and names each part that had no effect. */
 import type { Entry, Workload } from '../../../protocols/model/index.js'
-import { listed, moment, number, plural } from '../../common/wire/text/amounts.js'
+import { listed, moment, number, plural } from '../../common/util/amounts.js'
 import type { Tally } from './campaign/tally.js'
 import type { Subject } from './record/effects.js'
 import type { Setting } from './setting.js'

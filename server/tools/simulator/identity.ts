@@ -1,5 +1,5 @@
 /** Decides whether a thread that has evaluated the cells again may help the kernel, here or on a cluster. */
-import { unlessThrown } from '../../common/wire/errors.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import { strictDigestOf } from '../../engine/code/digest.js'
 
 /** Options that only say where and how long the work is done. They may depend on the computer or the clock. */

@@ -3,8 +3,8 @@
  * simulation. The caller advances the run, and injects the messages of the programs.
  */
 import type { Protocol } from '../../../protocols/model/index.js'
-import type { Cause } from '../../common/wire/simulation/campaign.js'
-import type { RunRecord, SimulationProgress, SimulationReport } from '../../common/wire/simulation/simulation.js'
+import type { Cause } from '../../common/report/simulation/campaign.js'
+import type { RunRecord, SimulationProgress, SimulationReport } from '../../common/report/simulation/simulation.js'
 import { now, pure } from '../../engine/confinement/index.js'
 import { following } from '../../engine/semantics/index.js'
 import { Coverage, RunCoverage } from './campaign/coverage.js'

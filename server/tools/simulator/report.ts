@@ -2,17 +2,17 @@
 
 import type { Property } from '../../../protocols/model/index.js'
 import { availabilityRule } from '../../common/plots/keyFigures.js'
-import { assuming } from '../../common/wire/assumptions.js'
-import { traitsOf } from '../../common/wire/propertyKinds.js'
-import type { CoverageReport } from '../../common/wire/simulation/campaign.js'
+import { traitsOf } from '../../common/report/propertyKinds.js'
+import type { CoverageReport } from '../../common/report/simulation/campaign.js'
 import type {
   Judgement,
   RunRecord,
   RunSummary,
   SimulatedProperty,
   SimulationReport,
-} from '../../common/wire/simulation/simulation.js'
-import { moment, number, plural, timeSpan } from '../../common/wire/text/amounts.js'
+} from '../../common/report/simulation/simulation.js'
+import { moment, number, plural, timeSpan } from '../../common/util/amounts.js'
+import { assuming } from '../../common/wording/assumptions.js'
 import { ignoredBySimulation } from '../../engine/checker/index.js'
 import { isImplied } from '../../engine/properties/index.js'
 import { machinesOf } from '../../engine/traces/index.js'

@@ -15,7 +15,7 @@ import {
   type TimedFault,
   type Workload,
 } from '../../../protocols/model/index.js'
-import { isObject } from '../../common/wire/text/values.js'
+import { isObject } from '../../common/wording/values.js'
 import { type FirstSteps, firstStepsOf } from '../../engine/following/index.js'
 import { declaredNames, isImplied, propertiesOf, withImpliedProperty } from '../../engine/properties/index.js'
 import {

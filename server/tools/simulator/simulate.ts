@@ -7,8 +7,8 @@ import {
   type SimulationOptions,
   type TimedFault,
 } from '../../../protocols/model/index.js'
-import { withStackOf } from '../../common/wire/errors.js'
-import type { RunRecord, SimulationProgress, SimulationReport } from '../../common/wire/simulation/simulation.js'
+import type { RunRecord, SimulationProgress, SimulationReport } from '../../common/report/simulation/simulation.js'
+import { withStackOf } from '../../common/util/errors.js'
 import { holdingPatches, inTask } from '../../engine/confinement/index.js'
 import { placed } from '../../engine/semantics/index.js'
 import { Campaign } from './campaign/campaign.js'

@@ -1,10 +1,10 @@
 /** `sweep(protocol, options)`: simulates several values of a parameter, or several variants, side by side. */
 
 import { type Machines, type Protocol, ProtocolError, type SimulationOptions } from '../../../protocols/model/index.js'
-import { traitsOf } from '../../common/wire/propertyKinds.js'
-import { metricOf } from '../../common/wire/simulation/metrics.js'
-import type { SimulationReport, SweepPoint, SweepReport } from '../../common/wire/simulation/simulation.js'
-import { listed, number, plural, timeSpan } from '../../common/wire/text/amounts.js'
+import { traitsOf } from '../../common/report/propertyKinds.js'
+import { metricOf } from '../../common/report/simulation/metrics.js'
+import type { SimulationReport, SweepPoint, SweepReport } from '../../common/report/simulation/simulation.js'
+import { listed, number, plural, timeSpan } from '../../common/util/amounts.js'
 import { loadFell } from './account.js'
 import { withoutPartialCounts } from './metrics/operations.js'
 import { type Options, overridden } from './setting.js'

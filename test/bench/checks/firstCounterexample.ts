@@ -4,7 +4,7 @@
  */
 import { createRequire } from 'node:module'
 import type { Protocol } from '../../../protocols/model/index.js'
-import type { CheckProgress, CheckReport } from '../../../server/common/wire/report.js'
+import type { CheckProgress, CheckReport } from '../../../server/common/report/report.js'
 
 export interface Sighting {
   readonly isFound: boolean

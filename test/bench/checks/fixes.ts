@@ -1,7 +1,7 @@
 /** How soon the check after an edit has evidence for the fix of each case study. */
-import type { CheckProgress } from '../../../server/common/wire/report.js'
-import { rungEvidence, sampleEvidence } from '../../../server/common/wire/text/unknown/evidence.js'
-import { situationOf } from '../../../server/common/wire/text/unknown/situation.js'
+import type { CheckProgress } from '../../../server/common/report/report.js'
+import { rungEvidence, sampleEvidence } from '../../../server/common/wording/unknown/evidence.js'
+import { situationOf } from '../../../server/common/wording/unknown/situation.js'
 import { studies, studyFile } from '../../notebooks/case-studies/studies.js'
 import { Recording } from '../../server/runtime/execution/recording.js'
 import { isSelected, settings } from './arguments.js'

@@ -2,7 +2,7 @@
  * `node measure.js WORKLOAD SECONDS SEEDS MISSES THREADS` runs a workload with each seed from 1 to SEEDS, or until more
  * than MISSES runs have failed. It prints the runs as JSON.
  */
-import type { Verdict } from '../../../server/common/wire/report.js'
+import type { Verdict } from '../../../server/common/report/report.js'
 import { oneMachine } from './oneMachine.js'
 import { timedCheck } from './timedCheck.js'
 import { workloads } from './workloads.js'

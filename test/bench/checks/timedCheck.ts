@@ -1,5 +1,5 @@
 import type { Protocol } from '../../../protocols/model/index.js'
-import type { CheckReport } from '../../../server/common/wire/report.js'
+import type { CheckReport } from '../../../server/common/report/report.js'
 import { type CheckOptions, check } from '../../../server/engine/checker/check.js'
 
 /** Checks on one thread by default. The limit and the result are CPU time, which a busy machine changes the least. */

@@ -1,7 +1,7 @@
 /** CPU time and memory of a process and its children, from Linux's `/proc`. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
-import { unlessThrown } from '../../../server/common/wire/errors.js'
+import { unlessThrown } from '../../../server/common/util/errors.js'
 
 const ticksPerSecond = 100
 

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { CodeActionTriggerKind, type CodeLens } from 'vscode-languageserver-protocol'
 import { TextDocument } from 'vscode-languageserver-textdocument'
 import { parseNotebook } from '../../../notebooks/format/index.js'
-import { testsIn } from '../../../server/common/wire/editor/messages.js'
+import { testsIn } from '../../../server/common/editor/messages.js'
 import { type EditedNotebook, Editor } from '../../server/frontends/lsp/editor.js'
 
 /** Roughly how long VS Code waits after a keystroke before it asks again. */

@@ -1,6 +1,6 @@
 /** Counterexamples with a known mistake: those of the mutants that `doubt` makes of right protocols. */
 import { check, type Protocol } from '../../../server/api.js'
-import type { Trace } from '../../../server/common/wire/trace/trace.js'
+import type { Trace } from '../../../server/common/report/trace/trace.js'
 import type { Mutant } from '../../../server/features/doubt/mutants/mutant.js'
 import { Mutator } from '../../../server/features/doubt/mutants/mutator.js'
 import { realBugs } from '../../models/bugs/bugs.js'

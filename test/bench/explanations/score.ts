@@ -1,6 +1,6 @@
 /** Does a line of an explanation show the mistake of a mutant? */
-import { actsOn } from '../../../server/common/wire/trace/actions.js'
-import type { Trace, TraceRule } from '../../../server/common/wire/trace/trace.js'
+import { actsOn } from '../../../server/common/report/trace/actions.js'
+import type { Trace, TraceRule } from '../../../server/common/report/trace/trace.js'
 import type { Mutant } from '../../../server/features/doubt/mutants/mutant.js'
 
 /** A mutant, with all the roles that run its machine. */

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { readFileSync, rmSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import type { Verdict } from '../../../server/common/wire/report.js'
+import type { Verdict } from '../../../server/common/report/report.js'
 import type { RunDocument } from '../../../server/frontends/terminal/result.js'
 import { cli } from '../../bundles.js'
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { agrees, isChanged } from '../../../extension/gallery/exercises.js'
 import { exerciseAt, exercisesIn } from '../../../notebooks/format/index.js'
-import { valueMime } from '../../../server/common/wire/value/display.js'
+import { valueMime } from '../../../server/common/report/display.js'
 
 const given = `const answer = 2 // ←
 

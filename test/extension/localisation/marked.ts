@@ -2,18 +2,20 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import ts from 'typescript'
-import { pluralOf } from '../../../server/common/wire/text/amounts.js'
+import { pluralOf } from '../../../server/common/util/amounts.js'
 import { read } from './manifest.js'
 
 /** Folders with texts that VS Code shows in its language. */
 const shown = [
   'extension',
   'notebooks/renderer',
-  'server/common/debugger',
   'server/common/exchange',
   'server/frontends/lsp',
   'server/common/plots',
-  'server/common/wire',
+  'server/common/editor',
+  'server/common/report',
+  'server/common/util',
+  'server/common/wording',
 ]
 
 const sourcesIn = (folder: string): ts.SourceFile[] =>

@@ -1,7 +1,7 @@
 /** The texts of the extension that VS Code shows are there in English and in Korean. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { traceFormats } from '../../../server/common/wire/trace/traceFormats.js'
+import { traceFormats } from '../../../server/common/report/trace/traceFormats.js'
 import { english, korean, manifest, read, type Texts } from './manifest.js'
 import { markedTexts, unmarkedTexts } from './marked.js'
 import { storedPhrases } from './storedPhrases.js'

@@ -3,8 +3,8 @@ import { test } from 'node:test'
 import { widthsOf } from '../../../extension/marks/groupWidths.js'
 import { circled, fitted, markOf, numbersText, valuesByLine, wordsText } from '../../../extension/marks/markText.js'
 import { stepTable } from '../../../extension/marks/stepTable.js'
-import type { ExplainedExpression } from '../../../server/common/wire/trace/explanation.js'
-import type { Trace, TraceStep } from '../../../server/common/wire/trace/trace.js'
+import type { ExplainedExpression } from '../../../server/common/report/trace/explanation.js'
+import type { Trace, TraceStep } from '../../../server/common/report/trace/trace.js'
 
 test('numbers in circles, as far as there are such', () => {
   assert.equal([1, 20, 21, 35, 36, 50, 51].map(circled).join(' '), '① ⑳ ㉑ ㉟ ㊱ ㊿ (51)')

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { interimText, progressText, statusText } from '../../../extension/notebook/progressText.js'
-import type { CheckProgress } from '../../../server/common/wire/report.js'
+import type { CheckProgress } from '../../../server/common/report/report.js'
 
 const progress = (
   counts: Pick<

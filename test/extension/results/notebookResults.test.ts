@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import { NotebookResults } from '../../../extension/results/notebookResults.js'
 import type { CellText, KeptOutput } from '../../../extension/results/result.js'
-import type { ReadFile } from '../../../server/common/wire/editor/messages.js'
+import type { ReadFile } from '../../../server/common/editor/messages.js'
 
 const uri = (handle: number) => `vscode-notebook-cell:/n.protocol.md#W${handle}s%3D`
 const cellsOf = (texts: readonly string[], first = 0): CellText[] =>

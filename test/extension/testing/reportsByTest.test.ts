@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { reportsByTest } from '../../../extension/testing/reportsByTest.js'
-import { checkTableOf } from '../../../server/common/wire/checkTable.js'
-import type { CheckReport } from '../../../server/common/wire/report.js'
+import { checkTableOf } from '../../../server/common/report/checkTable.js'
+import type { CheckReport } from '../../../server/common/report/report.js'
 
 const reportOf = (protocol: string) => ({ type: 'check', protocol }) as CheckReport
 const rowOf = (protocol: string) => ({ protocol, properties: [], report: reportOf(protocol) })

@@ -1,7 +1,7 @@
 /** Ceilings on the work of the main lessons, so that no feature makes every check dearer unnoticed. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import type { WorkDone } from '../../../server/common/wire/workDone.js'
+import type { WorkDone } from '../../../server/common/util/workDone.js'
 
 const file = fileURLToPath(new URL('../../../../test/notebooks/gallery/results/ceilings.json', import.meta.url))
 

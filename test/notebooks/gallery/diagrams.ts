@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { measureAt } from '../../../notebooks/renderer/svg/widths.js'
 import { panelWidth } from '../../../notebooks/renderer/trace/geometry/panel.js'
 import { readingOf } from '../../../notebooks/renderer/trace/reading/reading.js'
-import { type Reported, tracesOfReport } from '../../../server/common/wire/outputTraces.js'
+import { type Reported, tracesOfReport } from '../../../server/common/editor/outputTraces.js'
 import { assertDecisive, assertLegible, assertNamed, drawn, firstViewOf } from '../renderer/diagram/legibility.js'
 
 /** Widths of an output in windows of 900 and 1440 pixels, the wider one with and without the side bar. */

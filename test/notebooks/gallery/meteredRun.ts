@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import type { WorkDone } from '../../../server/common/wire/workDone.js'
+import type { WorkDone } from '../../../server/common/util/workDone.js'
 
 const meter = fileURLToPath(new URL('../../../../test/notebooks/gallery/meter.cjs', import.meta.url))
 

@@ -1,7 +1,7 @@
 /** What the reader sees of a check that holds. */
 import assert from 'node:assert/strict'
-import type { CheckReport } from '../../../server/common/wire/report.js'
-import { briefAssumptions, warningsOf } from '../../../server/common/wire/text/smallPrint.js'
+import type { CheckReport } from '../../../server/common/report/report.js'
+import { briefAssumptions, warningsOf } from '../../../server/common/wording/smallPrint.js'
 
 /** The characters that fit between "Assumes" and "Details" in a window of 900 pixels. */
 const maxLineLength = 105

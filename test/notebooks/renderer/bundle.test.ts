@@ -25,7 +25,10 @@ test('the bundle is small, complete in itself, and evaluates no text as code', a
   assert.doesNotMatch(text, /\beval\(|new Function\b/)
   assert.match(text, /export\s*{[^}]*\bactivate\b/)
   const foreign = inputs.filter(
-    (file) => !/^(notebooks\/renderer|node_modules\/(preact|pluralize)|server\/common\/wire)\//.test(file),
+    (file) =>
+      !/^(notebooks\/renderer|node_modules\/(preact|pluralize)|server\/common\/(util|report|wording|editor))\//.test(
+        file,
+      ),
   )
   assert.deepEqual(foreign, [])
 })
@@ -65,7 +68,7 @@ test('so is what draws plots', async () => {
   assert.ok(gzipSync(text).length < 64_000)
   assert.doesNotMatch(text, /\beval\(|new Function\b/)
   const known =
-    /^(notebooks\/renderer\/|server\/common\/(wire|plots)\/|protocols\/model\/validation\/nearest\.ts$|node_modules\/(preact|pluralize|d3-[a-z-]+|internmap)\/)/
+    /^(notebooks\/renderer\/|server\/common\/(util|report|wording|editor|plots)\/|protocols\/model\/validation\/nearest\.ts$|node_modules\/(preact|pluralize|d3-[a-z-]+|internmap)\/)/
   assert.deepEqual(
     inputs.filter((file) => !known.test(file)),
     [],

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import * as fc from 'fast-check'
 import { Causality, clockText } from '../../../notebooks/renderer/trace/reading/causality.js'
 import { orderText } from '../../../notebooks/renderer/trace/reading/orderText.js'
-import type { Trace } from '../../../server/common/wire/trace/trace.js'
+import type { Trace } from '../../../server/common/report/trace/trace.js'
 import { anyTrace } from './samples/anyTrace.js'
 import { doubleVote } from './samples/samples.js'
 

@@ -1,10 +1,10 @@
 /** Outputs in the language of the editor, while their reports stay English. */
 import assert from 'node:assert/strict'
 import { afterEach, test } from 'node:test'
-import { scopeNotes } from '../../../server/common/wire/scope.js'
-import { headlineOf } from '../../../server/common/wire/text/headline.js'
-import { l10n } from '../../../server/common/wire/text/l10n.js'
-import { happeningText } from '../../../server/common/wire/trace/happening.js'
+import { l10n } from '../../../server/common/util/l10n.js'
+import { headlineOf } from '../../../server/common/wording/headline.js'
+import { scopeNotes } from '../../../server/common/wording/scope.js'
+import { happeningText } from '../../../server/common/wording/trace/happening.js'
 import { read } from '../../extension/localisation/manifest.js'
 import { doubleVote, sampleReports } from './samples/samples.js'
 

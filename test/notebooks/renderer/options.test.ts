@@ -13,8 +13,8 @@ import {
   viewOf,
 } from '../../../notebooks/renderer/trace/reading/options.js'
 import { readingOf } from '../../../notebooks/renderer/trace/reading/reading.js'
-import { actsOn } from '../../../server/common/wire/trace/actions.js'
-import type { Trace } from '../../../server/common/wire/trace/trace.js'
+import { actsOn } from '../../../server/common/report/trace/actions.js'
+import type { Trace } from '../../../server/common/report/trace/trace.js'
 import { anyTrace } from './samples/anyTrace.js'
 import { doubleVote } from './samples/samples.js'
 

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { marksOfTypes, shortNamesOf } from '../../../notebooks/renderer/stage/names.js'
-import { paletteOf } from '../../../server/common/wire/chart/stateColours.js'
+import { paletteOf } from '../../../server/common/report/chart/stateColours.js'
 
 test('short names are distinct, and keep their numbers', () => {
   assert.deepEqual(shortNamesOf(['server1', 'server12', 'client1']), ['s1', 's12', 'c1'])

@@ -5,7 +5,7 @@ import { linksText } from '../../../notebooks/renderer/trace/geometry/partitions
 import { moved } from '../../../notebooks/renderer/trace/navigation/moved.js'
 import { inFlightAt, journeysOf } from '../../../notebooks/renderer/trace/reading/journeys.js'
 import { keysOf } from '../../../notebooks/renderer/trace/reading/states.js'
-import { statesOf } from '../../../server/common/wire/trace/presentState.js'
+import { statesOf } from '../../../server/common/report/trace/presentState.js'
 import { doubleVote } from './samples/samples.js'
 import { wander } from './samples/wanderings.js'
 

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import * as fc from 'fast-check'
 import { slotNumber, slotsOf } from '../../../notebooks/renderer/trace/reading/slots.js'
-import { lengthText, mergedTicks, numbersText } from '../../../server/common/wire/trace/mergedTicks.js'
-import { statesOf } from '../../../server/common/wire/trace/presentState.js'
-import type { Trace } from '../../../server/common/wire/trace/trace.js'
+import { statesOf } from '../../../server/common/report/trace/presentState.js'
+import type { Trace } from '../../../server/common/report/trace/trace.js'
+import { lengthText, mergedTicks, numbersText } from '../../../server/common/wording/trace/mergedTicks.js'
 import { wander } from './samples/wanderings.js'
 
 const traces = fc.array(fc.nat(10_000), { maxLength: 40 }).map((choices) => wander(choices, { server: 2 }))

@@ -2,8 +2,12 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import * as fc from 'fast-check'
 import { nearColumns, truthColumns } from '../../../notebooks/renderer/trace/reading/truth.js'
-import type { ExplainedExpression, ExplainedValue, Explanation } from '../../../server/common/wire/trace/explanation.js'
-import { valueIn } from '../../../server/common/wire/trace/explanation.js'
+import type {
+  ExplainedExpression,
+  ExplainedValue,
+  Explanation,
+} from '../../../server/common/report/trace/explanation.js'
+import { valueIn } from '../../../server/common/report/trace/explanation.js'
 
 const values = fc.uniqueArray(fc.nat(30), { maxLength: 8 }).chain((states) =>
   fc

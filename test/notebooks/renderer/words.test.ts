@@ -3,8 +3,8 @@ import { test } from 'node:test'
 import * as fc from 'fast-check'
 import { fittingState, innermost, roughly } from '../../../notebooks/renderer/textWidth.js'
 import { widthOf } from '../../../server/common/charts/texts.js'
-import { changesText, eventText, nodeText, stateText, valueText } from '../../../server/common/wire/text/values.js'
-import type { JsonValue } from '../../../server/common/wire/trace/trace.js'
+import type { JsonValue } from '../../../server/common/util/json.js'
+import { changesText, eventText, nodeText, stateText, valueText } from '../../../server/common/wording/values.js'
 
 test('a Korean text gets as much room as it needs', () => {
   const size = 11

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Protocol } from '../../../protocols/model/index.js'
-import type { CheckReport } from '../../../server/common/wire/report.js'
+import type { CheckReport } from '../../../server/common/report/report.js'
 import { pure } from '../../../server/engine/confinement/index.js'
 import { coreSearch, directSearch } from '../../../server/engine/search/assemble.js'
 import { CoreExpander } from '../../../server/engine/search/core/coreExpander.js'

@@ -13,7 +13,7 @@ import {
   synchronous,
   type Timing,
 } from '../../../protocols/model/index.js'
-import { type MishapCounts, mishapCounts } from '../../../server/common/wire/established.js'
+import { type MishapCounts, mishapCounts } from '../../../server/common/report/established.js'
 import { inTask, pure } from '../../../server/engine/confinement/index.js'
 import { pairOf, planOf } from '../../../server/engine/search/index.js'
 import { Random } from '../../../server/engine/search/random.js'

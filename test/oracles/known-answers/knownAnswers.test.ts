@@ -5,7 +5,7 @@
  */
 import assert from 'node:assert/strict'
 import type { Machines, Protocol } from '../../../protocols/model/index.js'
-import type { PropertyReport, Verdict } from '../../../server/common/wire/report.js'
+import type { PropertyReport, Verdict } from '../../../server/common/report/report.js'
 import { check } from '../../../server/engine/checker/check.js'
 import { longTest, test } from '../../effort.js'
 import { alternatingBit, alternatingBitInOneNode, starts } from '../../models/alternatingBit.js'

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict'
 import type { Machines, Protocol } from '../../../protocols/model/index.js'
-import type { CheckReport, PropertyReport } from '../../../server/common/wire/report.js'
+import type { CheckReport, PropertyReport } from '../../../server/common/report/report.js'
 import { check } from '../../../server/engine/checker/check.js'
 import { longTest, test } from '../../effort.js'
 import { blockingCommit, blockingCommitWithCrash } from '../../models/liveness/blockingCommit.js'

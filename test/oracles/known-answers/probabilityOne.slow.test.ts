@@ -1,7 +1,7 @@
 /** Published results about randomised algorithms, which hold with probability 1. */
 import assert from 'node:assert/strict'
 import { choose, type Machines, type Protocol, toss } from '../../../protocols/model/index.js'
-import type { PropertyReport } from '../../../server/common/wire/report.js'
+import type { PropertyReport } from '../../../server/common/report/report.js'
 import { check } from '../../../server/engine/checker/check.js'
 import { test } from '../../effort.js'
 import { freePhilosophers, tieBreak, walkingTokens } from '../../models/liveness/randomised.js'

@@ -1,7 +1,7 @@
 /** Registers and consensus have the sizes that Stateright reports for its examples, with the history of operations. */
 import assert from 'node:assert/strict'
 import type { Machines, Protocol } from '../../../protocols/model/index.js'
-import type { PropertyReport } from '../../../server/common/wire/report.js'
+import type { PropertyReport } from '../../../server/common/report/report.js'
 import { check } from '../../../server/engine/checker/check.js'
 import { longTest, test } from '../../effort.js'
 import { paxos } from '../../models/paxos.js'

@@ -1,7 +1,7 @@
 /** Public bugs with real timers: each is found, so is its wrong fix, and no bound that its fix is offered hides it. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { unknownSummaries } from '../../../server/common/wire/text/unknown/summary.js'
+import { unknownSummaries } from '../../../server/common/wording/unknown/summary.js'
 import { check } from '../../../server/engine/checker/index.js'
 import { timeoutBugs } from '../../models/timeoutBugs/timeoutBugs.js'
 import { withAdvice } from '../../server/audits/advice/withAdvice.js'

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { createMachine } from 'xstate'
 import { oneOf, type Protocol, protocol } from '../../../protocols/model/index.js'
-import type { CheckReport, PropertyReport } from '../../../server/common/wire/report.js'
+import type { CheckReport, PropertyReport } from '../../../server/common/report/report.js'
 import { maxStarts } from '../../../server/engine/semantics/choices/everyOutcome.js'
 import { assertReplays } from './counterexamples.js'
 import { protocolSpec } from './random/drawProtocols.js'

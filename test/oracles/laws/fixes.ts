@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
 import type { Protocol } from '../../../protocols/model/index.js'
-import type { CheckReport } from '../../../server/common/wire/report.js'
+import type { CheckReport } from '../../../server/common/report/report.js'
 
 import { thresholds } from '../../../server/engine/checker/attempts/thresholds.js'
 import { type CheckOptions, checkWith } from '../../../server/engine/checker/index.js'

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict'
 import type { Timing } from '../../../protocols/model/index.js'
-import type { CheckReport } from '../../../server/common/wire/report.js'
+import type { CheckReport } from '../../../server/common/report/report.js'
 import { protocolSpec } from './random/drawProtocols.js'
 import { kinds, type PropertySpec, readsMessages } from './random/properties.js'
 import { type ProtocolSpec, propertyName, protocolOf } from './random/protocols.js'

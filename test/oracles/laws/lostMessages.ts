@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict'
 import { type Property, type PropertyKinds, protocol } from '../../../protocols/model/index.js'
-import type { CheckReport } from '../../../server/common/wire/report.js'
+import type { CheckReport } from '../../../server/common/report/report.js'
 import { withLosses } from '../reference/random/withFaults.js'
 import type { AnyView } from '../reference/view.js'
 import { protocolSpec } from './random/drawProtocols.js'

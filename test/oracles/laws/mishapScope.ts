@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
 import type { Protocol } from '../../../protocols/model/index.js'
-import type { MishapCounts } from '../../../server/common/wire/established.js'
+import type { MishapCounts } from '../../../server/common/report/established.js'
 import { inTask, pure } from '../../../server/engine/confinement/index.js'
 import { pairOf, planOf } from '../../../server/engine/search/index.js'
 import { Model, type VectorPair } from '../../../server/engine/semantics/index.js'

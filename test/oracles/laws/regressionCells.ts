@@ -12,9 +12,9 @@ import {
   uniform,
   workload,
 } from '../../../protocols/model/index.js'
-import { tracesOfReport } from '../../../server/common/wire/outputTraces.js'
-import { fromJson } from '../../../server/common/wire/text/json.js'
-import type { Trace } from '../../../server/common/wire/trace/trace.js'
+import { tracesOfReport } from '../../../server/common/editor/outputTraces.js'
+import type { Trace } from '../../../server/common/report/trace/trace.js'
+import { fromJson } from '../../../server/common/util/json.js'
 import { inTask } from '../../../server/engine/confinement/index.js'
 import { Random } from '../../../server/engine/search/index.js'
 import { Walk } from '../../../server/tools/explorer/walk.js'

@@ -1,7 +1,7 @@
 /** Law 2 for the scheduler: with thresholds so small that all strategies take turns, a check agrees with the plain search. */
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
-import type { CheckReport } from '../../../server/common/wire/report.js'
+import type { CheckReport } from '../../../server/common/report/report.js'
 import { type Thresholds, thresholds } from '../../../server/engine/checker/attempts/thresholds.js'
 import { scouting } from '../../../server/strategies/macroSteps/scout.js'
 import { checkAt, randomSearches } from '../../server/engine/checker/withThresholds.js'

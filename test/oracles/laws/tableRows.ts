@@ -1,8 +1,8 @@
 /** Law 2 for a check of several protocols: each row has the verdicts of its single check, and so has its error. */
 import assert from 'node:assert/strict'
 import { mapValues } from 'es-toolkit'
-import type { CheckTable } from '../../../server/common/wire/checkTable.js'
-import type { CheckReport } from '../../../server/common/wire/report.js'
+import type { CheckTable } from '../../../server/common/report/checkTable.js'
+import type { CheckReport } from '../../../server/common/report/report.js'
 import { check, checkRows, rowsOf } from '../../../server/engine/checker/index.js'
 import { protocolSpec } from './random/drawProtocols.js'
 import { type ProtocolSpec, protocolOf } from './random/protocols.js'

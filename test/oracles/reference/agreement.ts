@@ -1,8 +1,8 @@
 /** Compares the checker with the reference on one protocol: sizes, verdicts, lengths and traces. */
 import assert from 'node:assert/strict'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import type { CheckReport, PropertyReport } from '../../../server/common/wire/report.js'
-import type { Trace } from '../../../server/common/wire/trace/trace.js'
+import type { CheckReport, PropertyReport } from '../../../server/common/report/report.js'
+import type { Trace } from '../../../server/common/report/trace/trace.js'
 import { check } from '../../../server/engine/checker/index.js'
 import { runBeyondOf } from './beyondBound.js'
 import { withoutUnseenLosses } from './losses.js'

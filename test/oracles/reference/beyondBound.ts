@@ -1,8 +1,8 @@
 /** The reference keeps the findings inside the bound apart from those beyond it. A check has one verdict for both. */
 import assert from 'node:assert/strict'
 import type { Protocol } from '../../../protocols/model/index.js'
-import type { CheckReport, PropertyReport } from '../../../server/common/wire/report.js'
-import type { Trace } from '../../../server/common/wire/trace/trace.js'
+import type { CheckReport, PropertyReport } from '../../../server/common/report/report.js'
+import type { Trace } from '../../../server/common/report/trace/trace.js'
 import { mergeVerdicts } from '../../../server/engine/checker/attempts/merge.js'
 import { mayPend } from './judging/monitors.js'
 import { followed, replay } from './replay.js'

@@ -5,7 +5,8 @@
 
 import assert from 'node:assert/strict'
 import type { Action, Property, Protocol } from '../../../protocols/model/index.js'
-import type { JsonValue, NodeState, Trace, TraceAction, TraceMessage } from '../../../server/common/wire/trace/trace.js'
+import type { NodeState, Trace, TraceAction, TraceMessage } from '../../../server/common/report/trace/trace.js'
+import type { JsonValue } from '../../../server/common/util/json.js'
 import { isOverdrawn, isProgress, successors } from './actions.js'
 import { withoutDeadLetters } from './deadLetters.js'
 import { type Envelope, type GlobalState, idsOf, isSet } from './globalState.js'

@@ -11,7 +11,7 @@ import {
   type Protocol,
   ProtocolError,
 } from '../../../protocols/model/index.js'
-import { unlessThrown } from '../../../server/common/wire/errors.js'
+import { unlessThrown } from '../../../server/common/util/errors.js'
 import { isOverdrawn, isProgress, successors } from './actions.js'
 import { type GlobalState, keyOfState } from './globalState.js'
 import { initialStates } from './initialStates.js'

@@ -1,6 +1,6 @@
 /** A check ignores a bound on the number of messages that cuts a transition, or a type of message, every time. */
 import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
-import type { CheckReport } from '../../../server/common/wire/report.js'
+import type { CheckReport } from '../../../server/common/report/report.js'
 import { isOverdrawn, successors } from './actions.js'
 import { type GlobalState, keyOfState, stepsTo } from './globalState.js'
 import { initialStates } from './initialStates.js'

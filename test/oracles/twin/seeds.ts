@@ -4,7 +4,7 @@
 
 import assert from 'node:assert/strict'
 import { chunk, mapValues } from 'es-toolkit'
-import { getOrMake } from '../../../server/common/wire/collections.js'
+import { getOrMake } from '../../../server/common/util/collections.js'
 import { asOneCheck } from '../../../server/engine/code/perCheck.js'
 import type { Minimums } from '../../seeded.js'
 import { shrinksFailures } from '../shrinking.js'

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { clientOf, webService, withDrivers } from '../../../protocols/drivers/index.js'
 import { check, fromAsync, type HandlerOptions, protocol, service } from '../../../server/api.js'
-import { eventText } from '../../../server/common/wire/text/values.js'
+import { eventText } from '../../../server/common/wording/values.js'
 import { test } from '../../effort.js'
 
 const pay = webService(

@@ -15,7 +15,7 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { languageId, notebookType } from '../../../server/common/wire/editor/messages.js'
+import { languageId, notebookType } from '../../../server/common/editor/messages.js'
 
 /** Folder that is open in VS Code. It has a copy of Raft, and in the long tests of the whole gallery. */
 export const folder = (): string => workspace.workspaceFolders?.[0]?.uri.fsPath ?? assert.fail('no folder is open')

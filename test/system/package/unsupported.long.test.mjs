@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import path from 'node:path'
 import { test } from 'node:test'
-import { firstNotebook } from '../../../out/server/common/wire/editor/firstNotebook.js'
+import { firstNotebook } from '../../../out/server/common/editor/firstNotebook.js'
 import { Editor } from '../../../out/test/server/frontends/lsp/editor.js'
 import { notebook, Project, problemsIn, tarball } from './toolchains/projects.mjs'
 

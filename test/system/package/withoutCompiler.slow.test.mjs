@@ -5,7 +5,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { after, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { cellOutput, runCells } from '../../../out/server/common/wire/editor/messages.js'
+import { cellOutput, runCells } from '../../../out/server/common/editor/messages.js'
 import { Editor } from '../../../out/test/server/frontends/lsp/editor.js'
 import { repository, scratchFolder } from '../../../scripts/locations.mjs'
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import path from 'node:path'
 import { test } from 'node:test'
-import { cellOutput, runCells, trustChanged } from '../../../out/server/common/wire/editor/messages.js'
+import { cellOutput, runCells, trustChanged } from '../../../out/server/common/editor/messages.js'
 import { Editor } from '../../../out/test/server/frontends/lsp/editor.js'
 import { notebook, outsideCli, Project, problemsIn, tarball } from './toolchains/projects.mjs'
 

@@ -48,7 +48,7 @@ write('offered.json', {
 async function requests() {
   const { Editor } = await load('out/test/server/frontends/lsp/editor.js')
   const editor = await Editor.start()
-  const methods = Object.values(await load('out/server/common/wire/editor/messages.js')).flatMap(
+  const methods = Object.values(await load('out/server/common/editor/messages.js')).flatMap(
     (each) => each?.method ?? [],
   )
   const known = []

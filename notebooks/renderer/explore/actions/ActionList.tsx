@@ -1,9 +1,9 @@
 /** List of the possible actions, from which the user chooses one. */
 
 import { useEffect, useState } from 'preact/hooks'
-import type { Exploration } from '../../../../server/common/wire/exploring/exploring.js'
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
-import { happeningText } from '../../../../server/common/wire/trace/happening.js'
+import type { Exploration } from '../../../../server/common/report/exploring/exploring.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
+import { happeningText } from '../../../../server/common/wording/trace/happening.js'
 import { Icon } from '../../icons.js'
 import { moved } from '../../trace/navigation/moved.js'
 import { consequencesText } from '../../trace/reading/stepTexts.js'

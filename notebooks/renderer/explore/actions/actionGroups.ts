@@ -1,7 +1,7 @@
 /** Groups and sorts the possible actions for the list. */
 
-import type { EnabledAction, Exploration } from '../../../../server/common/wire/exploring/exploring.js'
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import type { EnabledAction, Exploration } from '../../../../server/common/report/exploring/exploring.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
 
 export interface ActionGroup {
   readonly title: string

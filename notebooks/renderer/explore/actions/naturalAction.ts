@@ -1,5 +1,5 @@
-import type { EnabledAction, Exploration } from '../../../../server/common/wire/exploring/exploring.js'
-import { actsOn } from '../../../../server/common/wire/trace/actions.js'
+import type { EnabledAction, Exploration } from '../../../../server/common/report/exploring/exploring.js'
+import { actsOn } from '../../../../server/common/report/trace/actions.js'
 
 /**
  * The step that would come next if nothing went wrong: the oldest message arrives; else an input comes, else the

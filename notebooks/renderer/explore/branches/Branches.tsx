@@ -1,6 +1,6 @@
 /** The moments of a walk that the reader can return to. */
 
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
 import { Icon } from '../../icons.js'
 import type { WalkInView } from '../useWalk.js'
 import { branchRows } from './branchRows.js'

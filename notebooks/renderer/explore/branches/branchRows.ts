@@ -1,5 +1,5 @@
 /** Rows for the tree of a walk. Each branch appears below the moment at which it begins. */
-import type { Moment } from '../../../../server/common/wire/exploring/exploring.js'
+import type { Moment } from '../../../../server/common/report/exploring/exploring.js'
 
 export interface BranchRow {
   readonly moment: number

@@ -1,8 +1,8 @@
 /** Drawing of a map: its places, the lines between them, and a description of the focused place. */
 
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
-import type { Exploration } from '../../../../server/common/wire/exploring/exploring.js'
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import type { Exploration } from '../../../../server/common/report/exploring/exploring.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
 import type { MapArrow, MapLayout, Spot } from './mapLayout.js'
 import { PlaceShape } from './PlaceShape.js'
 import { canCollapse, PlaceText } from './PlaceText.js'

@@ -1,5 +1,5 @@
 /** Options of a state-space map: its depth, whether it includes faults, and how states are grouped. */
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
 import type { WalkInView } from '../useWalk.js'
 import type { Grouping } from './mapGraph.js'
 import type { StateMapInView } from './useMap.js'

@@ -1,5 +1,5 @@
 /** A place of a map. Marks show the current place, violations, and states beyond the map. */
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
 import type { Place } from './mapGraph.js'
 import type { Spot } from './mapLayout.js'
 

@@ -1,6 +1,6 @@
 /** Description of a place of the map, with the steps that go on from it. */
 
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
 import type { Place } from './mapGraph.js'
 import type { MapLayout, Spot } from './mapLayout.js'
 import { violationText } from './PlaceShape.js'

@@ -2,10 +2,12 @@
  * Makes a graph from a map of states: groups states into places, and hides the places behind
  * collapsed ones. Does not use the DOM.
  */
-import { countIn, getOrMake } from '../../../../server/common/wire/collections.js'
-import type { MapState, StateMap } from '../../../../server/common/wire/exploring/exploring.js'
-import { stateText } from '../../../../server/common/wire/text/values.js'
-import type { JsonValue, Trace } from '../../../../server/common/wire/trace/trace.js'
+
+import type { MapState, StateMap } from '../../../../server/common/report/exploring/exploring.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
+import { countIn, getOrMake } from '../../../../server/common/util/collections.js'
+import type { JsonValue } from '../../../../server/common/util/json.js'
+import { stateText } from '../../../../server/common/wording/values.js'
 
 /**
  * Rule for states that share a place. `'state'`: each state has its own. `'nodes'`: states in which every node has the

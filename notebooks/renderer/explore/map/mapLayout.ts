@@ -1,8 +1,8 @@
 /** Positions of the places and lines of a map. Does not use the DOM. */
 
-import type { Box } from '../../../../server/common/wire/chart/chart.js'
-import type { GraphRequest, LaidGraph } from '../../../../server/common/wire/chart/graph.js'
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import type { Box } from '../../../../server/common/report/chart/chart.js'
+import type { GraphRequest, LaidGraph } from '../../../../server/common/report/chart/graph.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
 import { roughly } from '../../textWidth.js'
 import type { MapGraph, MapLine, Place } from './mapGraph.js'
 

@@ -1,5 +1,5 @@
 /** Arranges the names of faults above a plot in rows, so that they do not overlap. */
-import type { FaultBand } from '../../../../server/common/wire/simulation/spans.js'
+import type { FaultBand } from '../../../../server/common/report/simulation/spans.js'
 
 /** Height of a row, in CSS pixels. */
 export const rowHeight = 15

@@ -1,6 +1,6 @@
 /** Divides the room of a plot between the drawing and the texts around it. */
-import type { Axis } from '../../../../server/common/wire/simulation/plot.js'
-import type { FaultBand } from '../../../../server/common/wire/simulation/spans.js'
+import type { Axis } from '../../../../server/common/report/simulation/plot.js'
+import type { FaultBand } from '../../../../server/common/report/simulation/spans.js'
 import type { Measure } from '../../textWidth.js'
 import { bandRows, rowHeight } from './bandRows.js'
 import type { Frame } from './frame.js'

@@ -1,6 +1,6 @@
 /** Positions and scales of any kind of plot. */
 
-import type { Plot } from '../../../../server/common/wire/simulation/plot.js'
+import type { Plot } from '../../../../server/common/report/simulation/plot.js'
 import type { Measure } from '../../textWidth.js'
 import type { Size } from './chartFrame.js'
 import { curveChart } from './curveChart.js'

@@ -2,7 +2,7 @@
 
 import { max, min } from 'd3-array'
 import { amountText, rangeText } from '../../../../server/common/plots/amounts.js'
-import type { Curve, CurvePlot } from '../../../../server/common/wire/simulation/plot.js'
+import type { Curve, CurvePlot } from '../../../../server/common/report/simulation/plot.js'
 import type { Measure } from '../../textWidth.js'
 import { frameOf, type Size } from './chartFrame.js'
 import { type Chart, nearest, type PlotView } from './frame.js'

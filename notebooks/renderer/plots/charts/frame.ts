@@ -1,7 +1,7 @@
 /** Types that all kinds of plots share: the frame, the view and the values at the cursor. */
 
-import { bisect } from '../../../../server/common/wire/collections.js'
-import type { FaultBand } from '../../../../server/common/wire/simulation/spans.js'
+import type { FaultBand } from '../../../../server/common/report/simulation/spans.js'
+import { bisect } from '../../../../server/common/util/collections.js'
 import type { Mark } from './markStyles.js'
 import type { Scale } from './scales.js'
 

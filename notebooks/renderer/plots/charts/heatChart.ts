@@ -1,6 +1,6 @@
 /** Axes of heat maps, and the values at the cursor. */
 import { amountText, placesText } from '../../../../server/common/plots/amounts.js'
-import type { Axis, HeatPlot } from '../../../../server/common/wire/simulation/plot.js'
+import type { Axis, HeatPlot } from '../../../../server/common/report/simulation/plot.js'
 import type { Measure } from '../../textWidth.js'
 import { frameOf, type Size } from './chartFrame.js'
 import { type Chart, nearest, type PlotView } from './frame.js'

@@ -1,5 +1,5 @@
 /** Heights of plots, in CSS pixels. A placeholder knows them before the code that draws plots is loaded. */
-import type { Plot } from '../../../../server/common/wire/simulation/plot.js'
+import type { Plot } from '../../../../server/common/report/simulation/plot.js'
 import { bandRows, rowHeight } from './bandRows.js'
 
 /** Height of a curve that has a row of its own. */

@@ -1,7 +1,7 @@
 /** Axes of plots with a lane of states for each node, and the values at the cursor. */
-import { paletteOf } from '../../../../server/common/wire/chart/stateColours.js'
-import type { LanePlot } from '../../../../server/common/wire/simulation/plot.js'
-import { isUp } from '../../../../server/common/wire/simulation/spans.js'
+import { paletteOf } from '../../../../server/common/report/chart/stateColours.js'
+import type { LanePlot } from '../../../../server/common/report/simulation/plot.js'
+import { isUp } from '../../../../server/common/report/simulation/spans.js'
 import type { Measure } from '../../textWidth.js'
 import { frameOf, type Size } from './chartFrame.js'
 import type { Chart, PlotView } from './frame.js'

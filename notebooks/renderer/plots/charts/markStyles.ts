@@ -9,7 +9,7 @@ import {
   symbolTriangle,
   symbolWye,
 } from 'd3-shape'
-import type { Curve } from '../../../../server/common/wire/simulation/plot.js'
+import type { Curve } from '../../../../server/common/report/simulation/plot.js'
 
 export interface Mark {
   readonly colour: string

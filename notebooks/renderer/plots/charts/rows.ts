@@ -1,6 +1,6 @@
 /** Plots whose curves have a row each: the axis with the names of the rows, and the scale that all rows share. */
 import { rangeText } from '../../../../server/common/plots/amounts.js'
-import type { CurvePlot } from '../../../../server/common/wire/simulation/plot.js'
+import type { CurvePlot } from '../../../../server/common/report/simulation/plot.js'
 import type { Sides } from './chartFrame.js'
 
 /** Smallest and greatest value of all rows. */

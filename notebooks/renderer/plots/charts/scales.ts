@@ -1,8 +1,8 @@
 /** Scales that convert numbers to positions on the screen, and their ticks. */
 import { scaleLinear, scaleLog, scalePoint } from 'd3-scale'
 import { displayOf, percentileText } from '../../../../server/common/plots/amounts.js'
-import type { Axis } from '../../../../server/common/wire/simulation/plot.js'
-import { number } from '../../../../server/common/wire/text/amounts.js'
+import type { Axis } from '../../../../server/common/report/simulation/plot.js'
+import { number } from '../../../../server/common/util/amounts.js'
 
 export interface Tick {
   readonly at: number

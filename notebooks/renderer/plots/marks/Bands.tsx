@@ -1,5 +1,5 @@
 /** Faults in a plot: bands behind the drawing, with their names above it. */
-import type { FaultBand } from '../../../../server/common/wire/simulation/spans.js'
+import type { FaultBand } from '../../../../server/common/report/simulation/spans.js'
 import type { Measure } from '../../textWidth.js'
 import { bandRows, placedBands, rowHeight } from '../charts/bandRows.js'
 import type { Frame } from '../charts/frame.js'

@@ -1,7 +1,7 @@
 /** Draws the bars of one curve. Bars of several curves appear side by side at each name. */
 import { displayOf } from '../../../../server/common/plots/amounts.js'
-import type { Curve } from '../../../../server/common/wire/simulation/plot.js'
-import { number } from '../../../../server/common/wire/text/amounts.js'
+import type { Curve } from '../../../../server/common/report/simulation/plot.js'
+import { number } from '../../../../server/common/util/amounts.js'
 import type { Measure } from '../../textWidth.js'
 import type { Chart } from '../charts/frame.js'
 import type { Mark } from '../charts/markStyles.js'

@@ -1,6 +1,6 @@
 /** Draws the curves of a plot. */
 import { area, curveLinear, curveStepAfter, line } from 'd3-shape'
-import type { Curve, CurvePlot } from '../../../../server/common/wire/simulation/plot.js'
+import type { Curve, CurvePlot } from '../../../../server/common/report/simulation/plot.js'
 import type { Measure } from '../../textWidth.js'
 import { indexAt, isScatter } from '../charts/curveChart.js'
 import type { Chart } from '../charts/frame.js'

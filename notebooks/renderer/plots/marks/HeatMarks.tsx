@@ -1,8 +1,8 @@
 /** Draws the cells of a heat map. */
 
 import { amountText } from '../../../../server/common/plots/amounts.js'
-import type { HeatPlot } from '../../../../server/common/wire/simulation/plot.js'
-import { number } from '../../../../server/common/wire/text/amounts.js'
+import type { HeatPlot } from '../../../../server/common/report/simulation/plot.js'
+import { number } from '../../../../server/common/util/amounts.js'
 import { greatest, strength } from '../charts/heatChart.js'
 import type { MarksProps } from './CurveMarks.js'
 

@@ -1,6 +1,6 @@
 /** Draws the lanes of states. */
-import type { LanePlot } from '../../../../server/common/wire/simulation/plot.js'
-import type { StateSpan } from '../../../../server/common/wire/simulation/spans.js'
+import type { LanePlot } from '../../../../server/common/report/simulation/plot.js'
+import type { StateSpan } from '../../../../server/common/report/simulation/spans.js'
 import { laneMarksOf } from '../charts/laneChart.js'
 import type { MarksProps } from './CurveMarks.js'
 

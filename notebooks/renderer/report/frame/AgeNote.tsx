@@ -1,6 +1,6 @@
 /** The line above an output that is old or stale. The style sheet dims what follows a stale one. */
 import { useLayoutEffect, useState } from 'preact/hooks'
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
 import { useHost } from '../../host.js'
 
 export function AgeNote() {

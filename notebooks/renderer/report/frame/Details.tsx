@@ -1,7 +1,7 @@
 /** Footer of an output, with the button that expands its details. */
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
 import { useOwnId } from '../../useOwnId.js'
 import { Disclosure } from './Disclosure.js'
 import { type Subjects, Tabs } from './Tabs.js'

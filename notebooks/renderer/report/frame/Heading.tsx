@@ -1,6 +1,6 @@
 /** First line of an output: the verdict, and in small letters what it is about. */
 import type { ComponentChildren } from 'preact'
-import type { Tone } from '../../../../server/common/wire/text/headline.js'
+import type { Tone } from '../../../../server/common/wording/headline.js'
 import { ToneIcon } from '../ToneIcon.js'
 
 interface Props {

@@ -1,5 +1,5 @@
 /** Warnings in one line: the first, and the number of the others. All unfold with the output's details. */
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
 import { Icon } from '../../icons.js'
 import { Code } from '../Code.js'
 

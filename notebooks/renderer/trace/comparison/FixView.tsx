@@ -1,7 +1,7 @@
 /** What an edit has changed about the last counterexample: one line, which opens the two runs side by side. */
 import { useMemo, useRef, useState } from 'preact/hooks'
-import type { Fix } from '../../../../server/common/wire/report.js'
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import type { Fix } from '../../../../server/common/report/report.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
 import { Code } from '../../report/Code.js'
 import { useMeasure, useWidth } from '../../useSize.js'
 import { readingOf } from '../reading/reading.js'

@@ -1,7 +1,8 @@
 /** The code that a violation depends on. Each number selects its step, and each condition leads to its line. */
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
-import { conditionsByStep, conditionsTitle } from '../../../../server/common/wire/trace/conditions.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
+import { conditionsByStep, conditionsTitle } from '../../../../server/common/wording/trace/conditions.js'
 import { useHost } from '../../host.js'
 import { Code } from '../../report/Code.js'
 import { transitionOpener } from '../Rules.js'

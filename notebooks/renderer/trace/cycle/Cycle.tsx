@@ -1,7 +1,8 @@
 /** A dependency cycle: its transactions from top to bottom, with an arrow from each to the next and back to the first. */
-import { capital } from '../../../../server/common/wire/text/amounts.js'
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
-import type { TraceCycle } from '../../../../server/common/wire/trace/trace.js'
+
+import type { TraceCycle } from '../../../../server/common/report/trace/trace.js'
+import { capital } from '../../../../server/common/util/amounts.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
 
 export function Cycle({ cycle: { anomaly, edges } }: { cycle: TraceCycle }) {
   return (

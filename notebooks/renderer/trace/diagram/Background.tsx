@@ -1,8 +1,8 @@
 /** Background of the diagram: partitions, row numbers, the selected row, and the rows that decide the verdict. */
-import { walked } from '../../../../server/common/wire/exploring/exploring.js'
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
-import { namedMishaps } from '../../../../server/common/wire/trace/mishaps.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import { walked } from '../../../../server/common/report/exploring/exploring.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
+import { namedMishaps } from '../../../../server/common/wording/trace/deviations.js'
 import { Icon } from '../../icons.js'
 import { type Extent, meets } from '../geometry/box.js'
 import { gutter } from '../geometry/lanes.js'

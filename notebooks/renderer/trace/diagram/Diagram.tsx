@@ -4,8 +4,8 @@
  */
 
 import { useMemo, useRef, useState } from 'preact/hooks'
-import { walked } from '../../../../server/common/wire/exploring/exploring.js'
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import { walked } from '../../../../server/common/report/exploring/exploring.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
 import type { Measure } from '../../textWidth.js'
 import { useOwnId } from '../../useOwnId.js'
 import type { Arrow } from '../geometry/arrows.js'

@@ -2,9 +2,10 @@
  * The space-time diagram as SVG. Only parts near the visible area are in the document, because a trace can have
  * thousands of steps. The components have no state, because pictures are also drawn without a page.
  */
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
-import { loopTexts } from '../../../../server/common/wire/trace/traceTexts.js'
+
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
+import { loopTexts } from '../../../../server/common/wording/trace/traceTexts.js'
 import type { Arrow } from '../geometry/arrows.js'
 import { type Extent, meets, partOf } from '../geometry/box.js'
 import type { Layout } from '../geometry/layout.js'

@@ -1,11 +1,12 @@
 /** Card for the part under the pointer: a message with its fields and fate, or an event at a node. */
 
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
-import { changesText, nodeText, valueText } from '../../../../server/common/wire/text/values.js'
-import { happeningText } from '../../../../server/common/wire/trace/happening.js'
-import { numberOf } from '../../../../server/common/wire/trace/stepNumbers.js'
-import { stuckTexts } from '../../../../server/common/wire/trace/stuck.js'
-import type { JsonValue, Trace } from '../../../../server/common/wire/trace/trace.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
+import type { JsonValue } from '../../../../server/common/util/json.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
+import { happeningText } from '../../../../server/common/wording/trace/happening.js'
+import { numberOf } from '../../../../server/common/wording/trace/stepNumbers.js'
+import { stuckTexts } from '../../../../server/common/wording/trace/stuck.js'
+import { changesText, nodeText, valueText } from '../../../../server/common/wording/values.js'
 import type { Arrow } from '../geometry/arrows.js'
 import type { Mark } from '../geometry/marks.js'
 import { clockText } from '../reading/causality.js'

@@ -1,7 +1,8 @@
 /** The rows of the diagram as options of a list box. They lie over the drawing, and say in words what it shows. */
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
-import { loopTexts } from '../../../../server/common/wire/trace/traceTexts.js'
+
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
+import { loopTexts } from '../../../../server/common/wording/trace/traceTexts.js'
 import { type Extent, meets } from '../geometry/box.js'
 import type { Frame } from '../geometry/layout.js'
 import { linesOf } from '../reading/stepTexts.js'

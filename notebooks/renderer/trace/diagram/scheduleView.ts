@@ -1,5 +1,5 @@
 /** What the viewer needs to show a trace as a schedule. The code behind it is loaded on demand. */
-import type { NodeId } from '../../../../server/common/wire/trace/trace.js'
+import type { NodeId } from '../../../../server/common/report/trace/trace.js'
 import type { Measure } from '../../textWidth.js'
 import type { Extent } from '../geometry/box.js'
 import type { Frame } from '../geometry/layout.js'

@@ -1,7 +1,7 @@
 /** Arrows of the messages, from the step that sends a message to the step in which it arrives. */
 
-import type { Mishap } from '../../../../server/common/wire/trace/mishaps.js'
-import type { NodeId } from '../../../../server/common/wire/trace/trace.js'
+import type { NodeId } from '../../../../server/common/report/trace/trace.js'
+import type { Mishap } from '../../../../server/common/wording/trace/deviations.js'
 import { type Journey, overtakenOf } from '../reading/journeys.js'
 import { around, type Box, grown, type Line, meets, type Point } from './box.js'
 import { endsOf, type Lane, type Lanes } from './lanes.js'

@@ -1,5 +1,5 @@
 /** Rectangles and lines of the drawing, in CSS pixels. The y axis points downwards. */
-import type { Box } from '../../../../server/common/wire/chart/chart.js'
+import type { Box } from '../../../../server/common/report/chart/chart.js'
 
 export type { Box }
 export interface Point {

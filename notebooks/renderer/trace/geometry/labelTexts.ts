@@ -1,8 +1,9 @@
 /** The ways to write a label, the best first, each with what it leaves out. */
-import { getOrMake } from '../../../../server/common/wire/collections.js'
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
-import { stuckTexts } from '../../../../server/common/wire/trace/stuck.js'
-import type { Trace, TraceMessage } from '../../../../server/common/wire/trace/trace.js'
+
+import type { Trace, TraceMessage } from '../../../../server/common/report/trace/trace.js'
+import { getOrMake } from '../../../../server/common/util/collections.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
+import { stuckTexts } from '../../../../server/common/wording/trace/stuck.js'
 import { fitting, type Measure } from '../../textWidth.js'
 import type { Note } from '../reading/notes.js'
 import type { Arrow } from './arrows.js'

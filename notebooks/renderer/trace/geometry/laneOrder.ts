@@ -1,5 +1,5 @@
 /** Orders the lanes so that few arrows cross a lane. */
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
 import type { Journey } from '../reading/journeys.js'
 import { endsOf, type UnplacedLane } from './lanes.js'
 

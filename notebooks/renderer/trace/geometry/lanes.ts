@@ -1,9 +1,9 @@
 /** Lanes of the space-time diagram: one for each node, or for each run of a handler whose runs overlap. */
 
-import { colours, type Palette } from '../../../../server/common/wire/chart/stateColours.js'
-import type { TraceState } from '../../../../server/common/wire/trace/presentState.js'
-import { type Runs, runsOf } from '../../../../server/common/wire/trace/runs.js'
-import type { NodeId, NodeState, Trace } from '../../../../server/common/wire/trace/trace.js'
+import { colours, type Palette } from '../../../../server/common/report/chart/stateColours.js'
+import type { TraceState } from '../../../../server/common/report/trace/presentState.js'
+import type { NodeId, NodeState, Trace } from '../../../../server/common/report/trace/trace.js'
+import { type Runs, runsOf } from '../../../../server/common/wording/trace/runs.js'
 import type { ColourOf } from '../reading/colours.js'
 import type { Journey } from '../reading/journeys.js'
 

@@ -3,11 +3,11 @@
  * each slot. Does not use the DOM.
  */
 
-import { walked } from '../../../../server/common/wire/exploring/exploring.js'
-import { namedMishaps } from '../../../../server/common/wire/trace/mishaps.js'
-import { statesOf } from '../../../../server/common/wire/trace/presentState.js'
-import { storyOf } from '../../../../server/common/wire/trace/shownSteps.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import { walked } from '../../../../server/common/report/exploring/exploring.js'
+import { statesOf } from '../../../../server/common/report/trace/presentState.js'
+import { storyOf } from '../../../../server/common/report/trace/shownSteps.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
+import { namedMishaps } from '../../../../server/common/wording/trace/deviations.js'
 import type { Measure } from '../../textWidth.js'
 import { coloursOf } from '../reading/colours.js'
 import { isNamed, type Journey, journeysOf, missedOf } from '../reading/journeys.js'

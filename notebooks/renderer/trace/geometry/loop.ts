@@ -1,6 +1,6 @@
 /** The caption below the last row of a trace that has a loop. */
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
-import { loopTexts, roundText } from '../../../../server/common/wire/trace/traceTexts.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
+import { loopTexts, roundText } from '../../../../server/common/wording/trace/traceTexts.js'
 import { fitting, type Measure } from '../../textWidth.js'
 import type { Box } from './box.js'
 import { gutter } from './lanes.js'

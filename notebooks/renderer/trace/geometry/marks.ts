@@ -1,8 +1,8 @@
 /** Marks on the lanes of nodes: deliveries, timers, inputs, crashes, restarts, and changes of state. */
 
-import { actionKinds, type NameAbout } from '../../../../server/common/wire/actionKinds.js'
-import { actionName, actsOn } from '../../../../server/common/wire/trace/actions.js'
-import type { NodeId, Trace, TraceAction } from '../../../../server/common/wire/trace/trace.js'
+import { actionKinds, type NameAbout } from '../../../../server/common/report/actionKinds.js'
+import { actionName, actsOn } from '../../../../server/common/report/trace/actions.js'
+import type { NodeId, Trace, TraceAction } from '../../../../server/common/report/trace/trace.js'
 import { fittingState, type Measure } from '../../textWidth.js'
 import { type Note, notesOf } from '../reading/notes.js'
 import { type Slot, slotOfSteps } from '../reading/slots.js'

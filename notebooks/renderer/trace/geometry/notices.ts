@@ -1,6 +1,7 @@
 /** Notices about the network, time and steps that are left out. They concern all lanes, and have rows of their own. */
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
-import type { Clocks, Trace } from '../../../../server/common/wire/trace/trace.js'
+
+import type { Clocks, Trace } from '../../../../server/common/report/trace/trace.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
 import { fitting, type Measure } from '../../textWidth.js'
 import { areApart } from '../reading/notes.js'
 import { type Slot, slotText } from '../reading/slots.js'

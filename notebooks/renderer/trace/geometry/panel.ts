@@ -1,6 +1,6 @@
 /** Divides the width of an output between the diagram and the panel of the selected step. */
-import { walked } from '../../../../server/common/wire/exploring/exploring.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import { walked } from '../../../../server/common/report/exploring/exploring.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
 import type { View } from '../reading/view.js'
 import { gutter, lanesOfNodes } from './lanes.js'
 

@@ -1,8 +1,9 @@
 /**
  * Partitions in the diagram: their first and last steps, and the neighbouring lanes between which messages are blocked.
  */
-import { appendTo } from '../../../../server/common/wire/collections.js'
-import type { NodeId, Trace } from '../../../../server/common/wire/trace/trace.js'
+
+import type { NodeId, Trace } from '../../../../server/common/report/trace/trace.js'
+import { appendTo } from '../../../../server/common/util/collections.js'
 import type { Lane } from './lanes.js'
 
 /** Directed links, as in a trace. */

@@ -1,6 +1,6 @@
 /** Heights of the rows. All begin alike, and a row grows if that makes room for a text. */
-import { walked } from '../../../../server/common/wire/exploring/exploring.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import { walked } from '../../../../server/common/report/exploring/exploring.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
 import type { Arrow } from './arrows.js'
 import type { Row } from './box.js'
 import type { Labels } from './labels.js'

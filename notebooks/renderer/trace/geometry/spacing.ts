@@ -1,6 +1,6 @@
 /** Divides the width among the margins and the gaps between lanes, according to the texts that will stand there. */
-import { walked } from '../../../../server/common/wire/exploring/exploring.js'
-import type { Trace, TraceMessage } from '../../../../server/common/wire/trace/trace.js'
+import { walked } from '../../../../server/common/report/exploring/exploring.js'
+import type { Trace, TraceMessage } from '../../../../server/common/report/trace/trace.js'
 import { innermost, type Measure } from '../../textWidth.js'
 import type { Journey } from '../reading/journeys.js'
 import { type Note, notesOf } from '../reading/notes.js'

@@ -1,5 +1,5 @@
 /** Possible places for a label, the best first. */
-import { getOrMake } from '../../../../server/common/wire/collections.js'
+import { getOrMake } from '../../../../server/common/util/collections.js'
 import { type Arrow, pointOn } from './arrows.js'
 import { around, type Box, type Extent, type Line, type Point, type Row } from './box.js'
 import { gutter } from './lanes.js'

@@ -28,4 +28,4 @@ export function KeyHelp() {
   )
 }
 
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import { l10n } from '../../../../server/common/util/l10n.js'

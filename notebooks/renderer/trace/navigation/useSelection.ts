@@ -1,6 +1,6 @@
 /** The selected step of a trace, among the rows that the user's filters leave visible. */
 import { useEffect, useMemo, useState } from 'preact/hooks'
-import { momentOf } from '../../../../server/common/wire/editor/viewer.js'
+import { momentOf } from '../../../../server/common/editor/viewer.js'
 import { useHost } from '../../host.js'
 import { toggled } from '../../toggled.js'
 import { type Options, optionsFor, viewOf } from '../reading/options.js'

@@ -1,5 +1,5 @@
 /** Hides nodes and types of messages. */
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
 import { toggled } from '../../toggled.js'
 import { messageTypesOf } from '../reading/options.js'
 import type { Viewer } from '../useViewer.js'

@@ -1,8 +1,8 @@
 /** What the reader can do with a trace, and the options of its diagram. */
 
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
-import { storyOf } from '../../../../server/common/wire/trace/shownSteps.js'
-import { isRepeatable, type Trace } from '../../../../server/common/wire/trace/trace.js'
+import { storyOf } from '../../../../server/common/report/trace/shownSteps.js'
+import { isRepeatable, type Trace } from '../../../../server/common/report/trace/trace.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
 import { useHost } from '../../host.js'
 import { type Player, speeds } from '../navigation/usePlayer.js'
 import { pageTraces, titleOf } from '../pageTraces.js'

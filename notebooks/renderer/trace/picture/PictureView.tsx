@@ -1,9 +1,9 @@
 /** Shows the protocol's own picture of a state. Changes from the previous state are highlighted. */
 import { useMemo, useRef } from 'preact/hooks'
-import { colours } from '../../../../server/common/wire/chart/stateColours.js'
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
-import type { Figure, Picture } from '../../../../server/common/wire/trace/picture.js'
-import type { NodeId } from '../../../../server/common/wire/trace/trace.js'
+import { colours } from '../../../../server/common/report/chart/stateColours.js'
+import type { Figure, Picture } from '../../../../server/common/report/trace/picture.js'
+import type { NodeId } from '../../../../server/common/report/trace/trace.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
 import { useMeasure, useWidth } from '../../useSize.js'
 import type { FigureProps } from './figure.js'
 import { RingFigure } from './RingFigure.js'

@@ -1,8 +1,8 @@
 /** Draws things on a ring, with the messages between them. */
 
 import { useMemo } from 'preact/hooks'
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
-import type { Ring } from '../../../../server/common/wire/trace/picture.js'
+import type { Ring } from '../../../../server/common/report/trace/picture.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
 import { fitting, fittingState } from '../../textWidth.js'
 import { ArrowLine } from '../diagram/ArrowLine.js'
 import type { Point } from '../geometry/box.js'

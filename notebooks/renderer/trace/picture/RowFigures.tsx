@@ -2,8 +2,8 @@
 
 import type { ComponentChildren } from 'preact'
 import { useRef } from 'preact/hooks'
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
-import type { Item, ItemRow, ItemRows, Table, Thing } from '../../../../server/common/wire/trace/picture.js'
+import type { Item, ItemRow, ItemRows, Table, Thing } from '../../../../server/common/report/trace/picture.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
 import { useColumnStops } from '../../useColumnStops.js'
 import { type Compared, compared, comparedByPlace } from './compared.js'
 import type { FigureProps } from './figure.js'

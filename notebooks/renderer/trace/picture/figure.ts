@@ -1,5 +1,5 @@
 /** Properties of the components that draw figures. */
-import type { NodeId } from '../../../../server/common/wire/trace/trace.js'
+import type { NodeId } from '../../../../server/common/report/trace/trace.js'
 import type { Measure } from '../../textWidth.js'
 
 export interface FigureProps<F> {

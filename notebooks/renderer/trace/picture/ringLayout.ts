@@ -1,5 +1,5 @@
 /** Layout of a ring: places of the cards, and of the arrows between them. */
-import type { Ring } from '../../../../server/common/wire/trace/picture.js'
+import type { Ring } from '../../../../server/common/report/trace/picture.js'
 import { type Measure, wrapped } from '../../textWidth.js'
 import { around, type Box, overlap, type Point } from '../geometry/box.js'
 import type { Compared } from './compared.js'

@@ -1,6 +1,6 @@
 /** Aligns two traces row by row. Common steps share a row; a step of only one trace appears beside a gap. */
-import { aligned, getOrMake } from '../../../../server/common/wire/collections.js'
-import { eventText } from '../../../../server/common/wire/text/values.js'
+import { aligned, getOrMake } from '../../../../server/common/util/collections.js'
+import { eventText } from '../../../../server/common/wording/values.js'
 import type { Reading } from './reading.js'
 import type { Slot } from './slots.js'
 

@@ -1,14 +1,14 @@
 /** Happens-before between the steps of a trace, from the vector clocks of the report. */
 
-import { evidenceOf } from '../../../../server/common/wire/trace/notes/evidence.js'
-import type { NodeId, Trace } from '../../../../server/common/wire/trace/trace.js'
+import type { NodeId, Trace } from '../../../../server/common/report/trace/trace.js'
 import {
   type ClockedEvent,
   clockedEvents,
   happensBefore,
   networkHost,
   type VectorClock,
-} from '../../../../server/common/wire/trace/vectorClocks.js'
+} from '../../../../server/common/report/trace/vectorClocks.js'
+import { evidenceOf } from '../../../../server/common/wording/trace/notes/evidence.js'
 
 /** Order of two steps. `apart`: they are unordered, and at least one of them happens at no node. */
 export type Order = 'same' | 'before' | 'after' | 'concurrent' | 'apart'

@@ -1,8 +1,8 @@
 /** Colours of the nodes along a trace. */
-import { type Palette, paletteOf } from '../../../../server/common/wire/chart/stateColours.js'
-import { nodeText } from '../../../../server/common/wire/text/values.js'
-import type { TraceState } from '../../../../server/common/wire/trace/presentState.js'
-import type { NodeId, NodeState, Trace } from '../../../../server/common/wire/trace/trace.js'
+import { type Palette, paletteOf } from '../../../../server/common/report/chart/stateColours.js'
+import type { TraceState } from '../../../../server/common/report/trace/presentState.js'
+import type { NodeId, NodeState, Trace } from '../../../../server/common/report/trace/trace.js'
+import { nodeText } from '../../../../server/common/wording/values.js'
 
 /** Palette index of a node's colour after a step; `undefined` for a node that is down, or an unknown id. */
 export type ColourOf = (id: NodeId, step: number) => number | undefined

@@ -1,7 +1,7 @@
 /** Finds what happened to each message of a trace. Steps are numbered from 1; 0 is the initial state. */
-import { walked } from '../../../../server/common/wire/exploring/exploring.js'
-import { actsOn } from '../../../../server/common/wire/trace/actions.js'
-import type { Trace, TraceMessage } from '../../../../server/common/wire/trace/trace.js'
+import { walked } from '../../../../server/common/report/exploring/exploring.js'
+import { actsOn } from '../../../../server/common/report/trace/actions.js'
+import type { Trace, TraceMessage } from '../../../../server/common/report/trace/trace.js'
 
 /** Delivery or loss of a message. With `duplicated`, a copy of the message stays in the network. */
 export interface Arrival {

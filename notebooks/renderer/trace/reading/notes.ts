@@ -1,36 +1,35 @@
 /** What the diagram says beside a node: why it acted, and those of its changes that matter for the verdict. */
 
-import { actionTraits } from '../../../../server/common/wire/actionKinds.js'
-import { getOrMake } from '../../../../server/common/wire/collections.js'
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
-import { changesText, eventText, itemText, valueText } from '../../../../server/common/wire/text/values.js'
-import { actionName, actsOn } from '../../../../server/common/wire/trace/actions.js'
+import { actionTraits } from '../../../../server/common/report/actionKinds.js'
+import { actionName, actsOn } from '../../../../server/common/report/trace/actions.js'
+import { lastProgressOf } from '../../../../server/common/report/trace/shownSteps.js'
+import type { Clocks, NodeId, Trace, TraceAction, TraceStep } from '../../../../server/common/report/trace/trace.js'
+import { getOrMake } from '../../../../server/common/util/collections.js'
+import type { JsonValue } from '../../../../server/common/util/json.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
 import {
   awaitLine,
   awaitsOf,
   failedCallText,
   isAboutFailure,
   shownChoices,
-} from '../../../../server/common/wire/trace/awaits.js'
-import { evidenceOf, peersOf } from '../../../../server/common/wire/trace/notes/evidence.js'
-import { notedWrites } from '../../../../server/common/wire/trace/notes/notedWrites.js'
-import { watcherNote } from '../../../../server/common/wire/trace/notes/watcherNote.js'
-import { isSetBack, lossText, shortValueChars, writeText } from '../../../../server/common/wire/trace/notes/writes.js'
-import { lastProgressOf } from '../../../../server/common/wire/trace/shownSteps.js'
-import type {
-  Clocks,
-  JsonValue,
-  NodeId,
-  Trace,
-  TraceAction,
-  TraceStep,
-} from '../../../../server/common/wire/trace/trace.js'
+} from '../../../../server/common/wording/trace/awaits.js'
+import { evidenceOf, peersOf } from '../../../../server/common/wording/trace/notes/evidence.js'
+import { notedWrites } from '../../../../server/common/wording/trace/notes/notedWrites.js'
+import { watcherNote } from '../../../../server/common/wording/trace/notes/watcherNote.js'
+import {
+  isSetBack,
+  lossText,
+  shortValueChars,
+  writeText,
+} from '../../../../server/common/wording/trace/notes/writes.js'
 import {
   conditionTexts,
   progressText,
   refusalText,
   refusalWord,
-} from '../../../../server/common/wire/trace/traceTexts.js'
+} from '../../../../server/common/wording/trace/traceTexts.js'
+import { changesText, eventText, itemText, valueText } from '../../../../server/common/wording/values.js'
 import { contextOf } from './states.js'
 import { falseSince } from './truth.js'
 

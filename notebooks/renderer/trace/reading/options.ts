@@ -1,9 +1,10 @@
 /** Options that the user chooses for a trace. */
 
-import { nodeText, valueText } from '../../../../server/common/wire/text/values.js'
-import { actsOn } from '../../../../server/common/wire/trace/actions.js'
-import { isShown } from '../../../../server/common/wire/trace/shownSteps.js'
-import type { JsonValue, NodeId, NodeState, Trace, TraceMessage } from '../../../../server/common/wire/trace/trace.js'
+import { actsOn } from '../../../../server/common/report/trace/actions.js'
+import { isShown } from '../../../../server/common/report/trace/shownSteps.js'
+import type { NodeId, NodeState, Trace, TraceMessage } from '../../../../server/common/report/trace/trace.js'
+import type { JsonValue } from '../../../../server/common/util/json.js'
+import { nodeText, valueText } from '../../../../server/common/wording/values.js'
 import type { Reading } from './reading.js'
 import { slotsOf } from './slots.js'
 import { contextOf, keysOf } from './states.js'

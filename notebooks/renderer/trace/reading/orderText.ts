@@ -1,7 +1,8 @@
 /** Order of two steps, in words. */
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
-import { numberOf, startOf } from '../../../../server/common/wire/trace/stepNumbers.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
+import { numberOf, startOf } from '../../../../server/common/wording/trace/stepNumbers.js'
 import type { Causality } from './causality.js'
 
 /** @param pinned number of the marked step @param selected number of the step to compare it with */

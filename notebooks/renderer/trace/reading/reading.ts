@@ -1,8 +1,8 @@
 /** A trace with the data that follows from it, computed once for all views. */
 
-import type { Palette } from '../../../../server/common/wire/chart/stateColours.js'
-import { statesOf, type TraceState } from '../../../../server/common/wire/trace/presentState.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import type { Palette } from '../../../../server/common/report/chart/stateColours.js'
+import { statesOf, type TraceState } from '../../../../server/common/report/trace/presentState.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
 import { Causality } from './causality.js'
 import { type ColourOf, coloursOf } from './colours.js'
 import { type Journey, journeysOf } from './journeys.js'

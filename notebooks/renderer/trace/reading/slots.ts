@@ -1,11 +1,11 @@
 /** Rows of the diagram. A row shows one step, or several steps together. */
 
-import type { SourceLink } from '../../../../server/common/wire/sourcePosition.js'
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
-import { foldText } from '../../../../server/common/wire/trace/folds.js'
-import { numbersText } from '../../../../server/common/wire/trace/mergedTicks.js'
-import { type Abridged, storyOf } from '../../../../server/common/wire/trace/shownSteps.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import type { SourceLink } from '../../../../server/common/report/sourcePosition.js'
+import { type Abridged, storyOf } from '../../../../server/common/report/trace/shownSteps.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
+import { foldText } from '../../../../server/common/wording/trace/folds.js'
+import { numbersText } from '../../../../server/common/wording/trace/mergedTicks.js'
 
 export interface Slot {
   /**

@@ -1,6 +1,7 @@
 /** The contexts of nodes along a trace. */
-import type { TraceState } from '../../../../server/common/wire/trace/presentState.js'
-import type { JsonValue, NodeId, NodeState } from '../../../../server/common/wire/trace/trace.js'
+import type { TraceState } from '../../../../server/common/report/trace/presentState.js'
+import type { NodeId, NodeState } from '../../../../server/common/report/trace/trace.js'
+import type { JsonValue } from '../../../../server/common/util/json.js'
 
 /** Context of a node by keys. A context that is not an object is stored under the key `context`. */
 export const contextOf = ({ context }: NodeState): { readonly [key: string]: JsonValue } =>

@@ -1,11 +1,11 @@
 /** Texts for the effects of a step. */
 
-import { appendTo } from '../../../../server/common/wire/collections.js'
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
-import { changesText, eventText, watcherChangesText } from '../../../../server/common/wire/text/values.js'
-import { actsOn } from '../../../../server/common/wire/trace/actions.js'
-import { happeningText } from '../../../../server/common/wire/trace/happening.js'
-import type { Trace, TraceStep } from '../../../../server/common/wire/trace/trace.js'
+import { actsOn } from '../../../../server/common/report/trace/actions.js'
+import type { Trace, TraceStep } from '../../../../server/common/report/trace/trace.js'
+import { appendTo } from '../../../../server/common/util/collections.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
+import { happeningText } from '../../../../server/common/wording/trace/happening.js'
+import { changesText, eventText, watcherChangesText } from '../../../../server/common/wording/values.js'
 import { type Slot, slotText } from './slots.js'
 
 /** Changes and sent messages of a step: `follower → candidate, term 0 → 1 · sends vote(term 1) to server2`. */

@@ -1,6 +1,7 @@
 /** Finds the transactions of a dependency cycle among the operations of its trace. */
-import { storedTransactionNames } from '../../../../server/common/wire/storedReports.js'
-import type { Trace, TraceOperation } from '../../../../server/common/wire/trace/trace.js'
+
+import type { Trace, TraceOperation } from '../../../../server/common/report/trace/trace.js'
+import { storedTransactionNames } from '../../../../server/common/wording/storedReports.js'
 
 /** The cycle's names, such as `T1`. */
 export function transactionNames(trace: Trace): Map<TraceOperation, string> {

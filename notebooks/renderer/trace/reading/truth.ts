@@ -1,6 +1,6 @@
 /** The values of a property along a trace. In their table, states without any change share a column. */
-import type { Explanation } from '../../../../server/common/wire/trace/explanation.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import type { Explanation } from '../../../../server/common/report/trace/explanation.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
 
 /**
  * The step after which the predicate of a counterexample stays false, if it is not the last one. A property such as

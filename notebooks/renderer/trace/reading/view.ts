@@ -1,7 +1,7 @@
 /** The visible part of a trace: rows, lanes and messages, and the meaning of a lane's colour. */
 
-import { nodeText } from '../../../../server/common/wire/text/values.js'
-import type { NodeState, Trace, TraceMessage } from '../../../../server/common/wire/trace/trace.js'
+import type { NodeState, Trace, TraceMessage } from '../../../../server/common/report/trace/trace.js'
+import { nodeText } from '../../../../server/common/wording/values.js'
 import { type Slot, slotsOf } from './slots.js'
 
 export interface View {

@@ -1,8 +1,9 @@
 /** A schedule as SVG. Like the drawing of messages, it has no state, and only what is near the visible area. */
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
-import type { Schedule, Span } from '../../../../server/common/wire/trace/schedule/entries.js'
-import type { Line, Piece } from '../../../../server/common/wire/trace/schedule/lines.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
+import type { Schedule, Span } from '../../../../server/common/wording/trace/schedule/entries.js'
+import type { Line, Piece } from '../../../../server/common/wording/trace/schedule/lines.js'
 import { Background } from '../diagram/Background.js'
 import type { Highlights } from '../diagram/highlights.js'
 import { type Extent, meets } from '../geometry/box.js'

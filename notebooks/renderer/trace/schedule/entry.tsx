@@ -1,9 +1,10 @@
 /** Entry of the file that draws schedules. Its components have no state, so the Preact of any bundle can render them. */
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
-import { gridsAt, isDatabase } from '../../../../server/common/wire/trace/schedule/contents.js'
-import type { Grid } from '../../../../server/common/wire/trace/schedule/entries.js'
-import { scheduleOf } from '../../../../server/common/wire/trace/schedule/schedule.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
+import { gridsAt, isDatabase } from '../../../../server/common/wording/trace/schedule/contents.js'
+import type { Grid } from '../../../../server/common/wording/trace/schedule/entries.js'
+import { scheduleOf } from '../../../../server/common/wording/trace/schedule/schedule.js'
 import type { ScheduleView } from '../diagram/scheduleView.js'
 import { gutter } from '../geometry/lanes.js'
 import { columnPx, scheduleLayout } from './layout.js'

@@ -1,8 +1,9 @@
 /** Geometry of a schedule: a column for each run, and rows as high as their texts. Does not use the DOM. */
-import { placeOf } from '../../../../server/common/wire/trace/schedule/callTexts.js'
-import { type Entry, type Schedule, say } from '../../../../server/common/wire/trace/schedule/entries.js'
-import { isCode, type Line, linesOf, type Metrics } from '../../../../server/common/wire/trace/schedule/lines.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
+import { placeOf } from '../../../../server/common/wording/trace/schedule/callTexts.js'
+import { type Entry, type Schedule, say } from '../../../../server/common/wording/trace/schedule/entries.js'
+import { isCode, type Line, linesOf, type Metrics } from '../../../../server/common/wording/trace/schedule/lines.js'
 import { type Measure, measureCodeAt } from '../../textWidth.js'
 import { gutter } from '../geometry/lanes.js'
 import type { Frame } from '../geometry/layout.js'

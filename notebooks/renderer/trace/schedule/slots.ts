@@ -1,9 +1,9 @@
 /** The rows of a schedule. Steps that are only machinery share the row that they lead to. */
 
-import { awaitLine } from '../../../../server/common/wire/trace/awaits.js'
-import type { Entry, Schedule } from '../../../../server/common/wire/trace/schedule/entries.js'
-import { entryText } from '../../../../server/common/wire/trace/schedule/lines.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
+import { awaitLine } from '../../../../server/common/wording/trace/awaits.js'
+import type { Entry, Schedule } from '../../../../server/common/wording/trace/schedule/entries.js'
+import { entryText } from '../../../../server/common/wording/trace/schedule/lines.js'
 import type { Slot } from '../reading/slots.js'
 
 /** @param opened the rows to expand into one row per step, each identified by the number of its first step */

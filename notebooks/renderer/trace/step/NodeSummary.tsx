@@ -1,7 +1,7 @@
 /** The nodes after a step, each with its state and the values that matter. Changes of that step are marked. */
 import { useMemo } from 'preact/hooks'
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
-import { isStateless, nodeText, watcherText } from '../../../../server/common/wire/text/values.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
+import { isStateless, nodeText, watcherText } from '../../../../server/common/wording/values.js'
 import type { ScheduleView } from '../diagram/scheduleView.js'
 import type { Reading } from '../reading/reading.js'
 import { type Field, fieldsOf, runFieldsOf, tellingKeys } from './summary.js'

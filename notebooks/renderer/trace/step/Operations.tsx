@@ -1,6 +1,7 @@
 /** Operations of a history, as bars from invocation to response. A line across them is the selected step. */
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
-import type { Trace, TraceOperation } from '../../../../server/common/wire/trace/trace.js'
+
+import type { Trace, TraceOperation } from '../../../../server/common/report/trace/trace.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
 import { transactionNames } from '../reading/transactions.js'
 
 /** Up to this many operations, all are shown, including those that are not part of the conflict. */

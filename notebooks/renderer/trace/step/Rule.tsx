@@ -1,5 +1,5 @@
 /** The code behind the selected step: the transition that it takes, and the condition that decides it. */
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
 import { useHost } from '../../host.js'
 import { Code } from '../../report/Code.js'
 import { transitionOpener } from '../Rules.js'

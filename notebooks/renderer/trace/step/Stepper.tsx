@@ -1,6 +1,6 @@
 /** Head of the panel beside a diagram: the selected step, and buttons that select another one. */
 import type { ComponentChildren } from 'preact'
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
 import { Icon, type IconName } from '../../icons.js'
 
 export interface Move {

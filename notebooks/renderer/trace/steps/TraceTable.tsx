@@ -1,13 +1,13 @@
 /** The whole trace as a table, for screen readers, searching and copying. */
 
 import { useState } from 'preact/hooks'
-import { walked } from '../../../../server/common/wire/exploring/exploring.js'
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
-import { changesText, watcherChangesText } from '../../../../server/common/wire/text/values.js'
-import { happeningText } from '../../../../server/common/wire/trace/happening.js'
-import { numberOf, startOf } from '../../../../server/common/wire/trace/stepNumbers.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
-import { lengthSentence, loopTexts } from '../../../../server/common/wire/trace/traceTexts.js'
+import { walked } from '../../../../server/common/report/exploring/exploring.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
+import { happeningText } from '../../../../server/common/wording/trace/happening.js'
+import { numberOf, startOf } from '../../../../server/common/wording/trace/stepNumbers.js'
+import { lengthSentence, loopTexts } from '../../../../server/common/wording/trace/traceTexts.js'
+import { changesText, watcherChangesText } from '../../../../server/common/wording/values.js'
 import { TableHead } from '../../TableHead.js'
 import { sentText } from '../reading/stepTexts.js'
 

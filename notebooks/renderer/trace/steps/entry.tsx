@@ -1,5 +1,5 @@
 /** Entry of the file that draws a trace as a table. */
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
 import { drawingOf } from '../../Lazy.js'
 import { TraceTable } from './TraceTable.js'
 

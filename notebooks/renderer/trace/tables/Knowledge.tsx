@@ -1,8 +1,8 @@
 /** Vector clocks after a step: for each node, the number of events that it knows of every other node. */
 
 import { useRef } from 'preact/hooks'
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
-import type { ClockedEvent } from '../../../../server/common/wire/trace/vectorClocks.js'
+import type { ClockedEvent } from '../../../../server/common/report/trace/vectorClocks.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
 import { useColumnStops } from '../../useColumnStops.js'
 import type { Causality } from '../reading/causality.js'
 

@@ -1,9 +1,9 @@
 /** Table of the messages in flight after the selected step. Changes of that step are marked. */
 
 import { useState } from 'preact/hooks'
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
-import { eventText } from '../../../../server/common/wire/text/values.js'
-import { numberOf } from '../../../../server/common/wire/trace/stepNumbers.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
+import { numberOf } from '../../../../server/common/wording/trace/stepNumbers.js'
+import { eventText } from '../../../../server/common/wording/values.js'
 import { TableHead } from '../../TableHead.js'
 import { linksText } from '../geometry/partitions.js'
 import { inFlightAt, type Journey } from '../reading/journeys.js'

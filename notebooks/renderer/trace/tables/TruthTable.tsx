@@ -1,13 +1,13 @@
 /** Explains the value of a property: a table of all sub-expressions by state. */
 
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks'
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
 import {
   type ExplainedExpression,
   type ExplainedValue,
   type Explanation,
   valueIn,
-} from '../../../../server/common/wire/trace/explanation.js'
+} from '../../../../server/common/report/trace/explanation.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
 import { useHost } from '../../host.js'
 import { Icon } from '../../icons.js'
 import { stopFrom, useColumnStops } from '../../useColumnStops.js'

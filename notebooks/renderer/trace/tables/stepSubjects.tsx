@@ -1,7 +1,8 @@
 /** Details after the selected step: why the property has its value, the nodes, the network and the machines. */
-import { l10n } from '../../../../server/common/wire/text/l10n.js'
-import { reasonedText } from '../../../../server/common/wire/trace/explanation.js'
-import { reasonOf } from '../../../../server/common/wire/trace/reason.js'
+
+import { reasonedText } from '../../../../server/common/report/trace/explanation.js'
+import { l10n } from '../../../../server/common/util/l10n.js'
+import { reasonOf } from '../../../../server/common/wording/trace/reason.js'
 import type { Charted } from '../../chart/charted.js'
 import { TraceChart } from '../../chart/TraceChart.js'
 import type { Subjects } from '../../report/frame/Tabs.js'

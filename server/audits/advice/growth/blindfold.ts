@@ -1,5 +1,5 @@
 import type { AnyActorScope, EventObject } from 'xstate'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { type CodePath, type LocalEvent, type Model, watchObject } from '../../../engine/semantics/index.js'
 import { codePathOf } from './writer.js'
 

@@ -4,8 +4,8 @@
  * repeated for ever (Karp, Miller, "Parallel program schemata", 1969).
  */
 
-import { isSubsequence } from '../../../common/wire/collections.js'
-import type { Growing } from '../../../common/wire/estimate.js'
+import type { Growing } from '../../../common/report/estimate.js'
+import { isSubsequence } from '../../../common/util/collections.js'
 import { syntaxOf, wordsIn } from '../../../engine/code/functions.js'
 import { type AnyNode, childrenOf, memberOf, nameOf, textOf } from '../../../engine/code/syntax.js'
 import { pure } from '../../../engine/confinement/index.js'

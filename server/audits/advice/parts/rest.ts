@@ -1,4 +1,4 @@
-import { getOrMake, numberIn } from '../../../common/wire/collections.js'
+import { getOrMake, numberIn } from '../../../common/util/collections.js'
 import { imul, mix, mixPair } from '../../../engine/interning/index.js'
 import { type Model, statesText } from '../../../engine/semantics/index.js'
 

@@ -2,9 +2,9 @@
  * Reads JSON Lines logs. An entry in the step format of `replay` and `conforms` is read as a step. In other entries,
  * the usual keys of structured logs are recognised (`time`, `host`, `msg`, ...), and the rest are kept as fields.
  */
-import type { LogEntry } from '../../wire/log.js'
-import { isObject } from '../../wire/text/values.js'
-import type { JsonValue } from '../../wire/trace/trace.js'
+import type { LogEntry } from '../../report/log.js'
+import type { JsonValue } from '../../util/json.js'
+import { isObject } from '../../wording/values.js'
 import { checkEntries, checkLevels } from './limits.js'
 import { LogError, parsed } from './logError.js'
 import { entryOfOperation, operationEventIn } from './operations.js'

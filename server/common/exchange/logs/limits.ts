@@ -1,6 +1,6 @@
 /** Limits on the size and depth of a log, so that reading it exhausts neither the memory nor the stack. */
 import { getHeapStatistics } from 'node:v8'
-import { number } from '../../wire/text/amounts.js'
+import { number } from '../../util/amounts.js'
 import { LogError } from './logError.js'
 
 /** Maximum number of bytes in a file, because a longer text does not fit into a string. */

@@ -1,11 +1,12 @@
 /** Converts a log to a trace for the viewer. The trace has only what the log says about hosts, messages and states. */
 
-import { kindsWithNode } from '../../wire/actionKinds.js'
-import { type LogEntry, type LogReport, logFormatNames, type SeenNode, type SystemLog } from '../../wire/log.js'
-import { plural } from '../../wire/text/amounts.js'
-import { nodeAction } from '../../wire/trace/actions.js'
-import { changesBetween } from '../../wire/trace/changes.js'
-import type { JsonValue, NodeState, Trace, TraceAction, TraceMessage, TraceStep } from '../../wire/trace/trace.js'
+import { kindsWithNode } from '../../report/actionKinds.js'
+import { type LogEntry, type LogReport, logFormatNames, type SeenNode, type SystemLog } from '../../report/log.js'
+import { nodeAction } from '../../report/trace/actions.js'
+import { changesBetween } from '../../report/trace/changes.js'
+import type { NodeState, Trace, TraceAction, TraceMessage, TraceStep } from '../../report/trace/trace.js'
+import { plural } from '../../util/amounts.js'
+import type { JsonValue } from '../../util/json.js'
 
 /** Maximum number of entries that are shown, because nobody reads more. */
 const maxEntries = 2000

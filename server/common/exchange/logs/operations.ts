@@ -1,7 +1,7 @@
 /** Reads calls and answers of operations, in the form that `checkHistory` takes. */
-import type { LogEntry, OperationEvent } from '../../wire/log.js'
-import { operationText, valueText } from '../../wire/text/values.js'
-import type { JsonValue } from '../../wire/trace/trace.js'
+import type { LogEntry, OperationEvent } from '../../report/log.js'
+import type { JsonValue } from '../../util/json.js'
+import { operationText, valueText } from '../../wording/values.js'
 import { millisecondsOf } from './times.js'
 
 type Fields = Readonly<Record<string, unknown>>

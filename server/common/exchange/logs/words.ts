@@ -1,11 +1,11 @@
 /** Recognises, validates and reads log entries in the step format of `replay` and `conforms`. */
 
 import { nearest } from '../../../../protocols/model/validation/nearest.js'
-import { kindsWithEvent, kindsWithNode } from '../../wire/actionKinds.js'
-import type { LogEntry, SeenNode } from '../../wire/log.js'
-import { chosenText, nodeOf, stepText } from '../../wire/text/steps.js'
-import { isObject } from '../../wire/text/values.js'
-import type { JsonValue } from '../../wire/trace/trace.js'
+import { kindsWithEvent, kindsWithNode } from '../../report/actionKinds.js'
+import type { LogEntry, SeenNode } from '../../report/log.js'
+import type { JsonValue } from '../../util/json.js'
+import { chosenText, nodeOf, stepText } from '../../wording/steps.js'
+import { isObject } from '../../wording/values.js'
 import { millisecondsOf } from './times.js'
 
 type Words = { readonly [word: string]: JsonValue }

@@ -1,8 +1,8 @@
 /** Draws the blocks of a report as Markdown. */
 import { draw } from '../../text/blocks.js'
 import { type Layout, marks, plain } from '../../text/style.js'
-import { type Block, present, type Some } from '../../wire/blocks/block.js'
-import type { Tone } from '../../wire/text/headline.js'
+import { type Block, present, type Some } from '../../wording/blocks/block.js'
+import type { Tone } from '../../wording/headline.js'
 import { bold, bullets, escaped, fenced, paragraphs, sentence } from './syntax.js'
 
 /** For what stays plain text. GitHub shows about this many columns of a code block. */

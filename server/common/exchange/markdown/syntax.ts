@@ -1,6 +1,7 @@
 /** A user's text in Markdown. It is CommonMark, apart from tables. */
-import { present, type Some } from '../../wire/blocks/block.js'
-import { linesWithSigns, withSigns } from '../../wire/text/printable.js'
+
+import { linesWithSigns, withSigns } from '../../util/printable.js'
+import { present, type Some } from '../../wording/blocks/block.js'
 
 /** Escapes a text as a single line that Markdown renders literally, even at the start of a line. */
 export const escaped = (text: string): string =>

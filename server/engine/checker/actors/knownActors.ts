@@ -2,7 +2,7 @@
 import type { AnyActorLogic, AnyStateMachine } from 'xstate'
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import { rolesWithNodes } from '../../../../protocols/model/roles/nodes.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { stateNodes } from '../../confinement/index.js'
 import { type Logic, Logics, type Model, missingActors, type Origin } from '../../semantics/index.js'
 

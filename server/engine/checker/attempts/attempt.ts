@@ -1,7 +1,7 @@
 /** An attempt is a protocol with all that a search or a check of it needs. A check derives others from its first one. */
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
+import type { CheckReport, SearchKind } from '../../../common/report/report.js'
 import type { Pool } from '../../../common/threads/pool.js'
-import type { CheckReport, SearchKind } from '../../../common/wire/report.js'
 import { type OrderRead, type ShortHorizon, TimedOut } from '../../confinement/index.js'
 import type { Search, SearchOptions } from '../../search/index.js'
 import type { Audit } from '../audit.js'

@@ -1,7 +1,8 @@
 /** What follows each search in this process: advice, liveness properties, the runs to show, and its report. */
 
-import { type Assumption, withAssumptions } from '../../../common/wire/assumptions.js'
-import type { CheckReport } from '../../../common/wire/report.js'
+import type { Assumption } from '../../../common/report/assumptions.js'
+import type { CheckReport } from '../../../common/report/report.js'
+import { withAssumptions } from '../../../common/wording/assumptions.js'
 import { hurriedBy, inTask, isLateFor, pure, type SliceRunner, unlessInterrupted } from '../../confinement/index.js'
 import { type Advisor, auditSearch, blindSpotsOf, type Ended, Liveness, type SearchRunner } from '../../search/index.js'
 import { clockOf, isLoosened } from '../../semantics/index.js'

@@ -3,9 +3,9 @@
  * would change the numbers and the work of the search. So a second search finds the counterexample again.
  */
 import { mapValues, omit } from 'es-toolkit'
-import type { Hint } from '../../../common/wire/hints.js'
-import { traitsOf } from '../../../common/wire/propertyKinds.js'
-import type { CheckProgress, CheckReport, PropertyReport } from '../../../common/wire/report.js'
+import type { Hint } from '../../../common/report/hints.js'
+import { traitsOf } from '../../../common/report/propertyKinds.js'
+import type { CheckProgress, CheckReport, PropertyReport } from '../../../common/report/report.js'
 import { now } from '../../confinement/index.js'
 import { awaitedNames, declaredNames } from '../../properties/index.js'
 import { defaultMemory, type Search, type SearchRunner, unprepared, workOf } from '../../search/index.js'

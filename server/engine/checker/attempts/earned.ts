@@ -1,8 +1,8 @@
 /** Asserts that each `holds` of a check goes back to a complete search or a proof, however they were merged. */
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
-import { invariant } from '../../../common/wire/invariant.js'
-import type { CheckReport } from '../../../common/wire/report.js'
+import type { CheckReport } from '../../../common/report/report.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import { invariant } from '../../../common/util/invariant.js'
 
 /** A `holds` with a trace has its witness. */
 const claimsOf = ({ properties }: CheckReport) =>

@@ -1,6 +1,6 @@
 import type { Faults, Protocol } from '../../../../protocols/model/index.js'
-import type { Obstacle, StrongerSearch } from '../../../common/wire/obstacles.js'
-import type { CheckReport } from '../../../common/wire/report.js'
+import type { Obstacle, StrongerSearch } from '../../../common/report/obstacles.js'
+import type { CheckReport } from '../../../common/report/report.js'
 import { unlimited } from '../../confinement/index.js'
 import type { BorderFacts, SearchRunner } from '../../search/index.js'
 import type { Model } from '../../semantics/index.js'
@@ -110,7 +110,7 @@ function hasStepsBetweenTicks({ protocol, clock, inputs, envelopes, localStates 
   )
 }
 
-export { unfinished } from '../../../common/wire/obstacles.js'
+export { unfinished } from '../../../common/report/obstacles.js'
 
 /** Notes why a stronger search is of no help. An `unknown` shows this: see `strategies/sayWhy.ts`. */
 export class Obstacles {

@@ -1,5 +1,5 @@
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
-import type { CheckReport } from '../../../common/wire/report.js'
+import type { CheckReport } from '../../../common/report/report.js'
 import { prepared, type SearchOptions } from '../../search/index.js'
 import { type Attempt, catchProtocolError, derive, ofProtocol, unlessTimedOut } from './attempt.js'
 import { isHarmless } from './harmless.js'

@@ -1,6 +1,6 @@
 /** Which verdicts of a search that is still running no follow-up can take back. When in doubt, a verdict is not final. */
-import { traitsOf } from '../../../common/wire/propertyKinds.js'
-import type { PropertyReport } from '../../../common/wire/report.js'
+import { traitsOf } from '../../../common/report/propertyKinds.js'
+import type { PropertyReport } from '../../../common/report/report.js'
 import { baselineOf, isImplied } from '../../properties/index.js'
 import { incidentsOf, type Search } from '../../search/index.js'
 import { clockOf, prefixOf } from '../../semantics/index.js'

@@ -1,6 +1,6 @@
 /** The attempt that the options ask for. */
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
-import type { CheckReport } from '../../../common/wire/report.js'
+import type { CheckReport } from '../../../common/report/report.js'
 import { inTask } from '../../confinement/index.js'
 import { baselineOf } from '../../properties/index.js'
 import { incidentsOf, prepared, type SearchOptions, unprepared } from '../../search/index.js'

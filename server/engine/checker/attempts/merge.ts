@@ -1,7 +1,7 @@
 /** How the results of several attempts become one report. */
-import { isAsExpected } from '../../../common/wire/outcome.js'
-import type { CheckReport, PropertyReport, ReductionReport } from '../../../common/wire/report.js'
-import type { Untested } from '../../../common/wire/untested.js'
+import { isAsExpected } from '../../../common/report/outcome.js'
+import type { CheckReport, PropertyReport, ReductionReport } from '../../../common/report/report.js'
+import type { Untested } from '../../../common/report/untested.js'
 import { overall } from '../report.js'
 
 /**

@@ -1,6 +1,8 @@
 /** What the check of a variant says about the protocol. */
-import { type Assumption, foundAssumptions, withAssumptions } from '../../../common/wire/assumptions.js'
-import type { CheckReport, PropertyReport, Restriction } from '../../../common/wire/report.js'
+
+import type { Assumption } from '../../../common/report/assumptions.js'
+import type { CheckReport, PropertyReport, Restriction } from '../../../common/report/report.js'
+import { foundAssumptions, withAssumptions } from '../../../common/wording/assumptions.js'
 import { withWarnings } from '../report.js'
 import { looserModelText } from '../sentences.js'
 import { mergeVerdicts } from './merge.js'

@@ -3,9 +3,9 @@
  * early passes only add violations, so a `holds` rests on the last pass alone.
  */
 
-import { guaranteesOf } from '../../../common/wire/guarantees.js'
-import { invariant } from '../../../common/wire/invariant.js'
-import type { CheckReport, PropertyReport } from '../../../common/wire/report.js'
+import { guaranteesOf } from '../../../common/report/guarantees.js'
+import type { CheckReport, PropertyReport } from '../../../common/report/report.js'
+import { invariant } from '../../../common/util/invariant.js'
 import { hurriedBy } from '../../confinement/index.js'
 import {
   defaultMemory,

@@ -1,5 +1,5 @@
 /** A check from its first search to its report. See docs/internals/search.md. */
-import type { CheckReport } from '../../../common/wire/report.js'
+import type { CheckReport } from '../../../common/report/report.js'
 import { strategies } from '../../../strategies/index.js'
 import { ignoreMessageBound } from '../../../strategies/messageSets/ignoreMessageBound.js'
 import { noteMessageBound } from '../../../strategies/messageSets/noteMessageBound.js'

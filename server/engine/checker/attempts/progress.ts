@@ -1,6 +1,6 @@
 /** The searches of a check take turns, and each reports its own progress. A reader gets one line for all of them. */
 import { clearInterval, setInterval } from 'node:timers'
-import type { CheckProgress, CheckReport, SearchKind } from '../../../common/wire/report.js'
+import type { CheckProgress, CheckReport, SearchKind } from '../../../common/report/report.js'
 import { now } from '../../confinement/index.js'
 import { optionNamesFor, progressOf, type Search, secondsOf } from '../../search/index.js'
 import { isLoosened } from '../../semantics/index.js'

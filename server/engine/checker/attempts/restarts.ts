@@ -1,5 +1,5 @@
 /** When a search, or the whole check, begins again because one of its assumptions has failed. */
-import type { CheckReport } from '../../../common/wire/report.js'
+import type { CheckReport } from '../../../common/report/report.js'
 import { restartFor, TimedOut } from '../../confinement/index.js'
 import { impliedName } from '../../properties/index.js'
 import { incidentsOf, mayRunAtRandom, prepared, unprepared } from '../../search/index.js'

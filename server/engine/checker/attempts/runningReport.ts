@@ -1,12 +1,13 @@
 /** The report on the open properties of a check that is still running. Stopping it would give the same lines. */
-import { assuming } from '../../../common/wire/assumptions.js'
-import type { Hint } from '../../../common/wire/hints.js'
+
+import type { Hint } from '../../../common/report/hints.js'
 import {
   type CheckProgress,
   type CheckReport,
   type PropertyReport,
   unknownVacuity,
-} from '../../../common/wire/report.js'
+} from '../../../common/report/report.js'
+import { assuming } from '../../../common/wording/assumptions.js'
 import { assumptionsOf } from '../declared/assumptions.js'
 import type { Attempt } from './attempt.js'
 

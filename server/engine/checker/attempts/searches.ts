@@ -1,6 +1,6 @@
 /** Runs the searches of one check, and keeps what they share: its progress, its checkpoint and its earned verdicts. */
 import { loadAdvisor } from '../../../audits/index.js'
-import type { CheckReport, LimitReport } from '../../../common/wire/report.js'
+import type { CheckReport, LimitReport } from '../../../common/report/report.js'
 import { extensions } from '../../../strategies/extensions.js'
 import { type ForgottenOrders, pure } from '../../confinement/index.js'
 import { planOf, type SearchOptions, SearchRunner } from '../../search/index.js'

@@ -1,8 +1,8 @@
 /** Decides what becomes of each `holds`, from what it has not tested. It comes after all searches and audits. */
 import { mapValues } from 'es-toolkit'
-import { outcomeOfCaveat, untestedFields, warningOf } from '../../../common/wire/caveats.js'
-import type { CheckReport, PropertyReport } from '../../../common/wire/report.js'
-import { scopeNotes } from '../../../common/wire/scope.js'
+import type { CheckReport, PropertyReport } from '../../../common/report/report.js'
+import { outcomeOfCaveat, untestedFields, warningOf } from '../../../common/wording/caveats.js'
+import { scopeNotes } from '../../../common/wording/scope.js'
 import { mergeVerdicts } from './merge.js'
 
 export function settled(found: CheckReport): CheckReport {

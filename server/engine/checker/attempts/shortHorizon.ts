@@ -1,8 +1,8 @@
 /** What to change if code depends on the age of a time beyond the `horizon`. */
 import type { Protocol } from '../../../../protocols/model/index.js'
-import type { Growing } from '../../../common/wire/estimate.js'
-import type { CheckReport } from '../../../common/wire/report.js'
-import { capital, number } from '../../../common/wire/text/amounts.js'
+import type { Growing } from '../../../common/report/estimate.js'
+import type { CheckReport } from '../../../common/report/report.js'
+import { capital, number } from '../../../common/util/amounts.js'
 import type { ShortHorizon } from '../../confinement/index.js'
 import { clockOf } from '../../semantics/index.js'
 import { placeOf } from '../../traces/index.js'

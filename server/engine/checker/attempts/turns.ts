@@ -1,5 +1,5 @@
 /** Both sides of an attempt that runs only when it is given a turn. */
-import type { CheckReport } from '../../../common/wire/report.js'
+import type { CheckReport } from '../../../common/report/report.js'
 import { type Search, workOf } from '../../search/index.js'
 import type { Allowance, Attempt } from './attempt.js'
 

@@ -9,8 +9,8 @@ import type {
   Assumption,
   AssumptionOf,
   ImpossibleFault,
-} from '../../../common/wire/assumptions.js'
-import { eventText } from '../../../common/wire/text/values.js'
+} from '../../../common/report/assumptions.js'
+import { eventText } from '../../../common/wording/values.js'
 import { kindOf } from '../../code/nodeKind.js'
 import {
   budgetedTimers,

@@ -7,7 +7,7 @@ import {
   type PartitionShape,
   type Protocol,
 } from '../../../../protocols/model/index.js'
-import type { ImpossibleFault } from '../../../common/wire/assumptions.js'
+import type { ImpossibleFault } from '../../../common/report/assumptions.js'
 import { kindOf } from '../../code/nodeKind.js'
 import { connectedPairs, mayHit, maySplitSteps, Topology } from '../../semantics/index.js'
 

@@ -1,7 +1,8 @@
 /** Runs the rows of a table, so that one that does not end holds up no other. */
-import { earlyKey } from '../../../common/wire/blocks/early.js'
-import { type CheckRow, type CheckTable, checkTableOf, hasEnded } from '../../../common/wire/checkTable.js'
-import type { CheckProgress, CheckReport } from '../../../common/wire/report.js'
+
+import { type CheckRow, type CheckTable, checkTableOf, hasEnded } from '../../../common/report/checkTable.js'
+import type { CheckProgress, CheckReport } from '../../../common/report/report.js'
+import { earlyKey } from '../../../common/wording/blocks/early.js'
 import { realTimers } from '../../confinement/index.js'
 import { nameDifferingRules } from './differingRule.js'
 import type { Row, RowReports } from './rows.js'

@@ -2,8 +2,8 @@
 import { isDeepStrictEqual } from 'node:util'
 import { mapValues } from 'es-toolkit'
 import type { Protocol } from '../../../../protocols/model/index.js'
-import type { CheckReport } from '../../../common/wire/report.js'
-import type { Trace, TraceRule } from '../../../common/wire/trace/trace.js'
+import type { CheckReport } from '../../../common/report/report.js'
+import type { Trace, TraceRule } from '../../../common/report/trace/trace.js'
 import { isFunction } from '../../code/functions.js'
 import { placeOfFunction } from '../../traces/index.js'
 

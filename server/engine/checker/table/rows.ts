@@ -2,7 +2,7 @@
 import { isProtocol, type Protocol, ProtocolError, type View } from '../../../../protocols/model/index.js'
 import { anything, byName, type Names, someOf } from '../../../../protocols/model/validation/shape.js'
 import { validateOptions } from '../../../../protocols/model/validation/validation.js'
-import type { CheckReport, PropertyOutcome } from '../../../common/wire/report.js'
+import type { CheckReport, PropertyOutcome } from '../../../common/report/report.js'
 import type { CheckOptions } from '../../search/index.js'
 import { forCheck } from '../sharedOptions.js'
 import { validated } from '../validOptions.js'

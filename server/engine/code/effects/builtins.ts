@@ -1,7 +1,7 @@
-/** What methods and the functions of Node's modules, XState and the library do. For globals, see wire/globals.ts. */
+/** What methods and the functions of Node's modules, XState and the library do. For globals, see util/globals.ts. */
 import * as xstate from 'xstate'
 import * as kit from '../../../../protocols/model/index.js'
-import { knownGlobals } from '../../../common/wire/globals.js'
+import { knownGlobals } from '../../../common/util/globals.js'
 import { wrapperNames } from '../standIns.js'
 
 const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))

@@ -1,5 +1,5 @@
 /** Data flow through JavaScript's built-in functions and methods. */
-import { traitsOf } from '../../../common/wire/globals.js'
+import { traitsOf } from '../../../common/util/globals.js'
 import { mutators } from '../syntax.js'
 import { iterators, pickers } from './builtins.js'
 import { anyKey, argumentsOf, type Call, listOf, made, nothing, type Things, union } from './things.js'

@@ -1,8 +1,8 @@
 /** Resolves variables and member accesses on abstract values (see things.ts). */
 
 import { types } from 'node:util'
-import { getOrMake } from '../../../common/wire/collections.js'
-import { knownGlobals } from '../../../common/wire/globals.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import { knownGlobals } from '../../../common/util/globals.js'
 import type { AnyFunction } from '../functions.js'
 import { internalsOf, privateFieldsOf, privateMethodsOf, scopeWith, type Variables } from '../inspector.js'
 import { isActorOf, isData, isModule, isObject, isPlainObject, isReadOnly, itemsOf, propertyOf } from '../objects.js'

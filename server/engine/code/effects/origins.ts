@@ -1,7 +1,7 @@
 /** Classifies the functions that an action calls by origin, and gets their source and closure. */
 
 import { refusal } from '../../../../protocols/model/refusal.js'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { type AnyFunction, syntaxOf } from '../functions.js'
 import { type Closure, closureOf, isOfYarn, scopeWith, urlOf } from '../inspector.js'
 import { cellScripts } from '../scripts.js'

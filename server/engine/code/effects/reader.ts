@@ -4,8 +4,8 @@
  */
 
 import { EventEmitter } from 'node:events'
-import { getOrMake } from '../../../common/wire/collections.js'
-import { traitsOf } from '../../../common/wire/globals.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import { traitsOf } from '../../../common/util/globals.js'
 import { type AnyFunction, referencesOf } from '../functions.js'
 import { capturesThis, receiversOfCall } from '../graph/arrows.js'
 import { variablesOf } from '../inspector.js'

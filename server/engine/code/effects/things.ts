@@ -2,7 +2,7 @@
  * Abstract values: what an expression may evaluate to during the analysis of a function. Captured values are known
  * exactly, parts of the arguments are represented by their paths, and numbers and the like are ignored.
  */
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import type { FunctionNode } from '../syntax.js'
 
 /** Stands for every key of an object, and every item of a collection. */

@@ -1,6 +1,6 @@
 /** The `this` of arrow functions. Even the inspector does not show it, so it is found by the class that holds their code. */
 import { types } from 'node:util'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { type AnyFunction, isFunction, sourceOf, syntaxOf } from '../functions.js'
 import { allObjects } from '../inspector.js'
 import { perCheck } from '../perCheck.js'

@@ -8,7 +8,7 @@ import {
   proxiedClient,
   standInsByPackage,
 } from '../../../../protocols/model/roles/clientPackages.js'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { type AnyFunction, isFunction, isNative, referencesOf, sourceOf } from '../functions.js'
 import { internalsOf, privateFieldsOf } from '../inspector.js'
 import { walk } from '../walk.js'

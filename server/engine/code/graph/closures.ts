@@ -5,7 +5,7 @@
  * such as lodash or our own bundle. But a function never moves to another scope. So later checks read a library through
  * one of its functions, and give the result to all that use no variable further inside.
  */
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { type AnyFunction, referencesOf } from '../functions.js'
 import { type Closure, closureOf, isOurBundle, ourBundle, scopeWith, type Variables } from '../inspector.js'
 import { perCheck } from '../perCheck.js'

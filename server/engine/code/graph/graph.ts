@@ -3,7 +3,7 @@
  * edges to follow. Where a query meets the limit, it is told so, and gives its cautious answer.
  */
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { isFunction } from '../functions.js'
 import { inOneSession } from '../inspector.js'
 import { isObject, neverRuns } from '../objects.js'

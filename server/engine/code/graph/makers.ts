@@ -1,6 +1,6 @@
 /** Tells who has written a function. */
 import { givenTo } from '../../../../protocols/model/actions/action.js'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { exportedName } from '../effects/builtins.js'
 import { type AnyFunction, isNative } from '../functions.js'
 import { type Closure, isOfYarn, isOurBundle, urlOf } from '../inspector.js'

@@ -2,8 +2,8 @@
 import { isBuiltin } from 'node:module'
 import { types } from 'node:util'
 import { heedingRefusals } from '../../../../protocols/model/refusal.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
-import { rowOf } from '../../../common/wire/globals.js'
+import { unlessThrown } from '../../../common/util/errors.js'
+import { rowOf } from '../../../common/util/globals.js'
 import { builtinName } from '../effects/builtins.js'
 import {
   type AnyFunction,

@@ -1,7 +1,7 @@
 /** Native addons reach the world without Node's functions, so each call into one is intercepted. */
 import { createRequire } from 'node:module'
 import { types } from 'node:util'
-import { knownGlobals } from '../../../common/wire/globals.js'
+import { knownGlobals } from '../../../common/util/globals.js'
 import { builtinName } from '../../code/effects/builtins.js'
 import { type AnyFunction, isFunction, isNative } from '../../code/functions.js'
 import { isObject, propertyOf } from '../../code/objects.js'

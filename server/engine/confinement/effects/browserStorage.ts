@@ -1,7 +1,7 @@
 /** Stand-ins for `localStorage` and `sessionStorage`. In a step, they use the items of the running node. */
 import { clockOfNode } from '../../../../protocols/model/index.js'
 import { refusal } from '../../../../protocols/model/refusal.js'
-import { noteOpaque } from '../../../common/wire/text/instances.js'
+import { noteOpaque } from '../../../common/util/instances.js'
 import { storageNames } from '../../code/standIns.js'
 import { loadingScope } from '../substitutions.js'
 import { keysIn } from '../values/orders.js'

@@ -1,5 +1,5 @@
 /** Decides what a plain action would do, given the actual values of its arguments. */
-import { instanceOf, isOpaque } from '../../../common/wire/text/instances.js'
+import { instanceOf, isOpaque } from '../../../common/util/instances.js'
 import { isBuiltinMethod } from '../../code/effects/builtins.js'
 import type { Reading } from '../../code/effects/reader.js'
 import { anyKey, type Client, type Key, type Path, pathText, type Use } from '../../code/effects/things.js'

@@ -1,6 +1,6 @@
 /** `node:ffi` of Node.js 26 calls any function of a shared library, so it is intercepted as an addon is. */
 import { builtinModules, createRequire } from 'node:module'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { type AnyFunction, isFunction } from '../../code/functions.js'
 import { type Method, swap, wrapping, wrappingGetter } from '../patches.js'
 

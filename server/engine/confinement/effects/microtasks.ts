@@ -4,7 +4,7 @@
  */
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { heedingRefusals } from '../../../../protocols/model/refusal.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { guard, ImpureError, unguarded } from '../values/purity.js'
 
 const later = setImmediate

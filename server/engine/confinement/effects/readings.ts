@@ -2,7 +2,7 @@
  * Caches the analyses of actions and methods, which are slow. They depend on the values of captured variables, which
  * the user may change between two checks, so each model has its own.
  */
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import {
   type Owner,
   type Reading,

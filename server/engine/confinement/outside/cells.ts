@@ -1,7 +1,7 @@
 /** The places outside of the model that can be given their contents back: objects, variables and private fields. */
 import { types } from 'node:util'
-import { getOrMake } from '../../../common/wire/collections.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { type AnyFunction, isFunction, referencesOf, sourceOf } from '../../code/functions.js'
 import { areSame } from '../../code/graph/contents.js'
 import type { Origin } from '../../code/graph/summary.js'

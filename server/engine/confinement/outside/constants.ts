@@ -1,5 +1,5 @@
 /** Refuses a change of an opaque constant. All states share it, so the change would leak into states of other runs. */
-import { opaqueName } from '../../../common/wire/text/instances.js'
+import { opaqueName } from '../../../common/util/instances.js'
 import { classWith } from '../../code/graph/contents.js'
 import { makerOf } from '../../code/graph/makers.js'
 import { OutsideState, type WatchRules } from './outsideState.js'

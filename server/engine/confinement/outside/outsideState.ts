@@ -5,7 +5,7 @@
 
 import { Stream } from 'node:stream'
 import { types } from 'node:util'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { type AnyFunction, isFunction, mayContain, nodesIn } from '../../code/functions.js'
 import {
   areSame,

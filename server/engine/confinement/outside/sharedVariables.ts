@@ -3,8 +3,8 @@
  * a state, so what one run has written, all others have seen. Running a step twice does not reveal that.
  */
 import type { Protocol, Role } from '../../../../protocols/model/index.js'
-import type { Assumption } from '../../../common/wire/assumptions.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import type { Assumption } from '../../../common/report/assumptions.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { isFunction } from '../../code/functions.js'
 import { areSame } from '../../code/graph/contents.js'
 import { consultedBy } from '../effects/sharedState.js'

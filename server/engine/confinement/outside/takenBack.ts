@@ -3,7 +3,7 @@
  * application sends later. Other code runs only between two stretches of guarded work. So each stretch ends by giving
  * the cells their real contents, and the next begins by restoring the model's, which keeps a cache warm.
  */
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { type AnyFunction, isFunction } from '../../code/functions.js'
 import { Closures } from '../../code/graph/closures.js'
 import { areSame } from '../../code/graph/contents.js'

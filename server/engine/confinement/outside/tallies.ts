@@ -2,8 +2,8 @@
  * The variables in which an author collects what a check sees, as in `seen.push(state)`. Their changes are kept. Any
  * doubt only makes a check take the changes back.
  */
-import { getOrMake } from '../../../common/wire/collections.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { calleeName } from '../../code/decisions.js'
 import { isFunction, sourceOf } from '../../code/functions.js'
 import { graphOfCheck } from '../../code/graph/graph.js'

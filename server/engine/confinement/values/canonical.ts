@@ -1,6 +1,6 @@
 /** Canonical (interned) values: their identity, hashes and string keys. */
 
-import { instanceOf, isOpaque, opaqueName } from '../../../common/wire/text/instances.js'
+import { instanceOf, isOpaque, opaqueName } from '../../../common/util/instances.js'
 import { entriesIn, itemsIn } from '../../code/items.js'
 import { imul, mix, textHashes } from '../../interning/hash.js'
 import { keysIn } from './orders.js'

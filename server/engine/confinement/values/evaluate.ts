@@ -1,7 +1,7 @@
 import { defer, unwind } from '../../../../protocols/model/cleanups.js'
 import { countLateProperties, refuseNesting } from '../../../../protocols/model/nesting.js'
 import { heedingRefusals, propertyError } from '../../../../protocols/model/refusal.js'
-import { errorMessage, withStackOf } from '../../../common/wire/errors.js'
+import { errorMessage, withStackOf } from '../../../common/util/errors.js'
 import { restartFor } from '../restart.js'
 import { asUserCode } from '../timeouts.js'
 import { checkWrites, takeWrite } from './inPlace/traps.js'

@@ -6,7 +6,7 @@ import nodeBuffer from 'node:buffer'
 import nodeCrypto from 'node:crypto'
 import os from 'node:os'
 import { clockOfNode } from '../../../../protocols/model/index.js'
-import type { IdFormat } from '../../../common/wire/idFormat.js'
+import type { IdFormat } from '../../../common/report/idFormat.js'
 import { wrapperNames } from '../../code/standIns.js'
 import { addPatches, type Method, type Patch, wrapping, wrappingGetter } from '../patches.js'
 

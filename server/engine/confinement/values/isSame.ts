@@ -1,4 +1,4 @@
-import { isOpaque } from '../../../common/wire/text/instances.js'
+import { isOpaque } from '../../../common/util/instances.js'
 import { entriesIn, haveSameIndices, itemsIn } from '../../code/items.js'
 import { isPlainObject } from '../../code/objects.js'
 import type { LastingObjects } from './identity/aliases.js'

@@ -1,5 +1,5 @@
 /** What a state or a message cannot keep of a collection or a plain object. It is never dropped silently. */
-import { classNameOf } from '../../../common/wire/text/instances.js'
+import { classNameOf } from '../../../common/util/instances.js'
 import { isPlainObject } from '../../code/objects.js'
 import { hasItems, isObject, partsOf } from './identity/parts.js'
 import { isActor } from './instances/opaque.js'

@@ -10,8 +10,8 @@
  */
 
 import { withCleanup } from '../../../../protocols/model/cleanups.js'
-import { classNameOf, instanceOf, isOpaque } from '../../../common/wire/text/instances.js'
-import { workDone } from '../../../common/wire/workDone.js'
+import { classNameOf, instanceOf, isOpaque } from '../../../common/util/instances.js'
+import { workDone } from '../../../common/util/workDone.js'
 import { entriesIn, itemsIn } from '../../code/items.js'
 import { isPlainObject, noteTrapped, untrapped } from '../../code/objects.js'
 import { WatchedConstants } from '../outside/constants.js'

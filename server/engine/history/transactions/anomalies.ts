@@ -1,6 +1,7 @@
 /** Names the anomaly that a finding shows, and tells it in sentences. */
-import { operationText, valueText } from '../../../common/wire/text/values.js'
-import type { TraceCycle } from '../../../common/wire/trace/trace.js'
+
+import type { TraceCycle } from '../../../common/report/trace/trace.js'
+import { operationText, valueText } from '../../../common/wording/values.js'
 import type { Sequential } from '../../semantics/index.js'
 import type { Operation } from '../operations.js'
 import { type Arrow, type Dependency, ownWrite } from './dependencies.js'

@@ -3,7 +3,7 @@
  * Alvaro, "Elle", 2020). Its nodes are moves, so every cycle violates the isolation level that made the moves.
  */
 import type { IsolationLevel } from '../../../../protocols/model/index.js'
-import { bisect } from '../../../common/wire/collections.js'
+import { bisect } from '../../../common/util/collections.js'
 import type { Move, Moves, Task } from '../../semantics/index.js'
 import { Graph } from './graph.js'
 import { type Access, isWrite, type Transaction, type Version } from './transaction.js'

@@ -1,4 +1,4 @@
-import { bisect, getOrMake } from '../../../common/wire/collections.js'
+import { bisect, getOrMake } from '../../../common/util/collections.js'
 import type { Change, TransactionStep as Step } from '../../semantics/index.js'
 import type { Shape } from './shapes.js'
 import {

@@ -1,7 +1,7 @@
 /** Finds out whether a key is a register or a list, by running the specification on the writes of the history. */
 import type { Outcome } from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import type { Sequential, TransactionStep as Step } from '../../semantics/index.js'
 
 /** How the specification treats the operations that a history has on one key. */

@@ -1,4 +1,4 @@
-import type { BoundReport } from '../../../common/wire/bounds.js'
+import type { BoundReport } from '../../../common/report/bounds.js'
 import { isPure, pure, Speculation, TimedOut, unlessFailing } from '../../confinement/index.js'
 import { Judge, propertiesOf, StatePredicate } from '../../properties/index.js'
 import {

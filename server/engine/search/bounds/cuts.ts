@@ -1,8 +1,8 @@
 /** Names the bounds that cut a search. */
 import type { EnvelopeView, Protocol } from '../../../../protocols/model/index.js'
 import { truthOf } from '../../../../protocols/model/results.js'
-import type { BoundReport } from '../../../common/wire/bounds.js'
-import { listed, plural } from '../../../common/wire/text/amounts.js'
+import type { BoundReport } from '../../../common/report/bounds.js'
+import { listed, plural } from '../../../common/util/amounts.js'
 import { evaluate, unlessFailing } from '../../confinement/index.js'
 import {
   actorsBeyondBound,

@@ -1,6 +1,6 @@
 /** Words one condition of `within` for the line of a verdict: `term ≤ 2`, `≤ 3 messages`, or else its source. */
-import type { BoundReport } from '../../../common/wire/bounds.js'
-import { plural, shortened } from '../../../common/wire/text/amounts.js'
+import type { BoundReport } from '../../../common/report/bounds.js'
+import { plural, shortened } from '../../../common/util/amounts.js'
 import { type AnyNode, rewritten, writtenText } from '../../code/syntax.js'
 
 const maxChars = 60

@@ -3,11 +3,11 @@
  * which step it has dropped, so this looks at the stored states after they are expanded. It seeks one step inside the
  * bound for each transition that was tried, and expands only the nodes that can take a missing one.
  */
-import type { BoundReport } from '../../../common/wire/bounds.js'
-import { getOrMake } from '../../../common/wire/collections.js'
-import { guaranteesOf } from '../../../common/wire/guarantees.js'
-import type { ReductionReport } from '../../../common/wire/report.js'
-import { branchText } from '../../../common/wire/text/transitions.js'
+import type { BoundReport } from '../../../common/report/bounds.js'
+import { guaranteesOf } from '../../../common/report/guarantees.js'
+import type { ReductionReport } from '../../../common/report/report.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import { branchText } from '../../../common/wording/transitions.js'
 import { unlessFailing } from '../../confinement/index.js'
 import type { ReplayableStates } from '../../properties/index.js'
 import {

@@ -3,9 +3,9 @@
  * in which each condition reports its value. No verdict depends on the copy: if it cannot be made, or disagrees with
  * the original, the answer is the source of `within`.
  */
-import type { BoundReport } from '../../../common/wire/bounds.js'
-import { getOrMake } from '../../../common/wire/collections.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import type { BoundReport } from '../../../common/report/bounds.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { type AnyFunction, isFunction, syntaxOf } from '../../code/functions.js'
 import { closureOf, urlOf } from '../../code/inspector.js'
 import { parsedTextOf, recompile } from '../../code/recompile.js'

@@ -1,5 +1,5 @@
 import { ProtocolError } from '../../../../protocols/model/index.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { TupleTree } from '../../interning/index.js'
 import { Judge } from '../../properties/index.js'
 import {

@@ -1,4 +1,4 @@
-import { chainTo, firstResult } from '../../../common/wire/collections.js'
+import { chainTo, firstResult } from '../../../common/util/collections.js'
 import type { Finding } from '../../properties/index.js'
 import {
   ActionKind,

@@ -1,6 +1,6 @@
 /** Tells the core what the values of components mean, and gives it hashes of their contents. */
 
-import { sumOf } from '../../../common/wire/collections.js'
+import { sumOf } from '../../../common/util/collections.js'
 import { faultBudgets, type Model, slot, statesText } from '../../semantics/index.js'
 import type { Components } from '../core/components.js'
 import type { Orbits } from '../core/coreJudging.js'

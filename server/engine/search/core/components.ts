@@ -1,4 +1,4 @@
-import { sumOf } from '../../../common/wire/collections.js'
+import { sumOf } from '../../../common/util/collections.js'
 import { grown } from '../../interning/index.js'
 import { emptyMailbox, type Model } from '../../semantics/index.js'
 import { type CoreMemory, field } from './coreMemory.js'

@@ -3,10 +3,10 @@
  * increases. This is a guess, but an infinite model shows such a value soon.
  */
 
-import { getOrMake } from '../../../common/wire/collections.js'
-import type { Growing } from '../../../common/wire/estimate.js'
-import { isOpaque } from '../../../common/wire/text/instances.js'
-import { clockStart, isTime } from '../../../common/wire/text/times.js'
+import type { Growing } from '../../../common/report/estimate.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import { isOpaque } from '../../../common/util/instances.js'
+import { clockStart, isTime } from '../../../common/wording/times.js'
 import type { Model } from '../../semantics/index.js'
 
 /** Records from which growth may end a check. */

@@ -1,7 +1,7 @@
 /** A loop in which counters rise may end at a limit that the code computes, and that no probe meets. */
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
-import type { Growing } from '../../../common/wire/estimate.js'
+import type { Growing } from '../../../common/report/estimate.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { type Condition, conditionsOn } from '../../code/conditions.js'
 import { objectsIn } from '../../code/digest.js'
 import { type AnyFunction, isFunction, nodesIn } from '../../code/functions.js'

@@ -1,4 +1,4 @@
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { fieldsOf, hasItems, isObject, keysIn, partsOf } from '../../confinement/index.js'
 import type { Model } from '../../semantics/index.js'
 import { eachEntry, stepsOf } from './sites.js'

@@ -1,4 +1,4 @@
-import type { Growing } from '../../../common/wire/estimate.js'
+import type { Growing } from '../../../common/report/estimate.js'
 
 /** What random runs have shown of the values in a protocol's nodes and messages. */
 export interface Rises {

@@ -3,7 +3,7 @@
  * ticks, which may be the luck that ends it. Here are two ways to stay in it whatever these are; see `search.md`.
  */
 
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { type Draws, endComponentsIn, type Fork, type Passage } from './endComponents.js'
 import type { FairComponents, SetTest } from './fairComponents.js'
 import { type FairGraph, isSettled, Level, type StateTest } from './fairGraph.js'

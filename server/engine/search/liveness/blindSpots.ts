@@ -1,8 +1,8 @@
 /** Parts of a complete state space from which there is no way to what a safety property judges. */
 
-import { guaranteesOf } from '../../../common/wire/guarantees.js'
-import type { CheckReport } from '../../../common/wire/report.js'
-import type { Untested } from '../../../common/wire/untested.js'
+import { guaranteesOf } from '../../../common/report/guarantees.js'
+import type { CheckReport } from '../../../common/report/report.js'
+import type { Untested } from '../../../common/report/untested.js'
 import { unlessFailing } from '../../confinement/index.js'
 import { propertiesOf, type StatePredicate } from '../../properties/index.js'
 import type { Search } from '../search.js'

@@ -1,6 +1,6 @@
 /** Does a bound cut a run that still owes the goal of `eventually` or `leadsTo`? If not, it hides nothing from that run. */
 
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { Views } from '../../semantics/index.js'
 import { MessageBound } from '../bounds/messageBound.js'
 import type { DebtsAtCuts } from '../parts.js'

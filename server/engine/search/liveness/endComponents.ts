@@ -6,7 +6,7 @@
  * leave the component, and what is left is decomposed again, until nothing changes.
  */
 
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { grown } from '../../interning/index.js'
 import { FairComponents, type SetTest } from './fairComponents.js'
 import type { FairGraph, LabelledGraph } from './fairGraph.js'

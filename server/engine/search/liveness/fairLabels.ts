@@ -1,8 +1,8 @@
 import type { EventObject } from 'xstate'
 import { otherNames } from '../../../../protocols/model/fairness.js'
 import type { Fairness, FairnessLevel } from '../../../../protocols/model/index.js'
-import { actionNames, actionTraits } from '../../../common/wire/actionKinds.js'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { actionNames, actionTraits } from '../../../common/report/actionKinds.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { ActionKind, isAboutMessage, isOwed, type Model, timerIdentity } from '../../semantics/index.js'
 import { type Labels, Level } from './fairGraph.js'
 

@@ -1,5 +1,5 @@
 /** Paths that a property of infinite paths forbids. */
-import type { PathDemand } from '../../../common/wire/propertyKinds.js'
+import type { PathDemand } from '../../../common/report/propertyKinds.js'
 import { type KnownProperty, noValue } from '../../properties/index.js'
 import type { StateTest } from './fairGraph.js'
 

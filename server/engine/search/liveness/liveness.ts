@@ -2,7 +2,7 @@
 
 import { instancesOf } from '../../../../protocols/model/forEach.js'
 import type { Fairness } from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import {
   fairnessFor,
   isOwedAtStart,

@@ -3,7 +3,7 @@
  * obligation belongs to one message or one timer, so it also ends when the message is lost or the timer is cancelled,
  * even if an equal one takes its place.
  */
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { codeOf } from '../../properties/index.js'
 import {
   ActionKind,

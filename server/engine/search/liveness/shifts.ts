@@ -11,7 +11,7 @@
  * them. The oldest block has the base, and an edge that changes the start of another block settles this block and the
  * newer ones. The same goes for counters that stay behind (`WideGaps`).
  */
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { mapSteps, type Relative, type VectorPair } from '../../semantics/index.js'
 import type { Search } from '../search.js'
 import type { Unshift } from './fairLabels.js'

@@ -1,6 +1,6 @@
 /** What chance decides in the states of a search: coins, and the timers with a random delay. */
 
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { codeOf } from '../../properties/index.js'
 import {
   ActionKind,

@@ -1,4 +1,4 @@
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { PairMemo } from '../../interning/index.js'
 
 /**

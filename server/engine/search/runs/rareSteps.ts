@@ -1,4 +1,4 @@
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { isPlainObject } from '../../code/objects.js'
 import { keysIn } from '../../confinement/index.js'
 import { mixPair } from '../../interning/index.js'

@@ -3,7 +3,7 @@
  * a property becomes a **proposal**, which is shrunk here, and counts only once the semantics has taken it.
  */
 import { ProtocolError } from '../../../../protocols/model/index.js'
-import { sumOf } from '../../../common/wire/collections.js'
+import { sumOf } from '../../../common/util/collections.js'
 import { ActionKind, type Model } from '../../semantics/index.js'
 import { severalTimes, waitLimits } from '../agenda.js'
 import { evenLuck, type Luck, randomLuck, tiedLuck } from '../luck.js'

@@ -3,7 +3,7 @@
  * and commits come about, while a cut keeps some nodes out.
  */
 import { minBy } from 'es-toolkit'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { ActionKind, isDelivery, isKeptOut, slot } from '../../semantics/index.js'
 import type { Random } from '../random.js'
 import type { Cause } from './causes.js'

@@ -4,9 +4,9 @@
  * often, and further runs go on from near there. All of this is a guess, on which no verdict rests.
  */
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
-import { getOrMake, runToEnd } from '../../../common/wire/collections.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
-import type { Growing } from '../../../common/wire/estimate.js'
+import type { Growing } from '../../../common/report/estimate.js'
+import { getOrMake, runToEnd } from '../../../common/util/collections.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { ActionKind, isDelivery, Model, type Step } from '../../semantics/index.js'
 import { Growth, type Rise } from '../growth/growth.js'
 import { mayBeLimited } from '../growth/limits.js'

@@ -4,7 +4,7 @@
  * second state and all states that are reached only through it.
  */
 
-import { sumOf } from '../../../common/wire/collections.js'
+import { sumOf } from '../../../common/util/collections.js'
 import { mix } from '../../interning/index.js'
 
 export const fingerprintBits = 64

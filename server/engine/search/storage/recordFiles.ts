@@ -1,7 +1,7 @@
 import { closeSync, mkdtempSync, openSync, readSync, writeSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { unguarded } from '../../confinement/index.js'
 import { markTemporary, tryToRemove } from './temporaryFiles.js'
 

@@ -2,8 +2,8 @@
  * Full comparison of local steps with their renamings. It produces the message that explains a difference.
  * `equivariance.ts` has a faster comparison, which only tells that there is a difference.
  */
-import { errorMessage } from '../../../common/wire/errors.js'
-import { fullEventText, stateText, valueText } from '../../../common/wire/text/values.js'
+import { errorMessage } from '../../../common/util/errors.js'
+import { fullEventText, stateText, valueText } from '../../../common/wording/values.js'
 import { walk } from '../../code/walk.js'
 import { restartFor } from '../../confinement/index.js'
 import { haveMadeIds, heldIn, type Model, outcomesOf, type Step } from '../../semantics/index.js'

@@ -3,7 +3,7 @@
  * as `peers`. Renaming the ids in such a list would give them an order that no node starts with. So a renamed local
  * state gets the constants of the node to which it is renamed.
  */
-import { valueText } from '../../../common/wire/text/values.js'
+import { valueText } from '../../../common/wording/values.js'
 import type { Model } from '../../semantics/index.js'
 import { ReductionRefused } from '../reductions/refusal.js'
 import { sortIdLists } from './renamedValues.js'

@@ -4,7 +4,7 @@
  * when it is evaluated. The core skips both only where their results are the same as before.
  */
 
-import type { ReductionReport } from '../../../common/wire/report.js'
+import type { ReductionReport } from '../../../common/report/report.js'
 import { PairMemo } from '../../interning/index.js'
 import type { StatePredicate } from '../../properties/index.js'
 import { type CodedAction, copyOf, type Model, RoleViews, type VectorPair } from '../../semantics/index.js'

@@ -1,4 +1,4 @@
-import type { ReductionReport } from '../../../common/wire/report.js'
+import type { ReductionReport } from '../../../common/report/report.js'
 import {
   ActionKind,
   actorOf,

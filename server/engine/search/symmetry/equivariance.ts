@@ -8,7 +8,7 @@
  * `f(cp x) = f(c x) = c f(x) = cp f(x)`.
  */
 
-import { eventText } from '../../../common/wire/text/values.js'
+import { eventText } from '../../../common/wording/values.js'
 import { inAnyOrder } from '../../confinement/index.js'
 import { PairMemo } from '../../interning/index.js'
 import { doesAsExpected, emptyMailbox, type Model, type Outcome, Step, slot } from '../../semantics/index.js'

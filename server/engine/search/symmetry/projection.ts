@@ -3,7 +3,7 @@
  * the same projection. If two states have the same projection, so have their renamings.
  */
 import type { Action } from '../../../../protocols/model/index.js'
-import { sumOf } from '../../../common/wire/collections.js'
+import { sumOf } from '../../../common/util/collections.js'
 import { contextIdentity, type RoleFact, slot, type VectorPair, type Views } from '../../semantics/index.js'
 import { NumberedPairs, NumberedTexts } from '../reductions/numbered.js'
 

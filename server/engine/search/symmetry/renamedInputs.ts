@@ -4,7 +4,7 @@
  * only if machines and properties ignore them.
  */
 import type { EventObject } from 'xstate'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import type { Model } from '../../semantics/index.js'
 import type { Permutation, SymmetricNodes } from './symmetricNodes.js'
 

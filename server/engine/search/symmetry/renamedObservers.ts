@@ -6,10 +6,10 @@
  * Lists of nodes in the initial context of a monitor are constants, like those of nodes; see `constants.ts`.
  */
 
-import { sumOf } from '../../../common/wire/collections.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
-import { instanceOf, isOpaque } from '../../../common/wire/text/instances.js'
-import { valueText } from '../../../common/wire/text/values.js'
+import { sumOf } from '../../../common/util/collections.js'
+import { unlessThrown } from '../../../common/util/errors.js'
+import { instanceOf, isOpaque } from '../../../common/util/instances.js'
+import { valueText } from '../../../common/wording/values.js'
 import { PairMemo } from '../../interning/index.js'
 import type { Model } from '../../semantics/index.js'
 import { NumberedPairs, NumberedTexts } from '../reductions/numbered.js'

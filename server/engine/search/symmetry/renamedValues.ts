@@ -1,5 +1,5 @@
 /** Functions for ids in plain values. Every string can be an id: a value, an item of a list, or a key. */
-import { type Fields, instanceOf, isOpaque, opaqueName } from '../../../common/wire/text/instances.js'
+import { type Fields, instanceOf, isOpaque, opaqueName } from '../../../common/util/instances.js'
 import { withFields } from '../../confinement/index.js'
 
 /** Returns a copy of the value in which `rename` has replaced every string. */

@@ -4,7 +4,7 @@
  */
 
 import type { EventObject } from 'xstate'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { mixPair } from '../../interning/index.js'
 import { beyondContext, type Model, slot, snapshotKey, withoutData } from '../../semantics/index.js'
 import { hashOf } from '../contentRuns/valueHashes.js'

@@ -7,8 +7,8 @@
  * remembered, so a search without symmetry would need at least as many evaluations.
  */
 import { type Action, idsByRole } from '../../../../protocols/model/index.js'
-import { getOrMake, sumOf } from '../../../common/wire/collections.js'
-import { number } from '../../../common/wire/text/amounts.js'
+import { number } from '../../../common/util/amounts.js'
+import { getOrMake, sumOf } from '../../../common/util/collections.js'
 import { inAnyOrder, restartFor } from '../../confinement/index.js'
 import { propertiesOf } from '../../properties/index.js'
 import {

@@ -7,7 +7,7 @@
  * what it meets, and ends with the reason if one does not hold.
  */
 import { ProtocolError } from '../../../../protocols/model/index.js'
-import type { ReductionReport } from '../../../common/wire/report.js'
+import type { ReductionReport } from '../../../common/report/report.js'
 import { areEqual } from '../../interning/index.js'
 import type { Model, Successors, VectorPair } from '../../semantics/index.js'
 import type { Plan } from '../plan.js'

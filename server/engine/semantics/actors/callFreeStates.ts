@@ -1,5 +1,5 @@
 /** Compares global states without the numbers of their calls. */
-import { getOrMake, isSubsequence, sumOf } from '../../../common/wire/collections.js'
+import { getOrMake, isSubsequence, sumOf } from '../../../common/util/collections.js'
 import { CanonicalValues } from '../../confinement/values/values.js'
 import type { MovableNumbers } from '../displacement/movableNumbers.js'
 import type { Parts, VectorPair } from '../displacement/movedParts.js'

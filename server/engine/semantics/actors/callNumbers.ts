@@ -4,7 +4,7 @@
  * never changed while it is carried, so fairness can follow a message as usual.
  */
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { copiedKeys } from '../../code/copiedKeys.js'
 import { kindOf } from '../../code/nodeKind.js'
 import type { CanonicalValues } from '../../confinement/values/values.js'

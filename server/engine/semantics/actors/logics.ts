@@ -1,8 +1,8 @@
 /** The logics of a role's actors: their kinds, their names, and what the protocol declares about them. */
 import type { AnyActorLogic, AnyMachineSnapshot, AnyStateMachine } from 'xstate'
 import type { ActorOptions, Role } from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { isMachine } from '../../code/objects.js'
 import { stateNodes } from '../../confinement/effects/stateNodes.js'
 import { given } from '../../confinement/values/instances/opaque.js'

@@ -6,7 +6,7 @@
 
 import type { AnyActorLogic, EventObject } from 'xstate'
 import { refusal } from '../../../../protocols/model/refusal.js'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { errorWithoutFrames } from '../../confinement/values/instances/classes.js'
 import { FirstMade, outlineOf } from '../../confinement/values/instances/firstMade.js'
 import { given as withConstants } from '../../confinement/values/instances/opaque.js'

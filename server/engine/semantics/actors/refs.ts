@@ -1,7 +1,7 @@
 /** Finds and replaces actor refs inside values. */
 
 import { ProtocolError } from '../../../../protocols/model/index.js'
-import { type Fields, isOpaque } from '../../../common/wire/text/instances.js'
+import { type Fields, isOpaque } from '../../../common/util/instances.js'
 import { isPlainObject, isReadOnly } from '../../code/objects.js'
 import { changeableWith, hasItems, partsOf, withParts } from '../../confinement/values/identity/parts.js'
 import { changeable, fieldsOf } from '../../confinement/values/instances/classes.js'

@@ -1,7 +1,7 @@
 /** Timers of a node that belong to one of its children, or whose event goes to one. */
 import type { EventObject } from 'xstate'
-import { toJson } from '../../../common/wire/text/json.js'
-import { codeText, fullEventText } from '../../../common/wire/text/values.js'
+import { toJson } from '../../../common/util/json.js'
+import { codeText, fullEventText } from '../../../common/wording/values.js'
 import type { Outcome, Timer } from '../timers/timers.js'
 import type { StoredRef } from './tree.js'
 

@@ -6,7 +6,7 @@
 import type { AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
 import { type NodeId, orderOf } from '../../../../protocols/model/index.js'
 import { bug } from '../../../../protocols/model/refusal.js'
-import { withLast } from '../../../common/wire/collections.js'
+import { withLast } from '../../../common/util/collections.js'
 import { memoize } from '../../code/syntax.js'
 import type { AnyTransition } from '../../confinement/effects/stateNodes.js'
 import type { Substitutions } from '../../confinement/substitutions.js'

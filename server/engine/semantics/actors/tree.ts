@@ -3,7 +3,7 @@
  * renamed and shifted in time like a context.
  */
 import type { AnyMachineSnapshot, StateValue } from 'xstate'
-import type { ChildState } from '../../../common/wire/trace/trace.js'
+import type { ChildState } from '../../../common/report/trace/trace.js'
 import type { Items } from '../../confinement/effects/storedItems.js'
 
 /** A ref in a stored context or event. */

@@ -2,7 +2,7 @@
 
 import { withCauses } from '../../../../protocols/model/errorSubject.js'
 import { ProtocolError } from '../../../../protocols/model/index.js'
-import { number } from '../../../common/wire/text/amounts.js'
+import { number } from '../../../common/util/amounts.js'
 import { ImpureError } from '../../confinement/values/purity.js'
 import { anyNumber } from './randomNumbers.js'
 import { type Choice, otherChoices, type Picker, Tape } from './tape.js'

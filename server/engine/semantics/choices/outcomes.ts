@@ -6,8 +6,8 @@
 
 import { defer, unwind, withdraw } from '../../../../protocols/model/cleanups.js'
 import { ProtocolError } from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
-import { invariant } from '../../../common/wire/invariant.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import { invariant } from '../../../common/util/invariant.js'
 import { type Chooser, running } from '../../confinement/values/running.js'
 import { nothingElse, type Outcomes, Step } from '../locals/steps.js'
 import { everyOutcome, mayPass, type Played } from './everyOutcome.js'

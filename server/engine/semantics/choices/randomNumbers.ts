@@ -3,7 +3,7 @@
  * model that follows such a trace tries only the numbers that the trace has.
  */
 import type { Protocol, RunStep } from '../../../../protocols/model/index.js'
-import type { Trace } from '../../../common/wire/trace/trace.js'
+import type { Trace } from '../../../common/report/trace/trace.js'
 
 /** The options of such a choice. Its index is a fraction: the number itself. */
 export const anyNumber: readonly unknown[] = ['any number']

@@ -1,6 +1,6 @@
 /** The consistency models that are weaker than linearizability, each with its checker. */
 import type { WeakPromise } from '../../../../protocols/model/index.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import type { Recorded, Sequential } from '../linearizability/sequential.js'
 import { UnknownAccess } from './accesses.js'
 import { hasOrder, type Work } from './order.js'

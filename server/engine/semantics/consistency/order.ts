@@ -1,4 +1,4 @@
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import type { Recorded, Sequential } from '../linearizability/sequential.js'
 
 /** Remaining budget of a search, in operations examined. The work can be exponential in the number of processes. */

@@ -4,7 +4,7 @@
  */
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
 import type { Fairness } from '../../../../protocols/model/index.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { keysIn } from '../../confinement/values/orders.js'
 import { everyOutcome, type Played } from '../choices/everyOutcome.js'
 import { LocalState } from '../locals/localStateTable.js'

@@ -2,8 +2,8 @@
  * Finds and shifts the numbers in a value of which only differences matter: clock times, or `growing` numbers such as
  * terms.
  */
-import { getOrMake } from '../../../common/wire/collections.js'
-import type { Fields } from '../../../common/wire/text/instances.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import type { Fields } from '../../../common/util/instances.js'
 import { haveSameIndices } from '../../code/items.js'
 import { isPlainObject } from '../../code/objects.js'
 import { hasItems, isObject, partsOf, withParts } from '../../confinement/values/identity/parts.js'

@@ -1,6 +1,6 @@
 /** Shifts the times (or terms) in the parts of a global state: local states, mailboxes and observers. */
 
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { copyVector } from '../../interning/hash.js'
 import { type Envelopes, emptyMailbox, type Mailboxes } from '../environment/network.js'
 import type { LocalStates } from '../locals/localStates.js'

@@ -5,7 +5,7 @@
 import type { EventObject } from 'xstate'
 import { withClosure } from '../../../../protocols/model/actions/action.js'
 import { idsByRole, nodesOf, type Protocol } from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { nodesIn, syntaxOf } from '../../code/functions.js'
 import { type InputEntry, inputsOf } from './surroundings.js'
 

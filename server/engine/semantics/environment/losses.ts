@@ -6,7 +6,7 @@
  * last message may be lost for that reason, and repeating this loses any suffix.
  */
 import type { Property, Protocol } from '../../../../protocols/model/index.js'
-import { traitsOf } from '../../../common/wire/propertyKinds.js'
+import { traitsOf } from '../../../common/report/propertyKinds.js'
 import { prefixOf } from '../prefix.js'
 import type { Envelope, Envelopes } from './network.js'
 import { type Surroundings, slot } from './surroundings.js'

@@ -5,7 +5,7 @@
  */
 import type { EventObject } from 'xstate'
 import { orderOf } from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { strictCopyOf } from '../../confinement/values/inPlace/copies.js'
 import type { CanonicalValues } from '../../confinement/values/values.js'
 import { PairMemo } from '../../interning/pairMemo.js'

@@ -2,7 +2,7 @@
  * What a crash may leave of the durable keys of a node that changes them in place. A version is no copy, but a moment of
  * the node's journal. It is read only when the node is interned, as before a crash.
  */
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import type { Canonical } from '../../confinement/values/canonical.js'
 import { faithfulCopyOf } from '../../confinement/values/inPlace/copies.js'
 import { wasEqual, wasSame } from '../../confinement/values/journal/comparison.js'

@@ -5,7 +5,7 @@
  * those that fit its start.
  */
 import { ProtocolError } from '../../../../protocols/model/index.js'
-import { number } from '../../../common/wire/text/amounts.js'
+import { number } from '../../../common/util/amounts.js'
 import { clockReads } from '../../confinement/values/nodeClock.js'
 import { maxStarts } from '../choices/everyOutcome.js'
 import { type Picker, pickerOf } from '../choices/tape.js'

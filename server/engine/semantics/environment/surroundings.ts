@@ -6,8 +6,8 @@
 import type { EventObject } from 'xstate'
 import { type Input, idsByRole, type Protocol } from '../../../../protocols/model/index.js'
 import { eventsFor } from '../../../../protocols/model/roles/anyNode.js'
-import { actionKinds } from '../../../common/wire/actionKinds.js'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { actionKinds } from '../../../common/report/actionKinds.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { PairMemo } from '../../interning/pairMemo.js'
 
 /**

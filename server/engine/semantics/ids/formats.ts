@@ -1,7 +1,7 @@
 /** Ids that look like real ones, and depend only on a node and a number. */
 import { shake256 } from '@noble/hashes/sha3.js'
-import type { IdFormat } from '../../../common/wire/idFormat.js'
-import { withCheckDigits } from '../../../common/wire/text/ids.js'
+import type { IdFormat } from '../../../common/report/idFormat.js'
+import { withCheckDigits } from '../../../common/wording/ids.js'
 import { mixPair } from '../../interning/hash.js'
 
 /** Do these ids hold the time, so that those of one node ascend? */

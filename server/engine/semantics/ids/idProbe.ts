@@ -4,7 +4,7 @@
  *
  * Monitors need no probe, because an id that is observed has left its node, and never comes again.
  */
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { Substitutions } from '../../confinement/substitutions.js'
 import { running } from '../../confinement/values/running.js'
 import { floorsOf } from '../actors/callNumbers.js'

@@ -8,8 +8,8 @@
  */
 import { isDeepStrictEqual } from 'node:util'
 import { withCleanup } from '../../../../protocols/model/cleanups.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
-import type { IdFormat } from '../../../common/wire/idFormat.js'
+import type { IdFormat } from '../../../common/report/idFormat.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { isPlainObject } from '../../code/objects.js'
 import { engineName } from '../../code/standIns.js'
 import type { Substitutions } from '../../confinement/substitutions.js'

@@ -1,7 +1,7 @@
 /** How a node of a model makes its ids and random numbers. */
 
 import { drawOne } from '../../../../protocols/model/actions/choice.js'
-import type { IdFormat } from '../../../common/wire/idFormat.js'
+import type { IdFormat } from '../../../common/report/idFormat.js'
 import { modeOf } from '../../confinement/effects/effectRules.js'
 import type { Items } from '../../confinement/effects/storedItems.js'
 import type { Substitutions } from '../../confinement/substitutions.js'

@@ -1,6 +1,6 @@
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { bug } from '../../../../protocols/model/refusal.js'
-import { getOrMake, isSubsequence } from '../../../common/wire/collections.js'
+import { getOrMake, isSubsequence } from '../../../common/util/collections.js'
 import type { Sequential } from './sequential.js'
 
 /** State of a history that violates its consistency model. Later operations cannot repair it. */

@@ -9,7 +9,7 @@
  */
 
 import { defer, unwind } from '../../../../protocols/model/cleanups.js'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { restartFor } from '../../confinement/restart.js'
 import { type Aliases, NewObjects } from '../../confinement/values/identity/aliases.js'
 import type { Constants } from '../../confinement/values/identity/constants.js'

@@ -1,8 +1,8 @@
 /** Table of the local states of all nodes. Equal local states share one id. */
 
 import type { AnyMachineSnapshot } from 'xstate'
-import { getOrMake, numberIn } from '../../../common/wire/collections.js'
-import { clockStart } from '../../../common/wire/text/times.js'
+import { getOrMake, numberIn } from '../../../common/util/collections.js'
+import { clockStart } from '../../../common/wording/times.js'
 import type { Canonical } from '../../confinement/values/canonical.js'
 import { canonicalAliasing } from '../../confinement/values/inPlace/aliasing.js'
 import { withoutClocks } from '../../confinement/values/nodeClock.js'

@@ -28,7 +28,7 @@ import { mayHit } from '../environment/topology.js'
 import { callCarriersOf, idModeOf } from '../ids/modes.js'
 import { idsKey } from '../ids/nodeIds.js'
 import { checkAfter } from '../machine/delays.js'
-import { LocalStepper } from '../machine/localStep.js'
+import { LocalStepper } from '../machine/localStepper.js'
 import { prepareMachine } from '../machine/preparedMachine.js'
 import { namedDelays } from '../timers/clock.js'
 

@@ -1,7 +1,7 @@
 /** Cached local steps. Many steps have the same effects, so they share them. */
 
 import type { EventObject } from 'xstate'
-import { getOrMake, numberIn } from '../../../common/wire/collections.js'
+import { getOrMake, numberIn } from '../../../common/util/collections.js'
 import type { AnyTransition } from '../../confinement/effects/stateNodes.js'
 import type { CanonicalValues } from '../../confinement/values/values.js'
 import type { Choice, Picker } from '../choices/tape.js'

@@ -4,7 +4,7 @@
  */
 
 import type { EventObject } from 'xstate'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { aliasingIn } from '../actors/changeable.js'
 import type { LocalStep } from '../machine/localStep.js'
 import type { Arranged, TimerList } from '../timers/timerLists.js'

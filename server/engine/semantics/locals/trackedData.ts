@@ -13,7 +13,7 @@ import { faceOf } from '../../confinement/values/journal/watched.js'
 import { type OwnData, rootsOf, withRoots } from '../actors/changeable.js'
 import { isStoredRef, treeOf } from '../actors/tree.js'
 import { OwnedDisk } from '../environment/ownedDisk.js'
-import type { Owner } from '../machine/localStep.js'
+import type { Owner } from '../machine/localStepper.js'
 import { chartText } from '../machine/snapshotKey.js'
 import type { Node } from './nodes.js'
 

@@ -6,7 +6,7 @@ import type { AnyActorScope, AnyMachineSnapshot, AnyStateMachine, EventObject } 
 import { defer, unwind } from '../../../../protocols/model/cleanups.js'
 import { memoize } from '../../code/syntax.js'
 import { stateNodes, transitionsOf } from '../../confinement/effects/stateNodes.js'
-import type { LocalStepper } from './localStep.js'
+import type { LocalStepper } from './localStepper.js'
 import { adaptToVersion } from './olderXState.js'
 
 interface Guarded {

@@ -6,7 +6,7 @@
 import { withCleanup } from '../../../../protocols/model/cleanups.js'
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { heedingRefusals } from '../../../../protocols/model/refusal.js'
-import { workDone } from '../../../common/wire/workDone.js'
+import { workDone } from '../../../common/util/workDone.js'
 import type { AnyTransition } from '../../confinement/effects/stateNodes.js'
 import { restartFor } from '../../confinement/restart.js'
 import { findingConstants } from '../../confinement/values/instances/opaque.js'

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { AnyMachineSnapshot } from 'xstate'
 import { endlessStepName } from '../../../../protocols/model/roles/failedNodes.js'
-import { number } from '../../../common/wire/text/amounts.js'
+import { number } from '../../../common/util/amounts.js'
 import type { AnyTransition } from '../../confinement/effects/stateNodes.js'
 import { faithfulCopyOf } from '../../confinement/values/inPlace/copies.js'
 import { isActor } from '../../confinement/values/instances/opaque.js'

@@ -1,7 +1,7 @@
 /** Compares steps with an expected result. This is cheaper than a normal step, because it caches nothing. */
 
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { isSame } from '../../confinement/values/isSame.js'
 import type { Sending } from '../actors/system.js'
 import type { LocalState } from '../locals/localStateTable.js'

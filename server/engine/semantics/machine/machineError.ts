@@ -5,7 +5,7 @@ import { about, cureOf, type ErrorSubject, withCure } from '../../../../protocol
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { isMarkedBug, isMarkedRefusal } from '../../../../protocols/model/refusal.js'
 import { finished } from '../../../../protocols/model/results.js'
-import { errorMessage, framesOf, withStackOf } from '../../../common/wire/errors.js'
+import { errorMessage, framesOf, withStackOf } from '../../../common/util/errors.js'
 import type { OutsideVariable } from '../../confinement/effects/sharedState.js'
 import { stateNodes } from '../../confinement/effects/stateNodes.js'
 import { ConstantChanged } from '../../confinement/outside/constants.js'

@@ -1,6 +1,6 @@
 import type { AnyMachineSnapshot, AnyStateMachine, EventObject } from 'xstate'
 import type { MonitorInput, NodeId } from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { isAskedFor, isSkipped } from '../../confinement/effects/skipped.js'
 import { stateNodes } from '../../confinement/effects/stateNodes.js'
 import { membersReadBy } from '../../confinement/outside/realClients.js'

@@ -8,7 +8,7 @@ import {
   type WeakPromise,
 } from '../../../../protocols/model/index.js'
 import { propertyError } from '../../../../protocols/model/refusal.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import type { CanonicalValues } from '../../confinement/values/values.js'
 import { Agreements } from '../consistency/agreements.js'
 import { Histories } from '../consistency/histories.js'

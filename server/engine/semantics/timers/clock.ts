@@ -1,6 +1,6 @@
 /** Clock of a timed model: it converts delays to ticks. The rules are at `Timing` in the library. */
 import { type NodeOfRole, type Protocol, ProtocolError, type Timing } from '../../../../protocols/model/index.js'
-import { greatestCommonDivisor } from '../../../common/wire/divisors.js'
+import { greatestCommonDivisor } from '../../../common/util/divisors.js'
 import { defaultTick, tolerance } from './defaultTick.js'
 import { anyTime, computedRange } from './randomDelays.js'
 import { driftOf, type Range, realTimes, Ways } from './ways.js'

@@ -2,7 +2,7 @@
 
 import type { Asynchronous, Machines, Protocol, Timing } from '../../../../protocols/model/index.js'
 import { withDescendants } from '../../../../protocols/model/validation/machineNames.js'
-import { greatestCommonDivisor } from '../../../common/wire/divisors.js'
+import { greatestCommonDivisor } from '../../../common/util/divisors.js'
 import { stateNodes } from '../../confinement/effects/stateNodes.js'
 
 /** Tolerance for inexact products such as 100 * 1.1. Without it they would be rounded outward by a whole tick. */

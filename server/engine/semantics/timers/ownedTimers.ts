@@ -1,6 +1,6 @@
 /** The timers of a node that owns its data. They keep their own events, which a step may change, and are not interned. */
 import type { AnyStateMachine, EventObject } from 'xstate'
-import { bisect } from '../../../common/wire/collections.js'
+import { bisect } from '../../../common/util/collections.js'
 import { hasSameFields } from '../../confinement/values/isSame.js'
 import type { CanonicalValues } from '../../confinement/values/values.js'
 import { isFlat } from '../locals/identityChecks.js'

@@ -2,7 +2,7 @@
  * Passing of time: what a tick changes in a state, and when it has to wait. The rules are at `Timing` in the library.
  */
 
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { PairMemo } from '../../interning/pairMemo.js'
 import type { VectorPair } from '../displacement/movedParts.js'
 import type { Moves } from '../environment/moves.js'

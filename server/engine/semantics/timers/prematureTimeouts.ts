@@ -13,7 +13,7 @@
  * removes runs, and never causes a counterexample.
  */
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import type { CanonicalValues } from '../../confinement/values/values.js'
 import { SequenceTable } from '../../interning/sequenceTable.js'
 import type { Connections } from '../environment/connections.js'

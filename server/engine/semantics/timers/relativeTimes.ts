@@ -6,7 +6,7 @@
  * With a `horizon` (see `Timing` in the library), a long gap between two times in the past counts as one of that
  * length. Times in the future stay exact, because the clocks will reach them.
  */
-import { clockStart, isTime } from '../../../common/wire/text/times.js'
+import { clockStart, isTime } from '../../../common/wording/times.js'
 import { type Block, blocksOf } from '../displacement/blocks.js'
 import { type Displacement, MovableNumbers } from '../displacement/movableNumbers.js'
 import { MovedParts, type Parts, type VectorPair } from '../displacement/movedParts.js'

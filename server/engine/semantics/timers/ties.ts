@@ -7,7 +7,7 @@
  * that holds there holds with any tick, but a violation there may be impossible.
  */
 import type { Protocol, Timing } from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import type { Left } from './clock.js'
 
 /** The fields of a pending timer that ties depend on. */

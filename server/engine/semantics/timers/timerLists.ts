@@ -4,7 +4,7 @@
  */
 
 import type { EventObject } from 'xstate'
-import { bisect, numberIn } from '../../../common/wire/collections.js'
+import { bisect, numberIn } from '../../../common/util/collections.js'
 import type { Canonical } from '../../confinement/values/canonical.js'
 import type { CanonicalValues } from '../../confinement/values/values.js'
 import { SequenceTable } from '../../interning/sequenceTable.js'

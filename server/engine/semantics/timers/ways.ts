@@ -4,8 +4,8 @@
  * `Timing` in the library. All times here are microseconds.
  */
 import { type NodeOfRole, nodesOf, type Protocol } from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
-import { greatestCommonDivisor } from '../../../common/wire/divisors.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import { greatestCommonDivisor } from '../../../common/util/divisors.js'
 import { mayHit } from '../environment/topology.js'
 import { tolerance } from './defaultTick.js'
 

@@ -1,8 +1,8 @@
 /** Finds out by experiment which mishaps of a counterexample matter. */
 import { isDeepStrictEqual } from 'node:util'
-import { eventText } from '../../../common/wire/text/values.js'
-import { mapMessages } from '../../../common/wire/trace/actions.js'
-import type { Trace, TraceBlame, TraceMessage } from '../../../common/wire/trace/trace.js'
+import { mapMessages } from '../../../common/report/trace/actions.js'
+import type { Trace, TraceBlame, TraceMessage } from '../../../common/report/trace/trace.js'
+import { eventText } from '../../../common/wording/values.js'
 import { contentOf } from '../../search/index.js'
 import { ActionKind, actionOf, type Model } from '../../semantics/index.js'
 import type { Replayed } from '../explain/replayed.js'

@@ -1,8 +1,8 @@
 /** A counterexample as the search for its mishaps sees it: which messages are in flight, and what follows from what. */
 import { isDeepStrictEqual } from 'node:util'
-import { toJson } from '../../../common/wire/text/json.js'
-import { actsOn } from '../../../common/wire/trace/actions.js'
-import type { Trace, TraceMessage, TraceTiming } from '../../../common/wire/trace/trace.js'
+import { actsOn } from '../../../common/report/trace/actions.js'
+import type { Trace, TraceMessage, TraceTiming } from '../../../common/report/trace/trace.js'
+import { toJson } from '../../../common/util/json.js'
 import { ActionKind, indexIn, type Timer } from '../../semantics/index.js'
 import { payloadOf } from '../messagesInFlight.js'
 import type { Experiments } from './experiments.js'

@@ -2,9 +2,9 @@
  * The mishaps of a run, each with what happens if it goes well. Two concurrent messages may arrive in either order, and
  * a timer may run out while unrelated messages are in flight: such a race is no mishap.
  */
-import { actionTraits } from '../../../common/wire/actionKinds.js'
-import { actionName, actsOn, messagesOf } from '../../../common/wire/trace/actions.js'
-import type { Trace, TraceStep } from '../../../common/wire/trace/trace.js'
+import { actionTraits } from '../../../common/report/actionKinds.js'
+import { actionName, actsOn, messagesOf } from '../../../common/report/trace/actions.js'
+import type { Trace, TraceStep } from '../../../common/report/trace/trace.js'
 import { ActionKind, isFailure } from '../../semantics/index.js'
 import { earlyTimeouts } from './earlyTimeouts.js'
 import type { Experiments } from './experiments.js'

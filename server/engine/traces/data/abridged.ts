@@ -1,10 +1,10 @@
 /** Chooses the steps of a long counterexample that fit on one screen. The others are folded, but not called needless. */
-import { actsOn } from '../../../common/wire/trace/actions.js'
-import { keyOfChange } from '../../../common/wire/trace/changes.js'
-import { mergedTicks } from '../../../common/wire/trace/mergedTicks.js'
-import { evidenceOf } from '../../../common/wire/trace/notes/evidence.js'
-import { isAlwaysShown, isNeedless } from '../../../common/wire/trace/shownSteps.js'
-import type { Trace } from '../../../common/wire/trace/trace.js'
+import { actsOn } from '../../../common/report/trace/actions.js'
+import { keyOfChange } from '../../../common/report/trace/changes.js'
+import { isAlwaysShown, isNeedless } from '../../../common/report/trace/shownSteps.js'
+import type { Trace } from '../../../common/report/trace/trace.js'
+import { mergedTicks } from '../../../common/wording/trace/mergedTicks.js'
+import { evidenceOf } from '../../../common/wording/trace/notes/evidence.js'
 
 /** A trace with no more rows than `whole` is not abridged. A fold is a row, too. */
 const maxRows = { whole: 28, abridged: 15, withPicture: 10 }

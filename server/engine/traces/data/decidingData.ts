@@ -1,7 +1,7 @@
 /** Marks the data and the rules that have decided a counterexample, and abridges a long one to the steps that tell its story. */
-import { actsOn, mapMessages, messagesOf } from '../../../common/wire/trace/actions.js'
-import { evidenceOf } from '../../../common/wire/trace/notes/evidence.js'
-import type { Change, Trace, TraceMessage, TraceStep } from '../../../common/wire/trace/trace.js'
+import { actsOn, mapMessages, messagesOf } from '../../../common/report/trace/actions.js'
+import type { Change, Trace, TraceMessage, TraceStep } from '../../../common/report/trace/trace.js'
+import { evidenceOf } from '../../../common/wording/trace/notes/evidence.js'
 import type { Replayed } from '../explain/replayed.js'
 import { conditionsOf } from '../rules/conditions.js'
 import { namedRuleOf } from '../rules/namedRule.js'

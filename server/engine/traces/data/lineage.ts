@@ -2,11 +2,13 @@
  * Follows the values that decide a verdict back, through the steps that wrote them and the messages that carried them.
  * A value counts as carried if a field of the message has it. That is a guess, which only decides what is shown first.
  */
-import { getOrMake } from '../../../common/wire/collections.js'
-import { actsOn, messagesOf } from '../../../common/wire/trace/actions.js'
-import { placesOf } from '../../../common/wire/trace/changes.js'
-import { evidenceOf, keyOfPath, peersOf } from '../../../common/wire/trace/notes/evidence.js'
-import type { JsonValue, NodeId, Trace, TraceMessage } from '../../../common/wire/trace/trace.js'
+
+import { actsOn, messagesOf } from '../../../common/report/trace/actions.js'
+import { placesOf } from '../../../common/report/trace/changes.js'
+import type { NodeId, Trace, TraceMessage } from '../../../common/report/trace/trace.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import type { JsonValue } from '../../../common/util/json.js'
+import { evidenceOf, keyOfPath, peersOf } from '../../../common/wording/trace/notes/evidence.js'
 
 /** A value that is further from the verdict tells a reader little. */
 const maxDistance = 12

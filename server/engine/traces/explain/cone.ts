@@ -3,11 +3,11 @@
  * that steps are needless. This file says which are kept in any case: the faults, and whatever the reason may name.
  */
 
-import { unlessThrown } from '../../../common/wire/errors.js'
-import { toJson } from '../../../common/wire/text/json.js'
-import { actsOn } from '../../../common/wire/trace/actions.js'
-import { isAlwaysShown } from '../../../common/wire/trace/shownSteps.js'
-import type { NodeId, Trace, TraceCone } from '../../../common/wire/trace/trace.js'
+import { actsOn } from '../../../common/report/trace/actions.js'
+import { isAlwaysShown } from '../../../common/report/trace/shownSteps.js'
+import type { NodeId, Trace, TraceCone } from '../../../common/report/trace/trace.js'
+import { unlessThrown } from '../../../common/util/errors.js'
+import { toJson } from '../../../common/util/json.js'
 import { runOnProxies } from '../../confinement/index.js'
 import type { KnownProperty } from '../../properties/index.js'
 import {

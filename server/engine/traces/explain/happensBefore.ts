@@ -5,8 +5,9 @@
  * after the first copy has left the network. The passing of time is in order with all steps.
  */
 
-import { actionTraits } from '../../../common/wire/actionKinds.js'
-import type { JsonValue, Trace, TraceMessage } from '../../../common/wire/trace/trace.js'
+import { actionTraits } from '../../../common/report/actionKinds.js'
+import type { Trace, TraceMessage } from '../../../common/report/trace/trace.js'
+import type { JsonValue } from '../../../common/util/json.js'
 
 /** For each step, the indices of the steps that must come directly before it. */
 export function directlyBefore({ initial, steps }: Trace, inOrder: boolean): readonly (readonly number[])[] {

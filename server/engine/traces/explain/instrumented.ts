@@ -3,7 +3,7 @@
  * beside each function, because only it sees the source. Functions of an ordinary program have none.
  */
 
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 
 /** Kind of an expression, as far as it matters for an explanation. */
 export type ExpressionKind =

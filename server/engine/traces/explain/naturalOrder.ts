@@ -2,7 +2,7 @@
  * The natural order of a counterexample's steps: messages arrive at once, the oldest first, and timers, inputs and
  * faults wait until the network is quiet. The run departs from that only where it would otherwise end differently.
  */
-import type { TraceStep } from '../../../common/wire/trace/trace.js'
+import type { TraceStep } from '../../../common/report/trace/trace.js'
 import type { CodedAction } from '../../semantics/index.js'
 import type { OrderTrials } from './orderTrials.js'
 

@@ -3,8 +3,8 @@
  * out: it does not know that an input's `when` waits for a crash, or that a queue is full.
  */
 
-import { unlessThrown } from '../../../common/wire/errors.js'
-import type { Trace } from '../../../common/wire/trace/trace.js'
+import type { Trace } from '../../../common/report/trace/trace.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { isAlmostSure, type KnownProperty } from '../../properties/index.js'
 import { isSameState } from '../../semantics/index.js'
 import { isFairLoop } from './fairLoop.js'

@@ -1,7 +1,7 @@
 /** Functions of a property, by the roles that they have in its explanation. */
 import { instancesOf } from '../../../../protocols/model/forEach.js'
 import type { Property } from '../../../../protocols/model/index.js'
-import type { ExplainedExpression } from '../../../common/wire/trace/explanation.js'
+import type { ExplainedExpression } from '../../../common/report/trace/explanation.js'
 
 export type AnyFunction = (...given: never[]) => unknown
 

@@ -2,9 +2,10 @@
  * Runs the instrumented copy of a function, and records the values of its expressions and of those in the functions
  * that it calls.
  */
-import { appendTo } from '../../../common/wire/collections.js'
-import { shortened } from '../../../common/wire/text/amounts.js'
-import { codeText, itemText } from '../../../common/wire/text/values.js'
+
+import { shortened } from '../../../common/util/amounts.js'
+import { appendTo } from '../../../common/util/collections.js'
+import { codeText, itemText } from '../../../common/wording/values.js'
 import { isFunction, isNative } from '../../code/functions.js'
 import { type Instrumented, instrumentedOf, type SubExpression, type ValueReporter } from './instrumented.js'
 

@@ -1,7 +1,7 @@
 /** A replayed run, and the property or instance of a `forEach` that it decides. */
 import { instancesOf } from '../../../../protocols/model/forEach.js'
 import type { Action } from '../../../../protocols/model/index.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { type KnownProperty, noValue, propertyOf, StateValue } from '../../properties/index.js'
 import { type CodedAction, type Model, type StateVectors, Views } from '../../semantics/index.js'
 

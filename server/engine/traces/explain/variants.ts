@@ -1,5 +1,5 @@
 /** Replays variants of a counterexample, with fewer steps or in another order. */
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { briefTimeoutMs, withTimeout } from '../../confinement/index.js'
 import { Judge } from '../../properties/index.js'
 import { PropertyTest, TableStore } from '../../search/index.js'

@@ -6,12 +6,12 @@
  */
 
 import type { EventObject } from 'xstate'
-import { unlessThrown } from '../../../common/wire/errors.js'
-import { mapMessages, messagesOf } from '../../../common/wire/trace/actions.js'
-import { keyOfChange } from '../../../common/wire/trace/changes.js'
-import { fieldsIn } from '../../../common/wire/trace/fields.js'
-import { keyOfPath } from '../../../common/wire/trace/notes/evidence.js'
-import type { Change, NodeState, Trace, TraceMessage, TraceStep } from '../../../common/wire/trace/trace.js'
+import { mapMessages, messagesOf } from '../../../common/report/trace/actions.js'
+import { keyOfChange } from '../../../common/report/trace/changes.js'
+import { fieldsIn } from '../../../common/report/trace/fields.js'
+import type { Change, NodeState, Trace, TraceMessage, TraceStep } from '../../../common/report/trace/trace.js'
+import { unlessThrown } from '../../../common/util/errors.js'
+import { keyOfPath } from '../../../common/wording/trace/notes/evidence.js'
 import { kindOf } from '../../code/nodeKind.js'
 import { tryBriefly } from '../../confinement/index.js'
 import { localEventOf } from '../../semantics/index.js'

@@ -1,6 +1,6 @@
 /** States facts in words: "server1 and server3 are both `leader`, with `term` 1". Every word is read from the states. */
-import { listed, plural } from '../../../common/wire/text/amounts.js'
-import { eventText, stateText, valueText } from '../../../common/wire/text/values.js'
+import { listed, plural } from '../../../common/util/amounts.js'
+import { eventText, stateText, valueText } from '../../../common/wording/values.js'
 import {
   type Fact,
   isSameIn,

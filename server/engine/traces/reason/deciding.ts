@@ -4,9 +4,9 @@
  * is never false: a reason only states facts.
  */
 
-import { getOrMake } from '../../../common/wire/collections.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
-import { isTime } from '../../../common/wire/text/times.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import { unlessThrown } from '../../../common/util/errors.js'
+import { isTime } from '../../../common/wording/times.js'
 import { pure, tryBriefly } from '../../confinement/index.js'
 import { type Fact, isSameIn, keyOf, placesIn, StateProxies, type StateView } from './facts.js'
 

@@ -1,8 +1,8 @@
 /** Splits the arguments of a predicate into facts, so that each can be recorded, and replaced by another value. */
 import type { EventObject, StateValue } from 'xstate'
 import type { EnvelopeView } from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
-import { codeText, eventText, stateText } from '../../../common/wire/text/values.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import { codeText, eventText, stateText } from '../../../common/wording/values.js'
 import { type InnerNodeView, readTraps, routeNode } from '../../semantics/index.js'
 import { isLong } from './words.js'
 

@@ -1,7 +1,7 @@
 /** Reason of a violated liveness property: what never comes true, and what repeats for ever. */
-import { actionKinds, actionTraits, kindsWithNode, type NameAbout } from '../../../common/wire/actionKinds.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
-import { shortened } from '../../../common/wire/text/amounts.js'
+import { actionKinds, actionTraits, kindsWithNode, type NameAbout } from '../../../common/report/actionKinds.js'
+import { shortened } from '../../../common/util/amounts.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import type { KnownProperty } from '../../properties/index.js'
 import { clausesOf } from './clauses.js'
 import type { Predicate } from './deciding.js'

@@ -1,7 +1,7 @@
 /** Values to try in place of a context key or of a message's field. */
 import type { EventObject } from 'xstate'
-import { getOrMake } from '../../../common/wire/collections.js'
-import { fieldAt } from '../../../common/wire/trace/fields.js'
+import { fieldAt } from '../../../common/report/trace/fields.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { localEventOf } from '../../semantics/index.js'
 import type { Replayed } from '../explain/replayed.js'
 import { distinct } from './deciding.js'

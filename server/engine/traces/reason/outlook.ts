@@ -2,7 +2,7 @@
  * A small search from the loop of a counterexample: can the run still violate its property under more fairness? It goes
  * on with fair steps, and with steps like those of its loop. Any other step would make it another counterexample.
  */
-import { getOrMake, runToEnd } from '../../../common/wire/collections.js'
+import { getOrMake, runToEnd } from '../../../common/util/collections.js'
 import { TupleTree } from '../../interning/index.js'
 import { Judge } from '../../properties/index.js'
 import { ContentOrder, type FairGraph, type FairLabels, FairPaths, Obligations } from '../../search/index.js'

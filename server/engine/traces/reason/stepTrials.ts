@@ -1,8 +1,8 @@
 /** Takes one step of a node again, with another value for a context key or for a field of the event. */
 import type { EventObject } from 'xstate'
-import { getOrMake } from '../../../common/wire/collections.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
-import { fieldAt, fieldsIn } from '../../../common/wire/trace/fields.js'
+import { fieldAt, fieldsIn } from '../../../common/report/trace/fields.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { runOnProxies } from '../../confinement/index.js'
 import { firstOutcome, Model, transitionId, watchObject } from '../../semantics/index.js'
 import { keyOf } from './facts.js'

@@ -1,7 +1,8 @@
 /** Shared inputs and helpers for wording the reason of a trace. */
-import { capital } from '../../../common/wire/text/amounts.js'
-import { valueIn } from '../../../common/wire/trace/explanation.js'
-import type { Trace } from '../../../common/wire/trace/trace.js'
+
+import { valueIn } from '../../../common/report/trace/explanation.js'
+import type { Trace } from '../../../common/report/trace/trace.js'
+import { capital } from '../../../common/util/amounts.js'
 import { Views } from '../../semantics/index.js'
 import type { Replayed } from '../explain/replayed.js'
 import type { TraceObservation } from '../judgedHistory.js'

@@ -4,9 +4,9 @@
  */
 import { overridden } from '../../../../protocols/model/fairness.js'
 import type { FairnessLevel } from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
-import { listed } from '../../../common/wire/text/amounts.js'
-import { eventText } from '../../../common/wire/text/values.js'
+import { listed } from '../../../common/util/amounts.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import { eventText } from '../../../common/wording/values.js'
 import { fairnessFor, type KnownProperty } from '../../properties/index.js'
 import { type FairKind, FairLabels } from '../../search/index.js'
 import { ActionKind, actionOf, indexIn, type Model } from '../../semantics/index.js'

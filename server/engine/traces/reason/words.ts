@@ -1,7 +1,7 @@
 /** Formats names and values for a reason. */
 
-import { listed, number, plural, shortened } from '../../../common/wire/text/amounts.js'
-import { codedErrorText, stateText, valueText } from '../../../common/wire/text/values.js'
+import { listed, number, plural, shortened } from '../../../common/util/amounts.js'
+import { codedErrorText, stateText, valueText } from '../../../common/wording/values.js'
 import type { InnerNodeView } from '../../semantics/index.js'
 
 const maxValueChars = 48

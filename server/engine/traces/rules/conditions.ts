@@ -3,13 +3,13 @@
  * and the expressions that they have written. Nothing here guesses which of them is the mistake.
  */
 import { isDeepStrictEqual } from 'node:util'
-import { getOrMake, sumOf } from '../../../common/wire/collections.js'
-import { shortened } from '../../../common/wire/text/amounts.js'
-import { changesText, itemText } from '../../../common/wire/text/values.js'
-import { actsOn } from '../../../common/wire/trace/actions.js'
-import { placesOf } from '../../../common/wire/trace/changes.js'
-import { evidenceOf, keyOfPath } from '../../../common/wire/trace/notes/evidence.js'
-import type { Trace, TraceCondition } from '../../../common/wire/trace/trace.js'
+import { actsOn } from '../../../common/report/trace/actions.js'
+import { placesOf } from '../../../common/report/trace/changes.js'
+import type { Trace, TraceCondition } from '../../../common/report/trace/trace.js'
+import { shortened } from '../../../common/util/amounts.js'
+import { getOrMake, sumOf } from '../../../common/util/collections.js'
+import { evidenceOf, keyOfPath } from '../../../common/wording/trace/notes/evidence.js'
+import { changesText, itemText } from '../../../common/wording/values.js'
 import type { Operand, Written } from './reporting.js'
 import type { ExaminedSteps } from './stepRules.js'
 

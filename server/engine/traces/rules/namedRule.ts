@@ -3,12 +3,12 @@
  * qualify, which `npm run bench -- explanations` measures.
  */
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { keyText } from '../../../common/wire/text/source.js'
-import { changesText } from '../../../common/wire/text/values.js'
-import { actsOn } from '../../../common/wire/trace/actions.js'
-import { keyOfChange } from '../../../common/wire/trace/changes.js'
-import { keyOfPath } from '../../../common/wire/trace/notes/evidence.js'
-import type { NodeId, Trace, TraceRule } from '../../../common/wire/trace/trace.js'
+import { actsOn } from '../../../common/report/trace/actions.js'
+import { keyOfChange } from '../../../common/report/trace/changes.js'
+import type { NodeId, Trace, TraceRule } from '../../../common/report/trace/trace.js'
+import { keyText } from '../../../common/wording/source.js'
+import { keyOfPath } from '../../../common/wording/trace/notes/evidence.js'
+import { changesText } from '../../../common/wording/values.js'
 import { code } from '../reason/words.js'
 import { placeOfFunction } from '../sourcePlaces.js'
 import type { Examined } from './examiner.js'

@@ -4,9 +4,9 @@
  */
 import { once, remove } from 'es-toolkit'
 import * as model from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
-import { toJson } from '../../../common/wire/text/json.js'
-import type { JsonValue } from '../../../common/wire/trace/trace.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import type { JsonValue } from '../../../common/util/json.js'
+import { toJson } from '../../../common/util/json.js'
 import { type AnyFunction, isFunction, isNative, referencesOf, syntaxOf } from '../../code/functions.js'
 import { type Closure, closureOf, urlOf } from '../../code/inspector.js'
 import { parsedTextOf, recompile } from '../../code/recompile.js'

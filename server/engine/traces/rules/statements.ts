@@ -1,5 +1,5 @@
 /** Says what was true of an expression, with the values of its operands: "`event.term` (1) < `context.term` (2)". */
-import { listed, shortened } from '../../../common/wire/text/amounts.js'
+import { listed, shortened } from '../../../common/util/amounts.js'
 import { type AnyNode, childrenOf, descendantsOf, nameOf, namesOf, rewritten, writtenText } from '../../code/syntax.js'
 import { shownValue, toldValue } from '../explain/recording.js'
 

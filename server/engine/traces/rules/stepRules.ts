@@ -1,7 +1,7 @@
 /** Why each step of a run goes as it does: the condition that lets its event through, or by which it has no effect. */
 import { isDeepStrictEqual } from 'node:util'
-import { toJson } from '../../../common/wire/text/json.js'
-import type { Trace, TraceRefusal, TraceStep } from '../../../common/wire/trace/trace.js'
+import type { Trace, TraceRefusal, TraceStep } from '../../../common/report/trace/trace.js'
+import { toJson } from '../../../common/util/json.js'
 import { localEventOf } from '../../semantics/index.js'
 import type { Replayed } from '../explain/replayed.js'
 import { apart } from '../reason/deciding.js'

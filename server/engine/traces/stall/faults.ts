@@ -1,9 +1,9 @@
 /** The faults that may have caused a stall: those that the rest of the run does not make up for. */
-import { actionTraits } from '../../../common/wire/actionKinds.js'
-import { appendTo } from '../../../common/wire/collections.js'
-import { stepClause } from '../../../common/wire/text/steps.js'
-import { actionName, messagesOf, writtenStep } from '../../../common/wire/trace/actions.js'
-import type { Trace, TraceAction, TraceMessage, TraceStep } from '../../../common/wire/trace/trace.js'
+import { actionTraits } from '../../../common/report/actionKinds.js'
+import { actionName, messagesOf, writtenStep } from '../../../common/report/trace/actions.js'
+import type { Trace, TraceAction, TraceMessage, TraceStep } from '../../../common/report/trace/trace.js'
+import { appendTo } from '../../../common/util/collections.js'
+import { stepClause } from '../../../common/wording/steps.js'
 import { code } from '../reason/words.js'
 import type { Recurs } from './progress.js'
 

@@ -3,8 +3,9 @@
  * way that is new to that node, and that does not keep recurring until the end. Recurring changes are compared without
  * their numbers, so a rising term or a count of retries is no progress, unless the property reads it.
  */
-import { appendTo } from '../../../common/wire/collections.js'
-import type { Change, NodeId, Trace, TraceStep } from '../../../common/wire/trace/trace.js'
+
+import type { Change, NodeId, Trace, TraceStep } from '../../../common/report/trace/trace.js'
+import { appendTo } from '../../../common/util/collections.js'
 
 export interface Progress {
   /** Number of the step. */

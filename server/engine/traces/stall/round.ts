@@ -2,8 +2,8 @@
  * Finds one round of what a simulated run keeps doing. Such a run never repeats exactly, because its delays and faults
  * are random. So a round is the shortest stretch that has every kind of step that keeps recurring.
  */
-import { messagesOf } from '../../../common/wire/trace/actions.js'
-import type { Trace, TraceStep } from '../../../common/wire/trace/trace.js'
+import { messagesOf } from '../../../common/report/trace/actions.js'
+import type { Trace, TraceStep } from '../../../common/report/trace/trace.js'
 import { ownChanges, type Recurs } from './progress.js'
 
 export interface Round {

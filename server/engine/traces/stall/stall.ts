@@ -1,9 +1,10 @@
 /** Explains a run that gets nowhere: its last progress, the faults that may have ended it, and what repeats instead. */
-import { listed, moment, plural } from '../../../common/wire/text/amounts.js'
-import { stateText } from '../../../common/wire/text/values.js'
-import { messagesOf } from '../../../common/wire/trace/actions.js'
-import { numbersText } from '../../../common/wire/trace/mergedTicks.js'
-import type { Trace, TraceStep } from '../../../common/wire/trace/trace.js'
+
+import { messagesOf } from '../../../common/report/trace/actions.js'
+import type { Trace, TraceStep } from '../../../common/report/trace/trace.js'
+import { listed, moment, plural } from '../../../common/util/amounts.js'
+import { numbersText } from '../../../common/wording/trace/mergedTicks.js'
+import { stateText } from '../../../common/wording/values.js'
 import { code, isLong, shortValue } from '../reason/words.js'
 import { type Fault, lastingFaults, missedIn, type Outage, outagesOf, unheardMessages } from './faults.js'
 import { ownChanges, type Progress, pausesBetween, progressOf, type Recurs, recursUntil } from './progress.js'

@@ -1,6 +1,6 @@
 /** `doubt_protocol`: what does a check that holds hide? */
 
-import { type DoubtEntry, doubtSections, killsText } from '../../../common/wire/doubt.js'
+import { type DoubtEntry, doubtSections, killsText } from '../../../common/wording/doubt.js'
 import { machineIndexOf } from '../../../frontends/terminal/machineIndexOf.js'
 import { placeOf } from '../../../frontends/terminal/notebookFile.js'
 import { doubtingText } from '../../../frontends/terminal/run/addedCells.js'

@@ -1,13 +1,13 @@
 /** `explain_protocol_trace`: a trace in detail, page by page. */
 
+import { nodesAfter } from '../../../common/report/trace/presentState.js'
+import type { Trace, TraceStep } from '../../../common/report/trace/trace.js'
 import { explanationLines } from '../../../common/text/explanation.js'
 import { shortText } from '../../../common/text/laneTexts.js'
 import { plain } from '../../../common/text/style.js'
-import { childRows } from '../../../common/wire/text/children.js'
-import { eventText, nodeChangesTexts, nodeText, watcherChangesText } from '../../../common/wire/text/values.js'
-import { nodesAfter } from '../../../common/wire/trace/presentState.js'
-import type { Trace, TraceStep } from '../../../common/wire/trace/trace.js'
-import { loopTexts } from '../../../common/wire/trace/traceTexts.js'
+import { childRows } from '../../../common/wording/children.js'
+import { loopTexts } from '../../../common/wording/trace/traceTexts.js'
+import { eventText, nodeChangesTexts, nodeText, watcherChangesText } from '../../../common/wording/values.js'
 import type { Call } from '../call.js'
 import type { ToolInputs } from '../tools.js'
 

@@ -1,8 +1,8 @@
 /** `follow_protocol_run`: can these steps happen, and what can happen after them? */
 import { stepSource } from '../../../common/exchange/regression.js'
+import type { EnabledAction, Exploration } from '../../../common/report/exploring/exploring.js'
 import { shortText } from '../../../common/text/laneTexts.js'
-import type { EnabledAction, Exploration } from '../../../common/wire/exploring/exploring.js'
-import { nodeChangesTexts } from '../../../common/wire/text/values.js'
+import { nodeChangesTexts } from '../../../common/wording/values.js'
 import { machineIndexOf } from '../../../frontends/terminal/machineIndexOf.js'
 import { type Call, runCells } from '../call.js'
 import { notebookFor, withCell } from '../notebooks.js'

@@ -1,6 +1,7 @@
 /** `outline_protocol`: the protocols and machines of a notebook, without running it. */
-import { sumOf } from '../../../common/wire/collections.js'
-import type { StateOutline } from '../../../common/wire/outline.js'
+
+import type { StateOutline } from '../../../common/report/outline.js'
+import { sumOf } from '../../../common/util/collections.js'
 import { lintCells, lintSettings } from '../../../frontends/terminal/lintCells.js'
 import { fileRangeOf, machineIndexOf } from '../../../frontends/terminal/machineIndexOf.js'
 import type { Machine, StateNode } from '../../../runtime/language/machines/machine.js'

@@ -1,8 +1,9 @@
 /** `simulate_protocol`: how well does a protocol work? */
+
+import type { SimulatedProperty } from '../../../common/report/simulation/simulation.js'
 import { keyLines, measureLines } from '../../../common/text/measures.js'
 import { plain } from '../../../common/text/style.js'
-import { foundText, simulatedText } from '../../../common/wire/simulation/simulatedText.js'
-import type { SimulatedProperty } from '../../../common/wire/simulation/simulation.js'
+import { foundText, simulatedText } from '../../../common/wording/simulatedText.js'
 import { machineIndexOf } from '../../../frontends/terminal/machineIndexOf.js'
 import { simulatingCells } from '../../../frontends/terminal/run/addedCells.js'
 import { factsOf } from '../../../runtime/language/cellFacts.js'

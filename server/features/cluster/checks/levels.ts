@@ -3,7 +3,7 @@
  * state when it expands the parent; a partition judges it a level later, on receiving it. So one level of a
  * single-computer search corresponds to expanding a level here and receiving the next one.
  */
-import { sumOf } from '../../../common/wire/collections.js'
+import { sumOf } from '../../../common/util/collections.js'
 import { Restart } from '../../../engine/confinement/index.js'
 import type { Counts, SearchResult } from '../../../engine/search/index.js'
 import { errorOf } from './partitionWorker.js'

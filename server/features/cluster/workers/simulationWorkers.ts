@@ -1,5 +1,5 @@
 /** The workers of a simulation, as the kernel sees them. Each of their threads is a runner, like a local thread. */
-import { sumOf } from '../../../common/wire/collections.js'
+import { sumOf } from '../../../common/util/collections.js'
 import type { ThreadStart } from '../../../runtime/execution/kernel/call.js'
 import { type OtherMachines, remoteRunner } from '../../../tools/simulator/index.js'
 import type { Coordinator } from './clusterPackage.js'

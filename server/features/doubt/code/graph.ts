@@ -5,7 +5,7 @@
 
 import { types } from 'node:util'
 import { protocol } from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import {
   type AnyFunction,
   isFunction,

@@ -1,6 +1,6 @@
 /** Stops a mutant's code in the middle of a step, where the limits of a search cannot. */
 import { getHeapSpaceStatistics, getHeapStatistics } from 'node:v8'
-import { sumOf } from '../../../common/wire/collections.js'
+import { sumOf } from '../../../common/util/collections.js'
 import { now } from '../../../engine/confinement/index.js'
 import { collectGarbage } from '../../../engine/search/index.js'
 

@@ -1,5 +1,5 @@
 import type { AnyStateMachine } from 'xstate'
-import type { MutantReport } from '../../../common/wire/doubt.js'
+import type { MutantReport } from '../../../common/report/doubt.js'
 import type { BinaryExpression, CallExpression } from '../../../engine/code/syntax.js'
 import type { Place } from '../code/graph.js'
 

@@ -1,7 +1,7 @@
 /** Lists the mutants of a protocol, in the same order in every thread. */
 
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { countIn } from '../../../common/wire/collections.js'
+import { countIn } from '../../../common/util/collections.js'
 import { kindOf } from '../../../engine/code/nodeKind.js'
 import { exportOf, isMachine } from '../../../engine/code/objects.js'
 import { positionIn } from '../../../engine/code/scripts.js'

@@ -12,8 +12,8 @@ import type {
   Recording,
   SavedMemory,
 } from '../../../../protocols/model/roles/asyncRuntime.js'
-import { appendTo, getOrMake } from '../../../common/wire/collections.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { appendTo, getOrMake } from '../../../common/util/collections.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { perCheck } from '../../../engine/code/perCheck.js'
 import type { Cell } from '../../../engine/confinement/outside/cells.js'
 import type { Differences, OutsideState } from '../../../engine/confinement/outside/outsideState.js'

@@ -1,7 +1,7 @@
 /** Values that pass between the model, where they are frozen and shared, and code that may change them. */
 import { isDeepStrictEqual } from 'node:util'
 import { isTemporalValue } from '../../../../protocols/model/temporal.js'
-import { isOpaque } from '../../../common/wire/text/instances.js'
+import { isOpaque } from '../../../common/util/instances.js'
 import { entriesIn, haveSameIndices, mapItems } from '../../../engine/code/items.js'
 import { isBytes, untrapped } from '../../../engine/code/objects.js'
 import { changeableWith, hasItems, isObject, partsOf } from '../../../engine/confinement/values/identity/parts.js'

@@ -1,8 +1,8 @@
 /** Replays that only look: for the lines of calls, and for the values in a node's memory. */
 import type { Handler, NodeOfRuns, Recording } from '../../../../protocols/model/roles/asyncRuntime.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
-import { toJson } from '../../../common/wire/text/json.js'
-import type { JsonValue } from '../../../common/wire/trace/trace.js'
+import { unlessThrown } from '../../../common/util/errors.js'
+import type { JsonValue } from '../../../common/util/json.js'
+import { toJson } from '../../../common/util/json.js'
 import type { Origin } from '../../../engine/code/graph/summary.js'
 import type { Differences } from '../../../engine/confinement/outside/outsideState.js'
 import { Lines } from './lines.js'

@@ -3,7 +3,7 @@
  * of a replay depends only on its recording, unless it draws a value, prints or reads an order.
  */
 import type { Advanced, Recording } from '../../../../protocols/model/roles/asyncRuntime.js'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { isPlainObject, isReadOnly } from '../../../engine/code/objects.js'
 import type { Note, Substitutions } from '../../../engine/confinement/substitutions.js'
 import { hasItems, partsOf } from '../../../engine/confinement/values/identity/parts.js'

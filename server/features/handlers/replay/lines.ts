@@ -4,7 +4,7 @@
  */
 import { executionAsyncResource } from 'node:async_hooks'
 import type { Place } from '../../../../protocols/model/roles/asyncRuntime.js'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { isOfEngine } from '../../../engine/code/scripts.js'
 
 export class Lines {

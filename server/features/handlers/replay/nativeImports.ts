@@ -3,7 +3,7 @@ import { createRequire, isBuiltin } from 'node:module'
 // biome-ignore lint/style/noRestrictedImports: these URLs are those of Node's loader
 import { pathToFileURL } from 'node:url'
 import { constants, Script } from 'node:vm'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { type AnyFunction, nodesIn } from '../../../engine/code/functions.js'
 import { makerOf } from '../../../engine/code/graph/makers.js'
 import type { Origin } from '../../../engine/code/graph/summary.js'

@@ -2,7 +2,7 @@
 
 import { executionAsyncResource } from 'node:async_hooks'
 import type { Advanced, Handler, Place, SharedClient } from '../../../../protocols/model/roles/asyncRuntime.js'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import type { AnyFunction } from '../../../engine/code/functions.js'
 import { drainMicrotasks, prepareDraining } from '../../../engine/confinement/effects/microtasks.js'
 import { BlockedEffect } from '../../../engine/confinement/values/purity.js'

@@ -1,6 +1,6 @@
 /** How far the runs of handlers get: whether all throw or hang before their first call, and whether any call rejects. */
 import type { Advanced } from '../../../../protocols/model/roles/asyncRuntime.js'
-import { errorMessage } from '../../../common/wire/errors.js'
+import { errorMessage } from '../../../common/util/errors.js'
 import type { Note, Substitutions } from '../../../engine/confinement/substitutions.js'
 import { errorAt } from '../../../engine/semantics/machine/machineError.js'
 

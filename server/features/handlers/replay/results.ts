@@ -1,6 +1,6 @@
 /** Turns what a handler returns or throws into data, which a state can hold. */
 import { types } from 'node:util'
-import { classNameOf, isOpaque } from '../../../common/wire/text/instances.js'
+import { classNameOf, isOpaque } from '../../../common/util/instances.js'
 import { isBytes, isPlainObject } from '../../../engine/code/objects.js'
 import { changeableWith, hasItems, partsOf } from '../../../engine/confinement/values/identity/parts.js'
 import { changeable, fieldsOf } from '../../../engine/confinement/values/instances/classes.js'

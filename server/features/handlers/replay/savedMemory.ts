@@ -4,7 +4,7 @@
  */
 import { types } from 'node:util'
 import type { SavedMemory, SavedPart } from '../../../../protocols/model/roles/asyncRuntime.js'
-import { isOpaque } from '../../../common/wire/text/instances.js'
+import { isOpaque } from '../../../common/util/instances.js'
 import { classWith, hidesState, keysOf } from '../../../engine/code/graph/contents.js'
 import { makerOf } from '../../../engine/code/graph/makers.js'
 import { internalsOf } from '../../../engine/code/inspector.js'

@@ -1,5 +1,5 @@
 /** Compares an outcome with the serial ones. */
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { type Outcome, precedes, type Run } from './outcome.js'
 import { type SerialOrders, type SerialOutcome, turnsOf } from './search.js'
 import { areAlike, compound, type Term } from './terms.js'

@@ -1,8 +1,9 @@
 /** Says how an outcome differs from the nearest serial one. */
-import { sumOf } from '../../../common/wire/collections.js'
-import { listed, number, plural, shortened } from '../../../common/wire/text/amounts.js'
-import { eventText, valueText } from '../../../common/wire/text/values.js'
-import type { Untested } from '../../../common/wire/untested.js'
+
+import type { Untested } from '../../../common/report/untested.js'
+import { listed, number, plural, shortened } from '../../../common/util/amounts.js'
+import { sumOf } from '../../../common/util/collections.js'
+import { eventText, valueText } from '../../../common/wording/values.js'
 import { isPlainObject } from '../../../engine/code/objects.js'
 import { partsOf } from '../../../engine/confinement/index.js'
 import type { Comparison } from './comparison.js'

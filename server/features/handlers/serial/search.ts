@@ -3,7 +3,7 @@ import { asynchronous, type Protocol, type Role } from '../../../../protocols/mo
 import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import { failedNodes } from '../../../../protocols/model/roles/failedNodes.js'
 import { reconfigured } from '../../../../protocols/model/roles/serialRuns.js'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { ActionKind, indexIn, Model, Successors, type VectorPair, Views } from '../../../engine/semantics/index.js'
 import { GeneratedIds } from './generated.js'
 import { type Outcome, outcomeOf, type Run, type State } from './outcome.js'

@@ -2,10 +2,7 @@
 
 import { type AsyncTraits, asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import type { Recording } from '../../../../protocols/model/roles/asyncRuntime.js'
-import { getOrMake } from '../../../common/wire/collections.js'
-import { fromJson, toJson } from '../../../common/wire/text/json.js'
-import { eventText, valueText } from '../../../common/wire/text/values.js'
-import { nodeChanges } from '../../../common/wire/trace/changes.js'
+import { nodeChanges } from '../../../common/report/trace/changes.js'
 import type {
   Change,
   NodeState,
@@ -13,7 +10,10 @@ import type {
   TraceAwait,
   TraceMessage,
   TraceStep,
-} from '../../../common/wire/trace/trace.js'
+} from '../../../common/report/trace/trace.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import { fromJson, toJson } from '../../../common/util/json.js'
+import { eventText, valueText } from '../../../common/wording/values.js'
 import { positionIn, stackAt } from '../../../engine/code/scripts.js'
 import { type LocalEvent, type Model, nodeStateOf } from '../../../engine/semantics/index.js'
 import type { Annotations, Annotator, NarratedStep, Narrator } from '../../../engine/traces/narrator.js'

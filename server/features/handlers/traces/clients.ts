@@ -1,7 +1,7 @@
 /** Words for the pools and clients that the runs of a node share. */
 import type { HistoryEntry, SharedClient } from '../../../../protocols/model/roles/asyncRuntime.js'
-import { appendTo } from '../../../common/wire/collections.js'
-import { listed, plural } from '../../../common/wire/text/amounts.js'
+import { listed, plural } from '../../../common/util/amounts.js'
+import { appendTo } from '../../../common/util/collections.js'
 
 interface Context {
   readonly clients?: readonly SharedClient[]

@@ -1,7 +1,14 @@
 /** Follows the requests of handlers through a trace, to say whether a call that fails takes effect. */
-import { toJson } from '../../../common/wire/text/json.js'
-import { eventText } from '../../../common/wire/text/values.js'
-import type { FailedCall, TraceAction, TraceAwait, TraceMessage, TraceStep } from '../../../common/wire/trace/trace.js'
+
+import type {
+  FailedCall,
+  TraceAction,
+  TraceAwait,
+  TraceMessage,
+  TraceStep,
+} from '../../../common/report/trace/trace.js'
+import { toJson } from '../../../common/util/json.js'
+import { eventText } from '../../../common/wording/values.js'
 import { type Model, nodeStateOf } from '../../../engine/semantics/index.js'
 import type { NarratedStep } from '../../../engine/traces/narrator.js'
 

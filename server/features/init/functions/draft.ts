@@ -1,6 +1,6 @@
 /** The first notebook of a function, as data. Types propose it, trial runs improve it, and then it is written. */
-import type { FunctionChoice, StandIn } from '../../../common/wire/editor/handlerNotebook.js'
-import { keyText, quotedText } from '../../../common/wire/text/source.js'
+import type { FunctionChoice, StandIn } from '../../../common/editor/handlerNotebook.js'
+import { keyText, quotedText } from '../../../common/wording/source.js'
 
 /** Source text in which {@link slotMark} stands for the value of a slot. */
 export type Template = string

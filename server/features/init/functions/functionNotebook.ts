@@ -1,7 +1,7 @@
 /** Makes the first notebook of a function: TypeScript's thread proposes it, and a kernel of its own finds its data. */
 import { existsSync } from 'node:fs'
 import { dirname } from 'node:path'
-import type { FunctionChoice, FunctionNotebook } from '../../../common/wire/editor/handlerNotebook.js'
+import type { FunctionChoice, FunctionNotebook } from '../../../common/editor/handlerNotebook.js'
 import { findImport } from '../../../runtime/language/project/findImport.js'
 import { addCommand } from '../../../runtime/language/project/packageManager.js'
 import type { TypeService } from '../../../runtime/language/types/typeServiceThread.js'

@@ -1,5 +1,5 @@
 /** Writes the first notebook of a function: two runs at once, in two processes and in one. */
-import { keyText, quotedText } from '../../../common/wire/text/source.js'
+import { keyText, quotedText } from '../../../common/wording/source.js'
 import { type Constant, type Draft, filled, objectText, type Replacement, sourceOf, times, uuid } from './draft.js'
 
 const maxLineLength = 110

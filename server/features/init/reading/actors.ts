@@ -1,6 +1,6 @@
 /** Proposes the option `actors`: what the promises, callbacks and observables of a machine and of its children do. */
 import ts from 'typescript'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { argumentOf, type Value } from '../../../runtime/language/machines/reading/follow.js'
 import type { Pause } from '../draft.js'
 import type { AnalysedMachine, MachineAnalysis } from './analysis.js'

@@ -1,6 +1,6 @@
 /** Proposes `within`: bounds for the counters and lists of a context that may grow without end. */
 import ts from 'typescript'
-import { distinctBy } from '../../../common/wire/collections.js'
+import { distinctBy } from '../../../common/util/collections.js'
 import type { Value } from '../../../runtime/language/machines/reading/follow.js'
 import { plainName, unwrapped } from '../../../runtime/language/syntax.js'
 import type { Bound } from '../draft.js'

@@ -1,6 +1,6 @@
 /** Finds the delays and moments in a machine's code, and proposes values for those that come from outside. */
 import ts from 'typescript'
-import { clockStart } from '../../../common/wire/text/times.js'
+import { clockStart } from '../../../common/wording/times.js'
 import type { Value } from '../../../runtime/language/machines/reading/follow.js'
 import { isWrapper, operatorOf, plainName } from '../../../runtime/language/syntax.js'
 import { type Code, isKey } from './code.js'

@@ -1,6 +1,6 @@
 /** The events of a machine: which it takes, which it sends to itself or to its parent, and samples of each. */
 import ts from 'typescript'
-import { appendTo } from '../../../common/wire/collections.js'
+import { appendTo } from '../../../common/util/collections.js'
 import { matchesType } from '../../../runtime/language/machines/messages.js'
 import { argumentOf, type Value } from '../../../runtime/language/machines/reading/follow.js'
 import { membersOf } from '../../../runtime/language/summary.js'

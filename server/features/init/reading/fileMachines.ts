@@ -1,7 +1,7 @@
 /** Finds the machines of a file by its syntax, and how a notebook can import each. */
 
 import ts from 'typescript'
-import type { FileMachine } from '../../../common/wire/editor/firstNotebook.js'
+import type { FileMachine } from '../../../common/editor/firstNotebook.js'
 import { listedBy } from '../../../runtime/language/imports.js'
 import { argumentOf, type Value } from '../../../runtime/language/machines/reading/follow.js'
 import { hiddenNames } from '../../../runtime/language/project/hiddenNames.js'

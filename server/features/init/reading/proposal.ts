@@ -2,7 +2,7 @@
 
 import { basename, dirname, join } from 'node:path'
 import ts from 'typescript'
-import type { MachineChoice } from '../../../common/wire/editor/firstNotebook.js'
+import type { MachineChoice } from '../../../common/editor/firstNotebook.js'
 import { argumentOf } from '../../../runtime/language/machines/reading/follow.js'
 import { isIdentifier } from '../../../runtime/language/syntax.js'
 import type { NotebookProgram } from '../../../runtime/language/types/notebookProgram.js'

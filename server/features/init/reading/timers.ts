@@ -1,6 +1,6 @@
 /** Tells whether the order of a machine's timers, or the time on its clock, may matter. */
 import ts from 'typescript'
-import { greatestCommonDivisor } from '../../../common/wire/divisors.js'
+import { greatestCommonDivisor } from '../../../common/util/divisors.js'
 import { argumentOf, type Value } from '../../../runtime/language/machines/reading/follow.js'
 import type { Clock, Guard } from '../draft.js'
 import { dependsOnTime } from '../timingText.js'

@@ -1,6 +1,6 @@
 /** Reads the report of a draft, whose protocol has one node. */
-import type { StateOutline, TransitionOutline } from '../../../common/wire/outline.js'
-import type { CheckReport, PropertyReport } from '../../../common/wire/report.js'
+import type { StateOutline, TransitionOutline } from '../../../common/report/outline.js'
+import type { CheckReport, PropertyReport } from '../../../common/report/report.js'
 import { deadEndProperty, errorProperty } from '../notebookText.js'
 import type { Tried } from './trials.js'
 

@@ -1,8 +1,8 @@
 /** Runs short checks of drafts. Their limits count work, so a busy computer writes the same notebook as an idle one. */
 import type { Cure } from '../../../../protocols/model/errorSubject.js'
-import type { TrialStage } from '../../../common/wire/editor/firstNotebook.js'
-import type { CheckReport } from '../../../common/wire/report.js'
-import type { JsonValue } from '../../../common/wire/trace/trace.js'
+import type { TrialStage } from '../../../common/editor/firstNotebook.js'
+import type { CheckReport } from '../../../common/report/report.js'
+import type { JsonValue } from '../../../common/util/json.js'
 import type { Draft } from '../draft.js'
 import { modelLines, searchOptions } from '../notebookText.js'
 

@@ -5,7 +5,7 @@ import { type FileHandle, open, stat } from 'node:fs/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { TextDecoder } from 'node:util'
 import { decodeFile, EncodingError } from '../../../../notebooks/format/encoding.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { unlessMissing } from '../../../runtime/execution/files.js'
 
 /** Lines that are new; none if nothing was written for a moment. */

@@ -1,8 +1,8 @@
 /** The invariants of Jepsen's checkers for sets, counters and banks. They search no order, and take linear time. */
 
-import { getOrMake } from '../../../common/wire/collections.js'
-import { plural, shortened } from '../../../common/wire/text/amounts.js'
-import { operationText, valueText } from '../../../common/wire/text/values.js'
+import { plural, shortened } from '../../../common/util/amounts.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import { operationText, valueText } from '../../../common/wording/values.js'
 import type { Operation, Violation } from '../../../engine/history/index.js'
 import { canonicalText, nameIn } from '../formats/edn.js'
 

@@ -2,7 +2,7 @@
 import { basename } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { LogError } from '../../../common/exchange/logs/logError.js'
-import { operationText } from '../../../common/wire/text/values.js'
+import { operationText } from '../../../common/wording/values.js'
 import type { HistoryEvent } from '../../../engine/history/index.js'
 import { JepsenEntries, type JepsenEntry } from '../formats/jepsenEntries.js'
 import { fileLines } from './fileLines.js'

@@ -1,8 +1,8 @@
 /** The objects that Jepsen's tests use: their specifications, and how their entries become operations. */
 import { compareAndSet, register } from '../../../../protocols/library/index.js'
 import type { SequentialSpec } from '../../../../protocols/model/index.js'
-import { bisect } from '../../../common/wire/collections.js'
-import type { HistoryModel } from '../../../common/wire/historyModels.js'
+import type { HistoryModel } from '../../../common/report/historyModels.js'
+import { bisect } from '../../../common/util/collections.js'
 import { nameIn } from '../formats/edn.js'
 import { type BankOptions, bankChecker, type Checker, counterChecker, setChecker } from './jepsenCheckers.js'
 

@@ -2,12 +2,12 @@
 
 import { basename } from 'node:path'
 import type { IsolationLevel } from '../../../../protocols/model/index.js'
+import { type HistoryModel, historyModels, isolationLevels } from '../../../common/report/historyModels.js'
+import { type CheckReport, unknownVacuity, type Verdict } from '../../../common/report/report.js'
 import { printable } from '../../../common/text/index.js'
-import { assuming } from '../../../common/wire/assumptions.js'
-import { type HistoryModel, historyModels, isolationLevels } from '../../../common/wire/historyModels.js'
-import { type CheckReport, unknownVacuity, type Verdict } from '../../../common/wire/report.js'
-import { number, plural } from '../../../common/wire/text/amounts.js'
-import { operationText, resultText } from '../../../common/wire/text/values.js'
+import { number, plural } from '../../../common/util/amounts.js'
+import { assuming } from '../../../common/wording/assumptions.js'
+import { operationText, resultText } from '../../../common/wording/values.js'
 import {
   failedOperationsOf,
   type Operation,

@@ -4,7 +4,7 @@
  */
 
 import { maxLevels, tooDeep } from '../../../common/exchange/logs/limits.js'
-import { isObject } from '../../../common/wire/text/values.js'
+import { isObject } from '../../../common/wording/values.js'
 
 /** Finds the next token or comment. Of a string, it finds the opening quote. */
 export const tokenPattern = /;[^\r\n]*|#[_{"]|#<[^>\r\n]*>+|["()[\]{}]|(?:\\\S?|[^\s,])[^\s,;"()[\]{}\\]*/g

@@ -2,9 +2,9 @@
 
 import { jsonLineIn } from '../../../common/exchange/logs/jsonLines.js'
 import { LogError, parsed } from '../../../common/exchange/logs/logError.js'
-import type { LogEntry } from '../../../common/wire/log.js'
-import { shortened } from '../../../common/wire/text/amounts.js'
-import { isObject } from '../../../common/wire/text/values.js'
+import type { LogEntry } from '../../../common/report/log.js'
+import { shortened } from '../../../common/util/amounts.js'
+import { isObject } from '../../../common/wording/values.js'
 import { type Instances, isOtlp, type OtlpDocument, otlpEntriesIn } from './otlpLog.js'
 
 export class GrowingEntries {

@@ -5,11 +5,11 @@
 
 import { LogError } from '../../../common/exchange/logs/logError.js'
 import { readWords, usesWords } from '../../../common/exchange/logs/words.js'
-import { getOrMake } from '../../../common/wire/collections.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
-import type { LogEntry, SeenNode } from '../../../common/wire/log.js'
-import { isObject } from '../../../common/wire/text/values.js'
-import type { JsonValue } from '../../../common/wire/trace/trace.js'
+import type { LogEntry, SeenNode } from '../../../common/report/log.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import { unlessThrown } from '../../../common/util/errors.js'
+import type { JsonValue } from '../../../common/util/json.js'
+import { isObject } from '../../../common/wording/values.js'
 
 type Values = { readonly [name: string]: JsonValue }
 

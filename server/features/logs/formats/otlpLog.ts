@@ -9,9 +9,9 @@ import { LogError, parsed } from '../../../common/exchange/logs/logError.js'
 import { entryOfOperation, operationEventIn } from '../../../common/exchange/logs/operations.js'
 import { readWords, usesWords } from '../../../common/exchange/logs/words.js'
 import { entryAttribute } from '../../../common/exchange/otlp.js'
-import type { LogEntry, OperationEvent } from '../../../common/wire/log.js'
-import { isObject } from '../../../common/wire/text/values.js'
-import type { JsonValue } from '../../../common/wire/trace/trace.js'
+import type { LogEntry, OperationEvent } from '../../../common/report/log.js'
+import type { JsonValue } from '../../../common/util/json.js'
+import { isObject } from '../../../common/wording/values.js'
 import { causalOrder } from './order.js'
 
 interface Recorded {

@@ -1,6 +1,6 @@
 /** Checks a consistency model as operations arrive. */
 import type { SequentialSpec } from '../../../../protocols/model/index.js'
-import { firstResult } from '../../../common/wire/collections.js'
+import { firstResult } from '../../../common/util/collections.js'
 import { pure } from '../../../engine/confinement/index.js'
 import { type Violation, violationOf } from '../../../engine/history/index.js'
 import { Linearizations, Sequential, sequentialOf, unexplained } from '../../../engine/semantics/index.js'

@@ -1,6 +1,6 @@
 /** Checks the operations of a live log against the protocol's consistency models. */
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
-import type { PropertyReport } from '../../../common/wire/report.js'
+import type { PropertyReport } from '../../../common/report/report.js'
 import { checkEventType, type HistoryEvent } from '../../../engine/history/index.js'
 import { propertiesOf } from '../../../engine/properties/index.js'
 import { satisfiedConsistency, violatedConsistency } from '../../../tools/replay/consistency.js'

@@ -3,8 +3,8 @@
  * stretches are discarded, so the cost of a new entry does not depend on the length of the log.
  */
 import type { RunStepKind } from '../../../../protocols/model/index.js'
-import { sumOf } from '../../../common/wire/collections.js'
-import type { PropertyReport } from '../../../common/wire/report.js'
+import type { PropertyReport } from '../../../common/report/report.js'
+import { sumOf } from '../../../common/util/collections.js'
 import { pure } from '../../../engine/confinement/index.js'
 import {
   EntryPaths,

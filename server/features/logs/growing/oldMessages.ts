@@ -3,7 +3,7 @@
  * which messages a live log will still need, and a system that keeps retrying would pile them up without bound.
  */
 import type { RunStep } from '../../../../protocols/model/index.js'
-import { nodeOf } from '../../../common/wire/text/steps.js'
+import { nodeOf } from '../../../common/wording/steps.js'
 import type { EntryPaths, PathStep, Unneeded } from '../../../engine/following/index.js'
 import type { Model } from '../../../engine/semantics/index.js'
 

@@ -1,5 +1,5 @@
 /** Timers of a machine that runs as a program. */
-import type { JsonValue } from '../../../common/wire/trace/trace.js'
+import type { JsonValue } from '../../../common/util/json.js'
 import { now } from '../../../engine/confinement/index.js'
 import type { Alarm } from '../../../engine/semantics/index.js'
 import type { Body } from '../processes/lines.js'

@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path'
 import { isProgramOnly, type NodeOfRole, nodesOf, type Protocol } from '../../../../protocols/model/index.js'
-import { listed } from '../../../common/wire/text/amounts.js'
+import { listed } from '../../../common/util/amounts.js'
 import { fault } from '../../../frontends/terminal/ending/fault.js'
 import { loadProtocol } from '../../../runtime/execution/loadedProtocol.js'
 import type { ClusterCommand } from '../arguments.js'

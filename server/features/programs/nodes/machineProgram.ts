@@ -5,9 +5,9 @@
 
 import { idsByRole, type NodeId, nodesOf, orderOf, type Protocol } from '../../../../protocols/model/index.js'
 import { drawUnseeded } from '../../../../protocols/model/simulation/sampling.js'
-import { listed } from '../../../common/wire/text/amounts.js'
-import { toJson } from '../../../common/wire/text/json.js'
-import { eventText, stateText } from '../../../common/wire/text/values.js'
+import { listed } from '../../../common/util/amounts.js'
+import { toJson } from '../../../common/util/json.js'
+import { eventText, stateText } from '../../../common/wording/values.js'
 import { now, pure } from '../../../engine/confinement/index.js'
 import {
   type Alarm,

@@ -1,5 +1,5 @@
 /** Messages between programs: one JSON object in each line, as nodes for Maelstrom read and print them. */
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { jsonText, parseJson } from '../processes/exactJson.js'
 import { type Body, quoted, readLines } from '../processes/lines.js'
 

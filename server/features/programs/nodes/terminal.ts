@@ -1,7 +1,7 @@
 /** The terminal of the commands `node` and `cluster`: shutdown, output streams and the prompt. */
 
 import { clearLine, createInterface, cursorTo, type Interface } from 'node:readline'
-import { printableLines, printablePieces } from '../../../common/wire/text/printable.js'
+import { printableLines, printablePieces } from '../../../common/util/printable.js'
 import { mapStackTraces } from '../../../runtime/execution/kernel/stacks.js'
 import { captureStreams } from '../../../runtime/execution/kernel/streams.js'
 

@@ -3,10 +3,11 @@
  * fault strikes when the trace says so. The run ends with the trace, or as soon as a program does not send a message
  * that the trace needs.
  */
-import { moment } from '../../../common/wire/text/amounts.js'
-import { eventText } from '../../../common/wire/text/values.js'
-import { messagesOf } from '../../../common/wire/trace/actions.js'
-import type { Trace, TraceMessage, TraceStep } from '../../../common/wire/trace/trace.js'
+
+import { messagesOf } from '../../../common/report/trace/actions.js'
+import type { Trace, TraceMessage, TraceStep } from '../../../common/report/trace/trace.js'
+import { moment } from '../../../common/util/amounts.js'
+import { eventText } from '../../../common/wording/values.js'
 import { pure } from '../../../engine/confinement/index.js'
 import { isNameOfHeld } from '../../../engine/semantics/index.js'
 import type { Run } from '../../../tools/simulator/index.js'

@@ -1,6 +1,7 @@
 /** Decides when the events of a driven run happen. */
 import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
-import type { JsonValue, Trace } from '../../../common/wire/trace/trace.js'
+import type { Trace } from '../../../common/report/trace/trace.js'
+import type { JsonValue } from '../../../common/util/json.js'
 import type { PacedRuns, Run } from '../../../tools/simulator/index.js'
 
 export interface Pace {

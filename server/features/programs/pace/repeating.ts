@@ -2,7 +2,7 @@
  * Replays some steps of an earlier run on the programs. Impossible steps are skipped: a message that was not sent, or a
  * timer that was not set.
  */
-import type { TraceMessage, TraceStep } from '../../../common/wire/trace/trace.js'
+import type { TraceMessage, TraceStep } from '../../../common/report/trace/trace.js'
 import { pure } from '../../../engine/confinement/index.js'
 import type { Run } from '../../../tools/simulator/index.js'
 import type { Visible } from '../visible.js'

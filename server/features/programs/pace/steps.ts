@@ -1,8 +1,9 @@
 /** Applies the steps of a trace to a run, bypassing the run's own event queue. */
 import type { EventObject } from 'xstate'
 import { nodesOf } from '../../../../protocols/model/index.js'
-import { fromJson } from '../../../common/wire/text/json.js'
-import type { JsonValue, TraceMessage, TraceStep } from '../../../common/wire/trace/trace.js'
+import type { TraceMessage, TraceStep } from '../../../common/report/trace/trace.js'
+import type { JsonValue } from '../../../common/util/json.js'
+import { fromJson } from '../../../common/util/json.js'
 import { isNameOfHeld } from '../../../engine/semantics/index.js'
 import { Directed, type MessageInFlight, type Run } from '../../../tools/simulator/index.js'
 import { wordOf, wordsOf } from '../bodies.js'

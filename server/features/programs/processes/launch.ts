@@ -14,8 +14,8 @@ import { readFileSync } from 'node:fs'
 import { win32 } from 'node:path'
 import { promisify } from 'node:util'
 import { spawn } from 'cross-spawn'
-import { sumOf } from '../../../common/wire/collections.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { sumOf } from '../../../common/util/collections.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 
 /** A program and its arguments, or one line for the system's shell. */
 export type Command = readonly string[] | string

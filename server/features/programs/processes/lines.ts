@@ -1,7 +1,8 @@
 /** Messages of programs: one JSON object in each line, as nodes for Maelstrom read and print them. */
-import { unlessThrown } from '../../../common/wire/errors.js'
-import { shortened } from '../../../common/wire/text/amounts.js'
-import type { JsonValue } from '../../../common/wire/trace/trace.js'
+
+import { shortened } from '../../../common/util/amounts.js'
+import { unlessThrown } from '../../../common/util/errors.js'
+import type { JsonValue } from '../../../common/util/json.js'
 import { jsonText, parseJson } from './exactJson.js'
 
 /** Content of a message. `msg_id` and `in_reply_to` match a reply to its request. */

@@ -3,8 +3,8 @@
  */
 import type { ChildProcessWithoutNullStreams } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
-import { number } from '../../../common/wire/text/amounts.js'
-import type { JsonValue } from '../../../common/wire/trace/trace.js'
+import { number } from '../../../common/util/amounts.js'
+import type { JsonValue } from '../../../common/util/json.js'
 import { now } from '../../../engine/confinement/index.js'
 import { jsonText } from './exactJson.js'
 import type { Keeper } from './keeper.js'

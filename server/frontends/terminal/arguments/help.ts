@@ -1,7 +1,7 @@
 /** The texts of `protocol-notebook --help` and `protocol-notebook COMMAND --help`. */
 
 import { wrap } from '../../../common/text/style.js'
-import { listed } from '../../../common/wire/text/amounts.js'
+import { listed } from '../../../common/util/amounts.js'
 import type { Option } from './row.js'
 import { type CommandName, commandNames, generalOptions, helpOf, listedOptions, rowOf } from './table.js'
 

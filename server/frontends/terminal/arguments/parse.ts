@@ -1,7 +1,7 @@
 /** Parses the command line by the table of commands. */
 
 import { parseArgs } from 'node:util'
-import { listed } from '../../../common/wire/text/amounts.js'
+import { listed } from '../../../common/util/amounts.js'
 import type { Option } from './row.js'
 import {
   type Command,

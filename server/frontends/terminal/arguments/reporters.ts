@@ -1,7 +1,7 @@
 /** Reads which reporters the user asks for. */
 
 import { nearest } from '../../../../protocols/model/validation/nearest.js'
-import { printableJson } from '../../../common/wire/text/printable.js'
+import { printableJson } from '../../../common/util/printable.js'
 import { matching } from '../../../runtime/execution/ownFiles.js'
 import type { ReporterChoice, Reporters } from '../ending/reporting.js'
 import { isDocument } from '../exporting/documentMark.js'

@@ -1,7 +1,7 @@
 /** Reads the values of options. Each function throws an error that says what the option takes. */
 import { nearest } from '../../../../protocols/model/validation/nearest.js'
-import { listed } from '../../../common/wire/text/amounts.js'
-import { type TextFormat, traceFormats } from '../../../common/wire/trace/traceFormats.js'
+import { type TextFormat, traceFormats } from '../../../common/report/trace/traceFormats.js'
+import { listed } from '../../../common/util/amounts.js'
 import type { Shard } from '../chosenNotebooks.js'
 
 /** @param flag the option, such as `--seed` */

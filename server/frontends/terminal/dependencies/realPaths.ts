@@ -1,7 +1,7 @@
 /** Follows symbolic links, and remembers them, because a link with another target changes what a path means. */
 import { lstatSync, readlinkSync } from 'node:fs'
 import { dirname, join, parse, resolve, sep } from 'node:path'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 
 export interface RealPath {
   /** Absolute path without links. There need not be such a file. */

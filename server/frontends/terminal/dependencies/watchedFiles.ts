@@ -5,8 +5,8 @@
 
 import { type Dirent, readdirSync } from 'node:fs'
 import { dirname, join, resolve, sep } from 'node:path'
-import { getOrMake } from '../../../common/wire/collections.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { stampOf } from '../../../runtime/language/project/fileStamp.js'
 import { type Dependencies, dependenciesOf } from './dependencies.js'
 

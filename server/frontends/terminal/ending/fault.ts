@@ -1,5 +1,5 @@
 import { relative } from 'node:path'
-import { filePath } from '../../../common/wire/editor/fileAddress.js'
+import { filePath } from '../../../common/editor/fileAddress.js'
 import { cellErrorOf } from '../../../runtime/execution/kernel/stacks.js'
 
 /** Message of an error, with its place in the user's file. */

@@ -4,7 +4,7 @@
  */
 
 import { fstatSync, writeFileSync } from 'node:fs'
-import { printable } from '../../../common/wire/text/printable.js'
+import { printable } from '../../../common/util/printable.js'
 import type { CommandLineOptions } from '../commands.js'
 import { type ExitCode, worstOf } from '../result.js'
 import type { Output } from '../terminal.js'

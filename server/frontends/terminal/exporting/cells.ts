@@ -1,8 +1,8 @@
 /** What a page and a Markdown document say alike about a cell. */
 import { dirname, relative, resolve, sep } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
-import type { ExportedCell } from '../../../common/wire/editor/notebookExport.js'
-import { type CellOutput, isNotice } from '../../../common/wire/output.js'
+import type { ExportedCell } from '../../../common/editor/notebookExport.js'
+import { type CellOutput, isNotice } from '../../../common/report/output.js'
 import { withoutLocalPaths } from '../../../runtime/execution/localPaths.js'
 import { isReallyWithin } from '../../../runtime/language/project/projectFolder.js'
 import { isInstalled } from '../../../runtime/language/project/tsconfigs.js'

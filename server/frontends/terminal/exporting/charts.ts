@@ -1,7 +1,7 @@
 /** Lays out the statecharts of outputs in advance, because an exported notebook has no layout engine. */
 import type { DrawnMachines } from '../../../common/exchange/html.js'
-import { type CheckTable, checksOf } from '../../../common/wire/checkTable.js'
-import type { CellOutput } from '../../../common/wire/output.js'
+import { type CheckTable, checksOf } from '../../../common/report/checkTable.js'
+import type { CellOutput } from '../../../common/report/output.js'
 import { chartsOf, drawnMachines, type LayoutChart } from '../../../runtime/execution/traceFiles.js'
 import { until } from '../ending/ending.js'
 

@@ -1,7 +1,7 @@
 /** Keeps the relative links and images of a notebook's prose working in a file that is written elsewhere. */
 import { readFileSync, statSync } from 'node:fs'
 import { dirname, extname, isAbsolute, posix, relative, resolve, sep } from 'node:path'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { isReallyWithin, isWithin, projectFolder, realPath } from '../../../runtime/language/project/projectFolder.js'
 
 /** Paths of a notebook and of its export. An export without a file is read where the notebook is. */

@@ -1,11 +1,12 @@
 /** The cells of notebooks on an HTML page, each with its outputs as the editor shows them. See `loadPage.ts`. */
+
+import type { ExportedCell } from '../../../common/editor/notebookExport.js'
 import { assumedBy } from '../../../common/exchange/assumed.js'
 import { pageOf, placeOf, type ShownReport } from '../../../common/exchange/html.js'
-import type { ExportedCell } from '../../../common/wire/editor/notebookExport.js'
-import type { CellOutput } from '../../../common/wire/output.js'
-import { characterReference, markup } from '../../../common/wire/text/markup.js'
-import { withoutCommands } from '../../../common/wire/text/printable.js'
-import { displayed } from '../../../common/wire/value/display.js'
+import { displayed } from '../../../common/report/display.js'
+import type { CellOutput } from '../../../common/report/output.js'
+import { characterReference, markup } from '../../../common/util/markup.js'
+import { withoutCommands } from '../../../common/util/printable.js'
 import { lackTexts, plainTextOf, titleOfCode } from './cells.js'
 import type { Charts } from './charts.js'
 import type { Places } from './links.js'

@@ -4,8 +4,8 @@ import { slug } from 'github-slugger'
 import tokensOf from 'js-tokens'
 import markdownIt from 'markdown-it'
 import sanitize from 'sanitize-html'
-import { characterReference, markup } from '../../../common/wire/text/markup.js'
-import { linesWithSigns, withoutCommands } from '../../../common/wire/text/printable.js'
+import { characterReference, markup } from '../../../common/util/markup.js'
+import { linesWithSigns, withoutCommands } from '../../../common/util/printable.js'
 import { embedded, type Places, rebased } from './links.js'
 
 const keyword =

@@ -1,7 +1,7 @@
 /** Writes a notebook that is open in the editor to a file, with the results that it shows. It evaluates nothing. */
 import { readFileSync } from 'node:fs'
 import { basename } from 'node:path'
-import type { NotebookExport } from '../../../common/wire/editor/notebookExport.js'
+import type { NotebookExport } from '../../../common/editor/notebookExport.js'
 import { writeWhole } from '../../../runtime/execution/files.js'
 import type { Drawing } from '../../../runtime/execution/traceFiles.js'
 import { inputTest } from '../dependencies/inputs.js'

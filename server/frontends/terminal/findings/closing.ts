@@ -1,5 +1,5 @@
 /** The end of a run: its results, and the closing summary of what is wrong, and how to inspect it. */
-import { listed, plural } from '../../../common/wire/text/amounts.js'
+import { listed, plural } from '../../../common/util/amounts.js'
 import { addCommand } from '../../../runtime/language/project/packageManager.js'
 import type { CommandLineOptions } from '../commands.js'
 import { interruption } from '../ending/ending.js'

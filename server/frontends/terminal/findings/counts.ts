@@ -1,5 +1,5 @@
 /** Counts the results of notebooks, and sums them up in one line. */
-import { number, plural } from '../../../common/wire/text/amounts.js'
+import { number, plural } from '../../../common/util/amounts.js'
 import { interruption } from '../ending/ending.js'
 import type { Examined, ExaminedNotebook } from './finding.js'
 

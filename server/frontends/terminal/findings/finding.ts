@@ -1,7 +1,7 @@
 /** What a run has found, in the terms that all reporters share. */
 import { isAbsolute, relative, resolve, sep } from 'node:path'
-import { plural } from '../../../common/wire/text/amounts.js'
-import { withSigns } from '../../../common/wire/text/printable.js'
+import { plural } from '../../../common/util/amounts.js'
+import { withSigns } from '../../../common/util/printable.js'
 import type { RunError } from '../result.js'
 
 /** A range of a file. Lines and columns count from 1. The end is the place after the last character. */

@@ -1,6 +1,7 @@
 /** Finds the lines of a notebook that a report is about: the same that the editor marks. */
-import { unlessThrown } from '../../../common/wire/errors.js'
-import type { Trace } from '../../../common/wire/trace/trace.js'
+
+import type { Trace } from '../../../common/report/trace/trace.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import type { MachineIndex } from '../../../runtime/language/machines/machineIndex.js'
 import type { Place } from '../../../runtime/language/machines/reading/place.js'
 import { placesOfStep, reportedProtocol } from '../../../runtime/language/machines/stepPlaces.js'

@@ -1,6 +1,6 @@
 /** Makes the cells that commands such as `simulate` add to a notebook. */
 
-import type { CellVariable } from '../../../common/wire/editor/cellFacts.js'
+import type { CellVariable } from '../../../common/editor/cellFacts.js'
 import { factsOf } from '../../../runtime/language/cellFacts.js'
 import type { SimulateCommand } from '../arguments/coreRows.js'
 import type { FileCell } from '../notebookFile.js'

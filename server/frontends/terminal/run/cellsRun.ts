@@ -1,9 +1,9 @@
 /** Runs cells of a notebook in a session of their own, until they end or are stopped. */
 
 import { dirname, resolve } from 'node:path'
-import { type CheckRow, type CheckTable, hasEnded } from '../../../common/wire/checkTable.js'
-import type { CellError, CellOutput } from '../../../common/wire/output.js'
-import type { Progress } from '../../../common/wire/progress.js'
+import { type CheckRow, type CheckTable, hasEnded } from '../../../common/report/checkTable.js'
+import type { CellError, CellOutput } from '../../../common/report/output.js'
+import type { Progress } from '../../../common/report/progress.js'
 import { heedingTypes, type NotebookTypes } from '../../../runtime/execution/mistyped.js'
 import { NotebookSession } from '../../../runtime/execution/session.js'
 import type { RunCommand } from '../arguments/coreRows.js'

@@ -1,6 +1,6 @@
 /** Collects the result of a notebook while its cells run. */
-import { checksOf } from '../../../common/wire/checkTable.js'
-import type { CellOutput } from '../../../common/wire/output.js'
+import { checksOf } from '../../../common/report/checkTable.js'
+import type { CellOutput } from '../../../common/report/output.js'
 import {
   codeOfReport,
   documented,

@@ -1,10 +1,10 @@
 /** Finds the cells that `--grep` asks for. */
 
 import ts from 'typescript'
-import { appendTo } from '../../../common/wire/collections.js'
-import { callsAny } from '../../../common/wire/editor/cellFacts.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
-import { toolsWith } from '../../../common/wire/tools.js'
+import { callsAny } from '../../../common/editor/cellFacts.js'
+import { toolsWith } from '../../../common/report/tools.js'
+import { appendTo } from '../../../common/util/collections.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { factsOf, importsRuns, runFunctions } from '../../../runtime/language/cellFacts.js'
 import { Bindings, baseOf, constantValue } from '../../../runtime/language/sideEffects/bindings.js'
 import { assignsMember, isLibrary } from '../../../runtime/language/sideEffects/effects.js'

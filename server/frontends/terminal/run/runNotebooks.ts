@@ -1,7 +1,7 @@
 /** Runs several notebooks, some of them at the same time, and prints them in their order. */
 
 import { setEnvironmentData } from 'node:worker_threads'
-import { appendTo } from '../../../common/wire/collections.js'
+import { appendTo } from '../../../common/util/collections.js'
 import { bundleOf } from '../../../runtime/execution/bundles.js'
 import { checksOnce, compilerPath, typesAreOff } from '../../../runtime/language/types/compilerPath.js'
 import { TypeService } from '../../../runtime/language/types/typeServiceThread.js'

@@ -1,6 +1,6 @@
 /** Finds the type errors of a notebook while it runs. */
 import { resolve } from 'node:path'
-import { fileAddress } from '../../../common/wire/editor/fileAddress.js'
+import { fileAddress } from '../../../common/editor/fileAddress.js'
 import type { ErrorPlace } from '../../../runtime/execution/mistyped.js'
 import { compilerPath, typesAreOff } from '../../../runtime/language/types/compilerPath.js'
 import type { TypeService } from '../../../runtime/language/types/typeServiceThread.js'

@@ -1,5 +1,5 @@
 /** Describes the cells of a notebook that did not end or did not run. */
-import { listed } from '../../../common/wire/text/amounts.js'
+import { listed } from '../../../common/util/amounts.js'
 import type { FileCell } from '../notebookFile.js'
 import type { UnfinishedCell } from '../result.js'
 

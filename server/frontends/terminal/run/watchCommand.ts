@@ -2,8 +2,8 @@
 
 import { relative, resolve } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
-import { unlessThrown } from '../../../common/wire/errors.js'
-import { printable } from '../../../common/wire/text/printable.js'
+import { unlessThrown } from '../../../common/util/errors.js'
+import { printable } from '../../../common/util/printable.js'
 import type { RunCommand } from '../arguments/coreRows.js'
 import { userCacheFolder } from '../cache/cacheFolder.js'
 import { chosenNotebooks } from '../chosenNotebooks.js'

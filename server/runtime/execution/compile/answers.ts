@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import ts from 'typescript'
-import type { CellError } from '../../../common/wire/output.js'
+import type { CellError } from '../../../common/report/output.js'
 import { type Found, findImport } from '../../language/project/findImport.js'
 import { tsconfigOf } from '../../language/project/tsconfigs.js'
 import { isHarmless } from '../../language/sideEffects/harmless.js'

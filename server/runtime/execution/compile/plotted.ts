@@ -1,6 +1,6 @@
 /** Finds out whether the author plots the results of a cell. If so, its reports collapse their default plots. */
 import ts from 'typescript'
-import type { CellOutput } from '../../../common/wire/output.js'
+import type { CellOutput } from '../../../common/report/output.js'
 import type { LinkedCell } from '../../language/cells.js'
 import { contains, nodesIn } from '../../language/syntax.js'
 

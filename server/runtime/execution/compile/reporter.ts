@@ -1,6 +1,6 @@
 /** Copies a function so that the copy reports the values of its sub-expressions. See `twins.ts`. */
 import ts from 'typescript'
-import { shortened } from '../../../common/wire/text/amounts.js'
+import { shortened } from '../../../common/util/amounts.js'
 import type { ExpressionKind, SubExpression } from '../../../engine/traces/index.js'
 import { plainCode } from '../../language/plainCode.js'
 import {

@@ -9,7 +9,7 @@
  */
 
 import ts from 'typescript'
-import { propertyKinds, traitsOf } from '../../../common/wire/propertyKinds.js'
+import { propertyKinds, traitsOf } from '../../../common/report/propertyKinds.js'
 import { contains, isDirective, isLiteralFunction } from '../../language/syntax.js'
 import { isOrdinary, type LiteralFunction, type Source, twinCall } from './reporter.js'
 

@@ -1,7 +1,7 @@
 /** Finds the cells that may run again by themselves after an edit, if the author has asked for that. */
 
-import { callsAny } from '../../../common/wire/editor/cellFacts.js'
-import { toolsWith } from '../../../common/wire/tools.js'
+import { callsAny } from '../../../common/editor/cellFacts.js'
+import { toolsWith } from '../../../common/report/tools.js'
 import { factsOf } from '../../language/cellFacts.js'
 import type { LinkedCell } from '../../language/cells.js'
 

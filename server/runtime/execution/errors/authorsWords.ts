@@ -1,6 +1,6 @@
 /** Rewords the errors of V8, which name no variable, with the code that failed. */
 import ts from 'typescript'
-import { shortened } from '../../../common/wire/text/amounts.js'
+import { shortened } from '../../../common/util/amounts.js'
 import { assignedBy, calledName, lastName, nodesIn } from '../../language/syntax.js'
 import { entriesIn } from './culprit.js'
 

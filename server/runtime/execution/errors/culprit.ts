@@ -4,7 +4,7 @@
  */
 import ts from 'typescript'
 import type { ErrorSubject } from '../../../../protocols/model/errorSubject.js'
-import type { CellError } from '../../../common/wire/output.js'
+import type { CellError } from '../../../common/report/output.js'
 import type { LinkedCell } from '../../language/cells.js'
 import { calledName, nodeAt, nodesIn, propertyNamed } from '../../language/syntax.js'
 

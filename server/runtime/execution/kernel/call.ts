@@ -1,12 +1,12 @@
 /** A tool, and what a cell gives to each call of it, such as the threads and the cluster that help. */
 import { omit } from 'es-toolkit'
 import { isProtocol, type Protocol } from '../../../../protocols/model/index.js'
+import type { CellOutput } from '../../../common/report/output.js'
+import type { Progress } from '../../../common/report/progress.js'
+import type { CheckProgress, CheckReport } from '../../../common/report/report.js'
+import type { ToolName } from '../../../common/report/tools.js'
 import type { Handler } from '../../../common/threads/channel.js'
 import type { Pool } from '../../../common/threads/pool.js'
-import type { CellOutput } from '../../../common/wire/output.js'
-import type { Progress } from '../../../common/wire/progress.js'
-import type { CheckProgress, CheckReport } from '../../../common/wire/report.js'
-import type { ToolName } from '../../../common/wire/tools.js'
 import type { CheckOptions, RemoteSearch } from '../../../engine/checker/index.js'
 import type { Walk } from '../../../tools/explorer/index.js'
 import type { LiveRun, OtherMachines } from '../../../tools/simulator/index.js'
@@ -18,7 +18,7 @@ import type { LastBugs } from './counterexamples.js'
 import type { Report } from './display.js'
 import type { CompiledCell, Trial } from './kernelMessages.js'
 
-/** What a function such as `check` does in a notebook. Its name and traits are in `common/wire/tools.ts`. */
+/** What a function such as `check` does in a notebook. Its name and traits are in `common/report/tools.ts`. */
 export interface Tool {
   /** @param args those that the cell has passed */
   run(call: Call, ...args: never[]): Promise<unknown>

@@ -1,9 +1,9 @@
 /** Evaluates the cells of one notebook, and answers questions about what they have shown. */
 
+import type { ReadFile } from '../../../common/editor/messages.js'
+import type { CellOutput } from '../../../common/report/output.js'
 import { createPool } from '../../../common/threads/pool.js'
-import type { ReadFile } from '../../../common/wire/editor/messages.js'
-import { OpenRequests } from '../../../common/wire/openRequests.js'
-import type { CellOutput } from '../../../common/wire/output.js'
+import { OpenRequests } from '../../../common/util/openRequests.js'
 import { forgetEndlessCall, inTask } from '../../../engine/confinement/index.js'
 import { Modules } from '../modules/modules.js'
 import type { Exports } from '../modules/packages.js'

@@ -1,8 +1,8 @@
 /** `check` of several protocols in a cell. */
 import type { Protocol } from '../../../../protocols/model/index.js'
+import { type CheckTable, hasEnded } from '../../../common/report/checkTable.js'
+import type { CheckReport } from '../../../common/report/report.js'
 import { printable } from '../../../common/text/index.js'
-import { type CheckTable, hasEnded } from '../../../common/wire/checkTable.js'
-import type { CheckReport } from '../../../common/wire/report.js'
 import { type CheckOptions, checkRows, type RowReports, rowsOf } from '../../../engine/checker/index.js'
 import type { Call } from './call.js'
 

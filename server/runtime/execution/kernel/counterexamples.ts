@@ -1,10 +1,10 @@
 /** Remembers the last counterexamples of each call of `check`, by which the check after an edit measures the fix. */
 import { mapValues } from 'es-toolkit'
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
-import type { ShownBug } from '../../../common/wire/fixes.js'
-import { outcomeOf } from '../../../common/wire/outcome.js'
-import type { CheckReport } from '../../../common/wire/report.js'
+import { outcomeOf } from '../../../common/report/outcome.js'
+import type { CheckReport } from '../../../common/report/report.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import type { ShownBug } from '../../../common/wording/fixes.js'
 import type { EarlierBug } from '../../../engine/checker/index.js'
 
 /** By property. */

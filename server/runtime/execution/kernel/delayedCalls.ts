@@ -3,8 +3,8 @@
  * it cannot wait for everything, because a notebook may leave an actor or a server running.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { unlessThrown } from '../../../common/wire/errors.js'
-import { toolNames } from '../../../common/wire/tools.js'
+import { toolNames } from '../../../common/report/tools.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { objectsIn } from '../../../engine/code/digest.js'
 import { isFunction, isNative } from '../../../engine/code/functions.js'
 import { objectsInheriting } from '../../../engine/code/inspector.js'

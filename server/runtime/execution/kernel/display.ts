@@ -4,17 +4,16 @@ import type { AnyStateMachine } from 'xstate'
 import { isProtocol } from '../../../../protocols/model/index.js'
 import { logReportOf } from '../../../common/exchange/logs/logTrace.js'
 import { isPlot } from '../../../common/plots/index.js'
-import { displayText, formText, plain, textOfReport, widest } from '../../../common/text/index.js'
-import type { SystemLog } from '../../../common/wire/log.js'
+import { type Datum, type Form, isCompound, type ValueOutput } from '../../../common/report/display.js'
+import type { SystemLog } from '../../../common/report/log.js'
 import {
   type CellOutput,
   type OutputKind,
   outputKinds,
   type ReportOutput,
   type Reports,
-} from '../../../common/wire/output.js'
-import { isObject } from '../../../common/wire/text/values.js'
-import { type Datum, type Form, isCompound, type ValueOutput } from '../../../common/wire/value/display.js'
+} from '../../../common/report/output.js'
+import { displayText, formText, plain, textOfReport, widest } from '../../../common/text/index.js'
 import {
   limited,
   lineColumns,
@@ -22,7 +21,8 @@ import {
   maxTextDepth,
   maxTextLength,
   notationOf,
-} from '../../../common/wire/value/notation.js'
+} from '../../../common/wording/notation.js'
+import { isObject } from '../../../common/wording/values.js'
 import { protocolCard, type RowReports, tableBehind } from '../../../engine/checker/index.js'
 import { outlineOf } from '../../../engine/traces/index.js'
 import { runTo } from '../../../engine/traces/writer.js'

@@ -1,8 +1,8 @@
 /** Answers questions about traces that the cells of this kernel have shown. */
 
 import { isProtocol, type Protocol } from '../../../../protocols/model/index.js'
-import type { Answers, Inquiry } from '../../../common/wire/exploring/inspection.js'
-import type { Trace } from '../../../common/wire/trace/trace.js'
+import type { Answers, Inquiry } from '../../../common/report/exploring/inspection.js'
+import type { Trace } from '../../../common/report/trace/trace.js'
 import { Inspection, type Scope } from '../../../tools/explorer/index.js'
 
 /** A compiled expression of the user, as a function of a state. */

@@ -1,12 +1,12 @@
 /** Messages between the session of a notebook and its kernel process. */
 
-import type { ReadFile } from '../../../common/wire/editor/messages.js'
-import type { WalkAnswer, WalkRequest } from '../../../common/wire/exploring/exploring.js'
-import type { Answers, Inquiry } from '../../../common/wire/exploring/inspection.js'
-import type { ShownBug } from '../../../common/wire/fixes.js'
-import type { CellError, CellOutput } from '../../../common/wire/output.js'
-import type { Progress } from '../../../common/wire/progress.js'
-import type { LiveAnswer, LiveRequest } from '../../../common/wire/simulation/playback.js'
+import type { ReadFile } from '../../../common/editor/messages.js'
+import type { WalkAnswer, WalkRequest } from '../../../common/report/exploring/exploring.js'
+import type { Answers, Inquiry } from '../../../common/report/exploring/inspection.js'
+import type { CellError, CellOutput } from '../../../common/report/output.js'
+import type { Progress } from '../../../common/report/progress.js'
+import type { LiveAnswer, LiveRequest } from '../../../common/report/simulation/playback.js'
+import type { ShownBug } from '../../../common/wording/fixes.js'
 import type { Found } from '../../language/project/findImport.js'
 import type { NotebookLayout } from '../placeNames.js'
 

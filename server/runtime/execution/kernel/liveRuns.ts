@@ -1,7 +1,7 @@
 /** The runs that the outputs of a kernel's cells can steer. */
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { errorMessage } from '../../../common/wire/errors.js'
-import type { LiveAnswer, LiveRequest } from '../../../common/wire/simulation/playback.js'
+import type { LiveAnswer, LiveRequest } from '../../../common/report/simulation/playback.js'
+import { errorMessage } from '../../../common/util/errors.js'
 import { inTask } from '../../../engine/confinement/index.js'
 import { type LiveRun, playbackOf } from '../../../tools/simulator/index.js'
 

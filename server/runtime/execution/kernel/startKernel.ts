@@ -2,11 +2,11 @@
 
 import { setFlagsFromString } from 'node:v8'
 import { after, once } from 'es-toolkit'
+import { isSimulating } from '../../../common/report/progress.js'
+import type { SimulationProgress } from '../../../common/report/simulation/simulation.js'
 import { simulationFlag } from '../../../common/threads/editorFlag.js'
 import { idleMs, releaseMemory, whenIdle } from '../../../common/threads/idleMemory.js'
 import { storeCode } from '../../../common/threads/storeCode.js'
-import { isSimulating } from '../../../common/wire/progress.js'
-import type { SimulationProgress } from '../../../common/wire/simulation/simulation.js'
 import { watchTemporaryFiles } from '../../../engine/checker/index.js'
 import { watchedCalls } from '../../../engine/confinement/index.js'
 import { lacksGlobal, reasonOf } from '../modules/failedModule.js'

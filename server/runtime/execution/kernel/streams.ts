@@ -1,7 +1,7 @@
 /** Collects the output of cells. The middle of a very long output is left out. */
 import { Console } from 'node:console'
 import { Writable } from 'node:stream'
-import { sumOf } from '../../../common/wire/collections.js'
+import { sumOf } from '../../../common/util/collections.js'
 import type { StreamTail } from './kernelMessages.js'
 
 type Stream = StreamTail['stream']

@@ -7,10 +7,10 @@
 
 import { workerData } from 'node:worker_threads'
 import type { Protocol } from '../../../../protocols/model/index.js'
+import type { ToolName } from '../../../common/report/tools.js'
 import { printable } from '../../../common/text/index.js'
 import type { Handler } from '../../../common/threads/channel.js'
 import { servePool } from '../../../common/threads/pool.js'
-import type { ToolName } from '../../../common/wire/tools.js'
 import { identityOf } from '../../../tools/simulator/index.js'
 import { Modules } from '../modules/modules.js'
 import type { Exports } from '../modules/packages.js'

@@ -1,9 +1,9 @@
 /** The tools of the core, and the loading of those that features add. */
 
 import { isProtocol, type Protocol, type SimulationOptions } from '../../../../protocols/model/index.js'
-import type { CheckReport } from '../../../common/wire/report.js'
-import { sessionOf } from '../../../common/wire/simulation/playback.js'
-import { type ToolName, toolNames } from '../../../common/wire/tools.js'
+import type { CheckReport } from '../../../common/report/report.js'
+import { sessionOf } from '../../../common/report/simulation/playback.js'
+import { type ToolName, toolNames } from '../../../common/report/tools.js'
 import { type CheckOptions, checkWith, rowsOf, warningsOfMaxima } from '../../../engine/checker/index.js'
 import { inTask } from '../../../engine/confinement/index.js'
 import { kernelFeatures } from '../../../features/index.js'

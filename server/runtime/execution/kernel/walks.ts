@@ -1,8 +1,8 @@
 /** The open `explore` sessions (walks) of a kernel, and the protocols from which new ones can start. */
 
 import { isProtocol, type Protocol } from '../../../../protocols/model/index.js'
-import { errorMessage } from '../../../common/wire/errors.js'
-import type { WalkAnswer, WalkRequest } from '../../../common/wire/exploring/exploring.js'
+import type { WalkAnswer, WalkRequest } from '../../../common/report/exploring/exploring.js'
+import { errorMessage } from '../../../common/util/errors.js'
 import { holdingPatches, inTask } from '../../../engine/confinement/index.js'
 import { adapted, breakFrom, readGoal, Walk } from '../../../tools/explorer/index.js'
 import type { Exports } from '../modules/packages.js'

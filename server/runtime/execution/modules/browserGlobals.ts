@@ -6,7 +6,7 @@
 import { Console } from 'node:console'
 import { availableParallelism } from 'node:os'
 import { clockOfNode } from '../../../../protocols/model/index.js'
-import { noteOpaque } from '../../../common/wire/text/instances.js'
+import { noteOpaque } from '../../../common/util/instances.js'
 import { globalScopes, isInspecting, placeholders } from '../../../engine/checker/index.js'
 import { browserStorages, isProvided } from '../../../engine/confinement/index.js'
 import { createPlaceholder } from './placeholder.js'

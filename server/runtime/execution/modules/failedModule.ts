@@ -3,7 +3,7 @@
  * phone. That error is deferred until a step uses one of their exports.
  */
 
-import { authorsAdvice } from '../../../common/wire/errors.js'
+import { authorsAdvice } from '../../../common/util/errors.js'
 import { noteLoading, packageFailures } from '../../../engine/confinement/index.js'
 import { cellErrorOf, SourceError } from '../kernel/stacks.js'
 import { createPlaceholder, UnknownValueError } from './placeholder.js'

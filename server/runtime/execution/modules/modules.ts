@@ -7,9 +7,9 @@ import { dirname, join, relative, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { Script } from 'node:vm'
 import { choose, clockOfNode, ProtocolError, toss } from '../../../../protocols/model/index.js'
-import { fileAddress } from '../../../common/wire/editor/fileAddress.js'
-import type { ReadFile } from '../../../common/wire/editor/messages.js'
-import { driversSpecifier } from '../../../common/wire/ownModules.js'
+import { fileAddress } from '../../../common/editor/fileAddress.js'
+import type { ReadFile } from '../../../common/editor/messages.js'
+import { driversSpecifier } from '../../../common/util/ownModules.js'
 import { noteScript } from '../../../engine/code/inspector.js'
 import {
   browserStorages,

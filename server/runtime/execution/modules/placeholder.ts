@@ -3,8 +3,8 @@
  * members, as it does to set up clients and components, and gets further placeholders. Any other use is refused.
  */
 import { clockOfNode, ProtocolError } from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
-import { noteOpaque } from '../../../common/wire/text/instances.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import { noteOpaque } from '../../../common/util/instances.js'
 import { isInspecting, placeholders } from '../../../engine/checker/index.js'
 import { ImpureError, refuseStep } from '../../../engine/confinement/index.js'
 import { isTopLevel } from './topLevelActors.js'

@@ -6,7 +6,7 @@ import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { workerData } from 'node:worker_threads'
 import { isSupported } from '../../../../protocols/model/validation/xstateVersions.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { allowPlugAndPlay } from '../../language/project/plugAndPlay.js'
 import { xstateAt } from '../../language/project/xstateCopy.js'
 

@@ -5,7 +5,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import type { AnyActor } from 'xstate'
 import { clockOfNode } from '../../../../protocols/model/index.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { withoutEffects } from '../../../engine/checker/index.js'
 import { ImpureError, loadingScope } from '../../../engine/confinement/index.js'
 

@@ -1,9 +1,9 @@
 /** Copies a value for display. The work is bounded, and no getter, iterator or trap of the user's runs. */
 import { inspect, types } from 'node:util'
 import { isScenario } from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
-import { shortened } from '../../../common/wire/text/amounts.js'
-import type { Atom, Compound, Datum, Entry } from '../../../common/wire/value/display.js'
+import type { Atom, Compound, Datum, Entry } from '../../../common/report/display.js'
+import { shortened } from '../../../common/util/amounts.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { fieldOf, isSnapshot } from './summary.js'
 
 /** Limits for the entries of one object, for the levels of nesting, and for the characters of a nested text. */

@@ -2,8 +2,8 @@
 import { inspect, types } from 'node:util'
 import { Actor, type AnyActorRef, type AnyStateMachine, type AnyStateNode, StateMachine, StateNode } from 'xstate'
 import { isProtocol } from '../../../../protocols/model/index.js'
-import { sumOf } from '../../../common/wire/collections.js'
-import { plural } from '../../../common/wire/text/amounts.js'
+import { plural } from '../../../common/util/amounts.js'
+import { sumOf } from '../../../common/util/collections.js'
 
 /** The value of an own field; `undefined` for a getter, and for all fields of a proxy. */
 export const fieldOf = (value: unknown, key: PropertyKey): unknown =>

@@ -1,6 +1,7 @@
 /** Arranges records as a table. */
-import { sumOf } from '../../../common/wire/collections.js'
-import { type Atom, type Compound, type Datum, isCompound, type Table } from '../../../common/wire/value/display.js'
+
+import { type Atom, type Compound, type Datum, isCompound, type Table } from '../../../common/report/display.js'
+import { sumOf } from '../../../common/util/collections.js'
 
 const maxColumns = 40
 /** Records under keys are a table only if they are alike: more than this share of the cells must be filled. */

@@ -3,7 +3,7 @@
 import { differenceBy } from 'es-toolkit'
 import ts from 'typescript'
 import { TextDocument } from 'vscode-languageserver-textdocument'
-import { distinctBy, firstResult } from '../../../common/wire/collections.js'
+import { distinctBy, firstResult } from '../../../common/util/collections.js'
 import type { TextSpan } from '../cell.js'
 import type { Action, ActionDone, Asked, Changes, LaterAction, Style } from '../questions.js'
 import { isIdentifier, nodeAt } from '../syntax.js'

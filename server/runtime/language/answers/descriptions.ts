@@ -15,8 +15,8 @@ import {
   type SignatureHelp,
   type SignatureInformation,
 } from 'vscode-languageserver-types'
-import { firstResult } from '../../../common/wire/collections.js'
-import { plural } from '../../../common/wire/text/amounts.js'
+import { plural } from '../../../common/util/amounts.js'
+import { firstResult } from '../../../common/util/collections.js'
 import { abridged, hasInnerTypes } from '../abridged.js'
 import { specifierOf } from '../imports.js'
 import type { HoverDescription } from '../questions.js'

@@ -12,8 +12,8 @@ import {
   SymbolKind,
   type WorkspaceSymbol,
 } from 'vscode-languageserver-types'
-import { distinctBy } from '../../../common/wire/collections.js'
-import { filePath } from '../../../common/wire/editor/fileAddress.js'
+import { filePath } from '../../../common/editor/fileAddress.js'
+import { distinctBy } from '../../../common/util/collections.js'
 import { assignedBy, nodeAt } from '../syntax.js'
 import type { CellAnswer, NotebookProgram } from '../types/notebookProgram.js'
 import { symbolKindOf, tagsOf } from './kinds.js'

@@ -3,7 +3,7 @@
 import type ts from 'typescript'
 import { TextDocument } from 'vscode-languageserver-textdocument'
 import type { Location, Position, Range, TextEdit } from 'vscode-languageserver-types'
-import { fileAddress } from '../../../common/wire/editor/fileAddress.js'
+import { fileAddress } from '../../../common/editor/fileAddress.js'
 import type { TextSpan } from '../cell.js'
 import type { CellModule, NotebookProgram } from '../types/notebookProgram.js'
 

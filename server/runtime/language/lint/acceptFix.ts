@@ -1,6 +1,6 @@
 /** Quick fixes that append to a literal, such as the list `except` of a property. */
 import ts from 'typescript'
-import { entryText } from '../../../common/wire/text/exceptions.js'
+import { entryText } from '../../../common/wording/exceptions.js'
 import type { Code } from '../machines/reading/place.js'
 import { propertyNamed, valueNode } from '../syntax.js'
 import type { Edit } from './rule.js'

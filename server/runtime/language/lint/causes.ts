@@ -3,7 +3,7 @@
  * follow from another fault is held back until that one is fixed.
  */
 import ts from 'typescript'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import type { TextSpan } from '../cell.js'
 import type { MachineIndex } from '../machines/machineIndex.js'
 import { encloses, type Place } from '../machines/reading/place.js'

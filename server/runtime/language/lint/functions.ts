@@ -1,6 +1,6 @@
 /** Finds the code that runs in a machine's steps, and functions by their names, so that a rule can follow calls. */
 import ts from 'typescript'
-import { distinctBy, getOrMake } from '../../../common/wire/collections.js'
+import { distinctBy, getOrMake } from '../../../common/util/collections.js'
 import type { Guard, Machine } from '../machines/machine.js'
 import type { MachineIndex } from '../machines/machineIndex.js'
 import { actionsOf, effectsOfState } from '../machines/messages.js'

@@ -1,5 +1,5 @@
 /** Finds probable mistakes in the protocols of a notebook. Needs only their text. */
-import { runToEnd } from '../../../common/wire/collections.js'
+import { runToEnd } from '../../../common/util/collections.js'
 import type { MachineIndex } from '../machines/machineIndex.js'
 import { Functions } from './functions.js'
 import type { Finding, Rule, Severity } from './rule.js'

@@ -2,7 +2,7 @@
 
 import ts from 'typescript'
 import { isMisspelt, nearest } from '../../../../protocols/model/validation/nearest.js'
-import { listed } from '../../../common/wire/text/amounts.js'
+import { listed } from '../../../common/util/amounts.js'
 import type { ImplementationKind, Machine } from '../machines/machine.js'
 import type { MachineIndex } from '../machines/machineIndex.js'
 import { implementationOf, usesOf } from '../machines/messages.js'

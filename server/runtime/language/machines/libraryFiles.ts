@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileAddress } from '../../../common/wire/editor/fileAddress.js'
+import { fileAddress } from '../../../common/editor/fileAddress.js'
 import type { CellSource } from '../cell.js'
 import type { FindFile } from './reading/sources.js'
 

@@ -3,7 +3,7 @@
  * {@link Machine.unfollowed} mark parts that could not be read.
  */
 import type ts from 'typescript'
-import { actorTrigger } from '../../../common/wire/text/transitions.js'
+import { actorTrigger } from '../../../common/wording/transitions.js'
 import type { Code, Name, Place, Unfollowed } from './reading/place.js'
 
 export type ImplementationKind = 'guard' | 'action' | 'delay' | 'actor'

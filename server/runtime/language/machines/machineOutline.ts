@@ -1,7 +1,7 @@
 /** Outline of a machine's source, for charts, and the source ranges of its states and transitions. */
-import { transitionKey } from '../../../common/wire/chart/chart.js'
-import { assignLabel } from '../../../common/wire/chart/labels.js'
-import type { StateOutline } from '../../../common/wire/outline.js'
+import { transitionKey } from '../../../common/report/chart/chart.js'
+import type { StateOutline } from '../../../common/report/outline.js'
+import { assignLabel } from '../../../common/wording/chartLabels.js'
 import { type Effect, type Machine, type StateNode, type Transition, triggerName, triggerText } from './machine.js'
 import { guardText } from './names/stateNeighbours.js'
 import type { Place } from './reading/place.js'

@@ -1,7 +1,7 @@
 /** Draws a state with its neighbours: states that lead to it on the left, states that it leads to on the right. */
 
-import { shortened } from '../../../common/wire/text/amounts.js'
-import { markup } from '../../../common/wire/text/markup.js'
+import { shortened } from '../../../common/util/amounts.js'
+import { markup } from '../../../common/util/markup.js'
 import type { StateNode } from './machine.js'
 import { type Neighbour, type Neighbours, nameOf } from './names/stateNeighbours.js'
 

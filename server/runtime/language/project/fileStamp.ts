@@ -1,5 +1,5 @@
 import { statSync } from 'node:fs'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 
 /**
  * A change stamp: a string that changes when the file is written or replaced, even with its mtime restored, or when a

@@ -3,7 +3,7 @@
 import { dirname } from 'node:path'
 import ts from 'typescript'
 import { isSupported } from '../../../../protocols/model/validation/xstateVersions.js'
-import { isOwnModule } from '../../../common/wire/ownModules.js'
+import { isOwnModule } from '../../../common/util/ownModules.js'
 import { codeOf, isNotebook } from '../notebookFile.js'
 import { type Found, type FoundFile, findImport } from './findImport.js'
 import { tsconfigOf } from './tsconfigs.js'

@@ -8,8 +8,8 @@ import { dirname, join, sep } from 'node:path'
 // biome-ignore lint/style/noRestrictedImports: Node.js reads this URL, not an editor
 import { pathToFileURL } from 'node:url'
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads'
-import { getOrMake } from '../../../common/wire/collections.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { stampOf } from './fileStamp.js'
 import { foldersFrom, installationRoot } from './packageManager.js'
 

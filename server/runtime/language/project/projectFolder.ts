@@ -2,7 +2,7 @@
 import { existsSync, realpathSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { isAbsolute, join, relative, resolve, sep } from 'node:path'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { foldersFrom, lockFiles } from './packageManager.js'
 
 /** The repository around a folder, or else its installation or its package, or else the folder itself. */

@@ -1,8 +1,8 @@
 /** Finds the XState that a project has installed. The kernel uses this file, too, so it must not import TypeScript. */
 import { readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { unlessThrown } from '../../../common/wire/errors.js'
-import { isInGalleryFolder } from '../../../common/wire/galleryFolder.js'
+import { isInGalleryFolder } from '../../../common/editor/galleryFolder.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { foldersFrom } from './packageManager.js'
 import { packageLocator } from './plugAndPlay.js'
 

@@ -1,6 +1,6 @@
 /** Adds missing states, handlers and event types. */
 import ts from 'typescript'
-import { keyText, quotedText } from '../../../common/wire/text/source.js'
+import { keyText, quotedText } from '../../../common/wording/source.js'
 import { conversationsIn, handles, type RoleMessage, receiversOf } from '../lint/conversation.js'
 import { type Edit, type Fix, fixIn } from '../lint/rule.js'
 import type { Machine, StateNode, Target } from '../machines/machine.js'

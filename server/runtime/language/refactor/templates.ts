@@ -1,6 +1,6 @@
 /** Proposes typical properties of a protocol, with its own roles, states and context. */
 import ts from 'typescript'
-import { keyText } from '../../../common/wire/text/source.js'
+import { keyText } from '../../../common/wording/source.js'
 import type { Edit } from '../lint/rule.js'
 import type { DeclaredProtocol, DeclaredRole } from '../machines/reading/declaredProtocol.js'
 import { isLiteralFunction, plainName, withoutParentheses } from '../syntax.js'

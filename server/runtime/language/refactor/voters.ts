@@ -1,7 +1,7 @@
 /** Replaces a number that counts messages by the set of their senders, in all places that write or read it. */
 
 import ts from 'typescript'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { type Write, writesOf } from '../lint/context.js'
 import { type Functions, isFunction } from '../lint/functions.js'
 import type { Edit } from '../lint/rule.js'

@@ -5,7 +5,7 @@
 
 import { isBuiltin } from 'node:module'
 import ts from 'typescript'
-import { traitsOf } from '../../../common/wire/globals.js'
+import { traitsOf } from '../../../common/util/globals.js'
 import { specifierOf } from '../imports.js'
 import { isXState } from '../project/xstateCopy.js'
 import { assignedBy, liesIn, nodesIn, unwrapped } from '../syntax.js'

@@ -4,8 +4,8 @@
  */
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { unlessThrown } from '../../../common/wire/errors.js'
-import { traitsOf } from '../../../common/wire/globals.js'
+import { unlessThrown } from '../../../common/util/errors.js'
+import { traitsOf } from '../../../common/util/globals.js'
 import { analyseCells, type LinkedCell, type ParsedCell } from '../cells.js'
 import { codeCellsOf, isNotebook } from '../notebookFile.js'
 import { findImport } from '../project/findImport.js'

@@ -2,8 +2,8 @@
 
 import { isBuiltin } from 'node:module'
 import ts from 'typescript'
-import { traitsOf } from '../../../common/wire/globals.js'
-import { toolsWith } from '../../../common/wire/tools.js'
+import { toolsWith } from '../../../common/report/tools.js'
+import { traitsOf } from '../../../common/util/globals.js'
 import { type LinkedCell, tooDeep } from '../cells.js'
 import { listedBy, originalName, specifierOf } from '../imports.js'
 import { calledName, isCallee, nodesIn } from '../syntax.js'

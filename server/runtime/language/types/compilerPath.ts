@@ -4,7 +4,7 @@ import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads'
 import { once } from 'es-toolkit'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 
 const platform = `${process.platform}-${process.arch}`
 

@@ -3,7 +3,7 @@ import ts from 'typescript'
 import type { Expression, Node } from 'typescript-native/ast'
 import type { Checker, Diagnostic, NodeHandle, Project, Type, Symbol as TypeSymbol } from 'typescript-native/sync'
 import { SymbolFlags } from 'typescript-native/sync'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 
 export class Types {
   readonly checker: Checker

@@ -1,8 +1,8 @@
 /** Lets the semantics take the moves of a random run, in the states of a search, which judges them. */
 import { ProtocolError } from '../../../../protocols/model/index.js'
-import { firstResult } from '../../../common/wire/collections.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
-import type { Trace } from '../../../common/wire/trace/trace.js'
+import type { Trace } from '../../../common/report/trace/trace.js'
+import { firstResult } from '../../../common/util/collections.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { runsLike } from '../../../engine/following/alongTrace.js'
 import type { Script } from '../../../engine/search/runs/runs.js'
 import type { Move } from '../../../engine/search/runs/world/moves.js'

@@ -1,5 +1,5 @@
-import type { HuntReport } from '../../../common/wire/hunt.js'
-import { coveredText } from '../../../common/wire/hunt.js'
+import type { HuntReport } from '../../../common/report/randomSearch.js'
+import { coveredText } from '../../../common/wording/randomSearch.js'
 import { grown } from '../../../engine/interning/index.js'
 import { propertyOf } from '../../../engine/properties/index.js'
 import type { DirectExpander } from '../../../engine/search/directExpander.js'

@@ -1,4 +1,4 @@
-import type { HuntMilestone } from '../../../common/wire/hunt.js'
+import type { HuntMilestone } from '../../../common/report/randomSearch.js'
 import { grown } from '../../../engine/interning/index.js'
 import type { StatePredicate } from '../../../engine/properties/index.js'
 import type { CheckOptions } from '../../../engine/search/options.js'

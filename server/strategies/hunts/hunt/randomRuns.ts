@@ -1,8 +1,8 @@
 /** The member of a hunt that takes runs which store nothing, and lets the search take those that seem to decide something. */
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { countIn } from '../../../common/wire/collections.js'
-import type { Established } from '../../../common/wire/established.js'
-import type { Trace } from '../../../common/wire/trace/trace.js'
+import type { Established } from '../../../common/report/established.js'
+import type { Trace } from '../../../common/report/trace/trace.js'
+import { countIn } from '../../../common/util/collections.js'
 import { assertPrepared } from '../../../engine/search/incidents.js'
 import type { Luck } from '../../../engine/search/luck.js'
 import type { CheckOptions } from '../../../engine/search/options.js'

@@ -3,7 +3,7 @@
  * that weak fairness owes no message that has to wait now and then. It never delivers those that wait in its first quiet
  * moment, and a node that has to restart crashes again at once.
  */
-import { chainTo, getOrMake } from '../../../common/wire/collections.js'
+import { chainTo, getOrMake } from '../../../common/util/collections.js'
 import { contentOf, held, Lists, waitLimits } from '../../../engine/search/agenda.js'
 import { isOvergrown, sizeOf } from '../../../engine/search/growth/sites.js'
 import { fairActionsOf, type Goal, mustLast } from '../../../engine/search/liveness/goals.js'

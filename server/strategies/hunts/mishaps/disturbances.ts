@@ -1,5 +1,5 @@
 /** What may happen in place of the next step of good weather. `docs/mishaps.md` has the definition. */
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { memoize } from '../../../engine/code/syntax.js'
 import { contentOf, held, isHeld, released } from '../../../engine/search/agenda.js'
 import { deliveryOf, type GoodStep, separates } from '../../../engine/search/weather/goodWeather.js'

@@ -1,5 +1,5 @@
 /** Searches all runs with 0, 1, 2 ... mishaps of some kinds, each up to a horizon. */
-import type { Horizon, MishapCounts } from '../../../common/wire/established.js'
+import type { Horizon, MishapCounts } from '../../../common/report/established.js'
 import { isHeld, Lists, never, waitLimits } from '../../../engine/search/agenda.js'
 import { pairOf } from '../../../engine/search/vectorPairs.js'
 import { goodStep } from '../../../engine/search/weather/goodWeather.js'

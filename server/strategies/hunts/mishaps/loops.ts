@@ -3,7 +3,7 @@
  * their first in two ways: messages that are never delivered may pile up, and counters may rise.
  */
 import { ProtocolError } from '../../../../protocols/model/index.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { numbersIn, objectsIn } from '../../../engine/code/digest.js'
 import { roundsToTake } from '../../../engine/search/growth/limits.js'
 import { Level } from '../../../engine/search/liveness/fairGraph.js'

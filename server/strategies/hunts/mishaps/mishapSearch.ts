@@ -9,7 +9,7 @@ import {
   type MishapCounts,
   type MishapScope,
   mishapCounts,
-} from '../../../common/wire/established.js'
+} from '../../../common/report/established.js'
 import { propertyOf } from '../../../engine/properties/index.js'
 import type { DirectExpander } from '../../../engine/search/directExpander.js'
 import type { Schedule } from '../../../engine/search/parts.js'

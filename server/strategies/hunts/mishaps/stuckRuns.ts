@@ -1,5 +1,5 @@
 /** Looks for a system that is stuck: one that good weather does not bring to its goal any more. */
-import { chainTo, getOrMake } from '../../../common/wire/collections.js'
+import { chainTo, getOrMake } from '../../../common/util/collections.js'
 import { never } from '../../../engine/search/agenda.js'
 import { Counterparts } from '../../../engine/search/contentRuns/counterparts.js'
 import type { Goal } from '../../../engine/search/liveness/goals.js'

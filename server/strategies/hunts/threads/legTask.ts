@@ -1,8 +1,8 @@
 /** The data that a check exchanges with a thread that runs a leg of its hunt. */
 import type { Protocol } from '../../../../protocols/model/index.js'
-import type { Established } from '../../../common/wire/established.js'
-import type { HuntReport } from '../../../common/wire/hunt.js'
-import type { CheckReport } from '../../../common/wire/report.js'
+import type { Established } from '../../../common/report/established.js'
+import type { HuntReport } from '../../../common/report/randomSearch.js'
+import type { CheckReport } from '../../../common/report/report.js'
 import type { Attempt } from '../../../engine/checker/attempts/attempt.js'
 import type { Thresholds } from '../../../engine/checker/attempts/thresholds.js'
 import type { Incident } from '../../../engine/confinement/index.js'

@@ -3,10 +3,10 @@
  * a leg, it reads these turns, and counts their work as its own. So its result does not depend on the threads.
  */
 import os from 'node:os'
+import type { Established } from '../../../common/report/established.js'
+import type { HuntReport } from '../../../common/report/randomSearch.js'
 import type { Channel } from '../../../common/threads/channel.js'
 import type { Pool } from '../../../common/threads/pool.js'
-import type { Established } from '../../../common/wire/established.js'
-import type { HuntReport } from '../../../common/wire/hunt.js'
 import type { Attempt } from '../../../engine/checker/attempts/attempt.js'
 import { mergeVerdicts, shownByRun } from '../../../engine/checker/attempts/merge.js'
 import { Leg, type LegPlan } from '../leg.js'

@@ -1,7 +1,7 @@
 /** The side of a thread that runs a leg of the hunt for a check in another thread. */
 import type { Protocol } from '../../../../protocols/model/index.js'
+import type { CheckReport } from '../../../common/report/report.js'
 import type { Handler } from '../../../common/threads/channel.js'
-import type { CheckReport } from '../../../common/wire/report.js'
 import { type Attempt, only } from '../../../engine/checker/attempts/attempt.js'
 import { checkWith } from '../../../engine/checker/check.js'
 import { type CheckOptions, prepared } from '../../../engine/search/index.js'

@@ -1,5 +1,5 @@
 /** Looks for a real run to what the links have found. They only guide the search, so the run needs no further test. */
-import { appendTo, chainTo, countIn } from '../../../common/wire/collections.js'
+import { appendTo, chainTo, countIn } from '../../../common/util/collections.js'
 import { Endings } from '../../../engine/search/contentRuns/endings.js'
 import { runOf } from '../../../engine/search/contentRuns/runs.js'
 import type { ShownRun } from '../../../engine/search/parts.js'

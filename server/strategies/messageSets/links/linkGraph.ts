@@ -1,6 +1,6 @@
 /** The kept states as a graph for fair paths. Its labels are those of all actions but deliveries; see `recurrence.ts`. */
 import type { Fairness } from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import type { Draws, Fork } from '../../../engine/search/liveness/endComponents.js'
 import type { FairGraph } from '../../../engine/search/liveness/fairGraph.js'
 import { FairLabels } from '../../../engine/search/liveness/fairLabels.js'

@@ -1,6 +1,6 @@
 /** Judges the liveness properties in a graph of links. It only rules violations out, and abandons what it suspects. */
 import { instancesOf } from '../../../../protocols/model/forEach.js'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import {
   fairnessFor,
   isOwedAtStart,

@@ -3,7 +3,7 @@
  * `a`, and then any sequence of `b` and `c`, even the empty one. In an unordered network, each distinct message has a
  * link of its own. `docs/internals/retries.md` has the argument.
  */
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { changeByDelivery, currentStart, type Model } from '../../../engine/semantics/index.js'
 
 /** A certain message is an envelope. A star is a sorted list of them. */

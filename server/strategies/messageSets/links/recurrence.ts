@@ -3,7 +3,7 @@
  * Four rules remove what no fair run does infinitely often. `docs/internals/retries.md` says why they are sound.
  */
 import type { Fairness } from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { endComponentsIn } from '../../../engine/search/liveness/endComponents.js'
 import { FairComponents, type SetTest } from '../../../engine/search/liveness/fairComponents.js'
 import { FairLabels } from '../../../engine/search/liveness/fairLabels.js'

@@ -1,7 +1,8 @@
 /** Searches of links, beside the search of all states. What one suspects, the next tries with more precision. */
-import { obstacleText } from '../../../common/wire/assumptions.js'
-import { traitsOf } from '../../../common/wire/propertyKinds.js'
-import type { CheckReport } from '../../../common/wire/report.js'
+
+import { traitsOf } from '../../../common/report/propertyKinds.js'
+import type { CheckReport } from '../../../common/report/report.js'
+import { obstacleText } from '../../../common/wording/caveats/phrases.js'
 import type { Attempt } from '../../../engine/checker/attempts/attempt.js'
 import { unfinished } from '../../../engine/checker/attempts/evidence.js'
 import { isOwnFailure } from '../../../engine/checker/attempts/harmless.js'

@@ -1,5 +1,5 @@
 /** The first clauses about a run to a goal: all that is known before any node is asked. */
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import type { Diagram, Goal, Pair } from './goals/classes.js'
 import { type Lemma, no, type Reason, yes } from './proof.js'
 import type { Solver } from './solver/solver.js'

@@ -1,4 +1,4 @@
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { findCircle, interleave, type TableRun } from './circles.js'
 import { Formula } from './formula.js'
 import type { Goal } from './goals/classes.js'

@@ -1,5 +1,5 @@
 /** Renamings of nodes that map the tables onto themselves. Nothing is assumed of machines: all edges are compared. */
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import type { Model } from '../../../engine/semantics/index.js'
 import type { Goal, Pair } from './goals/classes.js'
 import type { Lemma } from './proof.js'

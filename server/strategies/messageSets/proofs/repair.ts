@@ -2,7 +2,7 @@
  * Tables ignore `maxDown`, `when` and much of `within`, and deliver a message any number of times. So the declared model
  * may need another order of a run's steps, or a few more, such as a restart before the next crash.
  */
-import { chainTo } from '../../../common/wire/collections.js'
+import { chainTo } from '../../../common/util/collections.js'
 import { Endings, unlessFailing } from '../../../engine/search/contentRuns/endings.js'
 import { runOf } from '../../../engine/search/contentRuns/runs.js'
 import type { ShownRun } from '../../../engine/search/parts.js'

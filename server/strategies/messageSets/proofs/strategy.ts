@@ -1,5 +1,5 @@
-import { foundAssumptions, withAssumptions } from '../../../common/wire/assumptions.js'
-import type { CheckReport } from '../../../common/wire/report.js'
+import type { CheckReport } from '../../../common/report/report.js'
+import { foundAssumptions, withAssumptions } from '../../../common/wording/assumptions.js'
 import { type Attempt, only } from '../../../engine/checker/attempts/attempt.js'
 import { unfinished } from '../../../engine/checker/attempts/evidence.js'
 import { isOwnFailure } from '../../../engine/checker/attempts/harmless.js'

@@ -5,7 +5,7 @@
 
 import os from 'node:os'
 import type { Protocol } from '../../../../protocols/model/index.js'
-import type { RunRecord, SimulationProgress, SimulationReport } from '../../../common/wire/simulation/simulation.js'
+import type { RunRecord, SimulationProgress, SimulationReport } from '../../../common/report/simulation/simulation.js'
 import { hooks } from '../../../engine/code/hooks.js'
 import { now, pure } from '../../../engine/confinement/index.js'
 import { propertiesOf } from '../../../engine/properties/index.js'

@@ -1,9 +1,9 @@
 /** Coverage of all runs together. Runs are added in their order. */
 
-import { sumOf } from '../../../common/wire/collections.js'
-import type { CoverageReport, Covered } from '../../../common/wire/simulation/campaign.js'
-import { branchText } from '../../../common/wire/text/transitions.js'
-import { stateText } from '../../../common/wire/text/values.js'
+import type { CoverageReport, Covered } from '../../../common/report/simulation/campaign.js'
+import { sumOf } from '../../../common/util/collections.js'
+import { branchText } from '../../../common/wording/transitions.js'
+import { stateText } from '../../../common/wording/values.js'
 import { kindOf } from '../../../engine/code/nodeKind.js'
 import { type AnyStateNode, stateNodes, transitionsOf } from '../../../engine/confinement/index.js'
 import { imul, mix, NumberSet, textHashes } from '../../../engine/interning/index.js'

@@ -1,11 +1,11 @@
 /** Asks the checker for a shorter run that violates the same property, with no more faults and inputs. */
 
 import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
-import { actionTraits } from '../../../common/wire/actionKinds.js'
-import type { CheckReport } from '../../../common/wire/report.js'
-import type { ShorterRun } from '../../../common/wire/simulation/campaign.js'
-import { listed, plural } from '../../../common/wire/text/amounts.js'
-import type { Trace } from '../../../common/wire/trace/trace.js'
+import { actionTraits } from '../../../common/report/actionKinds.js'
+import type { CheckReport } from '../../../common/report/report.js'
+import type { ShorterRun } from '../../../common/report/simulation/campaign.js'
+import type { Trace } from '../../../common/report/trace/trace.js'
+import { listed, plural } from '../../../common/util/amounts.js'
 import { check } from '../../../engine/checker/index.js'
 import { ImpureError } from '../../../engine/confinement/index.js'
 import { propertyOf } from '../../../engine/properties/index.js'

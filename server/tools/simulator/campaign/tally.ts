@@ -1,9 +1,9 @@
 /** Accumulates the results of a simulation's runs, in order. It keeps little of each run, so that there may be many. */
 
-import type { Assumption } from '../../../common/wire/assumptions.js'
-import { getOrMake } from '../../../common/wire/collections.js'
-import { formsOf, metricOf, nameOf, unitOfNumber } from '../../../common/wire/simulation/metrics.js'
-import type { Histogram, Interval, RunSummary } from '../../../common/wire/simulation/simulation.js'
+import type { Assumption } from '../../../common/report/assumptions.js'
+import { formsOf, metricOf, nameOf, unitOfNumber } from '../../../common/report/simulation/metrics.js'
+import type { Histogram, Interval, RunSummary } from '../../../common/report/simulation/simulation.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { hooks } from '../../../engine/code/hooks.js'
 import { latenciesOf, withoutPartialCounts } from '../metrics/operations.js'
 import { Effects } from '../record/effects.js'

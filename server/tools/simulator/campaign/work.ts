@@ -2,8 +2,9 @@
 
 import type { EventObject } from 'xstate'
 import type { Chaos, Protocol } from '../../../../protocols/model/index.js'
-import { type Assumption, isStandIn } from '../../../common/wire/assumptions.js'
-import type { RunRecord, RunSummary } from '../../../common/wire/simulation/simulation.js'
+import type { Assumption } from '../../../common/report/assumptions.js'
+import type { RunRecord, RunSummary } from '../../../common/report/simulation/simulation.js'
+import { isStandIn } from '../../../common/wording/assumptions.js'
 import { hooks } from '../../../engine/code/hooks.js'
 import { type Hurriable, substitutionsOf, unlessLate } from '../../../engine/confinement/index.js'
 import { MachineError, skippedWarnings } from '../../../engine/semantics/index.js'

@@ -1,6 +1,7 @@
 /** Decides the calls of `choose()` and `toss()` in a run. Each node draws from its own stream of random numbers. */
 import { drawnIndex } from '../../../../protocols/model/actions/choice.js'
-import type { JsonValue, Trace } from '../../../common/wire/trace/trace.js'
+import type { Trace } from '../../../common/report/trace/trace.js'
+import type { JsonValue } from '../../../common/util/json.js'
 import type { Random } from '../../../engine/search/index.js'
 import {
   anyNumber,

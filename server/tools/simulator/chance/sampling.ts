@@ -1,7 +1,7 @@
 /** The simulator's samplers: of distributions, and of a workload's keys. */
 import type { Keys } from '../../../../protocols/model/index.js'
 import { exp, ln, type Sampler } from '../../../../protocols/model/simulation/sampling.js'
-import { bisect } from '../../../common/wire/collections.js'
+import { bisect } from '../../../common/util/collections.js'
 
 export {
   type Sampler,

@@ -4,7 +4,7 @@
 
 import type { EventObject } from 'xstate'
 import type { Fault, Link, TimedFault } from '../../../../protocols/model/index.js'
-import type { FaultBand } from '../../../common/wire/simulation/spans.js'
+import type { FaultBand } from '../../../common/report/simulation/spans.js'
 import type { EventLog } from '../record/eventLog.js'
 import type { Film } from '../record/film.js'
 import type { Timers } from '../run/clocks.js'

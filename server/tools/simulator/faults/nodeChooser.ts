@@ -2,7 +2,7 @@
 
 import type { AnyStateMachine } from 'xstate'
 import type { AnyOf, NodeView, Who } from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { stateNodes } from '../../../engine/confinement/index.js'
 import type { Random } from '../../../engine/search/index.js'
 import type { VisibleWorld } from '../run/world.js'

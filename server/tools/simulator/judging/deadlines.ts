@@ -2,7 +2,7 @@
 
 import { instancesOf } from '../../../../protocols/model/forEach.js'
 import type { Deadline, Protocol, SimulationOptions } from '../../../../protocols/model/index.js'
-import { moment } from '../../../common/wire/text/amounts.js'
+import { moment } from '../../../common/util/amounts.js'
 import { propertiesOf } from '../../../engine/properties/index.js'
 import type { Condition } from '../run/memory.js'
 import { toMicros, toMillis } from '../run/time.js'

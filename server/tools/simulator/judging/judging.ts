@@ -2,8 +2,8 @@
 
 import type { Action } from '../../../../protocols/model/index.js'
 import { truthOf } from '../../../../protocols/model/results.js'
-import { getOrMake } from '../../../common/wire/collections.js'
-import type { Span } from '../../../common/wire/simulation/spans.js'
+import type { Span } from '../../../common/report/simulation/spans.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { evaluate } from '../../../engine/confinement/index.js'
 import {
   isImplied,

@@ -6,7 +6,7 @@
  * a function also runs on interned values now and then, and always if that has ever made a difference.
  */
 import type { Action } from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { now } from '../../../engine/confinement/index.js'
 import {
   noConfiguration,

@@ -9,7 +9,7 @@ import {
   type SimulationOptions,
 } from '../../../../protocols/model/index.js'
 import { truthOf } from '../../../../protocols/model/results.js'
-import { moment } from '../../../common/wire/text/amounts.js'
+import { moment } from '../../../common/util/amounts.js'
 import { CanonicalValues, evaluate, isSkipped, valuesFor } from '../../../engine/confinement/index.js'
 import {
   disagreementOf,

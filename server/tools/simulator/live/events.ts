@@ -1,8 +1,8 @@
 /** The actions of a live run in words, and as written steps. */
 import type { RunStep } from '../../../../protocols/model/index.js'
-import type { FrameEvent } from '../../../common/wire/simulation/frame.js'
-import { shortened } from '../../../common/wire/text/amounts.js'
-import { stepText } from '../../../common/wire/text/steps.js'
+import type { FrameEvent } from '../../../common/report/simulation/frame.js'
+import { shortened } from '../../../common/util/amounts.js'
+import { stepText } from '../../../common/wording/steps.js'
 import { transitionId, transitionText } from '../../../engine/semantics/index.js'
 import { examine, refusingIn, shownCondition } from '../../../engine/traces/writer.js'
 import type { Happening } from '../record/eventLog.js'

@@ -1,7 +1,7 @@
 /** Compares the interventions in a run with what its protocol declares, which is all that a check tries. */
 import type { Budget, Fault, TimedFault } from '../../../../protocols/model/index.js'
-import { sumOf } from '../../../common/wire/collections.js'
-import type { Excess } from '../../../common/wire/simulation/frame.js'
+import type { Excess } from '../../../common/report/simulation/frame.js'
+import { sumOf } from '../../../common/util/collections.js'
 import { declaredLosses } from '../../../engine/semantics/index.js'
 import type { Run } from '../run/run.js'
 import { toMicros } from '../run/time.js'

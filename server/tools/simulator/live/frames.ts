@@ -1,9 +1,10 @@
 /** Reads the frames of the stage from a run. Reading changes nothing in the run. */
-import { countIn } from '../../../common/wire/collections.js'
-import type { CastNode, Frame, FrameMessage, FrameNode } from '../../../common/wire/simulation/frame.js'
-import { number, shortened } from '../../../common/wire/text/amounts.js'
-import { toJson } from '../../../common/wire/text/json.js'
-import { eventText, itemText, stateText, valueText } from '../../../common/wire/text/values.js'
+
+import type { CastNode, Frame, FrameMessage, FrameNode } from '../../../common/report/simulation/frame.js'
+import { number, shortened } from '../../../common/util/amounts.js'
+import { countIn } from '../../../common/util/collections.js'
+import { toJson } from '../../../common/util/json.js'
+import { eventText, itemText, stateText, valueText } from '../../../common/wording/values.js'
 import { hasTransition } from '../../../engine/semantics/index.js'
 import { Pictures } from '../../../engine/traces/writer.js'
 import type { Run } from '../run/run.js'

@@ -4,10 +4,11 @@
  * of the view, so an intervention costs the same however long the run is.
  */
 import type { Protocol, TimedFault } from '../../../../protocols/model/index.js'
-import type { Frame } from '../../../common/wire/simulation/frame.js'
-import type { Intervention, LiveMoment, LiveRequests } from '../../../common/wire/simulation/playback.js'
-import { fromJson, toJson } from '../../../common/wire/text/json.js'
-import type { JsonValue, Trace } from '../../../common/wire/trace/trace.js'
+import type { Frame } from '../../../common/report/simulation/frame.js'
+import type { Intervention, LiveMoment, LiveRequests } from '../../../common/report/simulation/playback.js'
+import type { Trace } from '../../../common/report/trace/trace.js'
+import type { JsonValue } from '../../../common/util/json.js'
+import { fromJson, toJson } from '../../../common/util/json.js'
 import { inTask, now, pure } from '../../../engine/confinement/index.js'
 import { walkOf } from '../../explorer/index.js'
 import { widened } from '../../replay/index.js'

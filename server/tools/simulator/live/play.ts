@@ -5,12 +5,12 @@ import {
   ProtocolError,
   type SimulationOptions,
 } from '../../../../protocols/model/index.js'
-import { traitsOf } from '../../../common/wire/propertyKinds.js'
-import type { Frame, Pace } from '../../../common/wire/simulation/frame.js'
-import { Packing } from '../../../common/wire/simulation/parts.js'
-import type { Intervention, Playback } from '../../../common/wire/simulation/playback.js'
-import type { SimulationReport } from '../../../common/wire/simulation/simulation.js'
-import { toJson } from '../../../common/wire/text/json.js'
+import { traitsOf } from '../../../common/report/propertyKinds.js'
+import type { Frame, Pace } from '../../../common/report/simulation/frame.js'
+import { Packing } from '../../../common/report/simulation/parts.js'
+import type { Intervention, Playback } from '../../../common/report/simulation/playback.js'
+import type { SimulationReport } from '../../../common/report/simulation/simulation.js'
+import { toJson } from '../../../common/util/json.js'
 import { holdingPatches, inTask } from '../../../engine/confinement/index.js'
 import { declaredNames } from '../../../engine/properties/index.js'
 import { placed } from '../../../engine/semantics/index.js'

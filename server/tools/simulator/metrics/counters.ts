@@ -1,6 +1,6 @@
 /** Counters that grow with the events of a run. */
 import type { Metric } from '../../../../protocols/model/index.js'
-import type { MetricWith } from '../../../common/wire/simulation/metrics.js'
+import type { MetricWith } from '../../../common/report/simulation/metrics.js'
 
 /** Indices of the counters. */
 export const Counter = {

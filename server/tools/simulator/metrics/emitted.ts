@@ -1,6 +1,6 @@
 /** Measures what machines emit: observations by their types, and the metrics that machines define themselves. */
 import type { Measured, NodeOfRole } from '../../../../protocols/model/index.js'
-import { getOrMake, sumOf } from '../../../common/wire/collections.js'
+import { getOrMake, sumOf } from '../../../common/util/collections.js'
 import { HdrHistogram } from './histogram.js'
 import { type Numbers, type SeriesSet, Track } from './series.js'
 

@@ -2,8 +2,8 @@
  * Distributions in bounded memory, with buckets as in HdrHistogram (Gil Tene): each power of two is split into 128
  * equal parts, so that the error of a value is less than 1%. Negative values have buckets of their own.
  */
-import { type Filled, formsOf, type MetricWith, nameOf } from '../../../common/wire/simulation/metrics.js'
-import type { HeatOverTime, Histogram } from '../../../common/wire/simulation/simulation.js'
+import { type Filled, formsOf, type MetricWith, nameOf } from '../../../common/report/simulation/metrics.js'
+import type { HeatOverTime, Histogram } from '../../../common/report/simulation/simulation.js'
 import { grown } from '../../../engine/interning/index.js'
 
 /** Number of buckets for each power of two. */

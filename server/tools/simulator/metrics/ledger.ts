@@ -1,7 +1,7 @@
 /** Follows each request and operation from its arrival to its outcome, which it passes to `Operations` and forgets. */
 import type { EventObject, StateValue } from 'xstate'
-import { getOrMake } from '../../../common/wire/collections.js'
-import { stateText } from '../../../common/wire/text/values.js'
+import { getOrMake } from '../../../common/util/collections.js'
+import { stateText } from '../../../common/wording/values.js'
 import { historyObservation } from '../../../engine/semantics/index.js'
 import type { StepCache } from '../run/memory.js'
 import type { Operation, Process, Ticket } from './entries.js'

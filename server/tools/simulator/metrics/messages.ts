@@ -1,6 +1,6 @@
 /** Measures messages: their number, their size, their links, and the time that they are in flight. */
 
-import type { LinkCounts } from '../../../common/wire/simulation/simulation.js'
+import type { LinkCounts } from '../../../common/report/simulation/simulation.js'
 import type { Flights } from '../run/flights.js'
 import { Counter } from './counters.js'
 

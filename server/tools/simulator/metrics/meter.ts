@@ -1,9 +1,9 @@
 /** Measures a run. Counters grow with its events; samples at regular intervals make up the time series. */
 import type { EventObject } from 'xstate'
 import { allMetrics, type Measured, type Metric, type NodeOfRole } from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
-import { hasSeries } from '../../../common/wire/simulation/metrics.js'
-import type { HeatOverTime } from '../../../common/wire/simulation/simulation.js'
+import { hasSeries } from '../../../common/report/simulation/metrics.js'
+import type { HeatOverTime } from '../../../common/report/simulation/simulation.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import type { Flights } from '../run/flights.js'
 import { Counter, counters } from './counters.js'
 import { Emitted } from './emitted.js'

@@ -1,5 +1,5 @@
 /** The figures of the ledger. A request or an operation counts if it ends after the warm-up, or never. */
-import { getOrMake, sumOf } from '../../../common/wire/collections.js'
+import { getOrMake, sumOf } from '../../../common/util/collections.js'
 import { toMillis } from '../run/time.js'
 import type { Operation } from './entries.js'
 import { HdrHistogram } from './histogram.js'

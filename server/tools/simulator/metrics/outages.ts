@@ -1,6 +1,7 @@
 /** Finds the periods in which no request was served, no matter how each went unserved. Times are in milliseconds. */
-import { sumOf } from '../../../common/wire/collections.js'
-import type { FaultBand, Span } from '../../../common/wire/simulation/spans.js'
+
+import type { FaultBand, Span } from '../../../common/report/simulation/spans.js'
+import { sumOf } from '../../../common/util/collections.js'
 import { toMillis } from '../run/time.js'
 import type { Operation } from './entries.js'
 import { HdrHistogram } from './histogram.js'

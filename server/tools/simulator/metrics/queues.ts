@@ -1,6 +1,6 @@
 /** Queues of nodes that take time to handle messages: their lengths, the load of the nodes, and the waiting times. */
 import type { NodeOfRole } from '../../../../protocols/model/index.js'
-import { sumOf } from '../../../common/wire/collections.js'
+import { sumOf } from '../../../common/util/collections.js'
 import { HdrHistogram, type HistogramName } from './histogram.js'
 import { type Numbers, type SeriesSet, Track } from './series.js'
 

@@ -1,6 +1,6 @@
 /** What the meters of a run write: time series that are sampled at the same times, and a number for each metric. */
-import { type Filled, formsOf, type MetricWith, nameOf } from '../../../common/wire/simulation/metrics.js'
-import type { Series } from '../../../common/wire/simulation/simulation.js'
+import { type Filled, formsOf, type MetricWith, nameOf } from '../../../common/report/simulation/metrics.js'
+import type { Series } from '../../../common/report/simulation/simulation.js'
 import { toMillis } from '../run/time.js'
 
 /** What a time series measures. */

@@ -1,7 +1,7 @@
 /** Measures how long nodes are in their states. */
 import type { NodeOfRole } from '../../../../protocols/model/index.js'
-import { sumOf } from '../../../common/wire/collections.js'
-import type { StateSpan } from '../../../common/wire/simulation/spans.js'
+import type { StateSpan } from '../../../common/report/simulation/spans.js'
+import { sumOf } from '../../../common/util/collections.js'
 import { toMillis } from '../run/time.js'
 import type { Numbers } from './series.js'
 

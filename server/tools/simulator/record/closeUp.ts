@@ -4,9 +4,9 @@
  */
 
 import { ProtocolError } from '../../../../protocols/model/index.js'
-import { walked } from '../../../common/wire/exploring/exploring.js'
-import type { RunRecord } from '../../../common/wire/simulation/simulation.js'
-import type { Trace } from '../../../common/wire/trace/trace.js'
+import { walked } from '../../../common/report/exploring/exploring.js'
+import type { RunRecord } from '../../../common/report/simulation/simulation.js'
+import type { Trace } from '../../../common/report/trace/trace.js'
 import { needsClocks } from '../../../engine/confinement/index.js'
 import type { Run, RunData } from '../run/run.js'
 import { toMicros } from '../run/time.js'

@@ -1,5 +1,5 @@
 /** Counts what the parts of a scenario have done, so that the report can tell what happened. */
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 
 /** Entries, recorded faults and workloads go by their index, the others by name. */
 export type Subject =

@@ -3,8 +3,8 @@
  * (an excerpt for playback) can be cut from it at any time.
  */
 
-import type { Scene } from '../../../common/wire/simulation/scene.js'
-import type { FaultBand, Span } from '../../../common/wire/simulation/spans.js'
+import type { Scene } from '../../../common/report/simulation/scene.js'
+import type { FaultBand, Span } from '../../../common/report/simulation/spans.js'
 import { lanesOf } from '../../../engine/traces/index.js'
 import type { Meter } from '../metrics/meter.js'
 import type { Flights } from '../run/flights.js'

@@ -2,7 +2,7 @@
 
 import type { AnyStateMachine } from 'xstate'
 import { measuredBy } from '../../../../protocols/model/index.js'
-import { stateText } from '../../../common/wire/text/values.js'
+import { stateText } from '../../../common/wording/values.js'
 import { memoize } from '../../../engine/code/syntax.js'
 import { actionsOf } from '../../../engine/confinement/index.js'
 import { Meter } from '../metrics/meter.js'

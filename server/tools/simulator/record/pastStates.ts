@@ -3,9 +3,9 @@
  * a scene with it is kept. A node that owns its data leaves no past states. Its scenes get their pictures from a
  * repetition of the run, which knows when to draw.
  */
-import { Packing } from '../../../common/wire/simulation/parts.js'
-import type { Scene } from '../../../common/wire/simulation/scene.js'
-import type { Span } from '../../../common/wire/simulation/spans.js'
+import { Packing } from '../../../common/report/simulation/parts.js'
+import type { Scene } from '../../../common/report/simulation/scene.js'
+import type { Span } from '../../../common/report/simulation/spans.js'
 import { areEqual } from '../../../engine/interning/index.js'
 import { Pictures } from '../../../engine/traces/writer.js'
 import { RunViews, type StepCache } from '../run/memory.js'

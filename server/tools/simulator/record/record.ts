@@ -1,7 +1,7 @@
 /** Turns a run into its summary and its full record. */
 
-import { getOrMake } from '../../../common/wire/collections.js'
-import type { RecordedFault, RunRecord, RunSummary } from '../../../common/wire/simulation/simulation.js'
+import type { RecordedFault, RunRecord, RunSummary } from '../../../common/report/simulation/simulation.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import { undecidedIn } from '../judging/judging.js'
 import { HdrHistogram } from '../metrics/histogram.js'
 import { lengthOf } from '../metrics/outages.js'

@@ -1,8 +1,8 @@
 /** The nodes' clocks, and the timers that run on them. */
 
 import type { NodeOfRole } from '../../../../protocols/model/index.js'
-import { sumOf } from '../../../common/wire/collections.js'
-import { clockStart } from '../../../common/wire/text/times.js'
+import { sumOf } from '../../../common/util/collections.js'
+import { clockStart } from '../../../common/wording/times.js'
 import type { Random } from '../../../engine/search/index.js'
 import {
   anyTime,

@@ -3,7 +3,7 @@
  * that text is never built.
  */
 import type { EventObject } from 'xstate'
-import { isOpaque } from '../../../common/wire/text/instances.js'
+import { isOpaque } from '../../../common/util/instances.js'
 import type { CanonicalValues } from '../../../engine/confinement/index.js'
 import { imul, mix } from '../../../engine/interning/index.js'
 

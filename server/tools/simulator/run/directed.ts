@@ -3,9 +3,9 @@
  * for every message and timer, is not used.
  */
 import type { EventObject } from 'xstate'
-import { fromJson } from '../../../common/wire/text/json.js'
-import { actionName } from '../../../common/wire/trace/actions.js'
-import type { NodeState, TraceStep } from '../../../common/wire/trace/trace.js'
+import { actionName } from '../../../common/report/trace/actions.js'
+import type { NodeState, TraceStep } from '../../../common/report/trace/trace.js'
+import { fromJson } from '../../../common/util/json.js'
 import { keyOf } from '../../../engine/following/index.js'
 import { narratorOf } from '../../../engine/traces/index.js'
 import type { Choices } from '../chance/choices.js'

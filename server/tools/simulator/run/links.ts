@@ -4,7 +4,7 @@
  */
 
 import type { LinkOptions, Toxic } from '../../../../protocols/model/index.js'
-import { getOrMake } from '../../../common/wire/collections.js'
+import { getOrMake } from '../../../common/util/collections.js'
 import type { Random } from '../../../engine/search/index.js'
 import { type Sampler, samplerOf } from '../chance/sampling.js'
 import type { Setting } from '../setting.js'

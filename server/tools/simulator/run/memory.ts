@@ -6,8 +6,8 @@
 
 import type { EventObject } from 'xstate'
 import { asynchronous, type EnvelopeView, type Protocol } from '../../../../protocols/model/index.js'
-import { getOrMake, numberIn } from '../../../common/wire/collections.js'
-import { traitsOf } from '../../../common/wire/propertyKinds.js'
+import { traitsOf } from '../../../common/report/propertyKinds.js'
+import { getOrMake, numberIn } from '../../../common/util/collections.js'
 import { asSimulated, clockReads, strictCopyOf } from '../../../engine/confinement/index.js'
 import { mix, PairMemo, TupleTree, textHashes } from '../../../engine/interning/index.js'
 import { isImplied, Judge, type StatePredicate, type StateValue } from '../../../engine/properties/index.js'

@@ -1,6 +1,7 @@
 /** Takes the steps of the option `from` at the start of a run. Only their ticks take time. */
-import { toJson } from '../../../common/wire/text/json.js'
-import type { TraceMessage, TraceStep } from '../../../common/wire/trace/trace.js'
+
+import type { TraceMessage, TraceStep } from '../../../common/report/trace/trace.js'
+import { toJson } from '../../../common/util/json.js'
 import { keyOf } from '../../../engine/following/index.js'
 import { OptionError } from '../setting.js'
 import { Directed, type DirectedRun } from './directed.js'

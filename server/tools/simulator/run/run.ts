@@ -6,9 +6,9 @@
 
 import type { EventObject } from 'xstate'
 import type { Fault, TimedFault } from '../../../../protocols/model/index.js'
-import type { Span } from '../../../common/wire/simulation/spans.js'
-import type { Trace } from '../../../common/wire/trace/trace.js'
-import { workDone } from '../../../common/wire/workDone.js'
+import type { Span } from '../../../common/report/simulation/spans.js'
+import type { Trace } from '../../../common/report/trace/trace.js'
+import { workDone } from '../../../common/util/workDone.js'
 import type { FirstSteps } from '../../../engine/following/index.js'
 import { Random } from '../../../engine/search/index.js'
 import type { InputCondition } from '../../../engine/semantics/index.js'

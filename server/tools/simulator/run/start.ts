@@ -1,6 +1,6 @@
 /** The initial state of a run. If the protocol has several, the seed chooses one. */
 import { choicesOf, nodesOf, type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
-import { number } from '../../../common/wire/text/amounts.js'
+import { number } from '../../../common/util/amounts.js'
 import { type Step, Successors } from '../../../engine/semantics/index.js'
 import type { Choices } from '../chance/choices.js'
 import { Clocks, type DrawnClocks, drawnClocks } from './clocks.js'

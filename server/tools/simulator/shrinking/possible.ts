@@ -6,8 +6,8 @@
  */
 import type { EventObject } from 'xstate'
 import type { ClosedWorkload, Distribution, OpenWorkload, Workload } from '../../../../protocols/model/index.js'
-import { appendTo } from '../../../common/wire/collections.js'
-import { unlessThrown } from '../../../common/wire/errors.js'
+import { appendTo } from '../../../common/util/collections.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { ActionKind, actorOf, anyTime, changeTimers, indexIn, type Step } from '../../../engine/semantics/index.js'
 import { type Span, spanOf } from '../chance/sampling.js'
 import { maxDown } from '../faults/chaos.js'

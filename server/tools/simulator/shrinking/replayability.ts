@@ -1,8 +1,8 @@
 /** Decides whether the steps of a simulated run are enough for its regression cell. */
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { isPlain } from '../../../common/wire/text/expressions.js'
-import { nodesAfter } from '../../../common/wire/trace/presentState.js'
-import type { Trace } from '../../../common/wire/trace/trace.js'
+import { nodesAfter } from '../../../common/report/trace/presentState.js'
+import type { Trace } from '../../../common/report/trace/trace.js'
+import { isPlain } from '../../../common/wording/expressions.js'
 import { propertyOf } from '../../../engine/properties/index.js'
 import { inputsOf } from '../../../engine/semantics/index.js'
 import type { Happening } from '../record/eventLog.js'

@@ -1,6 +1,6 @@
 import type { EventObject } from 'xstate'
-import { appendTo, getOrMake } from '../../../common/wire/collections.js'
-import { instanceOf, isOpaque } from '../../../common/wire/text/instances.js'
+import { appendTo, getOrMake } from '../../../common/util/collections.js'
+import { instanceOf, isOpaque } from '../../../common/util/instances.js'
 
 /**
  * Compares plain values by their contents. Items of Maps and Sets are compared in order, because their order is

@@ -5,7 +5,7 @@
 
 import type { EventObject } from 'xstate'
 import { asynchronous, nodesOf, type Protocol } from '../../../../protocols/model/index.js'
-import { appendTo } from '../../../common/wire/collections.js'
+import { appendTo } from '../../../common/util/collections.js'
 import { asSimulated } from '../../../engine/confinement/index.js'
 import { TupleTree } from '../../../engine/interning/index.js'
 import { codeOf, Judge } from '../../../engine/properties/index.js'

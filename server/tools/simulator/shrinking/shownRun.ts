@@ -3,7 +3,7 @@
  */
 
 import type { Deadline } from '../../../../protocols/model/index.js'
-import type { Trace, TraceStep } from '../../../common/wire/trace/trace.js'
+import type { Trace, TraceStep } from '../../../common/report/trace/trace.js'
 import type { TakenStep } from '../../../engine/following/index.js'
 import { StateSpace } from '../../../engine/properties/index.js'
 import { pairOf } from '../../../engine/search/index.js'

@@ -5,10 +5,10 @@
  */
 
 import type { Chaos, TimedFault } from '../../../../protocols/model/index.js'
-import { actionTraits, kindsWithNode } from '../../../common/wire/actionKinds.js'
-import type { RunSummary } from '../../../common/wire/simulation/simulation.js'
-import { plural } from '../../../common/wire/text/amounts.js'
-import type { Trace } from '../../../common/wire/trace/trace.js'
+import { actionTraits, kindsWithNode } from '../../../common/report/actionKinds.js'
+import type { RunSummary } from '../../../common/report/simulation/simulation.js'
+import type { Trace } from '../../../common/report/trace/trace.js'
+import { plural } from '../../../common/util/amounts.js'
 import { needsClocks } from '../../../engine/confinement/index.js'
 import { propertyOf } from '../../../engine/properties/index.js'
 import { shorterLists } from '../../../engine/search/index.js'

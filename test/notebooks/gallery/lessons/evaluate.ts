@@ -1,6 +1,6 @@
 /** Evaluates a cell in this process. Of the cells above it, only the statements that it needs are run. */
 import ts from 'typescript'
-import { getOrMake } from '../../../../server/common/wire/collections.js'
+import { getOrMake } from '../../../../server/common/util/collections.js'
 import { authorsCode } from '../../../../server/engine/code/scripts.js'
 import { meansValue, parseCell } from '../../../../server/runtime/language/cells.js'
 import { listedBy, originalName, specifierOf } from '../../../../server/runtime/language/imports.js'

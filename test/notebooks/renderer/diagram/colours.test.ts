@@ -6,7 +6,7 @@ import { laneMarksOf } from '../../../../notebooks/renderer/plots/charts/laneCha
 import { sceneRecording } from '../../../../notebooks/renderer/scenes/sources.js'
 import { readingOf } from '../../../../notebooks/renderer/trace/reading/reading.js'
 import { check, plot, protocol, simulate } from '../../../../server/api.js'
-import { colours, paletteOf } from '../../../../server/common/wire/chart/stateColours.js'
+import { colours, paletteOf } from '../../../../server/common/report/chart/stateColours.js'
 import { doubleVote } from '../samples/samples.js'
 
 /** It begins in its last state and skips its first, so the order of the visits is not that of the machine. */

@@ -9,8 +9,8 @@ import { areClear, shapeOfBox, shapeOfLine } from '../../../../notebooks/rendere
 import { journeysOf } from '../../../../notebooks/renderer/trace/reading/journeys.js'
 import { slotsOf } from '../../../../notebooks/renderer/trace/reading/slots.js'
 import { wholeView } from '../../../../notebooks/renderer/trace/reading/view.js'
-import { getOrMake } from '../../../../server/common/wire/collections.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
+import { getOrMake } from '../../../../server/common/util/collections.js'
 import { doubleVote, longTrace } from '../samples/samples.js'
 import { wander } from '../samples/wanderings.js'
 

@@ -8,7 +8,7 @@ import { losses } from '../../../../notebooks/renderer/trace/geometry/labelTexts
 import { layoutOf } from '../../../../notebooks/renderer/trace/geometry/layout.js'
 import { optionsFor, viewOf } from '../../../../notebooks/renderer/trace/reading/options.js'
 import { readingOf } from '../../../../notebooks/renderer/trace/reading/reading.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
 
 export const firstViewOf = (trace: Trace) => viewOf(readingOf(trace), optionsFor(trace))
 

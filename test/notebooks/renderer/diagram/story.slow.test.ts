@@ -8,7 +8,7 @@ import { headsHeight } from '../../../../notebooks/renderer/trace/geometry/layou
 import { messageTextsOf } from '../../../../notebooks/renderer/trace/reading/messageTexts.js'
 import { notesOf } from '../../../../notebooks/renderer/trace/reading/notes.js'
 import { check, protocol, send } from '../../../../server/api.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
 import { furtherReports } from '../samples/furtherSamples.js'
 import { doubleVote, sampleReports } from '../samples/samples.js'
 import { wander } from '../samples/wanderings.js'

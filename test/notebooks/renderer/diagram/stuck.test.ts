@@ -3,10 +3,10 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createMachine } from 'xstate'
 import { check, protocol, send } from '../../../../server/api.js'
+import { messagesOf } from '../../../../server/common/report/trace/actions.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
 import { plain } from '../../../../server/common/text/index.js'
 import { runLines } from '../../../../server/common/text/trace.js'
-import { messagesOf } from '../../../../server/common/wire/trace/actions.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 import { assertLegible, drawn, textOf } from './legibility.js'
 
 const workerOf = (tokens: readonly number[]) =>

@@ -1,9 +1,9 @@
 /** Reports with traces that the first samples do not have: values of a property's parts, a loop, and many nodes. */
 
-import type { CheckReport } from '../../../../server/common/wire/report.js'
-import type { Explanation } from '../../../../server/common/wire/trace/explanation.js'
-import type { Picture } from '../../../../server/common/wire/trace/picture.js'
-import type { NodeState, Trace } from '../../../../server/common/wire/trace/trace.js'
+import type { CheckReport } from '../../../../server/common/report/report.js'
+import type { Explanation } from '../../../../server/common/report/trace/explanation.js'
+import type { Picture } from '../../../../server/common/report/trace/picture.js'
+import type { NodeState, Trace } from '../../../../server/common/report/trace/trace.js'
 import { doubleVote, numbers, sampleReports, violatedBy } from './samples.js'
 import { TraceBuilder } from './traceBuilder.js'
 import { wander } from './wanderings.js'

@@ -1,6 +1,6 @@
 /** Large traces, to measure how long they take to draw. */
-import type { CheckReport } from '../../../../server/common/wire/report.js'
-import type { NodeState, Trace } from '../../../../server/common/wire/trace/trace.js'
+import type { CheckReport } from '../../../../server/common/report/report.js'
+import type { NodeState, Trace } from '../../../../server/common/report/trace/trace.js'
 import { numbers, sampleReports, violatedBy } from './samples.js'
 import { TraceBuilder } from './traceBuilder.js'
 import { wander } from './wanderings.js'

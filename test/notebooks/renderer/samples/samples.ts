@@ -1,7 +1,7 @@
 /** Sample reports, which page.mjs draws and the tests of the renderer read. */
-import type { ProtocolCard } from '../../../../server/common/wire/output.js'
-import { type CheckReport, type PropertyReport, unknownVacuity } from '../../../../server/common/wire/report.js'
-import type { NodeState, Trace } from '../../../../server/common/wire/trace/trace.js'
+import type { ProtocolCard } from '../../../../server/common/report/output.js'
+import { type CheckReport, type PropertyReport, unknownVacuity } from '../../../../server/common/report/report.js'
+import type { NodeState, Trace } from '../../../../server/common/report/trace/trace.js'
 import { TraceBuilder } from './traceBuilder.js'
 import { wander } from './wanderings.js'
 

@@ -1,13 +1,13 @@
 /** Builds well-formed traces step by step. States, changes and the network follow from the effects of the steps. */
 import type {
   Change,
-  JsonValue,
   NodeState,
   Trace,
   TraceAction,
   TraceMessage,
   TraceStep,
-} from '../../../../server/common/wire/trace/trace.js'
+} from '../../../../server/common/report/trace/trace.js'
+import type { JsonValue } from '../../../../server/common/util/json.js'
 
 /** Effect of a step on its node. */
 export interface Effect {

@@ -1,5 +1,5 @@
 /** Any well-formed trace, from a list of numbers that each select one of the possible actions. */
-import type { NodeId, Trace, TraceAction } from '../../../../server/common/wire/trace/trace.js'
+import type { NodeId, Trace, TraceAction } from '../../../../server/common/report/trace/trace.js'
 import { type Effect, TraceBuilder } from './traceBuilder.js'
 
 const values = ['follower', 'candidate', 'leader'] as const

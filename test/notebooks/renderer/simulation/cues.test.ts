@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { cuesOf, startOf } from '../../../../notebooks/renderer/scenes/cues.js'
-import type { Scene } from '../../../../server/common/wire/simulation/scene.js'
+import type { Scene } from '../../../../server/common/report/simulation/scene.js'
 
 /** A message of 8 ms is sent at each interval, so one second of playback shows 10 ms. */
 const sceneOf = (from: number, to: number, interval: number, changes: Scene['changes'] = []): Scene => ({

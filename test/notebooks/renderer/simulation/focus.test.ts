@@ -5,8 +5,8 @@ import { focused, withoutIdleEnd } from '../../../../notebooks/renderer/plots/fo
 import { plot, protocol, reply, send, simulate } from '../../../../server/api.js'
 import { isOverTime } from '../../../../server/common/plots/axes.js'
 import { plotsOf } from '../../../../server/common/plots/plotsOf.js'
-import type { CurvePlot } from '../../../../server/common/wire/simulation/plot.js'
-import { simulatedText } from '../../../../server/common/wire/simulation/simulatedText.js'
+import type { CurvePlot } from '../../../../server/common/report/simulation/plot.js'
+import { simulatedText } from '../../../../server/common/wording/simulatedText.js'
 
 /** A node sends a message after each 40 ms in `waiting`. */
 function simulated(target: 'waiting' | 'done') {

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createMachine } from 'xstate'
 import { protocol, simulate } from '../../../../server/api.js'
+import type { Judgement } from '../../../../server/common/report/simulation/simulation.js'
 import { simulationText } from '../../../../server/common/text/simulation.js'
 import { coloured, plainLayout } from '../../../../server/common/text/style.js'
-import { simulationHeadline } from '../../../../server/common/wire/blocks/simulation.js'
-import type { Judgement } from '../../../../server/common/wire/simulation/simulation.js'
+import { simulationHeadline } from '../../../../server/common/wording/blocks/simulation.js'
 
 function headlineOf(...judged: readonly (readonly [Judgement, asExpected: boolean])[]) {
   const rest = { kind: 'always', text: '', seeds: [], count: 0, causes: [], compared: 0 }

@@ -10,7 +10,7 @@ export const semantics = {
     test: 'equal messages both arrive',
   },
   syncsOfStepAreOne: {
-    file: 'server/engine/semantics/machine/localStep.ts',
+    file: 'server/engine/semantics/machine/localStepper.ts',
     replace: 'savePoints: this.#savePoints,',
     by: 'savePoints: this.#savePoints?.slice(-1),',
     trap: 'test/server/engine/semantics/traps/crashes.test.ts',

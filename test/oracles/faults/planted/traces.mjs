@@ -49,7 +49,7 @@ export const traces = {
     test: 'a step that chooses is told with the outcome of the run',
   },
   foldsHeals: {
-    file: 'server/common/wire/trace/shownSteps.ts',
+    file: 'server/common/report/trace/shownSteps.ts',
     replace: "subject === 'network' || ",
     by: '',
     trap,
@@ -63,7 +63,7 @@ export const traces = {
     test: diagramTest,
   },
   faultHidesLateMessage: {
-    file: 'server/common/wire/trace/mishaps.ts',
+    file: 'server/common/wording/trace/deviations.ts',
     replace: 'return { step, text, late }',
     by: 'return { step, text: fault, late }',
     trap,

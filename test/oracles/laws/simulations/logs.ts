@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import type { AnyEventObject } from 'xstate'
 import type { Protocol } from '../../../../protocols/model/index.js'
-import type { RunSummary } from '../../../../server/common/wire/simulation/simulation.js'
+import type { RunSummary } from '../../../../server/common/report/simulation/simulation.js'
 import { pure } from '../../../../server/engine/confinement/index.js'
 import type { Happening } from '../../../../server/tools/simulator/record/eventLog.js'
 import { Run } from '../../../../server/tools/simulator/run/run.js'

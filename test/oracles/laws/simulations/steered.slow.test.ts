@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { fromJson } from '../../../../server/common/wire/text/json.js'
+import { fromJson } from '../../../../server/common/util/json.js'
 import { Random } from '../../../../server/engine/search/index.js'
 import { liveRunOf, simulate } from '../../../../server/tools/simulator/index.js'
 import { effort, scaledTest } from '../../../effort.js'

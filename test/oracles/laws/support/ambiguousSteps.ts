@@ -1,6 +1,6 @@
 /** Finds written steps that fit two runs with different pasts. It merges no runs, unlike the code that it tests. */
 import type { RunStep } from '../../../../protocols/model/index.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
 import { pure } from '../../../../server/engine/confinement/index.js'
 import { EntryPaths, hiddenStepsOf, type PathStep } from '../../../../server/engine/following/index.js'
 import { StateSpace } from '../../../../server/engine/properties/index.js'

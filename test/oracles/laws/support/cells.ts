@@ -1,8 +1,8 @@
 /** Runs regression cells as a notebook would. */
 import type { Protocol } from '../../../../protocols/model/index.js'
-import type { CheckReport } from '../../../../server/common/wire/report.js'
-import type { SimulationReport } from '../../../../server/common/wire/simulation/simulation.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import type { CheckReport } from '../../../../server/common/report/report.js'
+import type { SimulationReport } from '../../../../server/common/report/simulation/simulation.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
 import { regressionText } from '../../../../server/runtime/language/keptRun.js'
 import { replay } from '../../../../server/tools/replay/index.js'
 import { simulate } from '../../../../server/tools/simulator/index.js'

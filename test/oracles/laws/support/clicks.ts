@@ -1,7 +1,7 @@
 /** A reader who steers a live run at random. */
 import { offersOf } from '../../../../notebooks/renderer/scenes/interventions.js'
-import type { Frame } from '../../../../server/common/wire/simulation/frame.js'
-import type { Intervention } from '../../../../server/common/wire/simulation/playback.js'
+import type { Frame } from '../../../../server/common/report/simulation/frame.js'
+import type { Intervention } from '../../../../server/common/report/simulation/playback.js'
 import type { Random } from '../../../../server/engine/search/index.js'
 import { type LiveRun, playbackOf } from '../../../../server/tools/simulator/index.js'
 

@@ -2,8 +2,9 @@
  * The runs with few mishaps, as `docs/mishaps.md` defines them. This lists all actions of each state, and asks what each
  * costs. It shares the semantics with the search, and nothing of `strategies/hunts`.
  */
-import { getOrMake } from '../../../../server/common/wire/collections.js'
-import type { MishapCounts } from '../../../../server/common/wire/established.js'
+
+import type { MishapCounts } from '../../../../server/common/report/established.js'
+import { getOrMake } from '../../../../server/common/util/collections.js'
 import { envelopesIn } from '../../../../server/engine/search/vectorPairs.js'
 import {
   ActionKind,

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict'
 import type { Fairness } from '../../../../protocols/model/index.js'
-import type { NodeState, Trace, TraceMessage, TraceStep } from '../../../../server/common/wire/trace/trace.js'
+import type { NodeState, Trace, TraceMessage, TraceStep } from '../../../../server/common/report/trace/trace.js'
 import { isNameOfHeld } from '../../../../server/engine/semantics/index.js'
 import { type Place, rulesOf } from '../random/machines.js'
 import type { ProtocolSpec } from '../random/protocols.js'

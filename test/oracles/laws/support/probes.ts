@@ -3,8 +3,8 @@
  * watches which states, deadlocks and loops one check finds, and asks the other check about exactly these.
  */
 import { type PropertyKinds, type Protocol, protocol } from '../../../../protocols/model/index.js'
-import { clockStart } from '../../../../server/common/wire/text/times.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
+import { clockStart } from '../../../../server/common/wording/times.js'
 import { hasTimeout } from '../../../../server/engine/confinement/timeouts.js'
 import { fromJson } from '../../reference/replay.js'
 import type { AnyView } from '../../reference/view.js'

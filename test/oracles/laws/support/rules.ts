@@ -1,9 +1,9 @@
 /** What a counterexample says of its rules, judged by the states and messages of its own steps. */
 import assert from 'node:assert/strict'
-import { actsOn, messagesOf } from '../../../../server/common/wire/trace/actions.js'
-import { nodesAfter } from '../../../../server/common/wire/trace/presentState.js'
-import { isShown } from '../../../../server/common/wire/trace/shownSteps.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import { actsOn, messagesOf } from '../../../../server/common/report/trace/actions.js'
+import { nodesAfter } from '../../../../server/common/report/trace/presentState.js'
+import { isShown } from '../../../../server/common/report/trace/shownSteps.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
 
 const comparisons: Record<string, (left: number, right: number) => boolean> = {
   '<': (left, right) => left < right,

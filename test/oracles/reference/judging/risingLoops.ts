@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict'
 import type { Action, Property, Protocol } from '../../../../protocols/model/index.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
 import { isOverdrawn, successors } from '../actions.js'
 import { type GlobalState, keyOfState } from '../globalState.js'
 import { followed } from '../replay.js'

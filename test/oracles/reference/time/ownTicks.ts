@@ -1,6 +1,6 @@
 /** The reference searches with one tick. A check goes on with finer ones, and may then change its verdicts. */
 import type { Protocol } from '../../../../protocols/model/index.js'
-import type { CheckReport, PropertyReport } from '../../../../server/common/wire/report.js'
+import type { CheckReport, PropertyReport } from '../../../../server/common/report/report.js'
 import { mergeVerdicts } from '../../../../server/engine/checker/attempts/merge.js'
 import { type CheckOptions, check } from '../../../../server/engine/checker/check.js'
 import { drawnFinerText } from '../../../../server/engine/checker/sentences.js'

@@ -10,10 +10,10 @@ import {
   simulate,
   type TransactionIsolation,
 } from '../../../../server/api.js'
+import { messagesOf } from '../../../../server/common/report/trace/actions.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
 import { laneLines } from '../../../../server/common/text/lanes.js'
-import { messagesOf } from '../../../../server/common/wire/trace/actions.js'
-import { callLabels } from '../../../../server/common/wire/trace/awaits.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import { callLabels } from '../../../../server/common/wording/trace/awaits.js'
 import { counting, db, increment, incrementLocked, sleep } from './models.js'
 
 const labelsOf = (trace: Trace): string[] => [...messagesOf(trace).values()].map((each) => callLabels(each)[0])

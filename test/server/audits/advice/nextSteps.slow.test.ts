@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { assign, setup } from 'xstate'
 import { broadcast, protocol, synchronous } from '../../../../protocols/model/index.js'
-import type { CheckReport } from '../../../../server/common/wire/report.js'
+import type { CheckReport } from '../../../../server/common/report/report.js'
 import { check } from '../../../../server/engine/checker/index.js'
 import { longTest, test } from '../../../effort.js'
 

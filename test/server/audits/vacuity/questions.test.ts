@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { assign, createMachine } from 'xstate'
 import { broadcast, protocol, reply } from '../../../../protocols/model/index.js'
-import type { CheckReport } from '../../../../server/common/wire/report.js'
+import type { CheckReport } from '../../../../server/common/report/report.js'
 import { type CheckOptions, check } from '../../../../server/engine/checker/index.js'
 import { test } from '../../../effort.js'
 import type { AnyView } from '../../../oracles/reference/view.js'

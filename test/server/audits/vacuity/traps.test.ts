@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { createMachine } from 'xstate'
 import { protocol, synchronous } from '../../../../protocols/model/index.js'
-import type { CheckReport, PropertyReport } from '../../../../server/common/wire/report.js'
+import type { CheckReport, PropertyReport } from '../../../../server/common/report/report.js'
 import { type CheckOptions, check } from '../../../../server/engine/checker/index.js'
 import { test } from '../../../effort.js'
 import { checkAt, randomSearches } from '../../engine/checker/withThresholds.js'

@@ -8,10 +8,10 @@ import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { Ajv2020 } from 'ajv/dist/2020.js'
 import * as fc from 'fast-check'
+import { tracesOfReport } from '../../../../server/common/editor/outputTraces.js'
 import { written } from '../../../../server/common/exchange/formats.js'
-import { tracesOfReport } from '../../../../server/common/wire/outputTraces.js'
-import type { CheckReport } from '../../../../server/common/wire/report.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import type { CheckReport } from '../../../../server/common/report/report.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
 import { anyTrace, checked } from './traces.js'
 
 const folder = fileURLToPath(new URL('../../../../../test/server/common/exchange/schemas/', import.meta.url))

@@ -2,7 +2,7 @@
 import * as fc from 'fast-check'
 import { assign, setup } from 'xstate'
 import { type Message, protocol, reply, send } from '../../../../protocols/model/index.js'
-import type { CheckReport } from '../../../../server/common/wire/report.js'
+import type { CheckReport } from '../../../../server/common/report/report.js'
 import { check } from '../../../../server/engine/checker/check.js'
 import { wander } from '../../../notebooks/renderer/samples/wanderings.js'
 

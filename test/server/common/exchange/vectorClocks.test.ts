@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import * as fc from 'fast-check'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
-import { clockedEvents, happensBefore, networkHost } from '../../../../server/common/wire/trace/vectorClocks.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
+import { clockedEvents, happensBefore, networkHost } from '../../../../server/common/report/trace/vectorClocks.js'
 import { anyTrace } from './traces.js'
 
 test('vector clocks agree with reachability in the graph of local order and messages', async () => {

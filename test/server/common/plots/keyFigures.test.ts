@@ -3,8 +3,8 @@ import { test } from 'node:test'
 import { assign, setup } from 'xstate'
 import { invoke, protocol, respond, simulate, sweep, workload } from '../../../../server/api.js'
 import { keyFigures, keyNotes } from '../../../../server/common/plots/keyFigures.js'
+import type { SimulationReport } from '../../../../server/common/report/simulation/simulation.js'
 import { plain, simulationText, sweepText } from '../../../../server/common/text/index.js'
-import type { SimulationReport } from '../../../../server/common/wire/simulation/simulation.js'
 
 /** Each operation takes 100 ms, and every fourth fails. */
 const client = setup({ types: { context: {} as { turn: number }, events: {} as { type: 'ask' } } }).createMachine({

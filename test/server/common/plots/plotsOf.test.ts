@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { plot } from '../../../../server/common/plots/index.js'
 import { contentOf, plotsOf } from '../../../../server/common/plots/plotsOf.js'
-import type { RunRecord, Series } from '../../../../server/common/wire/simulation/simulation.js'
+import type { RunRecord, Series } from '../../../../server/common/report/simulation/simulation.js'
 import { histogramOf, simulationOf, sweepOf } from './samples.js'
 
 const sample = simulationOf([histogramOf('latency', [1, 2, 2, 3])])

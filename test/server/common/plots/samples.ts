@@ -5,7 +5,7 @@ import type {
   RunRecord,
   SimulationReport,
   SweepReport,
-} from '../../../../server/common/wire/simulation/simulation.js'
+} from '../../../../server/common/report/simulation/simulation.js'
 
 const exact = (mean: number): Interval => ({ mean, low: mean, high: mean, count: 1 })
 

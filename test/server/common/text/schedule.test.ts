@@ -9,10 +9,10 @@ import { check, fromAsync, type HandlerOptions, protocol, rowStore, service } fr
 import { columnsOf } from '../../../../server/common/text/columns.js'
 import { plain } from '../../../../server/common/text/style.js'
 import { runLines } from '../../../../server/common/text/trace.js'
-import { sqlText } from '../../../../server/common/wire/text/statements.js'
-import { hasSchedule } from '../../../../server/common/wire/trace/schedule/hasSchedule.js'
-import { linesOf } from '../../../../server/common/wire/trace/schedule/lines.js'
-import { scheduleOf } from '../../../../server/common/wire/trace/schedule/schedule.js'
+import { sqlText } from '../../../../server/common/wording/statements.js'
+import { hasSchedule } from '../../../../server/common/wording/trace/schedule/hasSchedule.js'
+import { linesOf } from '../../../../server/common/wording/trace/schedule/lines.js'
+import { scheduleOf } from '../../../../server/common/wording/trace/schedule/schedule.js'
 import { rowsIn, traceIn } from './schedules.js'
 
 const db = service(

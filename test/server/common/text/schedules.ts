@@ -1,8 +1,8 @@
 /** Reads the schedule of a trace as lines, for tests. */
 
 import type { CheckReport, Trace } from '../../../../server/api.js'
-import { entryText } from '../../../../server/common/wire/trace/schedule/lines.js'
-import { scheduleOf } from '../../../../server/common/wire/trace/schedule/schedule.js'
+import { entryText } from '../../../../server/common/wording/trace/schedule/lines.js'
+import { scheduleOf } from '../../../../server/common/wording/trace/schedule/schedule.js'
 
 /** The trace of the first property, as it is after being stored. */
 export const traceIn = ({ properties }: CheckReport): Trace =>

@@ -1,7 +1,7 @@
 /** A running check reports the verdicts that are final, and a terminal prints each once. */
 import assert from 'node:assert/strict'
 import { type Protocol, synchronous } from '../../../../protocols/model/index.js'
-import type { CheckProgress, CheckReport, PropertyReport } from '../../../../server/common/wire/report.js'
+import type { CheckProgress, CheckReport, PropertyReport } from '../../../../server/common/report/report.js'
 import type { Attempt } from '../../../../server/engine/checker/attempts/attempt.js'
 import { isAbsenceFinal } from '../../../../server/engine/checker/attempts/finality.js'
 import { thresholds } from '../../../../server/engine/checker/attempts/thresholds.js'

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { type AnyEventObject, type AnyStateMachine, assign, createMachine, fromPromise, setup } from 'xstate'
 import { assertExpected, type CheckReport, check, protocol, replay, simulate } from '../../../../server/api.js'
-import { tracesOfReport } from '../../../../server/common/wire/outputTraces.js'
+import { tracesOfReport } from '../../../../server/common/editor/outputTraces.js'
 import { test } from '../../../effort.js'
 
 const modelOf = (machine: AnyStateMachine, ...types: string[]) =>

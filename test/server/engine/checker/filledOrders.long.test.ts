@@ -10,7 +10,7 @@ import path from 'node:path'
 import { test } from 'node:test'
 import { assign, emit, setup } from 'xstate'
 import { type Protocol, protocol, send } from '../../../../protocols/model/index.js'
-import type { CheckReport } from '../../../../server/common/wire/report.js'
+import type { CheckReport } from '../../../../server/common/report/report.js'
 import { type CheckOptions, check } from '../../../../server/engine/checker/check.js'
 import { Walk } from '../../../../server/tools/explorer/walk.js'
 

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { assign, createMachine, emit } from 'xstate'
 import { check, choose, protocol, replay, simulate } from '../../../../server/api.js'
-import type { PropertyReport } from '../../../../server/common/wire/report.js'
+import type { PropertyReport } from '../../../../server/common/report/report.js'
 import { test } from '../../../effort.js'
 
 type Outcome = 'accepted' | 'declined'

@@ -11,9 +11,9 @@ import {
   synchronous,
   uniform,
 } from '../../../../protocols/model/index.js'
-import { growthRemedyText } from '../../../../server/common/wire/estimate.js'
-import type { CheckReport } from '../../../../server/common/wire/report.js'
-import { unknownSummaries } from '../../../../server/common/wire/text/unknown/summary.js'
+import type { CheckReport } from '../../../../server/common/report/report.js'
+import { growthRemedyText } from '../../../../server/common/wording/estimate.js'
+import { unknownSummaries } from '../../../../server/common/wording/unknown/summary.js'
 import type { CheckOptions } from '../../../../server/engine/checker/check.js'
 import { assertRepeats } from '../../../oracles/reference/judging/risingLoops.js'
 import { checkAt } from './withThresholds.js'

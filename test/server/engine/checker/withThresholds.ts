@@ -1,5 +1,5 @@
 import type { Protocol } from '../../../../protocols/model/index.js'
-import type { CheckReport } from '../../../../server/common/wire/report.js'
+import type { CheckReport } from '../../../../server/common/report/report.js'
 import { type Thresholds, thresholds } from '../../../../server/engine/checker/attempts/thresholds.js'
 import { type CheckOptions, checkWith } from '../../../../server/engine/checker/check.js'
 

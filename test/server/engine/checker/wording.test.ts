@@ -6,8 +6,8 @@ import { type Message, protocol, reply, send } from '../../../../protocols/model
 import { reportText } from '../../../../server/common/text/report.js'
 import { plainLayout } from '../../../../server/common/text/style.js'
 import { traceText } from '../../../../server/common/text/trace.js'
-import { coverageOf, coverageOfRuns } from '../../../../server/common/wire/chart/chartCoverage.js'
-import { neverTaken } from '../../../../server/common/wire/text/transitions.js'
+import { coverageOf, coverageOfRuns } from '../../../../server/common/wording/chartCoverage.js'
+import { neverTaken } from '../../../../server/common/wording/transitions.js'
 import { check } from '../../../../server/engine/checker/check.js'
 import { simulate } from '../../../../server/tools/simulator/simulate.js'
 

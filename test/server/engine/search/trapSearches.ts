@@ -1,6 +1,6 @@
 /** The verdict that each kind of search gives by itself, for a protocol with one property. */
 import { nodesOf, type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
-import type { Verdict } from '../../../../server/common/wire/report.js'
+import type { Verdict } from '../../../../server/common/report/report.js'
 import { type CheckOptions, check } from '../../../../server/engine/checker/index.js'
 import { ForgottenOrders, inTask, pure, restartFor } from '../../../../server/engine/confinement/index.js'
 import { propertiesOf } from '../../../../server/engine/properties/index.js'

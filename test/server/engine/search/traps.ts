@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict'
 import { assign, createMachine, emit } from 'xstate'
 import { type PropertyKinds, type Protocol, protocol, send } from '../../../../protocols/model/index.js'
-import type { Verdict } from '../../../../server/common/wire/report.js'
+import type { Verdict } from '../../../../server/common/report/report.js'
 import { test } from '../../../effort.js'
 import { allStates, type Searches, searchesOfAnyProtocol } from './trapSearches.js'
 

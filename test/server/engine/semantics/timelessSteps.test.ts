@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { assign, cancel, raise, sendTo } from 'xstate'
 import { type Protocol, protocol, readClock, synchronous } from '../../../../protocols/model/index.js'
-import { workDone } from '../../../../server/common/wire/workDone.js'
+import { workDone } from '../../../../server/common/util/workDone.js'
 import { pure } from '../../../../server/engine/confinement/index.js'
 import { Random } from '../../../../server/engine/search/random.js'
 import { copyInto, copyOf, Model, Successors } from '../../../../server/engine/semantics/index.js'

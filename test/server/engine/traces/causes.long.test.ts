@@ -14,10 +14,10 @@ import {
   send,
   service,
 } from '../../../../server/api.js'
+import { messagesOf } from '../../../../server/common/report/trace/actions.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
 import { laneLines } from '../../../../server/common/text/lanes.js'
-import { messagesOf } from '../../../../server/common/wire/trace/actions.js'
-import { mergedTicks } from '../../../../server/common/wire/trace/mergedTicks.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import { mergedTicks } from '../../../../server/common/wording/trace/mergedTicks.js'
 
 async function traceOf(declared: unknown): Promise<Trace> {
   const { properties } = await check(declared as Protocol, { threads: 1 })

@@ -13,7 +13,7 @@ import {
   protocol,
   send,
 } from '../../../../protocols/model/index.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
 import { check } from '../../../../server/engine/checker/check.js'
 import { effort, scaledTest, test } from '../../../effort.js'
 import type { RandomContext } from '../../../oracles/reference/random/randomActions.js'

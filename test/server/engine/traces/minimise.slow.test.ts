@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
 import type { Action, Property, Protocol } from '../../../../protocols/model/index.js'
-import type { TraceAction } from '../../../../server/common/wire/trace/trace.js'
+import type { TraceAction } from '../../../../server/common/report/trace/trace.js'
 import { check } from '../../../../server/engine/checker/check.js'
 import { effort, longTest, scaledTest } from '../../../effort.js'
 import { isProgress, successors } from '../../../oracles/reference/actions.js'

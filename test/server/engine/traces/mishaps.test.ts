@@ -12,8 +12,8 @@ import {
   send,
   uniform,
 } from '../../../../server/api.js'
-import { causeLines } from '../../../../server/common/wire/trace/mishaps.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
+import { causeLines } from '../../../../server/common/wording/trace/deviations.js'
 import { test } from '../../../effort.js'
 
 const traceOf = async (declared: unknown): Promise<Trace> =>

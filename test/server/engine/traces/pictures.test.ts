@@ -12,9 +12,9 @@ import {
   type View,
 } from '../../../../protocols/model/index.js'
 import { check, explore, replay, simulate } from '../../../../server/api.js'
+import { pictureAfter } from '../../../../server/common/report/trace/presentState.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
 import { reportText } from '../../../../server/common/text/index.js'
-import { pictureAfter } from '../../../../server/common/wire/trace/presentState.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
 
 interface Holder {
   readonly next: NodeId

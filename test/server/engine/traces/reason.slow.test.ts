@@ -15,7 +15,7 @@ import {
   within,
 } from '../../../../protocols/model/index.js'
 import { reportText } from '../../../../server/common/text/index.js'
-import { reasonOf, sentencesOf, verdictText } from '../../../../server/common/wire/trace/reason.js'
+import { reasonOf, sentencesOf, verdictText } from '../../../../server/common/wording/trace/reason.js'
 import { check } from '../../../../server/engine/checker/index.js'
 import { simulate } from '../../../../server/tools/simulator/index.js'
 import { longTest, test } from '../../../effort.js'

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
-import type { CellOutput } from '../../../../server/common/wire/output.js'
+import type { CellOutput } from '../../../../server/common/report/output.js'
 import { NotebookSession } from '../../../../server/runtime/execution/session.js'
 import { root } from '../../../docs/pages.js'
 

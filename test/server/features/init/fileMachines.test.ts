@@ -1,7 +1,7 @@
 /** The machines of a file are found by its syntax alone. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { mayHaveMachines } from '../../../../server/common/wire/editor/firstNotebook.js'
+import { mayHaveMachines } from '../../../../server/common/editor/firstNotebook.js'
 import { machinesInText } from '../../../../server/features/init/reading/fileMachines.js'
 
 const imports = "import { createMachine, createMachine as make, setup } from 'xstate'\n"

@@ -22,8 +22,8 @@ import {
   StreamMessageWriter,
 } from 'vscode-languageserver-protocol/node'
 import { TextDocument } from 'vscode-languageserver-textdocument'
-import { fileAddress } from '../../../../server/common/wire/editor/fileAddress.js'
-import { languageId, notebookType, type ServerOptions } from '../../../../server/common/wire/editor/messages.js'
+import { fileAddress } from '../../../../server/common/editor/fileAddress.js'
+import { languageId, notebookType, type ServerOptions } from '../../../../server/common/editor/messages.js'
 import { languageServer } from '../../../bundles.js'
 
 /** A running server whose workspace is an empty folder. */

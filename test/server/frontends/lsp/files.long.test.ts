@@ -4,8 +4,7 @@ import { join } from 'node:path'
 import { after, before, test } from 'node:test'
 import type { CodeAction, TextDocumentEdit, WorkspaceEdit } from 'vscode-languageserver-protocol'
 import { TextDocument } from 'vscode-languageserver-textdocument'
-import type { StatechartAt } from '../../../../server/common/wire/chart/chart.js'
-import type { BreakpointPlace } from '../../../../server/common/wire/editor/breakpointPlaces.js'
+import type { BreakpointPlace } from '../../../../server/common/editor/breakpointPlaces.js'
 import {
   cellOutput,
   placesForBreakpoints,
@@ -13,9 +12,10 @@ import {
   runCells,
   statechartAt,
   transitionCounts,
-} from '../../../../server/common/wire/editor/messages.js'
-import type { CountPlace, TracePlaces } from '../../../../server/common/wire/editor/places.js'
-import type { CellOutput } from '../../../../server/common/wire/output.js'
+} from '../../../../server/common/editor/messages.js'
+import type { StatechartAt } from '../../../../server/common/report/chart/chart.js'
+import type { CellOutput } from '../../../../server/common/report/output.js'
+import type { CountPlace, TracePlaces } from '../../../../server/common/report/places.js'
 import { Editor } from './editor.js'
 import { applied } from './marked.js'
 

@@ -5,7 +5,7 @@ import { after, before, test } from 'node:test'
 import { setTimeout } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
 import type { Diagnostic } from 'vscode-languageserver-protocol'
-import { Client } from '../../common/debugger/client.js'
+import { Client } from '../../../extension/debug/adapter/client.js'
 import { type EditedNotebook, Editor } from './editor.js'
 
 const counter = `export async function increment(db: { read(): Promise<number>; write(count: number): Promise<void> }) {

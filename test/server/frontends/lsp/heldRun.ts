@@ -1,8 +1,8 @@
 /** A counterexample of a notebook in the real server, and the requests that the view of a held run makes about it. */
-import { cellOutput, runCells, walk } from '../../../../server/common/wire/editor/messages.js'
-import type { WalkAnswer, WalkRequest } from '../../../../server/common/wire/exploring/exploring.js'
-import type { CellOutput } from '../../../../server/common/wire/output.js'
-import type { CheckReport } from '../../../../server/common/wire/report.js'
+import { cellOutput, runCells, walk } from '../../../../server/common/editor/messages.js'
+import type { WalkAnswer, WalkRequest } from '../../../../server/common/report/exploring/exploring.js'
+import type { CellOutput } from '../../../../server/common/report/output.js'
+import type { CheckReport } from '../../../../server/common/report/report.js'
 import type { EditedNotebook, Editor } from './editor.js'
 
 /** Runs a cell, and holds the first trace of its `nth` check. */

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs'
 import { constants, setPriority } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { cellOutput, runCells } from '../../../../server/common/wire/editor/messages.js'
+import { cellOutput, runCells } from '../../../../server/common/editor/messages.js'
 import { endless } from '../../runtime/execution/protocols.js'
 import { Editor } from './editor.js'
 

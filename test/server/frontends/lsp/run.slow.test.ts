@@ -16,8 +16,8 @@ import {
   runCells,
   staleCells,
   trustChanged,
-} from '../../../../server/common/wire/editor/messages.js'
-import type { CellOutput } from '../../../../server/common/wire/output.js'
+} from '../../../../server/common/editor/messages.js'
+import type { CellOutput } from '../../../../server/common/report/output.js'
 import { Editor } from './editor.js'
 
 let editor: Editor

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
-import { printableJson } from '../../../../server/common/wire/text/printable.js'
+import { printableJson } from '../../../../server/common/util/printable.js'
 import { Terminal } from '../../../../server/frontends/terminal/terminal.js'
 import { effort, scaledTest } from '../../../effort.js'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import type { TestContext } from 'node:test'
 import { pathToFileURL } from 'node:url'
-import type { CellError } from '../../../../server/common/wire/output.js'
+import type { CellError } from '../../../../server/common/report/output.js'
 import { longTest, test } from '../../../effort.js'
 import { pingPong } from './protocols.js'
 import { Recording } from './recording.js'

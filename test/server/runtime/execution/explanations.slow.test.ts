@@ -1,7 +1,7 @@
 /** Explanations of a property's value, which are found in the source of cells for every kind of property. */
 import assert from 'node:assert/strict'
 import { check, protocol } from '../../../../server/api.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
 import { longTest, test } from '../../../effort.js'
 import { Recording } from './recording.js'
 import { toggles } from './toggles.js'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { cellText } from '../../../../server/common/wire/value/notation.js'
+import { cellText } from '../../../../server/common/wording/notation.js'
 import { valueOutputOf } from '../../../../server/runtime/execution/kernel/display.js'
 
 function columnOf(...values: unknown[]): string {

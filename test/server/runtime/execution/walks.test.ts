@@ -1,7 +1,7 @@
 /** Walks in a real kernel. A cell or a trace starts a walk, and requests continue it. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { WalkAnswer } from '../../../../server/common/wire/exploring/exploring.js'
+import type { WalkAnswer } from '../../../../server/common/report/exploring/exploring.js'
 import { endless, pingPong } from './protocols.js'
 import { Recording } from './recording.js'
 

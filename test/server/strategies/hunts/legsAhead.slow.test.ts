@@ -1,7 +1,7 @@
 /** Other threads run legs of the hunt beside a check, and its result stays the same. */
 import assert from 'node:assert/strict'
 import { createPool, type Pool } from '../../../../server/common/threads/pool.js'
-import { workDone } from '../../../../server/common/wire/workDone.js'
+import { workDone } from '../../../../server/common/util/workDone.js'
 import { thresholds } from '../../../../server/engine/checker/attempts/thresholds.js'
 import { checkWith } from '../../../../server/engine/checker/index.js'
 import { longTest, test } from '../../../effort.js'

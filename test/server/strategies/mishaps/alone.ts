@@ -1,8 +1,8 @@
 /** Runs a search for bugs as a check does, but alone, and without swallowing its errors. */
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { auditsOf } from '../../../../server/audits/index.js'
-import { heedingInvariants } from '../../../../server/common/wire/invariant.js'
-import type { CheckReport } from '../../../../server/common/wire/report.js'
+import type { CheckReport } from '../../../../server/common/report/report.js'
+import { heedingInvariants } from '../../../../server/common/util/invariant.js'
 import type { Allowance } from '../../../../server/engine/checker/attempts/attempt.js'
 import { noEvidence } from '../../../../server/engine/checker/attempts/evidence.js'
 import { checkInPhases } from '../../../../server/engine/checker/attempts/phases.js'

@@ -11,8 +11,8 @@ import {
   send,
   synchronous,
 } from '../../../../protocols/model/index.js'
-import { joinScopes } from '../../../../server/common/wire/established.js'
-import { establishedText } from '../../../../server/common/wire/text/established.js'
+import { joinScopes } from '../../../../server/common/report/established.js'
+import { establishedText } from '../../../../server/common/wording/established.js'
 import { check } from '../../../../server/engine/checker/index.js'
 import { type Claim, type Config, events, isIn, node, type Trap } from '../../../trap.js'
 import { searchAlone, searchesForBugs } from './alone.js'

@@ -11,7 +11,7 @@ import {
   send,
   synchronous,
 } from '../../../../protocols/model/index.js'
-import type { CheckReport } from '../../../../server/common/wire/report.js'
+import type { CheckReport } from '../../../../server/common/report/report.js'
 import { check } from '../../../../server/engine/checker/index.js'
 import { longTest } from '../../../effort.js'
 import { assertReplays } from '../../../oracles/laws/counterexamples.js'

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { type AnyStateMachine, createMachine } from 'xstate'
 import { type PropertyKinds, type Protocol, protocol } from '../../../../protocols/model/index.js'
-import type { PropertyReport } from '../../../../server/common/wire/report.js'
+import type { PropertyReport } from '../../../../server/common/report/report.js'
 import { check } from '../../../../server/engine/checker/check.js'
 import { raft } from '../../../bench/raft.js'
 import { longTest, test } from '../../../effort.js'

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { assign, createMachine } from 'xstate'
 import { type Protocol, protocol, send } from '../../../../protocols/model/index.js'
-import type { CheckReport } from '../../../../server/common/wire/report.js'
+import type { CheckReport } from '../../../../server/common/report/report.js'
 import { type CheckOptions, check } from '../../../../server/engine/checker/check.js'
 import { asOneCheck } from '../../../../server/engine/code/perCheck.js'
 import { inTask, pure } from '../../../../server/engine/confinement/index.js'

@@ -1,8 +1,8 @@
 /** Compares the verdicts without dead messages with those of the search of all states. */
 import assert from 'node:assert/strict'
 import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
-import type { PropertyReport } from '../../../../server/common/wire/report.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import type { PropertyReport } from '../../../../server/common/report/report.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
 import { only } from '../../../../server/engine/checker/attempts/attempt.js'
 import { pathVerdict } from '../../../../server/engine/checker/pathVerdict.js'
 import { atOnce, ForgottenOrders, inTask, pure } from '../../../../server/engine/confinement/index.js'

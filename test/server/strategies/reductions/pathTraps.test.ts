@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { assign } from 'xstate'
 import { type Protocol, reply, synchronous } from '../../../../protocols/model/index.js'
-import type { CheckReport } from '../../../../server/common/wire/report.js'
+import type { CheckReport } from '../../../../server/common/report/report.js'
 import { check } from '../../../../server/engine/checker/index.js'
 import { scouting } from '../../../../server/strategies/macroSteps/scout.js'
 import { test } from '../../../effort.js'

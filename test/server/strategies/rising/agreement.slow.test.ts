@@ -1,7 +1,7 @@
 /** Protocols whose machines read clocks: the checker agrees with the reference, and with itself without dates. */
 import assert from 'node:assert/strict'
 import { partiallySynchronous } from '../../../../protocols/model/index.js'
-import { clockStart } from '../../../../server/common/wire/text/times.js'
+import { clockStart } from '../../../../server/common/wording/times.js'
 import { check } from '../../../../server/engine/checker/check.js'
 import { longTest, scaledTest, trials } from '../../../effort.js'
 import { agree } from '../../../oracles/reference/agreement.js'

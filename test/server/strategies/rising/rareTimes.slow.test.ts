@@ -11,7 +11,7 @@ import {
   send,
   synchronous,
 } from '../../../../protocols/model/index.js'
-import { clockStart } from '../../../../server/common/wire/text/times.js'
+import { clockStart } from '../../../../server/common/wording/times.js'
 import { check } from '../../../../server/engine/checker/check.js'
 
 interface Context {

@@ -1,7 +1,7 @@
 /** Traps for the merging of states that differ only in their date, or in the size of numbers that only grow. */
 import { assign, emit } from 'xstate'
 import { readClock, synchronous } from '../../../../protocols/model/index.js'
-import { clockStart } from '../../../../server/common/wire/text/times.js'
+import { clockStart } from '../../../../server/common/wording/times.js'
 import { byCheck } from '../../engine/search/trapSearches.js'
 import {
   later,

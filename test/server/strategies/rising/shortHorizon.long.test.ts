@@ -8,8 +8,8 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import { assign, emit, setup } from 'xstate'
 import { type Protocol, protocol, readClock, synchronous } from '../../../../protocols/model/index.js'
-import { growthText } from '../../../../server/common/wire/estimate.js'
-import { unknownSummaries } from '../../../../server/common/wire/text/unknown/summary.js'
+import { growthText } from '../../../../server/common/wording/estimate.js'
+import { unknownSummaries } from '../../../../server/common/wording/unknown/summary.js'
 import { check } from '../../../../server/engine/checker/check.js'
 
 const isOld = (at: number) => readClock() - at > 50

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { assign, createActor, SimulatedClock, setup } from 'xstate'
 import { adjustClock, protocol, readClock, synchronous } from '../../../../protocols/model/index.js'
-import { clockStart } from '../../../../server/common/wire/text/times.js'
+import { clockStart } from '../../../../server/common/wording/times.js'
 import { check } from '../../../../server/engine/checker/check.js'
 import { simulate } from '../../../../server/tools/simulator/simulate.js'
 import { longTest, scaledTest, test, trials } from '../../../effort.js'

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
 import { steady, workload } from '../../../../protocols/model/index.js'
-import { sourceOf } from '../../../../server/common/wire/text/expressions.js'
+import { sourceOf } from '../../../../server/common/wording/expressions.js'
 import { check } from '../../../../server/engine/checker/index.js'
 import { simulate } from '../../../../server/tools/simulator/index.js'
 import { effort, scaledTest, test } from '../../../effort.js'

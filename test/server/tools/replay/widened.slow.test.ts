@@ -11,8 +11,8 @@ import {
   send,
   synchronous,
 } from '../../../../protocols/model/index.js'
-import { tracesOfReport } from '../../../../server/common/wire/outputTraces.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import { tracesOfReport } from '../../../../server/common/editor/outputTraces.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
 import { check } from '../../../../server/engine/checker/index.js'
 import { doubt } from '../../../../server/features/doubt/doubt.js'
 import { replay } from '../../../../server/tools/replay/index.js'

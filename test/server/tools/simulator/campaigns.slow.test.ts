@@ -13,7 +13,7 @@ import {
   synchronous,
   workload,
 } from '../../../../protocols/model/index.js'
-import type { SimulationReport } from '../../../../server/common/wire/simulation/simulation.js'
+import type { SimulationReport } from '../../../../server/common/report/simulation/simulation.js'
 import { simulate } from '../../../../server/tools/simulator/simulate.js'
 import { longTest, test } from '../../../effort.js'
 import { Recording } from '../../runtime/execution/recording.js'

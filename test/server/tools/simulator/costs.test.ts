@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createMachine, enqueueActions } from 'xstate'
 import { broadcast, type Protocol, protocol, send, within } from '../../../../protocols/model/index.js'
-import { simulatedText } from '../../../../server/common/wire/simulation/simulatedText.js'
+import { simulatedText } from '../../../../server/common/wording/simulatedText.js'
 import type { Options } from '../../../../server/tools/simulator/setting.js'
 import { simulate } from '../../../../server/tools/simulator/simulate.js'
 

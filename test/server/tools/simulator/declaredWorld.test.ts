@@ -10,7 +10,7 @@ import {
   send,
   synchronous,
 } from '../../../../protocols/model/index.js'
-import { clockStart } from '../../../../server/common/wire/text/times.js'
+import { clockStart } from '../../../../server/common/wording/times.js'
 import { check } from '../../../../server/engine/checker/check.js'
 import { simulate } from '../../../../server/tools/simulator/simulate.js'
 import { longTest, test } from '../../../effort.js'

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { assign, createMachine } from 'xstate'
 import { protocol, steady, workload } from '../../../../protocols/model/index.js'
-import { workDone } from '../../../../server/common/wire/workDone.js'
+import { workDone } from '../../../../server/common/util/workDone.js'
 import { simulate } from '../../../../server/tools/simulator/simulate.js'
 
 const writes = 300

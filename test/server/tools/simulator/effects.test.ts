@@ -15,7 +15,7 @@ import {
   within,
   workload,
 } from '../../../../protocols/model/index.js'
-import type { SimulationReport } from '../../../../server/common/wire/simulation/simulation.js'
+import type { SimulationReport } from '../../../../server/common/report/simulation/simulation.js'
 import { simulate } from '../../../../server/tools/simulator/simulate.js'
 import { sweep } from '../../../../server/tools/simulator/sweep.js'
 import { longTest } from '../../../effort.js'

@@ -16,7 +16,7 @@ import {
   workload,
 } from '../../../../protocols/model/index.js'
 import { keyFigures } from '../../../../server/common/plots/keyFigures.js'
-import type { SimulationReport } from '../../../../server/common/wire/simulation/simulation.js'
+import type { SimulationReport } from '../../../../server/common/report/simulation/simulation.js'
 import { simulate } from '../../../../server/tools/simulator/simulate.js'
 import { sweep } from '../../../../server/tools/simulator/sweep.js'
 

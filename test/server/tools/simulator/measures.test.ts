@@ -13,7 +13,7 @@ import {
   workload,
 } from '../../../../protocols/model/index.js'
 import { plot } from '../../../../server/common/plots/index.js'
-import type { Series } from '../../../../server/common/wire/simulation/simulation.js'
+import type { Series } from '../../../../server/common/report/simulation/simulation.js'
 import { Means } from '../../../../server/tools/simulator/campaign/tally.js'
 import { HdrHistogram } from '../../../../server/tools/simulator/metrics/histogram.js'
 import { simulate } from '../../../../server/tools/simulator/simulate.js'

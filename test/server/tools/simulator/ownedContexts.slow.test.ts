@@ -13,7 +13,7 @@ import {
   steady,
   workload,
 } from '../../../../protocols/model/index.js'
-import { workDone } from '../../../../server/common/wire/workDone.js'
+import { workDone } from '../../../../server/common/util/workDone.js'
 import { StatePredicate } from '../../../../server/engine/properties/predicates.js'
 import { simulate } from '../../../../server/tools/simulator/index.js'
 import { slowPropertyOf } from '../../../../server/tools/simulator/report.js'

@@ -19,7 +19,7 @@ import {
   send,
   workload,
 } from '../../../../protocols/model/index.js'
-import type { Interval } from '../../../../server/common/wire/simulation/simulation.js'
+import type { Interval } from '../../../../server/common/report/simulation/simulation.js'
 import { simulate } from '../../../../server/tools/simulator/simulate.js'
 import { longTest, test } from '../../../effort.js'
 import { station } from '../../../models/servedJobs.js'

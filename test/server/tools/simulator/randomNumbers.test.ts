@@ -11,7 +11,7 @@ import {
   steady,
   workload,
 } from '../../../../protocols/model/index.js'
-import type { Trace } from '../../../../server/common/wire/trace/trace.js'
+import type { Trace } from '../../../../server/common/report/trace/trace.js'
 import { check } from '../../../../server/engine/checker/index.js'
 import { Walk } from '../../../../server/tools/explorer/walk.js'
 import { replay } from '../../../../server/tools/replay/index.js'

@@ -11,8 +11,8 @@ import {
   workload,
 } from '../../../../protocols/model/index.js'
 import { cdf, percentiles } from '../../../../server/common/plots/distributions.js'
+import type { SweepPoint } from '../../../../server/common/report/simulation/simulation.js'
 import { simulationText, sweepText } from '../../../../server/common/text/index.js'
-import type { SweepPoint } from '../../../../server/common/wire/simulation/simulation.js'
 import { codeOfReport } from '../../../../server/frontends/terminal/result.js'
 import { mergedOptions } from '../../../../server/tools/simulator/setting.js'
 import { simulate } from '../../../../server/tools/simulator/simulate.js'

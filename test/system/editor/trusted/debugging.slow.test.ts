@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
 import { commands, type DebugSession, debug, NotebookCellData, NotebookCellKind, NotebookData, workspace } from 'vscode'
-import { type DebugRuns, debugRequests, debugType } from '../../../../server/common/wire/editor/debugSession.js'
-import { languageId, notebookType } from '../../../../server/common/wire/editor/messages.js'
-import type { Possibility } from '../../../../server/common/wire/exploring/inspection.js'
+import { type DebugRuns, debugRequests, debugType } from '../../../../server/common/editor/debugSession.js'
+import { languageId, notebookType } from '../../../../server/common/editor/messages.js'
+import type { Possibility } from '../../../../server/common/report/exploring/inspection.js'
 import { eventually, openCells, runCell, showNotebook } from '../notebook.js'
 
 const counter = `import { assign, setup } from 'xstate'

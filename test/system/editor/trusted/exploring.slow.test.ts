@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { commands, type NotebookDocument, Uri, WorkspaceEdit, workspace } from 'vscode'
-import { outputKinds } from '../../../../server/common/wire/output.js'
+import { outputKinds } from '../../../../server/common/report/output.js'
 import { eventually, folder, hasEnded, runCell, showCells, shownTypes } from '../notebook.js'
 
 const lamp = `import { setup } from 'xstate'

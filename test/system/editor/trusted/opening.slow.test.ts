@@ -14,7 +14,7 @@ import {
   workspace,
 } from 'vscode'
 import { hasExerciseMark, parseNotebook } from '../../../../notebooks/format/index.js'
-import { languageId } from '../../../../server/common/wire/editor/messages.js'
+import { languageId } from '../../../../server/common/editor/messages.js'
 import {
   eventually,
   folder,

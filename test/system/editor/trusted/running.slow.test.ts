@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import { commands, Range, Uri, WorkspaceEdit, workspace } from 'vscode'
-import { outputKinds } from '../../../../server/common/wire/output.js'
+import { outputKinds } from '../../../../server/common/report/output.js'
 import { lamp } from '../lamp.js'
 import { eventually, hasEnded, runCell, showCells, shownText, shownTypes, startCell } from '../notebook.js'
 

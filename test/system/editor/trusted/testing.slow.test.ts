@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { commands, type NotebookDocument, Range, Uri, WorkspaceEdit, workspace } from 'vscode'
 import { coveredFiles, detailsOf } from '../../../../extension/testing/coverage.js'
-import { outputKinds } from '../../../../server/common/wire/output.js'
+import { outputKinds } from '../../../../server/common/report/output.js'
 import { lamp } from '../lamp.js'
 import { eventually, hasEnded, notebookOf, openCells, shownText, shownTypes, writeNotebook } from '../notebook.js'
 

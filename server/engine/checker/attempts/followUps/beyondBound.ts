@@ -1,8 +1,9 @@
 /** Adds to a report the violations that lie beyond its bound. */
-import { withAssumptions } from '../../../../common/wire/assumptions.js'
-import { guaranteesOf } from '../../../../common/wire/guarantees.js'
-import type { CheckReport, PropertyReport } from '../../../../common/wire/report.js'
-import { distanceText } from '../../../../common/wire/trace/reason.js'
+
+import { guaranteesOf } from '../../../../common/report/guarantees.js'
+import type { CheckReport, PropertyReport } from '../../../../common/report/report.js'
+import { withAssumptions } from '../../../../common/wording/assumptions.js'
+import { distanceText } from '../../../../common/wording/trace/reason.js'
 import { type Hurriable, hurriedBy, pure, substitutionsOf } from '../../../confinement/index.js'
 import { propertiesOf } from '../../../properties/index.js'
 import { assertPrepared, BeyondSearch, type BeyondTask, type RunBeyond, stepFactsOf } from '../../../search/index.js'

@@ -1,5 +1,5 @@
-import { foundAssumptions, withAssumptions } from '../../../../common/wire/assumptions.js'
-import type { CheckReport } from '../../../../common/wire/report.js'
+import type { CheckReport } from '../../../../common/report/report.js'
+import { foundAssumptions, withAssumptions } from '../../../../common/wording/assumptions.js'
 import { impliedName, withImpliedProperty } from '../../../properties/index.js'
 import { prepared } from '../../../search/index.js'
 import { derive, type FollowUp, ofProtocol, only, unlessTimedOut } from '../attempt.js'

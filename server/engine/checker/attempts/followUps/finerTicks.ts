@@ -10,8 +10,9 @@
  *   milliseconds, so a tick of 1 ms hides nothing from them.
  */
 import { type Protocol, ProtocolError } from '../../../../../protocols/model/index.js'
-import { type Assumption, foundAssumptions, withAssumptions } from '../../../../common/wire/assumptions.js'
-import type { CheckReport, LimitReport, PropertyReport } from '../../../../common/wire/report.js'
+import type { Assumption } from '../../../../common/report/assumptions.js'
+import type { CheckReport, LimitReport, PropertyReport } from '../../../../common/report/report.js'
+import { foundAssumptions, withAssumptions } from '../../../../common/wording/assumptions.js'
 import { clockOf, withLooseTies, withTick } from '../../../semantics/index.js'
 import { betweenTicksText, finerTickText, foundWithTickText, looseTiesText, probedText } from '../../sentences.js'
 import { type Attempt, catchProtocolError, derive, type FollowUp, ofRunning, only } from '../attempt.js'

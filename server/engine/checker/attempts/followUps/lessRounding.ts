@@ -3,9 +3,9 @@
  * add one. So a run that disappears with a finer tick is spurious.
  */
 import { ProtocolError } from '../../../../../protocols/model/index.js'
-import { foundAssumptions, withAssumptions } from '../../../../common/wire/assumptions.js'
-import { traitsOf } from '../../../../common/wire/propertyKinds.js'
-import type { CheckReport, PropertyReport } from '../../../../common/wire/report.js'
+import { traitsOf } from '../../../../common/report/propertyKinds.js'
+import type { CheckReport, PropertyReport } from '../../../../common/report/report.js'
+import { foundAssumptions, withAssumptions } from '../../../../common/wording/assumptions.js'
 import { clockOf, withTick } from '../../../semantics/index.js'
 import { drawnFinerText, roundedAwayText } from '../../sentences.js'
 import { type Attempt, catchProtocolError, derive, type FollowUp, ofProtocol, ofRunning, only } from '../attempt.js'

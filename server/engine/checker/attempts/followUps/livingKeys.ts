@@ -1,5 +1,5 @@
 import { isPlainQuiescent } from '../../../../../protocols/model/roles/serialProperty.js'
-import type { CheckReport } from '../../../../common/wire/report.js'
+import type { CheckReport } from '../../../../common/report/report.js'
 import { hasSetExpiry, propertiesOf, withLivingKeys } from '../../../properties/index.js'
 import { unprepared } from '../../../search/index.js'
 import { type Attempt, only, type SearchingAudit } from '../attempt.js'

@@ -4,9 +4,10 @@
  * It proves nothing about a property that depends on the values of ids: see idProbe.ts.
  */
 
-import { type Assumption, foundAssumptions, withAssumptions } from '../../../../common/wire/assumptions.js'
-import { traitsOf } from '../../../../common/wire/propertyKinds.js'
-import type { CheckReport, LimitReport } from '../../../../common/wire/report.js'
+import type { Assumption } from '../../../../common/report/assumptions.js'
+import { traitsOf } from '../../../../common/report/propertyKinds.js'
+import type { CheckReport, LimitReport } from '../../../../common/report/report.js'
+import { foundAssumptions, withAssumptions } from '../../../../common/wording/assumptions.js'
 import type { Incident } from '../../../confinement/index.js'
 import { incidentsOf, prepared, type SearchOptions, unprepared } from '../../../search/index.js'
 import { withWarnings } from '../../report.js'

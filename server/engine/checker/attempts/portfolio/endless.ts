@@ -2,9 +2,9 @@
  * When a check whose states seem infinite ends without a limit: after a long time, or soon after an unexpected violation,
  * because the author's next step is then to fix that.
  */
-import { traitsOf } from '../../../../common/wire/propertyKinds.js'
-import type { CheckReport, PropertyReport } from '../../../../common/wire/report.js'
-import { quotedText } from '../../../../common/wire/text/source.js'
+import { traitsOf } from '../../../../common/report/propertyKinds.js'
+import type { CheckReport, PropertyReport } from '../../../../common/report/report.js'
+import { quotedText } from '../../../../common/wording/source.js'
 import {
   doValuesRise,
   incidentsOf,

@@ -1,9 +1,10 @@
 /** Gives turns to the strategies of one attempt while its full search pauses, and collects what they find. */
-import { sumOf } from '../../../../common/wire/collections.js'
-import { type Established, joinEstablished } from '../../../../common/wire/established.js'
-import type { Growing } from '../../../../common/wire/estimate.js'
-import { bestFirst, type Hint } from '../../../../common/wire/hints.js'
-import type { CheckReport, PropertyReport } from '../../../../common/wire/report.js'
+
+import { type Established, joinEstablished } from '../../../../common/report/established.js'
+import type { Growing } from '../../../../common/report/estimate.js'
+import { bestFirst, type Hint } from '../../../../common/report/hints.js'
+import type { CheckReport, PropertyReport } from '../../../../common/report/report.js'
+import { sumOf } from '../../../../common/util/collections.js'
 import { inTask } from '../../../confinement/index.js'
 import { awaitedNames } from '../../../properties/index.js'
 import { doValuesRise, optionForAllStates, type Search, withoutCopies } from '../../../search/index.js'

@@ -1,5 +1,5 @@
 /** When the verdicts of strategies are final, and when they leave the full search nothing to decide. */
-import type { PropertyReport } from '../../../../common/wire/report.js'
+import type { PropertyReport } from '../../../../common/report/report.js'
 import { awaitedNames, isImplied } from '../../../properties/index.js'
 import { doValuesRise, type Search, workOf } from '../../../search/index.js'
 import { searchedSteps } from '../../sentences.js'

@@ -1,8 +1,9 @@
 /** What the portfolio needs to know of a search that may decide properties sooner than the full search. */
-import { sumOf } from '../../../../common/wire/collections.js'
-import type { Established } from '../../../../common/wire/established.js'
-import type { Hint } from '../../../../common/wire/hints.js'
-import type { CheckReport, PropertyReport } from '../../../../common/wire/report.js'
+
+import type { Established } from '../../../../common/report/established.js'
+import type { Hint } from '../../../../common/report/hints.js'
+import type { CheckReport, PropertyReport } from '../../../../common/report/report.js'
+import { sumOf } from '../../../../common/util/collections.js'
 import type { Search } from '../../../search/index.js'
 import type { Attempt } from '../attempt.js'
 import type { Turns } from '../turns.js'

@@ -3,7 +3,7 @@
  * function of the user is called, because a guarded run would not notice an effect on a store or an emitter.
  */
 import { types } from 'node:util'
-import { getOrMake } from '../../../../common/wire/collections.js'
+import { getOrMake } from '../../../../common/util/collections.js'
 import { Origins } from '../../../code/effects/origins.js'
 import type { Reading } from '../../../code/effects/reader.js'
 import { type AnyFunction, mayContain, nodesIn, referencesOf, sourceOf, syntaxOf } from '../../../code/functions.js'

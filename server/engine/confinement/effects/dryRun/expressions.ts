@@ -1,6 +1,6 @@
 /** The expressions and patterns of a dry run. It gives up at syntax that is not listed. */
 import { assertEvent } from 'xstate'
-import { traitsOf } from '../../../../common/wire/globals.js'
+import { traitsOf } from '../../../../common/util/globals.js'
 import { isBuiltinMethod } from '../../../code/effects/builtins.js'
 import { type AnyFunction, isFunction } from '../../../code/functions.js'
 import {

@@ -1,6 +1,6 @@
 /** The only functions that a dry run really calls. With the arguments that they get here, they run no user code. */
 import { types } from 'node:util'
-import { traitsOf } from '../../../../common/wire/globals.js'
+import { traitsOf } from '../../../../common/util/globals.js'
 import { giveUp, isPrimitive, isUnknown, known, unknown, type Values } from './values.js'
 
 // biome-ignore lint/suspicious/noExplicitAny: operators take primitives of any type

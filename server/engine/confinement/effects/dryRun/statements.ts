@@ -1,5 +1,5 @@
 /** The control flow of a dry run. It gives up at a branch on an unknown value, and at syntax that is not listed. */
-import { firstResult } from '../../../../common/wire/collections.js'
+import { firstResult } from '../../../../common/util/collections.js'
 import { type AnyFunction, nodesIn, referencesOf } from '../../../code/functions.js'
 import {
   type AnyNode,

@@ -1,7 +1,7 @@
 /** The values of a dry run. It knows the data that the model gives to an action, and what it computes from that. */
 
 import { types } from 'node:util'
-import { isOpaque } from '../../../../common/wire/text/instances.js'
+import { isOpaque } from '../../../../common/util/instances.js'
 import { isCollection, isObject, isPlainObject, isTrapped, propertyOf } from '../../../code/objects.js'
 import { isWatchedForOrder, keysIn } from '../../values/orders.js'
 

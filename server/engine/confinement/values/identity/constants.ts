@@ -1,8 +1,8 @@
 /** Objects outside a machine or a property that its functions can name, and so compare with a part of a state. */
 import type { AnyStateMachine } from 'xstate'
 import { withDescendants } from '../../../../../protocols/model/validation/machineNames.js'
-import { appendTo } from '../../../../common/wire/collections.js'
-import { unlessThrown } from '../../../../common/wire/errors.js'
+import { appendTo } from '../../../../common/util/collections.js'
+import { unlessThrown } from '../../../../common/util/errors.js'
 import { type AnyFunction, isFunction, mayContain } from '../../../code/functions.js'
 import { isThisOf } from '../../../code/graph/arrows.js'
 import { graphOfCheck } from '../../../code/graph/graph.js'

@@ -1,5 +1,5 @@
 /** Finds the line at which a step compares objects by identity. `===` cannot be intercepted, but reads can. */
-import { instanceOf } from '../../../../common/wire/text/instances.js'
+import { instanceOf } from '../../../../common/util/instances.js'
 import { keysIn } from '../orders.js'
 import { isObject } from './parts.js'
 

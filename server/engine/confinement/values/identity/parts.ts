@@ -2,8 +2,8 @@
  * Treats arrays, objects, Sets, Maps and instances uniformly as lists of parts. This does not count as observing their
  * order.
  */
-import { sumOf } from '../../../../common/wire/collections.js'
-import { type Fields, isOpaque } from '../../../../common/wire/text/instances.js'
+import { sumOf } from '../../../../common/util/collections.js'
+import { type Fields, isOpaque } from '../../../../common/util/instances.js'
 import { entriesIn, itemsIn } from '../../../code/items.js'
 import { isTrapped } from '../../../code/objects.js'
 import { compared, isCompared, trapped } from '../inPlace/traps.js'

@@ -6,7 +6,7 @@
  * A path is plain data with the keys of the value itself. So whatever renames ids or shifts numbers in a state does the
  * same to its paths.
  */
-import { appendTo, getOrMake } from '../../../../common/wire/collections.js'
+import { appendTo, getOrMake } from '../../../../common/util/collections.js'
 import type { Canonical } from '../canonical.js'
 import { partsOf } from '../identity/parts.js'
 import { keysIn } from '../orders.js'

@@ -1,5 +1,5 @@
 /** Copies that a machine may change. */
-import { isOpaque } from '../../../../common/wire/text/instances.js'
+import { isOpaque } from '../../../../common/util/instances.js'
 import { mapItems } from '../../../code/items.js'
 import { isBytes, isPlainObject, untrapped } from '../../../code/objects.js'
 import { changeableWith, hasItems, isObject, partsOf } from '../identity/parts.js'

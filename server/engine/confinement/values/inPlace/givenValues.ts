@@ -4,7 +4,7 @@
  * as one.
  */
 import { types } from 'node:util'
-import { appendTo } from '../../../../common/wire/collections.js'
+import { appendTo } from '../../../../common/util/collections.js'
 import { type AnyFunction, isFunction, nodesIn, syntaxOf } from '../../../code/functions.js'
 import type { Vertex } from '../../../code/graph/vertex.js'
 import { isObject, itemsOf } from '../../../code/objects.js'

@@ -1,5 +1,5 @@
 /** Compares objects by their contents, without adding them to a table of values. */
-import { appendTo } from '../../../../common/wire/collections.js'
+import { appendTo } from '../../../../common/util/collections.js'
 import { mixPair } from '../../../interning/hash.js'
 import { hole } from '../canonical.js'
 import { hasItems, partsOf } from '../identity/parts.js'

@@ -2,7 +2,7 @@
 
 import { types } from 'node:util'
 import type { AnyStateMachine } from 'xstate'
-import { getOrMake } from '../../../../common/wire/collections.js'
+import { getOrMake } from '../../../../common/util/collections.js'
 import { builtinName, exportedName, isHarmlessInNode, isOfAssertions } from '../../../code/effects/builtins.js'
 import { type AnyFunction, isFunction, isNative, mayContain } from '../../../code/functions.js'
 import { visitReached } from '../../../code/graph/graph.js'

@@ -5,7 +5,7 @@
  * catches the error.
  */
 import { types } from 'node:util'
-import { classNameOf } from '../../../../common/wire/text/instances.js'
+import { classNameOf } from '../../../../common/util/instances.js'
 import { itemsHeldBy, itemsIn, refill } from '../../../code/items.js'
 import { isTrapped, noteTrapped } from '../../../code/objects.js'
 

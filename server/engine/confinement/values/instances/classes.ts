@@ -3,7 +3,7 @@
 import { getEventListeners } from 'node:events'
 import { types } from 'node:util'
 import { isTemporalValue, temporalKindOf } from '../../../../../protocols/model/temporal.js'
-import { classNameOf, type Fields, instanceOf, noteInstance } from '../../../../common/wire/text/instances.js'
+import { classNameOf, type Fields, instanceOf, noteInstance } from '../../../../common/util/instances.js'
 import { isNative } from '../../../code/functions.js'
 import { constructorsOf, hidesState } from '../../../code/graph/contents.js'
 import { isBytes, isTrapped } from '../../../code/objects.js'

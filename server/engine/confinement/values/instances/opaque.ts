@@ -5,7 +5,7 @@
  */
 
 import { defer, unwind } from '../../../../../protocols/model/cleanups.js'
-import { classNameOf, instanceOf, isOpaque, noteOpaque } from '../../../../common/wire/text/instances.js'
+import { classNameOf, instanceOf, isOpaque, noteOpaque } from '../../../../common/util/instances.js'
 import { isPlainObject } from '../../../code/objects.js'
 import { engineName } from '../../../code/standIns.js'
 import { partsOf } from '../identity/parts.js'

@@ -5,7 +5,7 @@
  * The step that makes an object holds it without its Proxy. So until the step has {@link Journal.settle settled}, a new
  * object is compared with a copy instead.
  */
-import { isOpaque } from '../../../../common/wire/text/instances.js'
+import { isOpaque } from '../../../../common/util/instances.js'
 import { isPlainObject } from '../../../code/objects.js'
 import { isObject, partsOf } from '../identity/parts.js'
 import { copyOf } from '../inPlace/copies.js'

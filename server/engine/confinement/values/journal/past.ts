@@ -1,5 +1,5 @@
 /** Reads data as it was at an earlier moment of its journal. Nothing is copied that has not changed. */
-import { bisect, getOrMake } from '../../../../common/wire/collections.js'
+import { bisect, getOrMake } from '../../../../common/util/collections.js'
 import { copyOf } from '../inPlace/copies.js'
 import { absent, isKeyed, keysOf, overwrite, put, valueAt } from './slots.js'
 import { type Change, faceOf, type Watched, type Write, watchedOf } from './watched.js'

@@ -3,7 +3,7 @@
  * `const clone = structuredClone` does. This file lists what cannot hold one. All else may.
  */
 import { format, formatWithOptions, inspect, types } from 'node:util'
-import { knownGlobals, rowOf } from '../../../../common/wire/globals.js'
+import { knownGlobals, rowOf } from '../../../../common/util/globals.js'
 import { patchesOfBuiltIns } from '../../../code/digest.js'
 import { builtinName, isHarmlessInNode } from '../../../code/effects/builtins.js'
 import { isFunction, isNative, type Reference, sourceOf } from '../../../code/functions.js'

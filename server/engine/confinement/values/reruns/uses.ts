@@ -2,7 +2,7 @@
  * Follows the items of a collection through the expression that lists them, to show that their order cannot matter:
  * they are counted, sorted, summed, or put into another collection. Whatever is not recognised may see the order.
  */
-import { unlessThrown } from '../../../../common/wire/errors.js'
+import { unlessThrown } from '../../../../common/util/errors.js'
 import { codeOf, expressionAt, type Path, pathsIn } from '../../../code/scripts.js'
 import {
   type AnyNode,

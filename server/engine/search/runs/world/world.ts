@@ -4,8 +4,8 @@
  * nothing, if the declared model does not allow the move.
  */
 import { truthOf } from '../../../../../protocols/model/results.js'
-import { getOrMake } from '../../../../common/wire/collections.js'
-import { clockStart } from '../../../../common/wire/text/times.js'
+import { getOrMake } from '../../../../common/util/collections.js'
+import { clockStart } from '../../../../common/wording/times.js'
 import { evaluate } from '../../../confinement/index.js'
 import { propertiesOf } from '../../../properties/index.js'
 import {

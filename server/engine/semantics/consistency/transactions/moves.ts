@@ -3,7 +3,7 @@
  * isolation: Biswas and Enea, "On the complexity of checking transactional consistency", 2019).
  */
 import { type IsolationLevel, ProtocolError } from '../../../../../protocols/model/index.js'
-import { getOrMake } from '../../../../common/wire/collections.js'
+import { getOrMake } from '../../../../common/util/collections.js'
 import type { Sequential } from '../../linearizability/sequential.js'
 import type { Step } from './transactions.js'
 

@@ -1,7 +1,7 @@
 /** Backtracking search for a serial order of moves. It takes linear time if few choices are wrong. */
 
 import type { IsolationLevel } from '../../../../../protocols/model/index.js'
-import { getOrMake } from '../../../../common/wire/collections.js'
+import { getOrMake } from '../../../../common/util/collections.js'
 import { imul, mix } from '../../../interning/hash.js'
 import type { Recorded, Sequential } from '../../linearizability/sequential.js'
 import { maxPoints, type Work } from '../order.js'

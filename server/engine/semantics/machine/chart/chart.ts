@@ -7,7 +7,7 @@
  * and enter.
  */
 import { type AnyMachineSnapshot, type AnyStateMachine, type EventObject, raise } from 'xstate'
-import { getOrMake } from '../../../../common/wire/collections.js'
+import { getOrMake } from '../../../../common/util/collections.js'
 import {
   type AnyStateNode,
   type AnyTransition,

@@ -1,8 +1,8 @@
 /** Makes what a function or a constructor gets from its caller: a pool, an ORM, or an instance of the project. */
 import { dirname, posix, relative, sep } from 'node:path'
 import ts from 'typescript'
-import type { StandIn } from '../../../../common/wire/editor/handlerNotebook.js'
-import { quotedText } from '../../../../common/wire/text/source.js'
+import type { StandIn } from '../../../../common/editor/handlerNotebook.js'
+import { quotedText } from '../../../../common/wording/source.js'
 import { hasModifier, nodesIn } from '../../../../runtime/language/syntax.js'
 import type { Constant, Template } from '../draft.js'
 import { standInsBehind } from './fileHandlers.js'

@@ -1,7 +1,7 @@
 /** Finds the exported functions of a file that use PostgreSQL or Redis. It reads syntax and imports, but no types. */
 import { statSync } from 'node:fs'
 import ts from 'typescript'
-import { type FileHandler, type StandIn, standInsByImport } from '../../../../common/wire/editor/handlerNotebook.js'
+import { type FileHandler, type StandIn, standInsByImport } from '../../../../common/editor/handlerNotebook.js'
 import { listedBy } from '../../../../runtime/language/imports.js'
 import { findImport } from '../../../../runtime/language/project/findImport.js'
 import { isCode } from '../../../../runtime/language/project/importGraph.js'

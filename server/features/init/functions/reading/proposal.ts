@@ -1,8 +1,8 @@
 /** Proposes the first notebook of a function from its types and its code. It runs nothing, so it has no rows yet. */
 import { basename, dirname, join } from 'node:path'
 import ts from 'typescript'
-import type { FunctionChoice } from '../../../../common/wire/editor/handlerNotebook.js'
-import { quotedText } from '../../../../common/wire/text/source.js'
+import type { FunctionChoice } from '../../../../common/editor/handlerNotebook.js'
+import { quotedText } from '../../../../common/wording/source.js'
 import type { NotebookProgram } from '../../../../runtime/language/types/notebookProgram.js'
 import type { Draft, DraftAnswer, Template } from '../draft.js'
 import { Clients } from './clients.js'

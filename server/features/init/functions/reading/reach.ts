@@ -1,6 +1,6 @@
 /** The code of the project that a function can reach, and where each of its names is used. */
 import ts from 'typescript'
-import { getOrMake } from '../../../../common/wire/collections.js'
+import { getOrMake } from '../../../../common/util/collections.js'
 import { nodesIn, operatorOf, unwrapped } from '../../../../runtime/language/syntax.js'
 import { type Clues, normal, type Scalar } from '../draft.js'
 import { isSecret, secret } from '../names.js'

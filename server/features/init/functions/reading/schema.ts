@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import ts from 'typescript'
-import type { FileText } from '../../../../common/wire/editor/handlerNotebook.js'
+import type { FileText } from '../../../../common/editor/handlerNotebook.js'
 import { foldersFrom, installationRoot } from '../../../../runtime/language/project/packageManager.js'
 import { childrenOf } from '../../../../runtime/language/syntax.js'
 import { normal } from '../draft.js'

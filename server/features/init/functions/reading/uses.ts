@@ -1,6 +1,6 @@
 /** Follows a value through variables and calls, to learn what the code expects of it where its type does not tell. */
 import ts from 'typescript'
-import { getOrMake } from '../../../../common/wire/collections.js'
+import { getOrMake } from '../../../../common/util/collections.js'
 import { isWrapper, operatorOf } from '../../../../runtime/language/syntax.js'
 import { isUnknown } from '../../reading/samples.js'
 import type { Scalar } from '../draft.js'

@@ -2,8 +2,8 @@
 
 import { dirname } from 'node:path'
 import ts from 'typescript'
-import { distinctBy } from '../../../../common/wire/collections.js'
-import { isOwnModule } from '../../../../common/wire/ownModules.js'
+import { distinctBy } from '../../../../common/util/collections.js'
+import { isOwnModule } from '../../../../common/util/ownModules.js'
 import { usedElsewhere } from '../../affectedCells.js'
 import type { LinkedCell, TextSpan } from '../../cell.js'
 import { declarationMeantBy } from '../../freeNames.js'

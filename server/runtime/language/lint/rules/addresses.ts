@@ -2,8 +2,8 @@
 
 import ts from 'typescript'
 import { meantBy } from '../../../../../protocols/model/validation/nearest.js'
-import { appendTo } from '../../../../common/wire/collections.js'
-import { plural } from '../../../../common/wire/text/amounts.js'
+import { plural } from '../../../../common/util/amounts.js'
+import { appendTo } from '../../../../common/util/collections.js'
 import type { Effect, Machine, StateNode } from '../../machines/machine.js'
 import type { MachineIndex } from '../../machines/machineIndex.js'
 import { allSendingsOf, implementationOf, transitionsOf } from '../../machines/messages.js'

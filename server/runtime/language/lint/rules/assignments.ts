@@ -1,7 +1,7 @@
 /** Rules about the values that `assign` gives: shared, unchanged, or growing without end. */
 
 import ts from 'typescript'
-import { getOrMake } from '../../../../common/wire/collections.js'
+import { getOrMake } from '../../../../common/util/collections.js'
 import type { Effect, StateNode, Transition } from '../../machines/machine.js'
 import type { MachineIndex } from '../../machines/machineIndex.js'
 import { actionsOf } from '../../machines/messages.js'

@@ -1,4 +1,4 @@
-import { listed } from '../../../../common/wire/text/amounts.js'
+import { listed } from '../../../../common/util/amounts.js'
 import type { MachineIndex } from '../../machines/machineIndex.js'
 import type { DeclaredCrash, DeclaredProtocol, DeclaredRole } from '../../machines/reading/declaredProtocol.js'
 import { encloses, type Place } from '../../machines/reading/place.js'

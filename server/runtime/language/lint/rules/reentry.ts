@@ -1,6 +1,6 @@
 /** Rules about transitions that lead back to their own state, and restart too little or too much. */
 import ts from 'typescript'
-import { keyText, quotedText } from '../../../../common/wire/text/source.js'
+import { keyText, quotedText } from '../../../../common/wording/source.js'
 import { type Machine, type StateNode, type Transition, triggerName, triggerText } from '../../machines/machine.js'
 import type { MachineIndex } from '../../machines/machineIndex.js'
 import { doneBy, implementationOf, matchesType, transitionsOf } from '../../machines/messages.js'

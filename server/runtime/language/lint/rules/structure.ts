@@ -1,8 +1,8 @@
 /** Rules about the structure of a statechart: states and transitions that cannot work as written. */
 
 import ts from 'typescript'
-import { countIn } from '../../../../common/wire/collections.js'
-import { quotedText } from '../../../../common/wire/text/source.js'
+import { countIn } from '../../../../common/util/collections.js'
+import { quotedText } from '../../../../common/wording/source.js'
 import type { Effect, Guard, Machine, StateNode, Target, Transition } from '../../machines/machine.js'
 import type { MachineIndex } from '../../machines/machineIndex.js'
 import { doneBy, effectsOfState, implementationOf, transitionsOf } from '../../machines/messages.js'

@@ -1,6 +1,6 @@
 /** Rules about code that the editor cannot follow, or whose steps and states a check cannot repeat or compare. */
 import ts from 'typescript'
-import { traitsOf } from '../../../../common/wire/globals.js'
+import { traitsOf } from '../../../../common/util/globals.js'
 import type { MachineIndex } from '../../machines/machineIndex.js'
 import type { Code } from '../../machines/reading/place.js'
 import { lastName, nodesIn, operatorOf, plainName, unwrapped } from '../../syntax.js'

@@ -4,7 +4,7 @@
  * such as the states of a configuration that two machines share.
  */
 
-import { quotedText } from '../../../../common/wire/text/source.js'
+import { quotedText } from '../../../../common/wording/source.js'
 import { isIdentifier } from '../../syntax.js'
 import type { Effect, ImplementationKind, Machine, StateNode, Target } from '../machine.js'
 import { type Group, groupsOf, type MachineIndex } from '../machineIndex.js'

@@ -2,8 +2,8 @@
 
 import { uniqBy } from 'es-toolkit'
 import ts from 'typescript'
-import { combinedLabel, expressionLabel } from '../../../../common/wire/chart/labels.js'
-import { anonymousGuard } from '../../../../common/wire/text/transitions.js'
+import { combinedLabel, expressionLabel } from '../../../../common/wording/chartLabels.js'
+import { anonymousGuard } from '../../../../common/wording/transitions.js'
 import { type Guard, type Machine, type StateNode, type Transition, triggerText } from '../machine.js'
 import type { Group } from '../machineIndex.js'
 import { eventsOf, handledTypes, sendingsOf, transitionsOf } from '../messages.js'

@@ -1,6 +1,6 @@
 /** Reads protocols. */
 import ts from 'typescript'
-import { distinctBy } from '../../../../common/wire/collections.js'
+import { distinctBy } from '../../../../common/util/collections.js'
 import { calledName, methodCallsIn } from '../../syntax.js'
 import type { Machine } from '../machine.js'
 import type {

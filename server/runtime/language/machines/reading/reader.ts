@@ -1,7 +1,7 @@
 /** Reads values that are written as objects, lists and names, and records those that cannot be read. */
 
 import ts from 'typescript'
-import { distinctBy } from '../../../../common/wire/collections.js'
+import { distinctBy } from '../../../../common/util/collections.js'
 import { calledName, isWrapper, nodesIn, valueNode } from '../../syntax.js'
 import { Follower, type Value } from './follow.js'
 import type { Code, Name, Place, Unfollowed } from './place.js'

@@ -1,7 +1,7 @@
 /** The parsed cells and files of a machine index, and name resolution across them. */
 import ts from 'typescript'
-import { appendTo } from '../../../../common/wire/collections.js'
-import { isOwnModule } from '../../../../common/wire/ownModules.js'
+import { appendTo } from '../../../../common/util/collections.js'
+import { isOwnModule } from '../../../../common/util/ownModules.js'
 import type { CellSource } from '../../cell.js'
 import { specifierOf } from '../../imports.js'
 import { isNotebook } from '../../notebookFile.js'

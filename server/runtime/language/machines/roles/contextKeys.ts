@@ -1,6 +1,6 @@
 /** All places that name a key of a context whose type `setup` does not declare. To TypeScript, they are unrelated. */
 import ts from 'typescript'
-import { getOrMake } from '../../../../common/wire/collections.js'
+import { getOrMake } from '../../../../common/util/collections.js'
 import { isIdentifier, nodeAt, nodesIn, valueNode } from '../../syntax.js'
 import type { Machine } from '../machine.js'
 import type { MachineIndex } from '../machineIndex.js'

@@ -5,7 +5,7 @@
 
 import ts from 'typescript'
 import { propertyKinds } from '../../../../../protocols/model/properties.js'
-import { toolsWith } from '../../../../common/wire/tools.js'
+import { toolsWith } from '../../../../common/report/tools.js'
 import { calledName, plainName, valueNode } from '../../syntax.js'
 import type { Follower } from '../reading/follow.js'
 import { Flow } from './flow.js'

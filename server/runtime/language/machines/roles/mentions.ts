@@ -1,7 +1,7 @@
 /** All places that name a role or one of its nodes, and their renaming. */
 import ts from 'typescript'
 import { nodesOf } from '../../../../../protocols/model/roles/nodes.js'
-import { getOrMake } from '../../../../common/wire/collections.js'
+import { getOrMake } from '../../../../common/util/collections.js'
 import { calledName, isName, liesIn, nodeAt, nodesIn } from '../../syntax.js'
 import type { MachineIndex } from '../machineIndex.js'
 import type { Occurrences } from '../names/occurrences.js'

@@ -1,4 +1,4 @@
-import { getOrMake } from '../../../../common/wire/collections.js'
+import { getOrMake } from '../../../../common/util/collections.js'
 /**
  * An equivalence class of unified values, with their members and keys. A list has the shape of its elements, and a
  * function has the shape of its result.

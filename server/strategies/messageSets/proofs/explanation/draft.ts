@@ -1,4 +1,4 @@
-import type { ProofFact, Situation } from '../../../../common/wire/proof.js'
+import type { ProofFact, Situation } from '../../../../common/report/proof.js'
 import type { Work } from '../work.js'
 
 /** A fact before it is worked out. That takes a search, so it is done only for the few that are shown. */

@@ -1,5 +1,5 @@
 /** Turns a pair that never occurs into a fact such as "a server sends `vote(term 1)` to at most one node". */
-import type { ProofFact, Situation } from '../../../../common/wire/proof.js'
+import type { ProofFact, Situation } from '../../../../common/report/proof.js'
 import { hasBit } from '../tables/pairs.js'
 import type { Work } from '../work.js'
 import { atOnce, type Draft, formOf, keyOf } from './draft.js'

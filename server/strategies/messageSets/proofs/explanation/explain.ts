@@ -1,8 +1,9 @@
 /** Says why a proof holds, in a few facts. It has no influence on the verdict. */
-import { getOrMake } from '../../../../common/wire/collections.js'
-import type { ProofFact, ProofReason, ProofReport, ValuePattern } from '../../../../common/wire/proof.js'
-import { toJson } from '../../../../common/wire/text/json.js'
-import { valueText } from '../../../../common/wire/text/values.js'
+
+import type { ProofFact, ProofReason, ProofReport, ValuePattern } from '../../../../common/report/proof.js'
+import { getOrMake } from '../../../../common/util/collections.js'
+import { toJson } from '../../../../common/util/json.js'
+import { valueText } from '../../../../common/wording/values.js'
 import type { Search } from '../../../../engine/search/search.js'
 import type { Model } from '../../../../engine/semantics/index.js'
 import type { Goal, LocalClass } from '../goals/classes.js'

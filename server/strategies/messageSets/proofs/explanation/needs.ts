@@ -1,5 +1,5 @@
 /** Turns a lemma into a fact such as "a server is `leader` only after receiving `vote` from at least 2 nodes". */
-import type { ProofFact, Situation } from '../../../../common/wire/proof.js'
+import type { ProofFact, Situation } from '../../../../common/report/proof.js'
 import type { End } from '../goals/classes.js'
 import type { Lemma } from '../proof.js'
 import { none } from '../tables/localSteps.js'

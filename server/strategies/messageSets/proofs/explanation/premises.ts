@@ -1,4 +1,4 @@
-import { appendTo } from '../../../../common/wire/collections.js'
+import { appendTo } from '../../../../common/util/collections.js'
 import type { End } from '../goals/classes.js'
 import { type Clause, type Lemma, no, type Proof } from '../proof.js'
 import { hasBit } from '../tables/pairs.js'

@@ -1,5 +1,5 @@
 /** Facts for a proof without premises: the values that the property sees, how they change, and which never meet. */
-import type { ProofFact, Situation } from '../../../../common/wire/proof.js'
+import type { ProofFact, Situation } from '../../../../common/report/proof.js'
 import type { End } from '../goals/classes.js'
 import { hasBit } from '../tables/pairs.js'
 import type { Work } from '../work.js'

@@ -1,5 +1,5 @@
-import type { ProofFact, Situation, ValuePattern } from '../../../../common/wire/proof.js'
-import { capital, listed, plural, withArticle } from '../../../../common/wire/text/amounts.js'
+import type { ProofFact, Situation, ValuePattern } from '../../../../common/report/proof.js'
+import { capital, listed, plural, withArticle } from '../../../../common/util/amounts.js'
 
 export function sentenceOf(fact: ProofFact): string {
   const { of } = fact

@@ -1,7 +1,7 @@
 /** Finds the transitions that a fact is about. The tables keep none, so a few of their steps are taken again. */
 
-import type { ProofFact, ProofReason } from '../../../../common/wire/proof.js'
-import { branchText } from '../../../../common/wire/text/transitions.js'
+import type { ProofFact, ProofReason } from '../../../../common/report/proof.js'
+import { branchText } from '../../../../common/wording/transitions.js'
 import type { AnyTransition } from '../../../../engine/confinement/index.js'
 import { emptyMailbox, type SuccessorSink, Successors, transitionId } from '../../../../engine/semantics/index.js'
 import { none } from '../tables/localSteps.js'

@@ -1,6 +1,6 @@
 import type { EnvelopeView } from '../../../../../protocols/model/index.js'
 import { truthOf } from '../../../../../protocols/model/results.js'
-import { invariant } from '../../../../common/wire/invariant.js'
+import { invariant } from '../../../../common/util/invariant.js'
 import { writesOutside } from '../../../../engine/code/effects/reader.js'
 import { readsOnlyByName } from '../../../../engine/code/readsByName.js'
 import { evaluate, unguarded } from '../../../../engine/confinement/index.js'

@@ -1,6 +1,6 @@
 /** Groups the local states of each node by what a predicate has read of them so far. */
 import { types } from 'node:util'
-import { getOrMake } from '../../../../common/wire/collections.js'
+import { getOrMake } from '../../../../common/util/collections.js'
 import { replaced } from '../../../../engine/confinement/index.js'
 import {
   contextIdentity,

@@ -1,4 +1,4 @@
-import { getOrMake } from '../../../../common/wire/collections.js'
+import { getOrMake } from '../../../../common/util/collections.js'
 import { hasBit } from '../tables/pairs.js'
 import { type Meter, NoProof, type Work } from '../work.js'
 import type { Diagram, End, LocalClass, Pair } from './classes.js'

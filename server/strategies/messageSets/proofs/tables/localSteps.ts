@@ -1,4 +1,4 @@
-import { invariant } from '../../../../common/wire/invariant.js'
+import { invariant } from '../../../../common/util/invariant.js'
 import {
   ActionKind,
   emptyMailbox,

@@ -1,4 +1,4 @@
-import { getOrMake } from '../../../../common/wire/collections.js'
+import { getOrMake } from '../../../../common/util/collections.js'
 import { type Meter, NoProof, type Work } from '../work.js'
 import { type Budget, type LocalStep, none, type StepSource } from './localSteps.js'
 import { Pairs } from './pairs.js'

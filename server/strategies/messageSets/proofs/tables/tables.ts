@@ -1,5 +1,5 @@
 /** The form of a recording in which paths are searched. */
-import { getOrMake } from '../../../../common/wire/collections.js'
+import { getOrMake } from '../../../../common/util/collections.js'
 import { type Meter, NoProof, type Work } from '../work.js'
 import { none } from './localSteps.js'
 import type { RecordedMessage, RecordedState, RecordedStep, Recording } from './recorder.js'

@@ -2,7 +2,7 @@
 
 import { type AnyStateMachine, assign, createMachine } from 'xstate'
 import { protocol, type Role } from '../../../../../protocols/model/index.js'
-import type { CheckReport } from '../../../../../server/common/wire/report.js'
+import type { CheckReport } from '../../../../../server/common/report/report.js'
 import { check } from '../../../../../server/engine/checker/check.js'
 
 // biome-ignore lint/suspicious/noExplicitAny: the actions of these tests get all kinds of contexts

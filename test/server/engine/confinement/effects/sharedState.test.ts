@@ -5,7 +5,7 @@ import { test } from 'node:test'
 import { compileFunction } from 'node:vm'
 import { assign, createMachine, enqueueActions, fromTransition, sendTo, spawnChild } from 'xstate'
 import { protocol } from '../../../../../protocols/model/index.js'
-import type { CheckReport } from '../../../../../server/common/wire/report.js'
+import type { CheckReport } from '../../../../../server/common/report/report.js'
 import { check } from '../../../../../server/engine/checker/check.js'
 import { type Any, checked, type Plain, skippedBy } from './doing.js'
 

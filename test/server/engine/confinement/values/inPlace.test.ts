@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type AnyStateMachine, assign, createActor, createMachine, raise, sendTo } from 'xstate'
 import { choose, protocol } from '../../../../../protocols/model/index.js'
-import { valueText } from '../../../../../server/common/wire/text/values.js'
+import { valueText } from '../../../../../server/common/wording/values.js'
 import { check } from '../../../../../server/engine/checker/check.js'
 import { Likenesses } from '../../../../../server/engine/confinement/values/inPlace/likenesses.js'
 

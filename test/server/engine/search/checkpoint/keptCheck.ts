@@ -1,7 +1,7 @@
 /** A check with a checkpoint: `node keptCheck.js FILE` prints its result, unless the process is killed before. */
 import { pathToFileURL } from 'node:url'
 import type { Protocol } from '../../../../../protocols/model/index.js'
-import type { CheckReport } from '../../../../../server/common/wire/report.js'
+import type { CheckReport } from '../../../../../server/common/report/report.js'
 import { check } from '../../../../../server/engine/checker/check.js'
 import { raft } from '../../../../bench/raft.js'
 

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { assign, setup } from 'xstate'
 import { type Message, type Protocol, protocol, reply, send } from '../../../../../protocols/model/index.js'
-import { growthText } from '../../../../../server/common/wire/estimate.js'
+import { growthText } from '../../../../../server/common/wording/estimate.js'
 import { check } from '../../../../../server/engine/checker/check.js'
 import { longTest, test } from '../../../../effort.js'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
-import { estimateText } from '../../../../../server/common/wire/estimate.js'
+import { estimateText } from '../../../../../server/common/wording/estimate.js'
 import { estimateOf } from '../../../../../server/engine/search/progress.js'
 import { effort, scaledTest, test } from '../../../../effort.js'
 import { Counts, seedOr } from '../../../../seeded.js'

@@ -5,7 +5,7 @@ import { test } from 'node:test'
 import { assign, setup } from 'xstate'
 import { type Message, protocol, send } from '../../../../../protocols/model/index.js'
 import { largePartsOf } from '../../../../../server/audits/advice/parts/largeParts.js'
-import type { LargeParts } from '../../../../../server/common/wire/largeParts.js'
+import type { LargeParts } from '../../../../../server/common/report/largeParts.js'
 import { SearchRunner } from '../../../../../server/engine/search/runner.js'
 import { extensions } from '../../../../../server/strategies/extensions.js'
 

@@ -1,7 +1,7 @@
 /** Actors in the engines beside the plain check. */
 import assert from 'node:assert/strict'
 import { synchronous, uniform } from '../../../../../protocols/model/index.js'
-import { nodeChangesTexts } from '../../../../../server/common/wire/text/values.js'
+import { nodeChangesTexts } from '../../../../../server/common/wording/values.js'
 import { check } from '../../../../../server/engine/checker/check.js'
 import { cover } from '../../../../../server/features/cover/coverToFiles.js'
 import { conforms } from '../../../../../server/features/logs/conforms.js'

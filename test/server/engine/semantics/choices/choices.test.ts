@@ -13,7 +13,7 @@ import {
   setup,
 } from 'xstate'
 import { choose, oneOf, protocol, send, toss } from '../../../../../protocols/model/index.js'
-import { valueText } from '../../../../../server/common/wire/text/values.js'
+import { valueText } from '../../../../../server/common/wording/values.js'
 import { check } from '../../../../../server/engine/checker/check.js'
 
 const go = { type: 'go' }

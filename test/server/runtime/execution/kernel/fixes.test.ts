@@ -1,7 +1,7 @@
 /** A kernel remembers the bugs of a call, and can end a check without ending its cell. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { bugsIn, type ShownBug } from '../../../../../server/common/wire/fixes.js'
+import { bugsIn, type ShownBug } from '../../../../../server/common/wording/fixes.js'
 import { Recording } from '../recording.js'
 
 const counter = (guard: string) => `import { check, protocol } from 'protocol-notebook'

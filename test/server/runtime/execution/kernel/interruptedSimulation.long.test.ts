@@ -1,8 +1,8 @@
 /** A simulation that is interrupted reports its results so far, and claims nothing about the rest. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import type { SimulationReport, SweepReport } from '../../../../../server/common/report/simulation/simulation.js'
 import { simulationText } from '../../../../../server/common/text/index.js'
-import type { SimulationReport, SweepReport } from '../../../../../server/common/wire/simulation/simulation.js'
 import { Recording } from '../recording.js'
 
 const clock = `import { setup } from 'xstate'

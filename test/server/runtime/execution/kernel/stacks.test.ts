@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { fileAddress } from '../../../../../server/common/wire/editor/fileAddress.js'
+import { fileAddress } from '../../../../../server/common/editor/fileAddress.js'
 import { cellErrorOf, registerScript } from '../../../../../server/runtime/execution/kernel/stacks.js'
 
 test('frames of a stack are in the files that they name, whatever these are called', () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
 import { type Protocol, protocol } from '../../../../../protocols/model/index.js'
-import { argumentText, proofReasonText } from '../../../../../server/common/wire/text/proofs.js'
+import { argumentText, proofReasonText } from '../../../../../server/common/wording/proofs.js'
 import { only } from '../../../../../server/engine/checker/attempts/attempt.js'
 import { inTask, pure } from '../../../../../server/engine/confinement/index.js'
 import { declaredNames } from '../../../../../server/engine/properties/implied.js'

@@ -1,8 +1,8 @@
 /** Judges the facts of a proof on random runs of the semantics. It knows no tables, classes or lemmas. */
 import assert from 'node:assert/strict'
-import type { ProofFact, ProofReason, Situation, ValuePattern } from '../../../../../server/common/wire/proof.js'
-import { toJson } from '../../../../../server/common/wire/text/json.js'
-import { fullEventText, valueText } from '../../../../../server/common/wire/text/values.js'
+import type { ProofFact, ProofReason, Situation, ValuePattern } from '../../../../../server/common/report/proof.js'
+import { toJson } from '../../../../../server/common/util/json.js'
+import { fullEventText, valueText } from '../../../../../server/common/wording/values.js'
 import { Random } from '../../../../../server/engine/search/index.js'
 import { ActionKind, type Model, type Step, Successors, Views } from '../../../../../server/engine/semantics/index.js'
 

@@ -11,8 +11,8 @@ import {
   steady,
   workload,
 } from '../../../../../protocols/model/index.js'
+import type { Trace } from '../../../../../server/common/report/trace/trace.js'
 import { simulationText } from '../../../../../server/common/text/simulation.js'
-import type { Trace } from '../../../../../server/common/wire/trace/trace.js'
 import { simulate } from '../../../../../server/tools/simulator/simulate.js'
 import { longTest, test } from '../../../../effort.js'
 

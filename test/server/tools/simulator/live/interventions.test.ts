@@ -11,9 +11,9 @@ import {
   synchronous,
 } from '../../../../../protocols/model/index.js'
 import { register } from '../../../../../server/api.js'
-import type { Frame } from '../../../../../server/common/wire/simulation/frame.js'
-import { unpacked } from '../../../../../server/common/wire/simulation/parts.js'
-import type { Intervention } from '../../../../../server/common/wire/simulation/playback.js'
+import type { Frame } from '../../../../../server/common/report/simulation/frame.js'
+import { unpacked } from '../../../../../server/common/report/simulation/parts.js'
+import type { Intervention } from '../../../../../server/common/report/simulation/playback.js'
 import { LiveRuns } from '../../../../../server/runtime/execution/kernel/liveRuns.js'
 import { liveRunOf, play, shownRunOf, simulate } from '../../../../../server/tools/simulator/index.js'
 import { test } from '../../../../effort.js'

@@ -1,7 +1,7 @@
 /** What a rewording gets and returns, and how it reads the code around an error. */
 
 import ts from 'typescript'
-import { toolsWith } from '../../../../../common/wire/tools.js'
+import { toolsWith } from '../../../../../common/report/tools.js'
 import { calledName, isLiteralFunction } from '../../../syntax.js'
 import type { TextChange } from '../../../textChanges.js'
 import type { Types } from '../../../types/types.js'

@@ -3,7 +3,7 @@
 import { lowerFirst } from 'es-toolkit'
 import ts from 'typescript'
 import { type Type, TypeFlags } from 'typescript-native/sync'
-import { firstResult } from '../../../../../common/wire/collections.js'
+import { firstResult } from '../../../../../common/util/collections.js'
 import { calledName, hasModifier, isLiteralFunction, nodesIn, plainName, returnsOf } from '../../../syntax.js'
 import { inserting, replacing, wrapping } from '../../../textChanges.js'
 import type { Types } from '../../../types/types.js'

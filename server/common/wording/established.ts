@@ -1,0 +1,75 @@
+/** What a check has established, in the same words while it runs and when it ends with `unknown`. */
+import type { Established, MishapCounts } from '../report/established.js'
+import type { Growing } from '../report/estimate.js'
+import type { CheckReport } from '../report/report.js'
+import { timeSpan } from '../util/amounts.js'
+import { l10n } from '../util/l10n.js'
+import { eventsText } from './randomSearch.js'
+
+/**
+ * "No violation with at most 1 mishap in the first 16 s, or in 40,000 random runs. `epoch` rises without end."
+ *
+ * @returns `undefined` if no run has been judged yet
+ */
+export function establishedText(established: Established, growing?: Growing): string | undefined {
+  const { horizons, randomRuns, inRandomRuns } = established
+  const counts = countsOf(established)
+  const scopes = counts.map(([name, text]) => {
+    const horizon = horizons?.[name]
+    return horizon ? l10n.t('{0} in the first {1}', text, timeSpan(horizon.milliseconds)) : text
+  })
+  if (randomRuns > 0) scopes.push(l10n.t('in {0}', l10n.count(randomRuns, 'random run')) + eventsText(inRandomRuns))
+  if (scopes.length === 0) return undefined
+  const timers = [...new Set(counts.flatMap(([name]) => horizons?.[name]?.timers ?? []))].map(timerText)
+  return [
+    l10n.t('No violation {0}.', scopes.join(l10n.t(', or '))),
+    ...(timers.length > 0 ? [l10n.t('In that time, {0} never ran out.', timers.join(', '))] : []),
+    ...(growing ? [growthSentence(growing)] : []),
+  ].join(' ')
+}
+
+/** A delay without a name is only a number. */
+const timerText = (name: string): string => `\`${/^\d/.test(name) ? 'after ' : ''}${name}\``
+
+function countsOf({ mishaps, faults = 0, cuts = 0 }: Established): [keyof MishapCounts, string][] {
+  const counts: [keyof MishapCounts, string][] = []
+  if (mishaps === 0) counts.push(['mishaps', l10n.t('while nothing fails or is late')])
+  else if (mishaps) counts.push(['mishaps', l10n.t('with at most {0}', l10n.count(mishaps, 'mishap'))])
+  // Faults and isolated nodes are mishaps, so a count that is no higher would add little.
+  if (faults > (mishaps ?? 0)) counts.push(['faults', l10n.t('with {0}', l10n.count(faults, 'fault'))])
+  if (cuts > (mishaps ?? 0)) counts.push(['cuts', l10n.t('with {0}', l10n.count(cuts, 'cut'))])
+  return counts
+}
+
+/** Only proved growth is said to have no end. */
+function growthSentence({ of, site, unit, endless }: Growing): string {
+  if (unit === 'messages') return l10n.t('Messages to `{0}` pile up.', of)
+  if (unit === 'age') return l10n.t('Time keeps making new states.')
+  const name = site?.path || of
+  if (unit === 'value') return endless ? l10n.t('`{0}` rises without end.', name) : l10n.t('`{0}` keeps rising.', name)
+  return endless ? l10n.t('`{0}` grows without end.', name) : l10n.t('`{0}` keeps growing.', name)
+}
+
+/**
+ * The sentence for one property. A complete search says more, also under a budget of premature timeouts, and a hunt that was asked for has its own words.
+ *
+ * @param isSampled does another sentence count the random runs?
+ */
+export function establishedAbout(
+  { established, growing, statistics, properties, suspicions }: CheckReport,
+  name: string,
+  isSampled = false,
+): string | undefined {
+  if (!established?.properties.includes(name) || statistics.complete || statistics.hunt) return undefined
+  // Runs that never reach the goal are no evidence for it.
+  if (suspicions?.some(({ property }) => property === name)) return undefined
+  if (properties[name]?.hints?.some((hint) => hint.kind === 'tried' && hint.rung?.prematureTimeouts !== undefined))
+    return undefined
+  return isSampled ? establishedText({ ...established, randomRuns: 0 }) : establishedText(established, growing)
+}
+
+/** For the details of a report: what was counted, the horizon, and what was fixed. */
+export function mishapNotes(report: CheckReport): readonly string[] {
+  const { established } = report
+  return established?.notes && establishedAbout(report, established.properties[0]) ? established.notes : []
+}
