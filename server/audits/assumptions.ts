@@ -83,7 +83,7 @@ function reasonsFrom(search: Search): Reasons {
   return {
     loss: nothingSent || unspent(slot.loss),
     duplication: nothingSent || (allWait && 'no message is ever handled') || unspent(slot.duplication),
-    breaks: model.surroundings.breakSlot !== undefined && unspent(model.surroundings.breakSlot),
+    breaks: model.environment.breakSlot !== undefined && unspent(model.environment.breakSlot),
     crash: neverCrashes,
     midStep: crash?.midStep && never(crash.nodes, ({ isSending }) => isSending) && 'no node that may crash ever sends',
     storage: noCrash,
@@ -153,8 +153,8 @@ function inStates(search: Search, needsLocals: boolean): Occurring {
  * within the first few states.
  */
 function isNeverSpent(search: Search, component: number): boolean {
-  const { surroundings, nodes, protocol } = search.model
-  const whole = surroundings.at(surroundings.initial, component)
+  const { environment, nodes, protocol } = search.model
+  const whole = environment.at(environment.initial, component)
   const mayBeBlocked =
     search.result.counts.outside > 0 ||
     search.model.hasConditions ||
@@ -171,7 +171,7 @@ function isNeverSpent(search: Search, component: number): boolean {
   const locals = new Int32Array(search.model.width)
   for (let state = 0; state < search.states.size; state++) {
     search.configurations.read(search.states.configuration(state), locals)
-    if (surroundings.at(locals[nodes.length], component) !== whole) return false
+    if (environment.at(locals[nodes.length], component) !== whole) return false
   }
   return true
 }

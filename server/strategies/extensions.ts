@@ -36,6 +36,6 @@ export const extensions: readonly ExtensionLoader[] = [
   },
   {
     isNeeded: (plan) => plan.order === 'hunt',
-    load: async () => (await import('./hunts/search.js')).hunts,
+    load: async () => (await import('./bugFinding/search.js')).bugFinding,
   },
 ]

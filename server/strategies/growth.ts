@@ -54,8 +54,8 @@ export class Growth extends Strategy {
     const { probe } = evidence
     const portions = clamp(portionsOf(workOf(statistics), thresholds), lastPortions.min, lastPortions.max)
     await probe.complete(clock, portions * thresholds.portion, thresholds.portion)
-    await probe.run(clock, (surveyor) => surveyor.seekPile())
-    const probed = [...probe.rises.growing, ...(probe.surveyor?.pile ? [probe.surveyor.pile] : [])]
+    await probe.run(clock, (finder) => finder.seekPile())
+    const probed = [...probe.rises.growing, ...(probe.finder?.pile ? [probe.finder.pile] : [])]
     const [first, ...others] = withoutCopies(joined(report.growing, probed), probe.rises.copies)
     return first ? withGrowth(report, { ...first, ...(others.length > 0 && { others }) }) : report
   }

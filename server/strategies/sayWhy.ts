@@ -16,8 +16,8 @@ export function sayWhy(report: CheckReport, attempt: Attempt): CheckReport {
   const open = declaredNames(attempt.protocol).filter((name) => properties[name].verdict === 'unknown')
   // No other search gets to the end of a context that grows for ever, and a single node has no orders of steps to save.
   const isHopeless = (growing?.endless && growing.unit !== 'messages') || isSingleNode(attempt)
-  const isHunt = !['breadth-first', 'depth-first', undefined].includes(attempt.options.order)
-  if (!limits.some(isLimitOfSize) || (open.length === 0 && report.verdict !== 'unknown') || isHunt) return report
+  const isRandom = !['breadth-first', 'depth-first', undefined].includes(attempt.options.order)
+  if (!limits.some(isLimitOfSize) || (open.length === 0 && report.verdict !== 'unknown') || isRandom) return report
   if (!isHopeless) noteDeclared(attempt)
   // One role may be symmetric even if not all are.
   const isUsable = (search: StrongerSearch) =>

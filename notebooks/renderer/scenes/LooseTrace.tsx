@@ -2,9 +2,9 @@
 import { useMemo } from 'preact/hooks'
 import type { Trace } from '../../../server/common/report/trace/trace.js'
 import { type Host, HostContext, useHost } from '../host.js'
-import { type Surroundings, TraceView } from '../trace/TraceView.js'
+import { type TraceContext, TraceView } from '../trace/TraceView.js'
 
-export function LooseTrace(props: { protocol: string; trace: Trace } & Pick<Surroundings, 'staged'>) {
+export function LooseTrace(props: { protocol: string; trace: Trace } & Pick<TraceContext, 'staged'>) {
   const { openSource, walk } = useHost()
   const host = useMemo((): Host => ({ openSource, walk }), [])
   return (

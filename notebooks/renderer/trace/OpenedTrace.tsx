@@ -2,10 +2,10 @@
 import { l10n } from '../../../server/common/util/l10n.js'
 import type { Charted } from '../chart/charted.js'
 import { Icon } from '../icons.js'
-import { type Surroundings, TraceView } from './TraceView.js'
+import { type TraceContext, TraceView } from './TraceView.js'
 import type { OpenTrace } from './useOpenTrace.js'
 
-interface Props extends Surroundings {
+interface Props extends TraceContext {
   readonly protocol: string
   readonly opened: OpenTrace
   readonly charted: Charted | undefined

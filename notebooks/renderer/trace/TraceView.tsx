@@ -27,7 +27,7 @@ import { stepSubjects } from './tables/stepSubjects.js'
 import { type Showing, type ShownRun, useShownRun } from './useShownRun.js'
 import { useViewer, type Viewer } from './useViewer.js'
 
-export interface Surroundings {
+export interface TraceContext {
   /** Warnings of the report, which appear below the diagram. */
   readonly warnings?: ComponentChildren
   /** Details of the report, which follow those of the trace. */
@@ -40,7 +40,7 @@ export interface Surroundings {
   readonly staged?: 'beside' | 'broken'
 }
 
-interface Props extends Surroundings {
+interface Props extends TraceContext {
   readonly protocol: string
   readonly trace: Trace
   /** Step that the host wants to show. Each new object selects the step again. Default: the last step. */

@@ -10,7 +10,7 @@ import { coverageOf } from './exercised.js'
 import { MissingNames } from './missingNames.js'
 import { untestedOf } from './ofProperty.js'
 import { Slips } from './slips.js'
-import { untestedAround, untestedByNodes } from './surroundings.js'
+import { untestedAround, untestedByNodes } from './unusedEnvironment.js'
 
 /** @param isRead will anybody read more than the verdicts? */
 export function coverageAudit(protocol: Protocol, isRead: boolean): Audit {

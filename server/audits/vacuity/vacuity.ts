@@ -4,7 +4,7 @@ import type { CheckReport } from '../../common/report/report.js'
 import type { Untested } from '../../common/report/untested.js'
 import { getOrMake } from '../../common/util/collections.js'
 import { type Attempt, forReader, only, type SearchingAudit } from '../../engine/checker/attempts/attempt.js'
-import { checkVariant, huntVariant } from '../../engine/checker/attempts/extraSearches.js'
+import { checkVariant, searchVariantAtRandom } from '../../engine/checker/attempts/extraSearches.js'
 import { hasProbedSteps } from '../../engine/checker/audit.js'
 import { propertyOf } from '../../engine/properties/index.js'
 import { type Search, unprepared } from '../../engine/search/index.js'
@@ -13,7 +13,7 @@ import { ingredientsOf } from './ingredients.js'
 import { changeFor, decisiveAmong, excusedRunIn, type Premise, premisesOf } from './premises.js'
 
 /** Limits of the hunts for a premise. The first is mostly enough. A small model never gets to a limit on states. */
-const huntLimits = [
+const randomSearchLimits = [
   { member: 'novelty', states: 2000, portions: 25 },
   { member: 'randomRuns', states: 50_000, portions: 100 },
   { member: 'novelty', states: 50_000, portions: 75 },
@@ -62,7 +62,7 @@ export class Vacuity implements SearchingAudit {
   async #seekPremises(attempt: Attempt, report: CheckReport): Promise<CheckReport> {
     const all = holdingIn(report).flatMap((name) => this.#unmetOf(name))
     const sought = all.filter((premise) => premise.goal && !this.#occurs.has(premise))
-    await this.#huntPremises(attempt, report)
+    await this.#searchAtRandom(attempt, report)
     if (sought.length === 0) return this.#noteIn(report)
     const properties = Object.fromEntries(sought.map(({ goal }, index) => [`premise ${index}`, goal])) as never
     const { states = Math.max(4 * attempt.thresholds.many, 2 * report.statistics.distinct) } = attempt.options
@@ -72,12 +72,12 @@ export class Vacuity implements SearchingAudit {
   }
 
   /** Only a search of real states notices a premise that is no goal, and message sets may have ended all of those early. */
-  async #huntPremises(attempt: Attempt, report: CheckReport): Promise<void> {
+  async #searchAtRandom(attempt: Attempt, report: CheckReport): Promise<void> {
     const isOpen = (name: string) => this.#of(name).some((premise) => !premise.goal && !this.#occurs.has(premise))
-    for (const limits of huntLimits) {
+    for (const limits of randomSearchLimits) {
       const names = holdingIn(report).filter((name) => report.properties[name].anyMessages && isOpen(name))
       if (names.length === 0) return
-      await huntVariant(attempt, only(unprepared(attempt.protocol), names), limits)
+      await searchVariantAtRandom(attempt, only(unprepared(attempt.protocol), names), limits)
     }
   }
 

@@ -42,7 +42,7 @@ export function watchReads(model: Model, read: AnyFunction): FailedRead[] {
 
 /** The nodes advance together in the first half, and apart in the second. All messages are in flight. */
 export function sampleStates(model: Model): object[] {
-  const { nodes, localStates, envelopes, surroundings, width } = model
+  const { nodes, localStates, envelopes, environment, width } = model
   const views = new Views(model)
   const byNode = nodes.map((): number[] => [])
   for (const [local, { node }] of localStates.all.entries()) byNode[node].push(local)
@@ -51,7 +51,7 @@ export function sampleStates(model: Model): object[] {
     .filter((_, index, { length }) => index % Math.ceil(length / sampleSize) === 0)
     .map(({ from, to, sent }) => ({ from: nodes[from].id, to: nodes[to].id, message: sent }))
   return Array.from({ length: 2 * count }, (_, index) => {
-    const configuration = new Int32Array(width).fill(surroundings.initial)
+    const configuration = new Int32Array(width).fill(environment.initial)
     for (const [node, locals] of byNode.entries()) {
       const place = (index < count ? index : index * (node + 1) + node) % count
       configuration[node] = locals[Math.floor((place * locals.length) / count)]

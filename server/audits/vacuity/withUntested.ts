@@ -15,8 +15,8 @@ import { baselineOf, type KnownProperty, propertiesOf } from '../../engine/prope
 import { fixedValuesIn } from '../fixedValues.js'
 import { unseenEffects } from './actors.js'
 import { idleCodeOf } from './declared.js'
-import { untestedByAssumptions } from './surroundings.js'
 import { unnamedAmong } from './unnamedEvents.js'
+import { untestedByAssumptions } from './unusedEnvironment.js'
 
 /** Begins to watch the variables outside of the machines, so make it before the first search. */
 export function untestedByCheck(protocol: Protocol): Audit {

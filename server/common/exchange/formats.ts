@@ -12,7 +12,7 @@ import { jsonlOf } from './recorded.js'
 import { shivizOf } from './shiviz.js'
 
 /** What the exporters need besides the trace. */
-export interface Surroundings {
+export interface ExportContext {
   /** Text of the notebook renderer's bundle. */
   viewer(): string
   /** Drawn charts of the report's machines. */
@@ -30,7 +30,7 @@ export interface Surroundings {
 export function written(
   { report, property, trace }: ReportedTrace,
   format: TextFormat,
-  around: Surroundings,
+  around: ExportContext,
   theme: PaletteName = 'light',
 ): string {
   switch (format) {

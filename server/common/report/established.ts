@@ -3,7 +3,7 @@ import { sumOf } from '../util/collections.js'
 import { type RunEvents, sumOfEvents } from './randomSearch.js'
 
 /** All runs with at most so many mishaps have been searched. A count is missing until its first level is complete. */
-export interface MishapCounts {
+export interface DeviationCounts {
   /** Mishaps of any kind: declared faults, late messages, isolated nodes, early timers and untimely inputs. */
   readonly mishaps?: number
   /** Declared faults alone. */
@@ -12,7 +12,7 @@ export interface MishapCounts {
   readonly cuts?: number
 }
 
-export const mishapCounts = ['mishaps', 'faults', 'cuts'] as const
+export const deviationCounts = ['mishaps', 'faults', 'cuts'] as const
 
 /** How far a search has followed runs that were still changing. */
 export interface Horizon {
@@ -22,12 +22,12 @@ export interface Horizon {
   readonly timers: readonly string[]
 }
 
-export interface MishapScope extends MishapCounts {
+export interface DeviationScope extends DeviationCounts {
   /** A count has no horizon if all its runs have repeated themselves or come to rest. Older reports have none. */
-  readonly horizons?: { readonly [Count in keyof MishapCounts]?: Horizon }
+  readonly horizons?: { readonly [Count in keyof DeviationCounts]?: Horizon }
 }
 
-export interface Established extends MishapScope {
+export interface Established extends DeviationScope {
   /** The properties of which no violation was found in these runs. */
   readonly properties: readonly string[]
   /** Number of random runs beyond that scope. */
@@ -44,9 +44,9 @@ export interface Established extends MishapScope {
 }
 
 /** For each count, the highest, and of equal ones that with the furthest horizon. */
-export function joinScopes(all: readonly MishapScope[]): MishapScope {
-  const best = mishapCounts.flatMap((name) => {
-    const reach = ({ horizons }: MishapScope) => horizons?.[name]?.milliseconds ?? Number.MAX_VALUE
+export function joinScopes(all: readonly DeviationScope[]): DeviationScope {
+  const best = deviationCounts.flatMap((name) => {
+    const reach = ({ horizons }: DeviationScope) => horizons?.[name]?.milliseconds ?? Number.MAX_VALUE
     const [scope] = all
       .filter((each) => each[name] !== undefined)
       .sort((a, b) => b[name]! - a[name]! || reach(b) - reach(a))

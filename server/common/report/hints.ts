@@ -8,7 +8,7 @@ export const baseName = 'base'
 export const extendsBound = (code: string): boolean => code.includes(`=> ${baseName}.within!(`)
 
 /** A bound that the check has chosen itself, and has searched completely. */
-export interface Rung {
+export interface TriedBound {
   /** The largest size of each rising value, by its expression, such as `term` or `log.length`. */
   readonly limits: { readonly [name: string]: number }
   readonly prematureTimeouts?: number
@@ -75,7 +75,7 @@ export type Hint =
       readonly code: string
       readonly verdict: 'holds' | 'violated'
       readonly untaken?: readonly string[]
-      readonly rung?: Rung
+      readonly rung?: TriedBound
     }
   /**
    * So many of the random runs of a faulty version have violated the property. `of` is its name, if the option `fixes`

@@ -13,7 +13,7 @@ export const sumOfEvents = (all: readonly RunEvents[]): RunEvents => ({
   timeouts: sumOf(all, ({ timeouts }) => timeouts),
 })
 
-export interface HuntReport {
+export interface RandomSearchReport {
   readonly seed: number
   readonly threads: number
   /** Total number of runs of all the hunt's searches. */
@@ -22,31 +22,31 @@ export interface HuntReport {
   readonly inRuns?: RunEvents
   /** Number of states that were expanded; a state counts each time. */
   readonly steps: number
-  readonly members: readonly HuntMember[]
+  readonly members: readonly RandomSearchMember[]
   /** Only in reports of 0.8.0 and earlier: the new coverage that was found in each tenth of the hunt. */
   readonly news?: readonly number[]
   /** How far the hunt has come; `undefined` without the option `milestones`. */
-  readonly milestones?: readonly HuntMilestone[]
+  readonly milestones?: readonly PassedMilestone[]
   /** Search that found the first violation; `undefined` if none was found. */
   readonly foundBy?: { readonly member: string; readonly seed: number }
 }
 
 /** One of the search strategies that make up a hunt. */
-export interface HuntMember {
+export interface RandomSearchMember {
   readonly name: string
   readonly runs: number
   readonly steps: number
 }
 
 /** A milestone of a hunt, and how often it was passed. */
-export interface HuntMilestone {
+export interface PassedMilestone {
   readonly name: string
   /** Number of states in which a run has passed it, after all earlier milestones. Of several searches, the maximum. */
   readonly states: number
 }
 
 /** What two searches of a hunt have covered together. */
-export function joinHunts(first: HuntReport, second: HuntReport): HuntReport {
+export function joinRandomSearches(first: RandomSearchReport, second: RandomSearchReport): RandomSearchReport {
   const byName = Map.groupBy([...first.members, ...second.members], ({ name }) => name)
   const members = [...byName].map(([name, all]) => ({
     name,

@@ -14,7 +14,7 @@ import type { Obstacle, StrongerSearch } from './obstacles.js'
 import type { StateOutline } from './outline.js'
 import type { ProofReport } from './proof.js'
 import type { propertyKinds } from './propertyKinds.js'
-import type { HuntReport } from './randomSearch.js'
+import type { RandomSearchReport } from './randomSearch.js'
 import type { SourcePosition } from './sourcePosition.js'
 import type { Trace, TransitionId } from './trace/trace.js'
 import type { Untested } from './untested.js'
@@ -285,7 +285,7 @@ export interface CheckStatistics {
   /** The symmetry and partial-order reductions of the search. `undefined` if there were none. */
   readonly reductions?: ReductionReport
   /** What a hunt has covered. Only with `order: 'hunt'`. */
-  readonly hunt?: HuntReport
+  readonly hunt?: RandomSearchReport
 }
 
 /** The result of `check(...)`. `P` are the names of the properties. */

@@ -58,7 +58,7 @@ export function changesNote(trace: Trace, number: number, node: string): string 
 }
 
 /** What the acting node chooses and reports. @param number of the step, from 1 */
-export function deedNotes(trace: Trace, step: TraceStep, number: number, node: string): string[] {
+export function outputNotes(trace: Trace, step: TraceStep, number: number, node: string): string[] {
   const { operations, initial } = trace
   const { action, chosen = [], awaits, failedCalls = [] } = step
   const choices = chosen.filter((choice) => !awaits || !isAboutFailure(choice))

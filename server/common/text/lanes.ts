@@ -14,7 +14,7 @@ import { loopTexts, progressText, refusalText } from '../wording/trace/traceText
 import { eventText, nodeText } from '../wording/values.js'
 import { columnsOf } from './columns.js'
 import { type Arrow, arrowColumns, LaneRows, type LaneText } from './laneRows.js'
-import { changesNote, deedNotes, enteredText, latenessTexts, messageLabels, sentTexts } from './laneTexts.js'
+import { changesNote, enteredText, latenessTexts, messageLabels, outputNotes, sentTexts } from './laneTexts.js'
 import { rowNumbers, rulesBefore, type TraceRow } from './traceRows.js'
 
 /** Lanes are only narrower than `usual` if there is no room. */
@@ -124,7 +124,7 @@ class Lanes {
         showsState ? enteredText(before[id], after) : '',
         id === actor && step.refusal ? refusalText(step) : '',
         changesNote(this.trace, last, id),
-        ...(id === actor ? deedNotes(this.trace, step, last, id) : []),
+        ...(id === actor ? outputNotes(this.trace, step, last, id) : []),
       ].filter(Boolean)
       const mark = id === actor && last === lastProgressOf(this.trace) ? ` ← ${progressText()}` : ''
       const text = `${notes.join(', ')}${mark}`.trim()

@@ -1,5 +1,5 @@
 /** What a check has established, in the same words while it runs and when it ends with `unknown`. */
-import type { Established, MishapCounts } from '../report/established.js'
+import type { DeviationCounts, Established } from '../report/established.js'
 import type { Growing } from '../report/estimate.js'
 import type { CheckReport } from '../report/report.js'
 import { timeSpan } from '../util/amounts.js'
@@ -31,8 +31,8 @@ export function establishedText(established: Established, growing?: Growing): st
 /** A delay without a name is only a number. */
 const timerText = (name: string): string => `\`${/^\d/.test(name) ? 'after ' : ''}${name}\``
 
-function countsOf({ mishaps, faults = 0, cuts = 0 }: Established): [keyof MishapCounts, string][] {
-  const counts: [keyof MishapCounts, string][] = []
+function countsOf({ mishaps, faults = 0, cuts = 0 }: Established): [keyof DeviationCounts, string][] {
+  const counts: [keyof DeviationCounts, string][] = []
   if (mishaps === 0) counts.push(['mishaps', l10n.t('while nothing fails or is late')])
   else if (mishaps) counts.push(['mishaps', l10n.t('with at most {0}', l10n.count(mishaps, 'mishap'))])
   // Faults and isolated nodes are mishaps, so a count that is no higher would add little.
@@ -69,7 +69,7 @@ export function establishedAbout(
 }
 
 /** For the details of a report: what was counted, the horizon, and what was fixed. */
-export function mishapNotes(report: CheckReport): readonly string[] {
+export function deviationNotes(report: CheckReport): readonly string[] {
   const { established } = report
   return established?.notes && establishedAbout(report, established.properties[0]) ? established.notes : []
 }

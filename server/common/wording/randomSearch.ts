@@ -1,6 +1,6 @@
 /** What a random search has covered, in words. */
 
-import type { HuntMilestone, HuntReport, RunEvents } from '../report/randomSearch.js'
+import type { PassedMilestone, RandomSearchReport, RunEvents } from '../report/randomSearch.js'
 import { plural } from '../util/amounts.js'
 import { l10n } from '../util/l10n.js'
 
@@ -13,7 +13,7 @@ export function eventsText({ crashes, timeouts }: RunEvents = { crashes: 0, time
 }
 
 /** Says which milestones were passed, and which was the first that was not. */
-export function milestonesText(milestones: readonly HuntMilestone[]): string {
+export function milestonesText(milestones: readonly PassedMilestone[]): string {
   const passed = milestones.filter(({ states }) => states > 0)
   const names = passed.map(({ name, states }) => `"${name}" (${plural(states, 'state')})`).join(', then ')
   const next = milestones.at(passed.length)
@@ -21,7 +21,7 @@ export function milestonesText(milestones: readonly HuntMilestone[]): string {
 }
 
 /** Sentence about a property that a hunt did not decide. @param isGoal true for a `reachable` property */
-export function coveredText(isGoal: boolean, { runs, inRuns }: HuntReport): string {
+export function coveredText(isGoal: boolean, { runs, inRuns }: RandomSearchReport): string {
   const found = isGoal ? 'No such state was found' : 'No violation was found'
   return `${found} on ${plural(runs, 'run')}${eventsText(inRuns)}. A hunt cannot prove that there is none.`
 }

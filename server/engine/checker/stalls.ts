@@ -7,7 +7,7 @@ import type { Trace } from '../../common/report/trace/trace.js'
 import { capital, plural, timeSpan } from '../../common/util/amounts.js'
 import { withAssumptions } from '../../common/wording/assumptions.js'
 import { establishedAbout } from '../../common/wording/established.js'
-import { rungEvidence } from '../../common/wording/unknown/evidence.js'
+import { boundEvidence } from '../../common/wording/unknown/evidence.js'
 import { situationOf } from '../../common/wording/unknown/situation.js'
 import type { Hurriable } from '../confinement/index.js'
 import { awaitedNames, propertyOf } from '../properties/index.js'
@@ -56,7 +56,7 @@ export function withEstablishedTexts(report: CheckReport): CheckReport {
   const open = established?.properties.filter((name) => properties[name]?.verdict === 'unknown') ?? []
   if (!established || open.length === 0) return rest
   for (const name of open) {
-    const sentence = establishedAbout(report, name) ?? rungEvidence(situationOf(report, name))?.text
+    const sentence = establishedAbout(report, name) ?? boundEvidence(situationOf(report, name))?.text
     if (sentence) properties[name] = { ...properties[name], text: `${sentence} ${properties[name].text}` }
   }
   return { ...report, properties, established: { ...established, properties: open } }

@@ -27,7 +27,7 @@ export function compileUnbound(
   return { copy: typeof made === 'function' ? made : (Object.values(made)[0] as AnyFunction), bind }
 }
 
-const needsSurroundings = ({ type }: AnyNode): boolean => type === 'ThisExpression' || type === 'Super'
+const needsThis = ({ type }: AnyNode): boolean => type === 'ThisExpression' || type === 'Super'
 
 /**
  * @param print gives the changed text of the function's syntax
@@ -40,7 +40,7 @@ export function recompile(
   hooks: Hooks,
 ): AnyFunction | undefined {
   const root = syntaxOf(original)
-  if (!root || nodesIn(original).some(needsSurroundings)) return undefined
+  if (!root || nodesIn(original).some(needsThis)) return undefined
   const source = parsedTextOf(original)
   const names = [...new Set(referencesOf(original).map(({ name }) => name))].filter((name) => scopeWith(name, scopes))
   const text = source.slice(0, root.start) + print(root) + source.slice(root.end)

@@ -29,8 +29,8 @@ export function hiddenStepsOf(
   entries: readonly { readonly step: RunStep }[],
 ): HiddenSteps {
   const mentions = (word: 'heal' | 'partition') => entries.some(({ step }) => word in step)
-  const { initial } = model.surroundings
-  const budget = (of: number) => model.surroundings.at(initial, of)
+  const { initial } = model.environment
+  const budget = (of: number) => model.environment.at(initial, of)
   // With a clock, a message that is due stops time, and a cut link lets time pass. So losses and partitions can matter.
   const timed = model.clock !== undefined
   const allUnnoticed = allowed.every((kind) => unnoticed.includes(kind))

@@ -30,10 +30,10 @@ export function hasOnlyExpiries(model: Model, configuration: Int32Array): boolea
 /** Can nothing happen after the loaded state but expiries and faults? */
 export function awaitsOnlyExpiries(successors: Successors): boolean {
   const { model, configuration } = successors
-  const { nodes, inputs, surroundings } = model
+  const { nodes, inputs, environment } = model
   if (!hasOnlyExpiries(model, configuration)) return false
   // An input may wait until a key is gone, or for a time.
-  const isLeft = (budget: number) => surroundings.at(configuration[nodes.length], budget) !== 0
+  const isLeft = (budget: number) => environment.at(configuration[nodes.length], budget) !== 0
   if (inputs.some(({ when, budget }) => (when || model.times) && isLeft(budget))) return false
   const ofTime: readonly number[] = [ActionKind.timer, ActionKind.tick, ActionKind.stabilise]
   return successors.expand({ successor: (kind) => ofTime.includes(kind) || isFault(kind) })

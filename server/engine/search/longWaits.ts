@@ -26,7 +26,7 @@ export class LongWaits {
 }
 
 /** Can an input or a crash come at any time, however many have come? */
-function isNeverIdle({ inputs, surroundings }: Model): boolean {
+function isNeverIdle({ inputs, environment }: Model): boolean {
   const budgets = [slot.crash, ...inputs.flatMap(({ when, budget }) => (when ? [] : budget))]
-  return budgets.some((budget) => surroundings.at(surroundings.initial, budget) < 0)
+  return budgets.some((budget) => environment.at(environment.initial, budget) < 0)
 }

@@ -83,6 +83,7 @@ export {
   refuseConnections,
 } from './environment/connections.js'
 export { withoutAliasing } from './environment/durableAliases.js'
+export { faultBudgets, inputsOf, slot } from './environment/environmentStates.js'
 export { anyOf, type InputCondition, InputConditions } from './environment/inputConditions.js'
 export { declaredLosses, isKeptOut, type LossCause, type Lossy, modelledLosses } from './environment/losses.js'
 export { messagesView } from './environment/messagesView.js'
@@ -98,7 +99,6 @@ export {
 export { type Envelope, emptyMailbox, nowhere } from './environment/network.js'
 export { PassingEnvelope } from './environment/passing.js'
 export { TooManyStarts } from './environment/starts.js'
-export { faultBudgets, inputsOf, slot } from './environment/surroundings.js'
 export { mayHit, Topology, withGivenPartitions } from './environment/topology.js'
 export {
   anyStep,

@@ -107,7 +107,7 @@ export class LoadedState {
     this.model.observers.initialise(this.configuration)
     this.configuration.set(steps.map(({ next }) => next))
     for (const step of steps) this.effects(step)
-    this.configuration[this.model.nodes.length] = this.model.surroundings.initial
+    this.configuration[this.model.nodes.length] = this.model.environment.initial
     this.model.callNumbers?.release(this)
   }
 

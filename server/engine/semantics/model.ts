@@ -19,12 +19,12 @@ import { CallNumbers, carriersOf } from './actors/callNumbers.js'
 import { Coverage } from './coverage.js'
 import { type Relative, RelativeNumbers } from './displacement/relative.js'
 import { Connections, connectedPeers, overlapsOf } from './environment/connections.js'
+import { budgetsOf, EnvironmentStates, type InputEntry, inputsOf } from './environment/environmentStates.js'
 import { InputConditions } from './environment/inputConditions.js'
 import { Losses, modelledLosses } from './environment/losses.js'
 import { type Discipline, Envelopes, Mailboxes } from './environment/network.js'
 import { Queues } from './environment/queues.js'
 import { Starts } from './environment/starts.js'
-import { budgetsOf, type InputEntry, inputsOf, Surroundings } from './environment/surroundings.js'
 import { mayHit, type Partition, partitionsOf, Topology } from './environment/topology.js'
 import { callCarriersOf, idModeOf, idModesFor, withCallCarriers, withIds } from './ids/modes.js'
 import { LocalStates } from './locals/localStates.js'
@@ -45,7 +45,7 @@ export class Model {
   readonly mailboxes: Mailboxes
   readonly localStates: LocalStates
   readonly starts: Starts
-  readonly surroundings: Surroundings
+  readonly environment: EnvironmentStates
   readonly timerBudgets: TimerBudgets
   /** `undefined` if any number of timers may fire prematurely. */
   readonly premature: PrematureTimeouts | undefined
@@ -149,14 +149,14 @@ export class Model {
     this.lies = protocol.faults.byzantine ? pure(findLies) : []
     const losses = modelledLosses(protocol, awaitsDeliveries)
     const budgets = [...budgetsOf(this.inputs), ...budgetedTimers(protocol).map(({ max }) => max)]
-    this.surroundings = new Surroundings(protocol, budgets, losses.byCrash ? ids.length : 0)
-    this.timerBudgets = new TimerBudgets(protocol, this.localStates, this.surroundings)
+    this.environment = new EnvironmentStates(protocol, budgets, losses.byCrash ? ids.length : 0)
+    this.timerBudgets = new TimerBudgets(protocol, this.localStates, this.environment)
     this.partitions = partitionsOf(protocol, this.topology)
-    this.losses = new Losses(protocol, losses, this.envelopes, this.surroundings, this.partitions)
+    this.losses = new Losses(protocol, losses, this.envelopes, this.environment, this.partitions)
     this.observesLosses = followsMessages && discipline === 'fifo' && this.losses.areAny
     const queues = new Queues(protocol, this.nodes, this.localStates, this.mailboxes, this.envelopes)
     this.queues = queues.areLimited ? queues : undefined
-    const { prematureSlot } = this.surroundings
+    const { prematureSlot } = this.environment
     this.premature = prematureSlot === undefined ? undefined : new PrematureTimeouts(this, prematureSlot)
   }
 

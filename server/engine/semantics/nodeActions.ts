@@ -10,9 +10,9 @@ import { componentBit } from '../interning/tupleTree.js'
 import { ActionKind } from './actions.js'
 import type { CallNumbers } from './actors/callNumbers.js'
 import { withOutcome } from './choices/operands.js'
+import { slot } from './environment/environmentStates.js'
 import { type Move, Moves } from './environment/moves.js'
 import { emptyMailbox } from './environment/network.js'
-import { slot } from './environment/surroundings.js'
 import { mayHit } from './environment/topology.js'
 import { LoadedState } from './loadedState.js'
 import type { Outcomes, Step } from './locals/steps.js'
@@ -223,20 +223,20 @@ export class NodeActions extends LoadedState {
 
   /** @param moves possible moves of messages in the mailbox of the node */
   #movesOf(node: number, moves: readonly Move[], sink: SuccessorSink): boolean {
-    const { mailboxes, envelopes, surroundings, partitions, losses, protocol } = this.model
+    const { mailboxes, envelopes, environment, partitions, losses, protocol } = this.model
     const { configuration, network } = this
     const nodes = this.nodeCount
     const now = configuration[nodes]
-    const inForce = surroundings.at(now, slot.partition)
+    const inForce = environment.at(now, slot.partition)
     const partition = inForce > 0 ? partitions[inForce - 1] : undefined
     const isSet = mailboxes.discipline === 'set'
-    const mayLose = surroundings.at(now, slot.loss) !== 0
-    const mayDuplicate = !isSet && surroundings.at(now, slot.duplication) !== 0
+    const mayLose = environment.at(now, slot.loss) !== 0
+    const mayDuplicate = !isSet && environment.at(now, slot.duplication) !== 0
     const keep = protocol.network.unhandled === 'keep'
     const mailbox = network[node]
     const local = configuration[node]
     // Only an order to start or to leave reaches a crashed node, and after either it does not count as down.
-    const delivered = this.model.localStates.all[local].isReachable ? now : surroundings.afterRecovery(now, node)
+    const delivered = this.model.localStates.all[local].isReachable ? now : environment.afterRecovery(now, node)
     const recovers = delivered !== now
     for (let i = 0; i < moves.length; i++) {
       const { envelope, position, operand, isLast, from, without, after, isOptional, step } = moves[i]
@@ -254,7 +254,7 @@ export class NodeActions extends LoadedState {
         this.#restore(step)
         network[node] = mailbox
         if (more && mayDuplicate) {
-          configuration[nodes] = surroundings.spend(delivered, slot.duplication)
+          configuration[nodes] = environment.spend(delivered, slot.duplication)
           this.changedLocals = changed | componentBit(nodes)
           this.changedMailboxes = 0
           this.effects(step)
@@ -269,7 +269,7 @@ export class NodeActions extends LoadedState {
         losses.areAny && losses.causeOf(envelopes.all[envelope], now, mailboxes.isFollowed(mailbox, position))
       if ((mayLose || cause) && isLast && sink.wants?.(ActionKind.lose, envelope, position) !== false) {
         network[node] = without
-        configuration[nodes] = cause ? now : surroundings.spend(now, slot.loss)
+        configuration[nodes] = cause ? now : environment.spend(now, slot.loss)
         this.changedLocals = configuration[nodes] === now ? 0 : componentBit(nodes)
         this.changedMailboxes = componentBit(node)
         if (this.model.observesLosses) this.#observeLoss(mailbox, position)
@@ -297,8 +297,8 @@ export class NodeActions extends LoadedState {
 
   /** Positions of the messages that a node's full queue may reject in the loaded state. The model must have queues. */
   rejectable(node: number): number[] {
-    const { surroundings, partitions, queues } = this.model
-    const inForce = surroundings.at(this.configuration[this.nodeCount], slot.partition)
+    const { environment, partitions, queues } = this.model
+    const inForce = environment.at(this.configuration[this.nodeCount], slot.partition)
     const isCut = (from: number) => inForce > 0 && partitions[inForce - 1].blocks(from, node)
     return queues!.positions(node, this.configuration[node], this.network[node], isCut)
   }
@@ -335,7 +335,7 @@ export class NodeActions extends LoadedState {
   }
 
   #timers(sink: SuccessorSink, first: number, end: number): boolean {
-    const { localStates, surroundings, timerBudgets, premature } = this.model
+    const { localStates, environment, timerBudgets, premature } = this.model
     const isPremature = sink.conditionalTimer ? undefined : premature?.in(this)
     const timed = this.isTimed()
     const nodes = this.nodeCount
@@ -360,8 +360,8 @@ export class NodeActions extends LoadedState {
         const budget = timerBudgets.slotOf(pending)
         const early = isPremature?.(node, timer, pending) ? premature!.slot : undefined
         if (!this.#hasLeft(budget) || !this.#hasLeft(early)) continue
-        const spent = budget === undefined ? now : surroundings.spend(now, budget)
-        const after = early === undefined ? spent : surroundings.spend(spent, early)
+        const spent = budget === undefined ? now : environment.spend(now, budget)
+        const after = early === undefined ? spent : environment.spend(spent, early)
         this.configuration[nodes] = after
         const more = this.#stepped(sink, ActionKind.timer, node, timer, step, after === now ? 0 : componentBit(nodes))
         this.configuration[nodes] = now
@@ -382,11 +382,11 @@ export class NodeActions extends LoadedState {
   }
 
   #hasLeft(budget: number | undefined): boolean {
-    return budget === undefined || this.model.surroundings.at(this.configuration[this.nodeCount], budget) !== 0
+    return budget === undefined || this.model.environment.at(this.configuration[this.nodeCount], budget) !== 0
   }
 
   #inputs(sink: SuccessorSink, first: number, end: number): boolean {
-    const { surroundings, localStates } = this.model
+    const { environment, localStates } = this.model
     const nodes = this.nodeCount
     const now = this.configuration[nodes]
     for (let node = first; node < end; node++) {
@@ -396,7 +396,7 @@ export class NodeActions extends LoadedState {
         : localStates.onInputs(this.configuration[node])
       for (let i = 0; i < inputs.length; i++) {
         const { input, step } = inputs[i]
-        if (surroundings.at(now, this.model.inputs[input].budget) === 0) continue
+        if (environment.at(now, this.model.inputs[input].budget) === 0) continue
         if (this.#hasConditions && this.model.inputs[input].when) {
           sink.conditional?.(input)
           if (sink.conditional || !this.#allows(input, node)) continue
@@ -410,7 +410,7 @@ export class NodeActions extends LoadedState {
   #input(sink: SuccessorSink, node: number, input: number, step: Step): boolean {
     const nodes = this.nodeCount
     const now = this.configuration[nodes]
-    const spent = this.model.surroundings.spend(now, this.model.inputs[input].budget)
+    const spent = this.model.environment.spend(now, this.model.inputs[input].budget)
     this.progress = true
     this.configuration[nodes] = spent
     const more = this.#stepped(sink, ActionKind.input, node, input, step, spent === now ? 0 : componentBit(nodes))
@@ -445,10 +445,10 @@ export class NodeActions extends LoadedState {
   #crashes(sink: SuccessorSink, first: number, end: number): boolean {
     const { crash } = this.model.protocol.faults
     if (!crash || crash.max === 0) return true
-    const { surroundings, localStates, connections } = this.model
+    const { environment, localStates, connections } = this.model
     const { configuration } = this
     const now = configuration[this.nodeCount]
-    const mayCrash = surroundings.allowsCrash(now)
+    const mayCrash = environment.allowsCrash(now)
     for (let node = first; node < end; node++) {
       if (this.#isLeftOut(node)) continue
       const local = configuration[node]
@@ -456,7 +456,7 @@ export class NodeActions extends LoadedState {
         if (!mayCrash || !mayHit(crash.nodes, this.model.nodes[node]) || this.model.nodes[node].byzantine) continue
         if (sink.wants?.(ActionKind.crash, node, 0) === false) continue
         const after = localStates.crashes(local)
-        configuration[this.nodeCount] = surroundings.afterCrash(now, node)
+        configuration[this.nodeCount] = environment.afterCrash(now, node)
         this.changedLocals = componentBit(node) | componentBit(this.nodeCount)
         this.changedMailboxes = 0
         let more = true
@@ -472,7 +472,7 @@ export class NodeActions extends LoadedState {
       } else if (crash.restart !== false && !localStates.all[local].isAbsent) {
         this.progress = true
         const step = localStates.restart(local)
-        configuration[this.nodeCount] = surroundings.afterRecovery(now, node)
+        configuration[this.nodeCount] = environment.afterRecovery(now, node)
         const changed = configuration[this.nodeCount] === now ? 0 : componentBit(this.nodeCount)
         const more = this.#stepped(sink, ActionKind.restart, node, 0, step, changed)
         configuration[this.nodeCount] = now
@@ -485,7 +485,7 @@ export class NodeActions extends LoadedState {
   /** Expands spontaneous joins and leaves of a node. */
   #members(sink: SuccessorSink, node: number): boolean {
     if (this.#isLeftOut(node)) return true
-    const { surroundings, localStates, nodes, protocol } = this.model
+    const { environment, localStates, nodes, protocol } = this.model
     const { join, leave } = protocol.membership ?? {}
     const { configuration } = this
     const now = configuration[this.nodeCount]
@@ -493,14 +493,14 @@ export class NodeActions extends LoadedState {
     const { up, isAbsent, isSending } = localStates.all[local]
     let more = true
     if (isAbsent) {
-      if (surroundings.at(now, slot.join) === 0 || !mayHit(join?.nodes, nodes[node])) return true
+      if (environment.at(now, slot.join) === 0 || !mayHit(join?.nodes, nodes[node])) return true
       this.progress = true
-      configuration[this.nodeCount] = surroundings.spend(now, slot.join)
+      configuration[this.nodeCount] = environment.spend(now, slot.join)
       more = this.#stepped(sink, ActionKind.join, node, 0, localStates.restart(local), componentBit(this.nodeCount))
     } else {
-      const mayLeave = surroundings.at(now, slot.leave) !== 0 && !isSending && !nodes[node].byzantine
+      const mayLeave = environment.at(now, slot.leave) !== 0 && !isSending && !nodes[node].byzantine
       if (!mayLeave || !mayHit(leave?.nodes, nodes[node])) return true
-      configuration[this.nodeCount] = surroundings.spend(up ? now : surroundings.afterRecovery(now, node), slot.leave)
+      configuration[this.nodeCount] = environment.spend(up ? now : environment.afterRecovery(now, node), slot.leave)
       configuration[node] = localStates.left(local)
       this.changedLocals = componentBit(node) | componentBit(this.nodeCount)
       this.changedMailboxes = 0
@@ -512,12 +512,12 @@ export class NodeActions extends LoadedState {
   }
 
   #lies(sink: SuccessorSink, first: number, end: number, only?: number): boolean {
-    const { surroundings, lies, mailboxes } = this.model
+    const { environment, lies, mailboxes } = this.model
     if (lies.length === 0) return true
     const nodes = this.nodeCount
     const now = this.configuration[nodes]
-    if (surroundings.at(now, slot.byzantine) === 0) return true
-    const after = surroundings.spend(now, slot.byzantine)
+    if (environment.at(now, slot.byzantine) === 0) return true
+    const after = environment.spend(now, slot.byzantine)
     const changed = after === now ? 0 : componentBit(nodes)
     let more = true
     const last = only ?? lies.length - 1
@@ -534,8 +534,8 @@ export class NodeActions extends LoadedState {
 
   /** Are the time bounds of messages and timers in force? Only if the network of a timed model is stable. */
   protected isTimed(): boolean {
-    const { clock, surroundings } = this.model
-    return clock !== undefined && surroundings.at(this.configuration[this.nodeCount], slot.stabilise) === 0
+    const { clock, environment } = this.model
+    return clock !== undefined && environment.at(this.configuration[this.nodeCount], slot.stabilise) === 0
   }
 
   /**

@@ -11,7 +11,7 @@ import { workDone } from '../../common/util/workDone.js'
 import { areEqual, copyVector } from '../interning/hash.js'
 import { componentBit, differences } from '../interning/tupleTree.js'
 import { ActionKind, actorOf, type CodedAction } from './actions.js'
-import { slot } from './environment/surroundings.js'
+import { slot } from './environment/environmentStates.js'
 import type { Model } from './model.js'
 import { NodeActions, type SuccessorSink } from './nodeActions.js'
 import { mayJump, ticksToNextTimer, worthJumping } from './timers/idleTime.js'
@@ -99,7 +99,7 @@ export class Successors extends NodeActions {
     this.save()
     const timed = this.isTimed()
     const now = this.configuration[this.nodeCount]
-    if (!timed) this.configuration[this.nodeCount] = this.model.surroundings.spend(now, slot.stabilise)
+    if (!timed) this.configuration[this.nodeCount] = this.model.environment.spend(now, slot.stabilise)
     this.progress = timed
     const more = sink.successor(timed ? ActionKind.tick : ActionKind.stabilise, 0, 0, undefined)
     this.configuration[this.nodeCount] = now
@@ -115,20 +115,20 @@ export class Successors extends NodeActions {
   }
 
   #partitions(sink: SuccessorSink): boolean {
-    const { surroundings, partitions } = this.model
+    const { environment, partitions } = this.model
     const { configuration } = this
     const now = configuration[this.nodeCount]
     let more = true
     this.changedLocals = componentBit(this.nodeCount)
     this.changedMailboxes = 0
-    if (surroundings.at(now, slot.partition) !== 0) {
+    if (environment.at(now, slot.partition) !== 0) {
       this.progress = true
-      configuration[this.nodeCount] = surroundings.part(now, 0)
+      configuration[this.nodeCount] = environment.part(now, 0)
       more = sink.successor(ActionKind.heal, 0, 0, undefined)
-    } else if (surroundings.at(now, slot.partitions) !== 0) {
-      const spent = surroundings.spend(now, slot.partitions)
+    } else if (environment.at(now, slot.partitions) !== 0) {
+      const spent = environment.spend(now, slot.partitions)
       for (let number = 1; more && number <= partitions.length; number++) {
-        configuration[this.nodeCount] = surroundings.part(spent, number)
+        configuration[this.nodeCount] = environment.part(spent, number)
         more = sink.successor(ActionKind.partition, number, 0, undefined)
       }
     }
@@ -137,13 +137,13 @@ export class Successors extends NodeActions {
   }
 
   #breaks(sink: SuccessorSink): boolean {
-    const { surroundings, connections } = this.model
-    const { breakSlot } = surroundings
+    const { environment, connections } = this.model
+    const { breakSlot } = environment
     const now = this.configuration[this.nodeCount]
-    if (!connections || breakSlot === undefined || surroundings.at(now, breakSlot) === 0) return true
+    if (!connections || breakSlot === undefined || environment.at(now, breakSlot) === 0) return true
     for (const [a, b] of connections.pairs) {
       if (!connections.mayBreak(this.links, a, b)) continue
-      this.configuration[this.nodeCount] = surroundings.spend(now, breakSlot)
+      this.configuration[this.nodeCount] = environment.spend(now, breakSlot)
       this.changedLocals = componentBit(this.nodeCount)
       this.changedMailboxes = 0
       connections.disconnect(this.links, a, b)
@@ -241,9 +241,9 @@ export class Successors extends NodeActions {
 
   #stabilise(): void {
     const { configuration } = this
-    const { localStates, surroundings } = this.model
+    const { localStates, environment } = this.model
     for (let node = 0; node < this.nodeCount; node++)
       configuration[node] = localStates.table.released(configuration[node])
-    configuration[this.nodeCount] = surroundings.spend(configuration[this.nodeCount], slot.stabilise)
+    configuration[this.nodeCount] = environment.spend(configuration[this.nodeCount], slot.stabilise)
   }
 }

@@ -8,9 +8,9 @@ import { clockReads, lackingClocks, showClock } from '../confinement/values/node
 import { type ActorState, actorsBeyondBound, type StoredChildren, type Tree, treeOf } from './actors/tree.js'
 import { everyOutcome } from './choices/everyOutcome.js'
 import { Questions } from './coverage.js'
+import { slot } from './environment/environmentStates.js'
 import { messagesView } from './environment/messagesView.js'
 import { heldIn } from './environment/midStep.js'
-import { slot } from './environment/surroundings.js'
 import type { LocalState } from './locals/localStateTable.js'
 import { hiddenStabilised, hidesStabilised, refuseMessages } from './loosened.js'
 import { isRefusal, origin } from './machine/machineError.js'
@@ -177,8 +177,8 @@ export class Views {
   }
 
   /** Is the network stable? Always false in an asynchronous model. @param surroundings id of the surroundings */
-  protected stabilised(surroundings: number): boolean {
-    return this.model.clock !== undefined && this.model.surroundings.at(surroundings, slot.stabilise) === 0
+  protected stabilised(environment: number): boolean {
+    return this.model.clock !== undefined && this.model.environment.at(environment, slot.stabilise) === 0
   }
 
   /** A node as properties see it. @param local id of its local state */

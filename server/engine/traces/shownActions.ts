@@ -56,8 +56,8 @@ export function shownTimer(
     ...(isPremature && { isPremature }),
   }
   if (held !== undefined) {
-    const deed = to === undefined ? 'completes a write' : `sends ${eventText(event)} to ${to}`
-    return { action, text: `${action.node} ${deed}` }
+    const stepOutput = to === undefined ? 'completes a write' : `sends ${eventText(event)} to ${to}`
+    return { action, text: `${action.node} ${stepOutput}` }
   }
   const { text } = shownAction(action, { state: stateText(chart?.value), isOutcome: action.isOutcome })
   return { action, text: isPremature ? `${text}, prematurely` : text }

@@ -33,10 +33,10 @@ function endsAtRest({ loop, steps, purpose }: Trace, { model, property }: Run): 
 /** By the id of a message. */
 function stuckIn({ model, states, messages }: Run): Map<string, Stuck> {
   const { locals, network } = states[states.length - 1]
-  const { envelopes, localStates, mailboxes, nodes, partitions, protocol, surroundings } = model
+  const { envelopes, localStates, mailboxes, nodes, partitions, protocol, environment } = model
   const isDelivery = ({ kind }: CodedAction) => kind === ActionKind.deliver
   const deliveries = stepsFrom(new Successors(model), { configuration: locals, network }, isDelivery)
-  const inForce = surroundings.at(locals[nodes.length], slot.partition)
+  const inForce = environment.at(locals[nodes.length], slot.partition)
   const causeOf = (envelope: number, earlier: readonly { readonly envelope: number }[]): Stuck => {
     const { from, to, event } = envelopes.all[envelope]
     if (deliveries.some(({ action }) => action.a === envelope)) return {}

@@ -5,7 +5,7 @@ import { isShown } from '../../common/report/trace/shownSteps.js'
 import type { Trace } from '../../common/report/trace/trace.js'
 import { shortText } from '../../common/text/laneTexts.js'
 import { plural } from '../../common/util/amounts.js'
-import { mishapsOf } from '../../common/wording/trace/deviations.js'
+import { deviationsOf } from '../../common/wording/trace/deviations.js'
 import { verdictText } from '../../common/wording/trace/reason.js'
 import { loopTexts } from '../../common/wording/trace/traceTexts.js'
 import { nodeChangesTexts } from '../../common/wording/values.js'
@@ -75,7 +75,7 @@ export class Traces {
       const known = { trace, places: steps.map((step) => placeText(notebook, step.place)) }
       const name = `t${++this.#count}`
       this.#known.set(name, known)
-      const mishaps = mishapsOf(trace).map(({ step, text }) => `${step}. ${text}`)
+      const mishaps = deviationsOf(trace).map(({ step, text }) => `${step}. ${text}`)
       const rules = trace.rules?.map(({ text, place }) => (place ? `${text} (${place.text})` : text))
       return {
         ...described,

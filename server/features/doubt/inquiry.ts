@@ -15,9 +15,9 @@ type Fate = Pick<MutantReport, 'outcome' | 'text' | 'property' | 'raise'>
 /** Number of the latest killing runs that are tried on a mutant before it is searched. */
 const maxRuns = 12
 /** Walks may find new states ever more rarely, so a limit on states alone might not end a hunt. */
-const huntSeconds = 30
+const randomSearchSeconds = 30
 /** Share of the limit on states for a hunt, whose states cost more than those of a search. */
-const huntShare = 1 / 6
+const randomSearchShare = 1 / 6
 /** Share of the limit on states for a first round, in which most mutants that can be killed are. */
 const quickShare = 1 / 50
 /** With fewer states, a search costs little more than its start, so that round saves nothing. */
@@ -79,8 +79,8 @@ export class Inquiry {
       ...varies(added),
       ...tries('comparison'),
     ])
-    const hunts: Job[] = added.map((index) => (examine) => this.#hunt(examine, index))
-    await team.run([...hunts, ...varies(bounds)])
+    const bugFinding: Job[] = added.map((index) => (examine) => this.#hunt(examine, index))
+    await team.run([...bugFinding, ...varies(bounds)])
     // An idle mutant gets its fate without a search, and only a mutant with a fate is tried with a wider bound.
     await team.run(all.filter((index) => this.#isIdle(index)).map((index) => (examine) => this.#try(examine, index)))
     await team.run([...widens(true), ...tries('action')])
@@ -148,7 +148,12 @@ export class Inquiry {
     if (!result || (result.outcome === 'undecided' && (result.distinct ?? 0) >= options.states!))
       result = await examine({
         ...task,
-        options: { ...options, order: 'hunt', states: Math.ceil(options.states! * huntShare), seconds: huntSeconds },
+        options: {
+          ...options,
+          order: 'hunt',
+          states: Math.ceil(options.states! * randomSearchShare),
+          seconds: randomSearchSeconds,
+        },
       })
     if (result.trace && result.trace.loop === undefined) this.#record(variation, result)
   }

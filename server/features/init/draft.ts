@@ -126,7 +126,7 @@ export interface Draft {
   /** Actions that are `null` in `effects`. */
   readonly ignored?: readonly { readonly name: string; readonly note: string; readonly isLastResort?: boolean }[]
   /** Ends a check that has its violation, and too many states to look for all others. */
-  readonly search?: { readonly states: number; readonly isHunt: boolean }
+  readonly search?: { readonly states: number; readonly isRandom: boolean }
   /** States without a way out in which the machine seems meant to stay. */
   readonly lastStates?: readonly string[]
   /** States whose way out lies beyond the bound. */

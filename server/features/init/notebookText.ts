@@ -107,8 +107,8 @@ export function notebookText(draft: Draft): string {
   ].join('\n')
 }
 
-export const searchOptions = ({ states, isHunt }: NonNullable<Draft['search']>): string =>
-  `${isHunt ? "order: 'random', depth: 40, " : ''}states: ${states}`
+export const searchOptions = ({ states, isRandom }: NonNullable<Draft['search']>): string =>
+  `${isRandom ? "order: 'random', depth: 40, " : ''}states: ${states}`
 
 /** The members of a source's unions that none of its values has. */
 export function missingMembers({ members = [], values }: Source): string[] {

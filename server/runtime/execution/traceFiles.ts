@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { fileAddress } from '../../common/editor/fileAddress.js'
 import { type Reported, type ReportedTrace, tracesOfReport } from '../../common/editor/outputTraces.js'
-import { fileNameOf, type Surroundings, written, writtenPatterns } from '../../common/exchange/formats.js'
+import { type ExportContext, fileNameOf, written, writtenPatterns } from '../../common/exchange/formats.js'
 import type { DrawnMachines } from '../../common/exchange/html.js'
 import type { Chart, ChartRequest } from '../../common/report/chart/chart.js'
 import type { StateOutline } from '../../common/report/outline.js'
@@ -75,9 +75,9 @@ async function around(
   { report }: ReportedTrace,
   format: TextFormat,
   { viewerPath, layout }: Drawing,
-): Promise<Surroundings> {
+): Promise<ExportContext> {
   const bundle = fileAddress(resolve(dirname(viewerPath), 'svg.js'))
-  const { svgOf }: { svgOf?: Surroundings['picture'] } =
+  const { svgOf }: { svgOf?: ExportContext['picture'] } =
     format === 'svg' ? await importerIn(dirname(viewerPath))(bundle) : {}
   return {
     viewer: () => readFileSync(viewerPath, 'utf8'),

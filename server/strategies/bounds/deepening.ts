@@ -3,7 +3,7 @@
  * assumes nothing new. But we have chosen the bound, and the author has not: so the property stays `unknown`.
  */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import { type Hint, missesBug, type Rung } from '../../common/report/hints.js'
+import { type Hint, missesBug, type TriedBound } from '../../common/report/hints.js'
 import { traitsOf } from '../../common/report/propertyKinds.js'
 import type { CheckReport } from '../../common/report/report.js'
 import { withHints } from '../../common/report/withHints.js'
@@ -20,9 +20,9 @@ import { defaultMemory, doValuesRise, type SearchOptions, workOf } from '../../e
 import { OldBugs } from './oldBugs.js'
 
 export interface Bound extends Change {
-  readonly facts: Rung
+  readonly facts: TriedBound
   /** What the counterexample of an earlier version needs. Without this, that version is checked under the bound. */
-  neededBy?(name: string): Pick<Rung, 'needed' | 'includesBug'> | undefined
+  neededBy?(name: string): Pick<TriedBound, 'needed' | 'includesBug'> | undefined
 }
 
 /** The check of the protocol under one bound. */
@@ -159,7 +159,7 @@ export abstract class Deepening extends Strategy {
   }
 
   /** @returns `undefined` if no earlier bug is known that can be compared */
-  #neededBy({ bound, level }: Trial, name: string): Partial<Rung> | undefined {
+  #neededBy({ bound, level }: Trial, name: string): Partial<TriedBound> | undefined {
     return bound.neededBy ? bound.neededBy(name) : this.#oldBugs.factsAt(level, bound)
   }
 

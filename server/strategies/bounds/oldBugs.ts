@@ -1,6 +1,6 @@
 /** Which bounds include the bugs of an earlier version. One does if that version is violated under it. */
 import type { Protocol } from '../../../protocols/model/index.js'
-import type { Rung } from '../../common/report/hints.js'
+import type { TriedBound } from '../../common/report/hints.js'
 import type { CheckReport } from '../../common/report/report.js'
 import { unlessThrown } from '../../common/util/errors.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
@@ -15,7 +15,10 @@ interface Bug {
 
 export class OldBugs {
   /** By property, the narrowest bound under which it is violated. */
-  readonly #shown = new Map<string, { readonly level: number; readonly facts: Rung; readonly isOtherRun?: true }>()
+  readonly #shown = new Map<
+    string,
+    { readonly level: number; readonly facts: TriedBound; readonly isOtherRun?: true }
+  >()
 
   /** By property, the level at which its counterexample was last replayed. */
   readonly #replayed = new Map<string, number>()
@@ -28,7 +31,7 @@ export class OldBugs {
   }
 
   /** Takes the known counterexamples under a bound, which is much cheaper than a search. @returns whether one fits */
-  replay(level: number, { fields, facts }: Change & { readonly facts: Rung }): boolean {
+  replay(level: number, { fields, facts }: Change & { readonly facts: TriedBound }): boolean {
     const earlier = this.attempt.earlier!
     const fitting = this.#all.filter(({ version, names: [name] }) => {
       const [run] = earlier.runsOf(name)
@@ -46,7 +49,7 @@ export class OldBugs {
   }
 
   /** Takes the report of an earlier version under a bound. @returns whether it shows a bug */
-  note({ properties }: CheckReport, level: number, { facts }: { readonly facts: Rung }): boolean {
+  note({ properties }: CheckReport, level: number, { facts }: { readonly facts: TriedBound }): boolean {
     const violated = Object.keys(properties).filter(
       (name) => properties[name].trace && this.attempt.earlier!.bugs.has(name),
     )
@@ -57,8 +60,8 @@ export class OldBugs {
   /** @returns `undefined` if there is no earlier version that can be compared */
   factsAt(
     level: number,
-    { facts }: { readonly facts: Rung },
-  ): Pick<Rung, 'neededTimeouts' | 'isOtherRun' | 'includesBug'> | undefined {
+    { facts }: { readonly facts: TriedBound },
+  ): Pick<TriedBound, 'neededTimeouts' | 'isOtherRun' | 'includesBug'> | undefined {
     const shown = this.#all.map(({ names }) =>
       names.map((name) => this.#shown.get(name)).find((each) => each && each.level <= level),
     )

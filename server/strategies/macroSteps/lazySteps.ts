@@ -133,8 +133,8 @@ export class LazySteps {
     const { after, observations, gate } = move
     // The restart of a sender ends the loss of its messages.
     const mayBeDisabled =
-      gate !== 0 || (move.kind === ActionKind.lose && this.moves.model.losses.arePossibleIn(from.surroundings))
-    const isAlone = after.surroundings === from.surroundings && observations === 0 && !mayBeDisabled
+      gate !== 0 || (move.kind === ActionKind.lose && this.moves.model.losses.arePossibleIn(from.environment))
+    const isAlone = after.environment === from.environment && observations === 0 && !mayBeDisabled
     const isInvisible = isAlone && this.projections.of(after.local) === this.projections.of(from.local)
     return { move, to: this.#of(after, this.dead.cleaned(after, mailbox)), isInvisible, copy }
   }

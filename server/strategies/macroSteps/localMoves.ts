@@ -25,7 +25,7 @@ export interface LocalConfig {
   readonly id: number
   readonly node: number
   readonly local: number
-  readonly surroundings: number
+  readonly environment: number
   /** Is a crash left in the budget? */
   readonly mayCrash: boolean
   own: readonly LocalMove[] | undefined
@@ -70,14 +70,14 @@ export class LocalMoves {
     this.#isFifo = model.mailboxes.discipline === 'fifo'
   }
 
-  configOf(local: number, surroundings: number): LocalConfig {
-    const known = this.#configIds.get(local, surroundings)
+  configOf(local: number, environment: number): LocalConfig {
+    const known = this.#configIds.get(local, environment)
     if (known >= 0) return this.#configs[known]
     const id = this.#configs.length
     const { node } = this.model.localStates.all[local]
-    const mayCrash = this.model.surroundings.at(surroundings, slot.crash) !== 0
-    this.#configIds.add(local, surroundings, id)
-    this.#configs.push({ id, node, local, surroundings, mayCrash, own: undefined })
+    const mayCrash = this.model.environment.at(environment, slot.crash) !== 0
+    this.#configIds.add(local, environment, id)
+    this.#configs.push({ id, node, local, environment, mayCrash, own: undefined })
     return this.#configs[id]
   }
 
@@ -148,11 +148,11 @@ export class LocalMoves {
     this.symmetry?.verifying(() => this.symmetry!.equivariance.verifyDelivery(local, envelope))
   }
 
-  #load({ node, local, surroundings }: LocalConfig, mailbox: number): void {
+  #load({ node, local, environment }: LocalConfig, mailbox: number): void {
     const { configuration, network } = this.#semantics
     this.size++
     configuration[node] = local
-    configuration[network.length] = surroundings
+    configuration[network.length] = environment
     network[node] = mailbox
   }
 

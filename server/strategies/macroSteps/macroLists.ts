@@ -55,8 +55,8 @@ export class MacroLists implements MacroAnswers {
     components.shown(configuration, network)
     const local = components.number(node, configuration[node])
     const mailboxOf = (owner: number) => components.number(components.width + owner, network[owner])
-    const surroundings = components.number(network.length, configuration[network.length])
-    const slice = [local, mailboxOf(node), surroundings * nodesOfKey + node] as const
+    const environment = components.number(network.length, configuration[network.length])
+    const slice = [local, mailboxOf(node), environment * nodesOfKey + node] as const
     const yesIf = (isTrue: boolean) => (isTrue ? answer.yes : answer.no)
     const { lazy, dead, eager } = this.assumed
     if (what === asked.macroSteps) this.#recordList(node, slice)
@@ -145,10 +145,10 @@ export class MacroLists implements MacroAnswers {
 
   #addMove(words: number[], { move: { sent, observations, gate }, to: { config, mailbox } }: SmallStep): void {
     const { moves, components } = this.store
-    const { node, local, surroundings } = config
+    const { node, local, environment } = config
     // Step properties may not read the action, so any kind will do whose second operand has no meaning.
     words.push(ActionKind.restart | (sent.length << 16), moves.numberOf(components.width + node, mailbox), gate)
-    words.push(moves.numberOf(node, local), moves.numberOf(components.nodes, surroundings), observations)
+    words.push(moves.numberOf(node, local), moves.numberOf(components.nodes, environment), observations)
     for (const envelope of sent) words.push(questionOf(envelope, config))
   }
 

@@ -181,7 +181,7 @@ export class PredicateReads {
       return getOrMake(contexts, owner, () => this.#watchContext(locals[owner]))
     }
     const stateWith = (moved: number | undefined) => {
-      const configuration = Int32Array.from([...locals.slice(0, nodes.length), this.model.surroundings.initial])
+      const configuration = Int32Array.from([...locals.slice(0, nodes.length), this.model.environment.initial])
       const state = withNodes(this.projections.views.of(configuration, new Int32Array(nodes.length)), ({ id }) => {
         const node = envelopes.ids.indexOf(id)
         const at = node === moved ? nodes.length : node

@@ -49,7 +49,7 @@ export function applyStep({ dead }: Assumed, { configuration, network }: VectorP
   const { envelopes, mailboxes } = dead.moves.model
   const { config, mailbox } = to
   configuration[config.node] = config.local
-  configuration[network.length] = config.surroundings
+  configuration[network.length] = config.environment
   network[config.node] = mailbox
   for (const envelope of move.sent) {
     const receiver = envelopes.all[envelope].to

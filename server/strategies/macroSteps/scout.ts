@@ -88,7 +88,7 @@ export class Scout {
         this.#fruitful.push(state)
         for (const step of steps) if (!step.to.config.own) this.#unexplored.push({ state, step })
       }
-      const free = steps.filter(({ to }) => to.config.surroundings === state.configuration[state.network.length])
+      const free = steps.filter(({ to }) => to.config.environment === state.configuration[state.network.length])
       const options = free.length > 0 && this.#random.unit() >= haste ? free : steps
       if (options.length === 0) return
       const index = this.#random.below(++this.#steps)

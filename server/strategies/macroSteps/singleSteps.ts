@@ -72,7 +72,7 @@ export class SingleSteps extends Round {
 
   represent(state: VectorPair): VectorPair {
     const { configuration, network } = state
-    const mayCrash = this.search.model.surroundings.at(configuration[network.length], slot.crash) !== 0
+    const mayCrash = this.search.model.environment.at(configuration[network.length], slot.crash) !== 0
     let result = state
     for (let node = 0; node < network.length; node++) {
       if (network[node] === emptyMailbox) continue

@@ -16,10 +16,10 @@ export interface NodeMove extends CodedAction {
 }
 
 /** The steps of `from` may end in a partition. It only prevents steps, so the sets begin after its heal. */
-export function healed({ nodes, surroundings }: Model, configuration: Int32Array): Int32Array {
+export function healed({ nodes, environment }: Model, configuration: Int32Array): Int32Array {
   const now = configuration[nodes.length]
-  const isParted = surroundings.at(now, slot.partition) !== 0
-  return isParted ? configuration.with(nodes.length, surroundings.part(now, 0)) : configuration
+  const isParted = environment.at(now, slot.partition) !== 0
+  return isParted ? configuration.with(nodes.length, environment.part(now, 0)) : configuration
 }
 
 /** Asks the semantics what nodes can do in a configuration. Losses and partitions only prevent steps, so they are left out. */

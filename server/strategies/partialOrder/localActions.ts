@@ -102,21 +102,21 @@ export class LocalActions {
    * @param surroundings number of the surroundings, which hold the budgets
    * @param mayCrash may the node crash if the budget allows it?
    */
-  own(local: number, surroundings: number, mayCrash: boolean): LocalAction[] {
-    const { localStates, protocol, timerBudgets, surroundings: all } = this.model
+  own(local: number, environment: number, mayCrash: boolean): LocalAction[] {
+    const { localStates, protocol, timerBudgets, environment: all } = this.model
     const { up, timers } = localStates.all[local]
     if (!up) return protocol.faults.crash?.restart === false ? [] : [this.of(ActionKind.restart, 0)]
     const found: LocalAction[] = []
     localStates.onTimers(local).forEach((step, index) => {
       const timer = timers[index]
-      if (!step || timerBudgets.isSpent(timer, surroundings)) return
+      if (!step || timerBudgets.isSpent(timer, environment)) return
       this.#timerSlots[timer.number] = timerBudgets.slotOf(timer)
       found.push(this.of(ActionKind.timer, timer.number))
     })
     for (const { input } of localStates.onInputs(local)) {
-      if (all.at(surroundings, this.model.inputs[input].budget) !== 0) found.push(this.of(ActionKind.input, input))
+      if (all.at(environment, this.model.inputs[input].budget) !== 0) found.push(this.of(ActionKind.input, input))
     }
-    if (mayCrash && all.at(surroundings, slot.crash) !== 0) found.push(this.of(ActionKind.crash, 0))
+    if (mayCrash && all.at(environment, slot.crash) !== 0) found.push(this.of(ActionKind.crash, 0))
     return found
   }
 

@@ -69,8 +69,8 @@ export class PersistentSets {
   /** Possible actions of single nodes, except that losses and copies belong to the delivery of the same message. */
   possible(configuration: Int32Array, network: Int32Array): NodeAction[] {
     const { actions, model } = this
-    const surroundings = configuration[model.nodes.length]
-    const inForce = model.surroundings.at(surroundings, slot.partition)
+    const environment = configuration[model.nodes.length]
+    const inForce = model.environment.at(environment, slot.partition)
     const isCut = (envelope: number, to: number) =>
       inForce > 0 && model.partitions[inForce - 1].blocks(model.envelopes.all[envelope].from, to)
     return model.nodes.flatMap((_, node) => {
@@ -80,7 +80,7 @@ export class PersistentSets {
         .filter((envelope) => !isCut(envelope, node))
         .map((envelope) => actions.of(ActionKind.deliver, envelope))
         .filter((action) => actions.step(local, action))
-      return [...deliveries, ...actions.own(local, surroundings, this.#mayCrash[node])].map((action) => ({
+      return [...deliveries, ...actions.own(local, environment, this.#mayCrash[node])].map((action) => ({
         node,
         action,
       }))
@@ -127,12 +127,12 @@ export class PersistentSets {
    *
    * @returns `undefined` if its actions are not persistent there, or if this is unknown
    */
-  joined({ actions, ...one }: PersistentSet, other: Region, surroundings: number): PersistentSet | undefined {
+  joined({ actions, ...one }: PersistentSet, other: Region, environment: number): PersistentSet | undefined {
     const start: Region = {
       locals: one.locals.map((locals, node) => [...locals, ...other.locals[node]]),
       messages: one.messages.map((messages, node) => [...messages, ...other.messages[node]]),
     }
-    const reach = new Reach(this.actions, actions, this.#mayCrash, start, surroundings, effortToJoin * this.#scale)
+    const reach = new Reach(this.actions, actions, this.#mayCrash, start, environment, effortToJoin * this.#scale)
     return reach.follow() === undefined ? { actions, ...reach.region, steps: reach.steps } : undefined
   }
 

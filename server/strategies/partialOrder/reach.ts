@@ -52,7 +52,7 @@ export class Reach {
     readonly mayCrash: readonly boolean[],
     /** States from which the analysis starts. The waiting actions must be enabled in them. */
     start: Region,
-    readonly surroundings: number,
+    readonly environment: number,
     /**
      * Largest {@link effort}. A limit is necessary because a machine that counts has infinitely many local states.
      */
@@ -60,7 +60,7 @@ export class Reach {
   ) {
     const { nodes, mailboxes, localStates } = actions.model
     this.#computedBefore = localStates.computed
-    this.#forgets = mailboxes.discipline === 'set' && actions.model.surroundings.at(surroundings, slot.loss) !== 0
+    this.#forgets = mailboxes.discipline === 'set' && actions.model.environment.at(environment, slot.loss) !== 0
     this.#waiting = nodes.map((_, node) => waiting.filter((each) => each.node === node).map(({ action }) => action))
     nodes.forEach((_, node) => {
       this.#locals.push(new Map())
@@ -95,7 +95,7 @@ export class Reach {
       for (let next = this.#open.pop(); next !== undefined; next = this.#open.pop()) {
         const { node, local, message } = next
         if (local !== undefined) {
-          for (const action of actions.own(local, this.surroundings, this.mayCrash[node]))
+          for (const action of actions.own(local, this.environment, this.mayCrash[node]))
             this.#take({ node, local, action })
         }
         for (const at of local === undefined ? [...this.#locals[node].keys()] : [local]) {

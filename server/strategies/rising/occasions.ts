@@ -90,14 +90,14 @@ export class Occasions {
 
   /** Can a node that is down restart, join or be booted in a state? */
   #mayStart(node: number, { configuration, network }: VectorPair): boolean {
-    const { protocol, nodes, localStates, surroundings, mailboxes, envelopes } = this.model
+    const { protocol, nodes, localStates, environment, mailboxes, envelopes } = this.model
     for (let position = 0; position < mailboxes.count(network[node]); position++) {
       if (envelopes.all[mailboxes.at(network[node], position)].order === 'boot') return true
     }
     if (!localStates.all[configuration[node]].isAbsent) return protocol.faults.crash?.restart !== false
     const join = protocol.membership?.join
     return Boolean(
-      join?.max && mayHit(join.nodes, nodes[node]) && surroundings.at(configuration[nodes.length], slot.join),
+      join?.max && mayHit(join.nodes, nodes[node]) && environment.at(configuration[nodes.length], slot.join),
     )
   }
 

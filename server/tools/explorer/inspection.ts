@@ -153,10 +153,10 @@ export class Inspection {
 
   #budgets(): Budgeted[] {
     const { model, states } = this.#replayed
-    const { surroundings, inputs, nodes } = model
+    const { environment, inputs, nodes } = model
     const named: readonly (readonly [string, number])[] = [
       ...faultBudgets.filter(({ option }) => option[0] !== 'membership').map((each) => [each.of, each.slot] as const),
-      ...(surroundings.breakSlot === undefined ? [] : [['broken connections', surroundings.breakSlot] as const]),
+      ...(environment.breakSlot === undefined ? [] : [['broken connections', environment.breakSlot] as const]),
       ...inputs.map(
         ({ role, declared }, index) => [`${eventText(declared.event)} to ${role}`, slot.inputs + index] as const,
       ),
@@ -165,7 +165,7 @@ export class Inspection {
     ]
     return named.flatMap(([name, component]) => {
       const left = states.map(({ locals }) => {
-        const rest = surroundings.at(locals[nodes.length], component)
+        const rest = environment.at(locals[nodes.length], component)
         return rest < 0 ? ('unbounded' as const) : rest
       })
       return left[0] === 0 ? [] : [{ name, left }]

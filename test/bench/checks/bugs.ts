@@ -2,7 +2,7 @@
 import { isSelected, settings } from './arguments.js'
 import { quantile, runsOf } from './runs.js'
 import { foundText, printHeader, printRow, timeText, verdictText } from './table.js'
-import { bugs, checked, fixed, hunted } from './workloads.js'
+import { bugs, checked, fixed, randomSearchSection } from './workloads.js'
 
 const { seeds = 10, seconds = 3 } = settings
 
@@ -16,10 +16,10 @@ printHeader(`Known bugs: CPU time on one thread. A search gives up after ${secon
   'its time',
 ])
 for (const bug of bugs.filter(({ name }) => isSelected(name))) {
-  const hunts = runsOf(hunted(bug), seconds, seeds)
-  const times = [quantile(hunts, 0.5), quantile(hunts, 1), ...runsOf(checked(bug), seconds)].map((each) =>
+  const bugFinding = runsOf(randomSearchSection(bug), seconds, seeds)
+  const times = [quantile(bugFinding, 0.5), quantile(bugFinding, 1), ...runsOf(checked(bug), seconds)].map((each) =>
     timeText(each),
   )
   const [proof] = runsOf(fixed(bug), seconds)
-  printRow([`\`${bug.name}\``, foundText(hunts), ...times, verdictText(proof), timeText(proof)])
+  printRow([`\`${bug.name}\``, foundText(bugFinding), ...times, verdictText(proof), timeText(proof)])
 }

@@ -1,6 +1,6 @@
 /** How soon the check after an edit has evidence for the fix of each case study. */
 import type { CheckProgress } from '../../../server/common/report/report.js'
-import { rungEvidence, sampleEvidence } from '../../../server/common/wording/unknown/evidence.js'
+import { boundEvidence, sampleEvidence } from '../../../server/common/wording/unknown/evidence.js'
 import { situationOf } from '../../../server/common/wording/unknown/situation.js'
 import { studies, studyFile } from '../../notebooks/case-studies/studies.js'
 import { Recording } from '../../server/runtime/execution/recording.js'
@@ -19,7 +19,7 @@ const columns = ['fix', 'the old counterexample', 'a bound that includes it', 'e
 
 function evidenceIn({ report }: CheckProgress): boolean[] {
   const situation = report && situationOf(report, Object.keys(report.properties)[0])
-  const hasRung = situation?.hint('tried')?.rung?.includesBug && rungEvidence(situation)
+  const hasRung = situation?.hint('tried')?.rung?.includesBug && boundEvidence(situation)
   return [report?.fixes, hasRung, situation && sampleEvidence(situation)?.isStrong].map(Boolean)
 }
 

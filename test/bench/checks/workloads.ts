@@ -48,7 +48,10 @@ const finds = ({ buggy, property }: Bug, options: CheckOptions = {}): Check => (
   expected: 'violated',
 })
 
-export const hunted = (bug: Bug): Workload => ({ name: `${bug.name}-hunt`, checks: [finds(bug, { order: 'hunt' })] })
+export const randomSearchSection = (bug: Bug): Workload => ({
+  name: `${bug.name}-hunt`,
+  checks: [finds(bug, { order: 'hunt' })],
+})
 export const checked = (bug: Bug): Workload => ({ name: `${bug.name}-check`, checks: [finds(bug)] })
 export const fixed = (bug: Bug): Workload => ({ name: `${bug.name}-fixed`, checks: [holds(bug.fixed)] })
 
@@ -79,8 +82,8 @@ export const goals: readonly Goal[] = [
   { name: 'raft-5-with-restart', checks: [holds(withServers(restarting, 5))], aim: 50, isLarge: true },
   { name: 'viewstamped', checks: [holds(viewstamped)], aim: 1, isLarge: true },
   { name: 'istanbul', checks: [holds(istanbul)], aim: 1, isLarge: true },
-  { ...hunted(lostEntry), must: 1, aim: 0.2 },
-  { ...hunted(staleRead), must: 1, aim: 0.2 },
+  { ...randomSearchSection(lostEntry), must: 1, aim: 0.2 },
+  { ...randomSearchSection(staleRead), must: 1, aim: 0.2 },
   { ...fixed(staleRead), aim: 2 },
   {
     name: 'crdt-three-checks',
@@ -116,5 +119,5 @@ export const designs: readonly Goal[] = [
 export const workloads: readonly Workload[] = [
   ...designs,
   ...goals,
-  ...bugs.flatMap((bug) => [hunted(bug), checked(bug), fixed(bug)]),
+  ...bugs.flatMap((bug) => [randomSearchSection(bug), checked(bug), fixed(bug)]),
 ]

@@ -43,9 +43,11 @@ test('a table passes only if each of its rows would', () => {
 })
 
 test('a hunt that finds nothing passes, unless it was cut short', () => {
-  const hunted = (limit: string) => checked('unknown', { statistics: { hunt: { runs: 498 } }, limits: [{ limit }] })
-  assert.equal(isPassed({ result: resultOf(true, hunted('states')) }), true)
-  for (const limit of ['memory', 'cancelled']) assert.equal(isPassed({ result: resultOf(true, hunted(limit)) }), false)
+  const randomSearchSection = (limit: string) =>
+    checked('unknown', { statistics: { hunt: { runs: 498 } }, limits: [{ limit }] })
+  assert.equal(isPassed({ result: resultOf(true, randomSearchSection('states')) }), true)
+  for (const limit of ['memory', 'cancelled'])
+    assert.equal(isPassed({ result: resultOf(true, randomSearchSection(limit)) }), false)
 })
 
 test('the lens counts the passed stages, and names the first that fails', () => {

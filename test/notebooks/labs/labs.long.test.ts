@@ -103,10 +103,10 @@ const withClock = withServer('{ after: { 50: { guard: () => Date.now() > 0 } } }
 test('raft: a server that reads a clock is told to use a timer', () =>
   assert.rejects(withClock(everyElection), /Nodes have no clock in this lab.*use a timer/))
 
-const hunted = raftLab.with(readFileSync(join(solutions, 'raft/figure2.ts'), 'utf8'))
+const randomSearchSection = raftLab.with(readFileSync(join(solutions, 'raft/figure2.ts'), 'utf8'))
 test('raft: a hunt takes the same runs every time', async () => {
   const coverage = async () => {
-    const [report] = await hunted({ stage: 4, trial: 1 })
+    const [report] = await randomSearchSection({ stage: 4, trial: 1 })
     return (report.type === 'check' && report.statistics.hunt) || assert.fail('This trial is no hunt.')
   }
   assert.deepEqual(await coverage(), await coverage())

@@ -13,7 +13,7 @@ import {
   synchronous,
   type Timing,
 } from '../../../protocols/model/index.js'
-import { type MishapCounts, mishapCounts } from '../../../server/common/report/established.js'
+import { type DeviationCounts, deviationCounts } from '../../../server/common/report/established.js'
 import { inTask, pure } from '../../../server/engine/confinement/index.js'
 import { pairOf, planOf } from '../../../server/engine/search/index.js'
 import { Random } from '../../../server/engine/search/random.js'
@@ -75,7 +75,7 @@ function verifyScopes(model: Model, counts: Counts): void {
   const { schedule, states } = search
   const verified = new Set<string>()
 
-  function verify(counted: keyof MishapCounts, count: number, milliseconds: number | undefined): void {
+  function verify(counted: keyof DeviationCounts, count: number, milliseconds: number | undefined): void {
     const claim = `${count} ${counted} for ${milliseconds ?? 'any number of'} ms`
     if (verified.has(claim)) return
     verified.add(claim)
@@ -90,7 +90,7 @@ function verifyScopes(model: Model, counts: Counts): void {
   while (!search.stopped && schedule.work! < limits.work) {
     schedule.advance(() => false)
     const scope = schedule.scope!
-    for (const counted of mishapCounts)
+    for (const counted of deviationCounts)
       if (scope[counted] !== undefined) verify(counted, scope[counted], scope.horizons?.[counted]?.milliseconds)
   }
 }

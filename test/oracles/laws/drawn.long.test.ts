@@ -9,7 +9,7 @@ import { serialOf } from '../../../protocols/model/roles/serialProperty.js'
 import type { CheckReport } from '../../../server/common/report/report.js'
 import { fromFields } from '../../../server/engine/following/index.js'
 import { checkFields } from '../../../server/engine/search/index.js'
-import { withSurroundings } from './laws.js'
+import { withEnvironment } from './laws.js'
 import { searchOptions } from './neutralOptions.js'
 import { protocolSpec, variedBy } from './random/drawProtocols.js'
 import { definitionOf, type ProtocolSpec, protocolOf } from './random/protocols.js'
@@ -53,7 +53,7 @@ function neverDrawn(type: ts.Type, given: readonly unknown[], path: string): str
 }
 
 test('every option of a protocol is drawn, with each of its words', () => {
-  const all = specs.map((spec, index) => definitionOf(variedBy(index, withSurroundings(index, spec))))
+  const all = specs.map((spec, index) => definitionOf(variedBy(index, withEnvironment(index, spec))))
   const inAll = (part: 'nodes' | 'capacity' | 'inputs') => all.flatMap((each) => Object.values(each[part] ?? {}).flat())
   const actors = all.flatMap(({ nodes }) => Object.values(nodes).flatMap(({ actors = {} }) => Object.values(actors)))
   assert.deepEqual(
@@ -72,7 +72,7 @@ test('every option of a protocol is drawn, with each of its words', () => {
 test('every kind of property is drawn', async () => {
   const drawn = new Set<string>(
     specs.flatMap((spec, seed) =>
-      withSurroundings(seed, spec).properties.map(({ kind, isForEach }) => (isForEach ? 'forEach' : kind)),
+      withEnvironment(seed, spec).properties.map(({ kind, isForEach }) => (isForEach ? 'forEach' : kind)),
     ),
   )
   // `asIfSerial` refuses faults and plain machines, so `trials/serial.long.test.ts` draws protocols for it.

@@ -8,18 +8,18 @@ import { shrinksFailures } from '../shrinking.js'
 import { bounds } from './bounds.js'
 import { counterexamples } from './counterexamples.js'
 import { declaredFaults } from './declaredFaults.js'
+import { mishapScope } from './deviationScope.js'
 import { doubts } from './doubts.js'
 import { drawnStarts } from './drawnStarts.js'
 import { fairness } from './fairness.js'
+import { goodWeather } from './faultFreeSchedule.js'
 import { fixes } from './fixes.js'
 import { from } from './from.js'
-import { goodWeather } from './goodWeather.js'
 import { idleTime } from './idleTime.js'
 import { lessBehaviour } from './lessBehaviour.js'
 import { lostMessages } from './lostMessages.js'
 import { macroSteps } from './macroSteps.js'
 import { messageSets, onlyProofs } from './messageSets.js'
-import { mishapScope } from './mishapScope.js'
 import { moreBehaviour } from './moreBehaviour.js'
 import { neutralOptions, timeLimited } from './neutralOptions.js'
 import { prematureTimeouts } from './prematureTimeouts.js'
@@ -108,7 +108,7 @@ const withDeadEnds = ({ properties }: Trial['spec']): Trial['spec']['properties'
   ]),
 ]
 
-export const withSurroundings = (seed: number, spec: Trial['spec']): Trial['spec'] => ({
+export const withEnvironment = (seed: number, spec: Trial['spec']): Trial['spec'] => ({
   ...(seed % 10 === seedOfSyncs ? withSyncs(spec) : spec),
   ...(seed % 20 === seedOfDeadEnds && { properties: withDeadEnds(spec) }),
   ...(seed % 20 === seedOfTimeouts && { prematureTimeouts: JSON.stringify(spec.roles).length % 3 }),
@@ -134,7 +134,7 @@ export async function tryLaw(name: LawName, seed: number, minimums?: Minimums): 
           .map((both) => withHandlers(...both))
       : law.protocols
   // Message sets need an unordered network, which excludes connections.
-  const specs = drawn.map((spec) => variedBy(seed, withSurroundings(seed, spec), name !== 'messageSets'))
+  const specs = drawn.map((spec) => variedBy(seed, withEnvironment(seed, spec), name !== 'messageSets'))
   const trials = fc.record({ spec: specs, choice: fc.noShrink(fc.nat(2 ** 20)) })
   const property = fc.property(trials, async (trial) => {
     if (broken && Date.now() - broken.since > shrinkingMs) return

@@ -31,7 +31,7 @@ function compareConfigurations(declared: Protocol, spec: ProtocolSpec, choice: n
   all.run(() => 0, 1)
   // Budgets are left out, because sets do not spend those of the network.
   const keyOf = ({ configuration, network }: VectorPair) => {
-    configuration[model.nodes.length] = model.surroundings.initial
+    configuration[model.nodes.length] = model.environment.initial
     return String(
       expander.edges.symmetry?.represent({ configuration, network: network.fill(0) }).configuration ?? configuration,
     )

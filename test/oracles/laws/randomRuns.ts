@@ -8,9 +8,9 @@ import { startingFrom } from '../../../server/engine/following/index.js'
 import { pairOf, Random } from '../../../server/engine/search/index.js'
 import { type Proposal, Runs } from '../../../server/engine/search/runs/runs.js'
 import { Model, Views } from '../../../server/engine/semantics/index.js'
-import { Follower } from '../../../server/strategies/hunts/hunt/confirm.js'
-import type { Hunt } from '../../../server/strategies/hunts/hunt/hunt.js'
-import { withIncidents } from '../../server/strategies/mishaps/alone.js'
+import { Follower } from '../../../server/strategies/bugFinding/random/confirm.js'
+import type { RandomSearch } from '../../../server/strategies/bugFinding/random/randomSearch.js'
+import { withIncidents } from '../../server/strategies/bugFinding/deviations/alone.js'
 import { directSearch } from '../../server/strategies/searches.js'
 import type { AnyView } from '../reference/view.js'
 import { someTrace } from './from.js'
@@ -41,7 +41,7 @@ function assertFollowed(protocol: Protocol, spec: ProtocolSpec, seed: number): n
   const { world } = runs
   const { isSet } = world.network
   const search = directSearch(new Model(protocol), { complete: true, member: 'randomRuns' }, { order: 'hunt' })
-  const follower = new Follower((search.schedule as Hunt).stuck!.moments)
+  const follower = new Follower((search.schedule as RandomSearch).stuck!.moments)
   let compared = 0
   for (let count = 0; count < runsPerTrial; count++) {
     const found = resultOf(runs.next())

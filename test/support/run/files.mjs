@@ -59,7 +59,7 @@ export const ownProcess = [
   'server/frontends/terminal/reporters',
   'server/quickStart',
   'server/runtime/language/typeService',
-  'server/strategies/mishaps/stuck',
+  'server/strategies/bugFinding/deviations/stuck',
   'server/strategies/rising/clocks',
   'server/strategies/rising/turned',
   'server/tools/simulator/ownedContexts',

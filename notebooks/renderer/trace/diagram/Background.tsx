@@ -2,7 +2,7 @@
 import { walked } from '../../../../server/common/report/exploring/exploring.js'
 import type { Trace } from '../../../../server/common/report/trace/trace.js'
 import { l10n } from '../../../../server/common/util/l10n.js'
-import { namedMishaps } from '../../../../server/common/wording/trace/deviations.js'
+import { namedDeviations } from '../../../../server/common/wording/trace/deviations.js'
 import { Icon } from '../../icons.js'
 import { type Extent, meets } from '../geometry/box.js'
 import { gutter } from '../geometry/lanes.js'
@@ -37,7 +37,7 @@ export function Background({ trace, layout, selected, pinned, differing, hatch, 
   // The verdict's icon goes beside a short step number, and below a long one.
   const isLong = slotNumber(slots[marked], trace.part?.before).length > 2
   const iconTop = rows[marked].y + (isLong ? 5 : -6)
-  const stressed = namedMishaps(trace).map(({ step }) => slotOf[step])
+  const stressed = namedDeviations(trace).map(({ step }) => slotOf[step])
   return (
     <>
       {selected >= 0 && (

@@ -1,7 +1,7 @@
 /** Arrows of the messages, from the step that sends a message to the step in which it arrives. */
 
 import type { NodeId } from '../../../../server/common/report/trace/trace.js'
-import type { Mishap } from '../../../../server/common/wording/trace/deviations.js'
+import type { Deviation } from '../../../../server/common/wording/trace/deviations.js'
 import { type Journey, overtakenOf } from '../reading/journeys.js'
 import { around, type Box, grown, type Line, meets, type Point } from './box.js'
 import { endsOf, type Lane, type Lanes } from './lanes.js'
@@ -32,7 +32,7 @@ export interface Arrow extends Curve {
   readonly stressed: boolean
 }
 
-const isLate = ({ message }: Journey, mishaps: readonly Mishap[]): boolean =>
+const isLate = ({ message }: Journey, mishaps: readonly Deviation[]): boolean =>
   mishaps.some(({ late }) => late.includes(message))
 
 /** Distances of an arrow's middle from the straight line, in the order of trying. In CSS pixels, as are all sizes. */
@@ -51,7 +51,7 @@ export function arrowsOf(
   marks: readonly Mark[],
   yOf: (step: number) => number,
   inFlight: ReadonlySet<Journey>,
-  mishaps: readonly Mishap[],
+  mishaps: readonly Deviation[],
 ): Arrow[] {
   const indices = new Map(marks.map(({ x, y }, index) => [`${y} ${x}`, index]))
   const firstInRow = new Map(marks.map(({ y }, index) => [y, index] as const).reverse())
@@ -127,7 +127,7 @@ function withStubs(
   marks: readonly Mark[],
   yOf: (step: number) => number,
   boxAt: (point: Point) => Box,
-  mishaps: readonly Mishap[],
+  mishaps: readonly Deviation[],
 ): Arrow[] {
   const leaving = [...inFlight].flatMap((journey) => {
     const [sender, receiver] = endsOf(journey, lanes)

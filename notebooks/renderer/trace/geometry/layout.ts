@@ -7,7 +7,7 @@ import { walked } from '../../../../server/common/report/exploring/exploring.js'
 import { statesOf } from '../../../../server/common/report/trace/presentState.js'
 import { storyOf } from '../../../../server/common/report/trace/shownSteps.js'
 import type { Trace } from '../../../../server/common/report/trace/trace.js'
-import { namedMishaps } from '../../../../server/common/wording/trace/deviations.js'
+import { namedDeviations } from '../../../../server/common/wording/trace/deviations.js'
 import type { Measure } from '../../textWidth.js'
 import { coloursOf } from '../reading/colours.js'
 import { isNamed, type Journey, journeysOf, missedOf } from '../reading/journeys.js'
@@ -84,7 +84,7 @@ export function layoutOf(trace: Trace, size: Size, measure: Measure, view: View 
     (each) => view.shows(each.message) && !isBetweenFolds(each) && !leadsNowhere(each),
   )
   const inFlight = new Set([...missedOf(trace, journeys)].filter(({ sent }) => !folded(sent)))
-  const mishaps = namedMishaps(trace)
+  const mishaps = namedDeviations(trace)
   const textsOf = messageTextsOf(trace)
   const declared = lanesOfNodes(trace, view.nodes)
   // The lanes of a walk stay where they are while it grows.

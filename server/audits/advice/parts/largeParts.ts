@@ -163,12 +163,12 @@ function maxInFlight(model: Model): Map<string, number> {
 /** Budgets, with the factor that a budget smaller by one would save. */
 function budgetsIn(sample: StateSample): LargePart[] {
   const { model } = sample
-  const { surroundings } = model
+  const { environment } = model
   const measured = (part: Omit<LargePart, 'factor' | 'error' | 'values'>, component: number): LargePart[] => {
-    const values = surroundings.at(surroundings.initial, component)
+    const values = environment.at(environment.initial, component)
     // The only crash, election or write is what the question is about.
     if (values <= 1) return []
-    const isLeft = (at: number) => surroundings.at(sample.local(at, model.nodes.length), component) > 0
+    const isLeft = (at: number) => environment.at(sample.local(at, model.nodes.length), component) > 0
     return [{ ...part, values, ...sample.ofThose(isLeft) }]
   }
   return [

@@ -4,7 +4,7 @@ import { outcomeOf } from '../../report/outcome.js'
 import type { CheckReport, FunctionReport, LimitReport, PropertyReport } from '../../report/report.js'
 import { bytes, capital } from '../../util/amounts.js'
 import { l10n } from '../../util/l10n.js'
-import { mishapNotes } from '../established.js'
+import { deviationNotes } from '../established.js'
 import { estimateText, growthRemedyText, growthText } from '../estimate.js'
 import { toneIn } from '../exercise.js'
 import { fixLead, shownFixes } from '../fixes.js'
@@ -77,7 +77,7 @@ export function reachedLimits(report: CheckReport): Block {
     growing && line(`${capital(growthText(growing))}. ${growthRemedyText(growing) ?? ''}`.trim(), { link: growing }),
     ...limits.map((limit) => line(limitText(limit))),
     estimate && line(`${capital(estimateText(estimate))}.`),
-    ...mishapNotes(report).map(muted),
+    ...deviationNotes(report).map(muted),
   ])
 }
 

@@ -1,6 +1,6 @@
 /** The state space of a check: its size, what inflates it, and the parts of the model that it never exercised. */
 
-import type { HuntReport } from '../../report/randomSearch.js'
+import type { RandomSearchReport } from '../../report/randomSearch.js'
 import { type CheckReport, partsOfGap, type ReductionReport } from '../../report/report.js'
 import { bytes, duration, listed, number, rounded } from '../../util/amounts.js'
 import { sumOf } from '../../util/collections.js'
@@ -14,7 +14,11 @@ export function stateSpace(report: CheckReport): Some<Block> {
   const { hunt, distinct } = report.statistics
   // A history is judged without a search of states.
   const title = distinct > 0 ? l10n.t('State space, {0}', extentText(report)) : undefined
-  return [section('statistics', [figures(report), hunt && hunted(hunt)], title), largeParts(report), vacuity(report)]
+  return [
+    section('statistics', [figures(report), hunt && randomSearchSection(hunt)], title),
+    largeParts(report),
+    vacuity(report),
+  ]
 }
 
 const isCut = ({ limits }: CheckReport): boolean => limits.some(({ limit }) => limit !== 'fingerprints')
@@ -116,7 +120,16 @@ function partialOrderText({ reduced, distinct, generated }: NonNullable<Reductio
 }
 
 /** Which search of a hunt found a violation, the runs, and how coverage grew. */
-function hunted({ foundBy, seed, threads, runs, steps, members, news, milestones }: HuntReport): Block {
+function randomSearchSection({
+  foundBy,
+  seed,
+  threads,
+  runs,
+  steps,
+  members,
+  news,
+  milestones,
+}: RandomSearchReport): Block {
   const by = members.filter(({ runs }) => runs > 0).map(({ name, runs }) => `${name} (${number(runs)})`)
   const start = l10n.t(threads > 1 ? 'hunt with seed {0} in {1} threads' : 'hunt with seed {0}', seed, threads)
   const growth = l10n.t('new combinations of machine states and new kinds of steps, in each tenth of the hunt')

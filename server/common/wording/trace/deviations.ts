@@ -7,7 +7,7 @@ import { getOrMake } from '../../util/collections.js'
 import { l10n } from '../../util/l10n.js'
 import { stepClause } from '../steps.js'
 
-export interface Mishap {
+export interface Deviation {
   readonly step: number
   readonly text: string
   /** The messages that are late for the step, and those that it sends again because of that. */
@@ -18,7 +18,7 @@ export interface Mishap {
 const maxNamed = 6
 
 /** What the line of causes names, and the diagram stresses. */
-export const namedMishaps = (trace: Trace): Mishap[] => mishapsOf(trace).slice(0, maxNamed)
+export const namedDeviations = (trace: Trace): Deviation[] => deviationsOf(trace).slice(0, maxNamed)
 
 /** The lines between the reason and the diagram, with names of code in backticks. */
 export function causeLines(trace: Trace): string[] {
@@ -28,17 +28,17 @@ export function causeLines(trace: Trace): string[] {
     const lead = l10n.t('No fault or delay is needed for this.')
     return [inputs ? `${lead} ${l10n.t('The inputs: {0}.', inputs)}` : lead]
   }
-  const stepsOf = (same: readonly Mishap[]) =>
+  const stepsOf = (same: readonly Deviation[]) =>
     same.length === 1 ? l10n.t('step {0}', same[0].step) : l10n.t('steps {0}', same.map(({ step }) => step).join(', '))
-  const texts = [...Map.groupBy(namedMishaps(trace), ({ text }) => text)].map(
+  const texts = [...Map.groupBy(namedDeviations(trace), ({ text }) => text)].map(
     ([text, same]) => `${text} (${stepsOf(same)})`,
   )
-  const named = texts.join('; ') + (mishapsOf(trace).length > maxNamed ? '; …' : '')
+  const named = texts.join('; ') + (deviationsOf(trace).length > maxNamed ? '; …' : '')
   return [named && l10n.t('What goes wrong: {0}.', named), (!blame && stall?.text) || ''].filter(Boolean)
 }
 
 /** Older traces have no `blame`, and name all their faults. None for a simulated run, whose faults may be hundreds, or for a schedule, whose reason has them. */
-export function mishapsOf(trace: Trace): Mishap[] {
+export function deviationsOf(trace: Trace): Deviation[] {
   if (trace.purpose !== 'violation' || trace.services || trace.part || trace.steps[0]?.time !== undefined) return []
   const messages = messagesOf(trace)
   const lateByStep = Map.groupBy([...messages.values()], ({ lateFor }) => lateFor)
@@ -46,7 +46,7 @@ export function mishapsOf(trace: Trace): Mishap[] {
   return trace.steps.flatMap(({ action, sent }, index) => {
     const step = index + 1
     const late = lateByStep.get(step) ?? []
-    const said = (fault: string): Mishap => {
+    const said = (fault: string): Deviation => {
       const text = late.length > 0 ? l10n.t('{0}, with {1} still in flight', fault, namesOf(late)) : fault
       return { step, text, late }
     }

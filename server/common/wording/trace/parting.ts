@@ -37,9 +37,9 @@ export function partingOf(before: Trace, after: Trace, same: number): Parting | 
       const verb = verbOf(pair)
       return verb ? { ...pair, verb } : []
     })
-  const [[deed], values] = [all(otherDeed), all(otherValue)]
-  const cause = values.find(({ node, index }) => !deed || (node === deed.node && index < deed.index))
-  if (deed) return partingAt(cause ? [cause, deed] : [deed])
+  const [[stepOutput], values] = [all(otherOutput), all(otherValue)]
+  const cause = values.find(({ node, index }) => !stepOutput || (node === stepOutput.node && index < stepOutput.index))
+  if (stepOutput) return partingAt(cause ? [cause, stepOutput] : [stepOutput])
   if (same < before.steps.length)
     return { text: `step ${same + 1} can no longer happen (${before.steps[same].text}).`, step: same + 1 }
   const last = cause ?? all(otherTimers)[0]
@@ -78,7 +78,7 @@ const statesOf = ({ before, after, index, node }: Pair) =>
   [before, after].map((trace) => evidenceOf(trace).states[index + 1][node])
 
 /** What a node does differently: whether it handles its message, what it sends, and its new state. */
-function otherDeed(pair: Pair): string | undefined {
+function otherOutput(pair: Pair): string | undefined {
   const { before, after, index, node } = pair
   const [was, is] = [before.steps[index], after.steps[index]]
   if (isRefused(is) && !isRefused(was)) {

@@ -1,6 +1,6 @@
 /** The evidence for a property that stays unknown: a bound that was searched, and random runs that an old bug measures. */
 
-import type { Rung, Work } from '../../report/hints.js'
+import type { TriedBound, Work } from '../../report/hints.js'
 import { listed, number } from '../../util/amounts.js'
 import { l10n } from '../../util/l10n.js'
 import { withTimeoutsText } from '../bounds.js'
@@ -22,7 +22,7 @@ const rarely = 0.01
 const seconds = { inCi: 10, endless: 120 }
 
 /** "No violation for `token` ≤ 6, with any number of retries. The counterexample needed 2." */
-export function rungEvidence(situation: Situation): Evidence | undefined {
+export function boundEvidence(situation: Situation): Evidence | undefined {
   const { hint } = situation
   const { rung, untaken = [] } = hint('tried') ?? {}
   if (!rung) return undefined
@@ -38,7 +38,7 @@ export function rungEvidence(situation: Situation): Evidence | undefined {
 const isBesideBug = ({ name, report: { fixes = [] } }: Situation): boolean =>
   fixes.length > 0 && fixes.every(({ property }) => property !== name)
 
-function scopeText({ limits, prematureTimeouts, inputs, anyMessages }: Rung): string {
+function scopeText({ limits, prematureTimeouts, inputs, anyMessages }: TriedBound): string {
   const sizes = Object.entries(limits).map(([name, limit]) => `\`${name}\` ≤ ${number(limit)}`)
   const scopes = [
     sizes.length > 0 && l10n.t('for {0}', listed(sizes)),
@@ -49,7 +49,7 @@ function scopeText({ limits, prematureTimeouts, inputs, anyMessages }: Rung): st
   return l10n.t('No violation {0}.', scopes.filter(Boolean).join(', '))
 }
 
-function neededText({ needed, neededTimeouts, isOtherRun, includesBug }: Rung): string | undefined {
+function neededText({ needed, neededTimeouts, isOtherRun, includesBug }: TriedBound): string | undefined {
   const all = Object.entries(needed ?? {})
   const sizes = listed(all.map(([name, size]) => (all.length > 1 ? `\`${name}\` ${number(size)}` : number(size))))
   if (!needed && neededTimeouts === undefined)
@@ -109,7 +109,7 @@ export function hasEvidence(situation: Situation): boolean {
   const tried = situation.hint('tried')
   // Another smaller model is advised only if the faulty version is violated in it.
   const holdsInSmaller = tried?.verdict === 'holds' && !tried.rung && !situation.hint('sampled')?.lost
-  return holdsInSmaller || [rungEvidence(situation), sampleEvidence(situation)].some((each) => each?.isStrong)
+  return holdsInSmaller || [boundEvidence(situation), sampleEvidence(situation)].some((each) => each?.isStrong)
 }
 
 export function noEvidenceText({ hint, limit }: Situation): string {

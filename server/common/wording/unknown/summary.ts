@@ -7,7 +7,7 @@ import { l10n } from '../../util/l10n.js'
 import { establishedAbout } from '../established.js'
 import { byUrgency } from '../headline.js'
 import { limitName } from '../smallPrint.js'
-import { noEvidenceText, rungEvidence, sampleEvidence } from './evidence.js'
+import { boundEvidence, noEvidenceText, sampleEvidence } from './evidence.js'
 import { diagnose } from './ranking.js'
 import { type Diagnosis, type Situation, situationOf } from './situation.js'
 import { triedStep } from './tried.js'
@@ -53,7 +53,7 @@ function summaryOf(situation: Situation): UnknownSummary | undefined {
   const { report, name, names } = situation
   const found = diagnose(situation)
   if (!found) return undefined
-  const [rung, sample] = [rungEvidence(situation), sampleEvidence(situation)]
+  const [rung, sample] = [boundEvidence(situation), sampleEvidence(situation)]
   const diagnosis: Diagnosis = situation.hint('noEvidence')
     ? { cause: found.cause, ...(found.link && { link: found.link }), step: noEvidenceText(situation) }
     : // A bound is on offer even if another step is better.

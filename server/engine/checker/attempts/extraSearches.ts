@@ -38,7 +38,7 @@ export async function checkVariant(
 }
 
 /** Like {@link checkVariant}, for a hunt that only the audits look at. `portions` limits its work. */
-export async function huntVariant(
+export async function searchVariantAtRandom(
   attempt: Attempt,
   variant: Protocol,
   { portions, ...limits }: Pick<SearchOptions, 'member' | 'states'> & { readonly portions: number },

@@ -1,6 +1,6 @@
 /** Random runs that look for values that keep growing. A breadth-first search is seldom deep enough to see them. */
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { loadSurveyor, type Rises, type Surveyor, unknownRises } from '../../search/index.js'
+import { type GrowthFinder, loadGrowthFinder, type Rises, unknownRises } from '../../search/index.js'
 import type { Model } from '../../semantics/index.js'
 import type { Clock } from './clock.js'
 import { isHarmless } from './harmless.js'
@@ -14,22 +14,22 @@ export const maxProbePortions = 250
 export class GrowthProbe {
   rises: Rises = unknownRises
   /** `undefined` before the first run. */
-  surveyor: Surveyor | undefined
+  finder: GrowthFinder | undefined
   #hasFailed = false
 
   constructor(readonly protocol: Protocol) {}
 
   get work(): number {
-    return this.surveyor?.work ?? 0
+    return this.finder?.work ?? 0
   }
 
   /** Would further runs show nothing new? */
   get isDone(): boolean {
-    return this.#hasFailed || this.surveyor?.isDone === true
+    return this.#hasFailed || this.finder?.isDone === true
   }
 
   step(clock: Clock, work: number): Promise<void> {
-    return this.run(clock, (surveyor) => surveyor.run(work))
+    return this.run(clock, (finder) => finder.run(work))
   }
 
   /** Catches up after a search that was too short for it. */
@@ -41,29 +41,29 @@ export class GrowthProbe {
     }
   }
 
-  /** See `Surveyor.tables`. @returns `undefined` if the probe has failed */
+  /** See `GrowthFinder.tables`. @returns `undefined` if the probe has failed */
   async tables(clock: Clock): Promise<Model | undefined> {
     let model: Model | undefined
-    await this.run(clock, function* (surveyor) {
-      model = surveyor.tables()
+    await this.run(clock, function* (finder) {
+      model = finder.tables()
       yield
     })
     return model
   }
 
   /** The runs may meet code that never ends. Their model is then lost, and what they have shown stays. */
-  async run(clock: Clock, work: (surveyor: Surveyor) => Iterable<void>): Promise<void> {
+  async run(clock: Clock, work: (finder: GrowthFinder) => Iterable<void>): Promise<void> {
     if (this.#hasFailed) return
-    const loaded = await loadSurveyor()
-    const run = () => this.#run((this.surveyor ??= new loaded.Surveyor(this.protocol)), work)
+    const loaded = await loadGrowthFinder()
+    const run = () => this.#run((this.finder ??= new loaded.GrowthFinder(this.protocol)), work)
     await clock.runProbe({ bytes: 0, isSpeculative: true, run }, true).catch((error) => {
       if (!isHarmless(error)) throw error
       this.#hasFailed = true
     })
   }
 
-  *#run(surveyor: Surveyor, work: (surveyor: Surveyor) => Iterable<void>): Iterable<void> {
-    yield* work(surveyor)
-    this.rises = surveyor.rises
+  *#run(finder: GrowthFinder, work: (finder: GrowthFinder) => Iterable<void>): Iterable<void> {
+    yield* work(finder)
+    this.rises = finder.rises
   }
 }

@@ -25,8 +25,8 @@ import type { Searches } from './searches.js'
  * @param before see `Checker.check`
  */
 export async function checkInPhases(searches: Searches, attempt: Attempt, before?: FollowUp): Promise<CheckReport> {
-  const isHunt = attempt.options.order === 'hunt'
-  const rows = strategies.filter((row) => (!isHunt || row.joinsHunts) && !(before && row.checksVariants))
+  const isRandom = attempt.options.order === 'hunt'
+  const rows = strategies.filter((row) => (!isRandom || row.isRandom) && !(before && row.checksVariants))
   const portfolio = new Portfolio(attempt, rows)
   const followUps: FollowUp[] = [
     (report) => portfolio.addSearches(report),

@@ -23,7 +23,7 @@ export const thresholds = {
   /** Least work of an endless check after an unexpected violation, and then of each search for bugs; see `workOf`. */
   afterViolation: 200_000,
   /** Work of one leg of the random hunt. The next has another seed, and begins with empty tables. */
-  leg: 2_000_000,
+  batch: 2_000_000,
   /** If this is above 0, the full search has no head start, and waits up to this rank for the strategies that prove. */
   waitsForProvers: 0,
   /** Names of strategies that never start. */

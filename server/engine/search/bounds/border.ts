@@ -11,9 +11,9 @@ import {
   Views,
 } from '../../semantics/index.js'
 import { PropertyTest } from '../contentRuns/propertyTest.js'
+import { Survey, type SurveyedSearch, type SurveyFacts } from './alwaysCut.js'
 import { apartBound, Cuts } from './cuts.js'
 import { MessageBound } from './messageBound.js'
-import { Survey, type SurveyedSearch, type SurveyFacts } from './survey.js'
 
 /** A state beyond the bound, and the number of its configuration. */
 interface StateOut {

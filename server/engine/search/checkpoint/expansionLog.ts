@@ -95,9 +95,9 @@ export class ExpansionLog implements Resumable, SuccessorSink {
     const { generated, judge, model } = search
     const { size } = search.states
     const [checksum, novelty, judgesSteps] = [this.#checksum, this.#novelty(), judge.judgesSteps]
-    const surroundings = this.#parent[model.nodes.length]
+    const environment = this.#parent[model.nodes.length]
     for (const local of this.#parent.subarray(0, model.nodes.length))
-      if (this.#expanded.get(local, surroundings) < 0) this.#expanded.add(local, surroundings, 0)
+      if (this.#expanded.get(local, environment) < 0) this.#expanded.add(local, environment, 0)
     this.#compute()
     const choosesActions = search.reducers.some(({ report }) => report?.partialOrder)
     if (this.#novelty() !== novelty || judgesSteps || choosesActions || !search.successors.progress)

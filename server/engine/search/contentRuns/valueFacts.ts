@@ -63,7 +63,7 @@ export class ValueFacts {
     const hash = this.#hashes.of(component, value)
     if (component < nodes) return [value, ...hash, this.#untimedHash(value)]
     if (component >= width) return [value, ...hash, this.#messageBits(value)]
-    const faultsLeft = sumOf(faultBudgets, (budget) => this.model.surroundings.at(value, budget.slot))
+    const faultsLeft = sumOf(faultBudgets, (budget) => this.model.environment.at(value, budget.slot))
     return [this.classOf(value), ...hash, faultsLeft]
   }
 
@@ -71,14 +71,14 @@ export class ValueFacts {
    * Equivalence class of surroundings: the active network partition, and which budgets are used up. Nothing else in the
    * surroundings affects an ample set.
    */
-  classOf(surroundings: number): number {
-    this.#classOf[surroundings] ??= this.#classes.of(
-      this.model.surroundings
-        .contentOf(surroundings)
+  classOf(environment: number): number {
+    this.#classOf[environment] ??= this.#classes.of(
+      this.model.environment
+        .contentOf(environment)
         .map((left, at) => (at === slot.partition ? left : Math.sign(left)))
         .join(),
     )
-    return this.#classOf[surroundings]
+    return this.#classOf[environment]
   }
 
   /** Hash of the parts of a local state that time does not change; 0 if nothing needs it. */

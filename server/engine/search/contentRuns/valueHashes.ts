@@ -17,7 +17,7 @@ export class ValueHashes {
   of(component: number, value: number): Hash {
     const { length } = this.model.nodes
     if (component > length) return this.#ofMailbox(value)
-    return hashOf(component === length ? this.model.surroundings.contentOf(value) : this.#contentOf(value))
+    return hashOf(component === length ? this.model.environment.contentOf(value) : this.#contentOf(value))
   }
 
   ofEnvelope(envelope: number): Hash {

@@ -40,7 +40,7 @@ const alsoAsked = { gated: 8, rejections: 9 } as const
 /** Is told of each step after its moves are recorded. The numbers are those of the model. */
 export interface StepListener {
   /** Steps that a node takes without a message. */
-  ownSteps(local: number, surroundings: number): void
+  ownSteps(local: number, environment: number): void
   delivery(local: number, envelope: number): void
   observation(observer: number, state: number, observations: number): void
 }
@@ -232,24 +232,24 @@ export class MoveLists {
   #record(what: number, node: number, position: number): void {
     const nodes = this.#mailboxes.length
     const mailbox = this.#mailboxes[node]
-    const surroundings = this.#numberOf(nodes, this.#locals[nodes])
-    if (node === nodes) this.#remember(this.#global, surroundings, 0, 0, [this.#ofSurroundings()])
+    const environment = this.#numberOf(nodes, this.#locals[nodes])
+    if (node === nodes) this.#remember(this.#global, environment, 0, 0, [this.#ofEnvironment()])
     else if (what === asked.contents) this.#mailbox(node, mailbox)
     else if (what === asked.delivered || what === asked.lost) this.#leave(what, node, mailbox, position)
     else {
       const local = this.#numberOf(node, this.#locals[node])
-      if (what === asked.effects) this.#ofMessage(node, local, surroundings, position)
-      else if (what === asked.own) this.#remember(this.#own, local, surroundings, node, this.#ofNode(node))
-      else if (what === alsoAsked.gated) this.#ofGate(node, local, surroundings, position)
-      else if (what === alsoAsked.rejections) this.#ofRejections(node, local, surroundings)
+      if (what === asked.effects) this.#ofMessage(node, local, environment, position)
+      else if (what === asked.own) this.#remember(this.#own, local, environment, node, this.#ofNode(node))
+      else if (what === alsoAsked.gated) this.#ofGate(node, local, environment, position)
+      else if (what === alsoAsked.rejections) this.#ofRejections(node, local, environment)
       else {
         const number = this.#mailbox(node, mailbox)
-        this.#remember(this.#mailboxMoves, local, number, surroundings * nodesOfKey + node, this.#ofMailbox(node))
+        this.#remember(this.#mailboxMoves, local, number, environment * nodesOfKey + node, this.#ofMailbox(node))
       }
     }
   }
 
-  #ofSurroundings(): number[] {
+  #ofEnvironment(): number[] {
     const { successors } = this
     const list: number[] = []
     const sink = this.#sinkInto(() => list, successors.network.length)
@@ -287,17 +287,17 @@ export class MoveLists {
   }
 
   /** Records the moves behind a gate. A timer has two gates, and the loaded state is one that opens this one. */
-  #ofGate(node: number, local: number, surroundings: number, gate: number): void {
+  #ofGate(node: number, local: number, environment: number, gate: number): void {
     const { successors } = this
     const timer = (gate - this.model.inputs.length) >> 1
     const list = this.#listOf(node, (sink) =>
       timer < 0 ? successors.expandInput(node, gate, sink) : successors.expandTimer(node, timer, sink),
     )
-    this.#remember(this.#own, local, surroundings, (gate + 1) * nodesOfKey + node, [list])
+    this.#remember(this.#own, local, environment, (gate + 1) * nodesOfKey + node, [list])
   }
 
   /** Records which messages a node's full queue may turn away, and their moves; see assembly/tables/moveLists.ts. */
-  #ofRejections(node: number, local: number, surroundings: number): void {
+  #ofRejections(node: number, local: number, environment: number): void {
     const { successors, model, memory } = this
     const nodes = this.#mailboxes.length
     const mailbox = this.#mailboxes[node]
@@ -305,13 +305,13 @@ export class MoveLists {
     for (const position of positions) {
       const list = this.#listOf(node, (sink) => successors.expandRejection(node, position, sink))
       const word = memory.at(this.#placeOf(node, mailbox, position)) | isRejected
-      this.#remember(this.#messages, local, word, surroundings, [list])
+      this.#remember(this.#messages, local, word, environment, [list])
     }
-    const partition = model.surroundings.at(this.#locals[nodes], slot.partition)
+    const partition = model.environment.at(this.#locals[nodes], slot.partition)
     const stance = 1 + model.queues!.stanceOf(this.#locals[node]) * (model.partitions.length + 1) + partition
     this.#remember(this.#rejected, this.#mailbox(node, mailbox), stance, nodes + node, [positions])
-    if (this.hasRoom && memory.core.remembered(this.#rejected, local, surroundings, node) === 0)
-      memory.remember(this.#rejected, local, surroundings, node, stance)
+    if (this.hasRoom && memory.core.remembered(this.#rejected, local, environment, node) === 0)
+      memory.remember(this.#rejected, local, environment, node, stance)
   }
 
   /**
@@ -329,10 +329,10 @@ export class MoveLists {
   }
 
   /** Records the moves of the message at a position of a node's mailbox. */
-  #ofMessage(node: number, local: number, surroundings: number, position: number): void {
+  #ofMessage(node: number, local: number, environment: number, position: number): void {
     const list = this.#listOf(node, (sink) => this.successors.expandMessage(node, position, sink))
     const word = this.memory.at(this.#placeOf(node, this.#mailboxes[node], position))
-    this.#remember(this.#messages, local, word, surroundings, [list])
+    this.#remember(this.#messages, local, word, environment, [list])
   }
 
   /** Records the mailbox of a node after the message at a position was delivered or lost. */
@@ -394,7 +394,7 @@ export class MoveLists {
         const ofMessage = isAboutMessage(kind)
         const list = into(kind)
         list.push(this.#word(kind, step), ofMessage ? 0 : a, ofMessage ? withOutcome(0, outcomeIn(b)) : b, local)
-        list.push(this.#surroundings(), step?.observations ?? 0)
+        list.push(this.#environment(), step?.observations ?? 0)
         if (step) list.push(...step.sent)
         return true
       },
@@ -471,7 +471,7 @@ export class MoveLists {
     return this.components.number(component, modelNumber)
   }
 
-  #surroundings(): number {
+  #environment(): number {
     const { configuration, network } = this.successors
     return this.#numberOf(network.length, configuration[network.length])
   }

@@ -2,7 +2,7 @@
 import { compileFunction } from 'node:vm'
 import type { Protocol } from '../../../../protocols/model/index.js'
 import type { Growing } from '../../../common/report/estimate.js'
-import { baseName, type Rung } from '../../../common/report/hints.js'
+import { baseName, type TriedBound } from '../../../common/report/hints.js'
 import type { Trace } from '../../../common/report/trace/trace.js'
 import { unlessThrown } from '../../../common/util/errors.js'
 import { fromJson } from '../../../common/util/json.js'
@@ -73,12 +73,12 @@ export class ValueBounds {
     }))
   }
 
-  limitsAt(rises: number): Rung['limits'] {
+  limitsAt(rises: number): TriedBound['limits'] {
     return this.#byName((site) => this.#limitOf(site, rises), Math.min)
   }
 
   /** How far the values rise in some runs. @returns `undefined` if one of the values is in none of them */
-  neededBy(runs: readonly Trace[], rises: number): Required<Pick<Rung, 'needed' | 'includesBug'>> | undefined {
+  neededBy(runs: readonly Trace[], rises: number): Required<Pick<TriedBound, 'needed' | 'includesBug'>> | undefined {
     const largest = new Map(this.#sites.map((site) => [site, Math.max(...runs.flatMap((run) => sizesIn(run, site)))]))
     if (![...largest.values()].every(Number.isFinite)) return undefined
     return {
@@ -93,7 +93,7 @@ export class ValueBounds {
     return Math.max(...related.map(({ first, by }) => first + rises * by))
   }
 
-  #byName(sizeOf: (site: Site) => number, join: typeof Math.max): Rung['limits'] {
+  #byName(sizeOf: (site: Site) => number, join: typeof Math.max): TriedBound['limits'] {
     const named = [...Map.groupBy(this.#sites, ({ name }) => name)]
     return Object.fromEntries(named.map(([name, alike]) => [name, join(...alike.map(sizeOf))]))
   }

@@ -20,7 +20,7 @@ export interface Cause {
 
 export function causesIn(world: World, random: Random): Cause[] {
   const { model, network } = world
-  const { nodes, inputs, lies, partitions, connections, surroundings, queues, protocol } = model
+  const { nodes, inputs, lies, partitions, connections, environment, queues, protocol } = model
   const everyNode = [...nodes.keys()]
   /** Tries the items in turn, from a random one. */
   function any<T>(all: readonly T[], take: (item: T) => boolean): boolean {
@@ -97,8 +97,8 @@ export function causesIn(world: World, random: Random): Cause[] {
       ),
     ],
     [
-      surroundings.breakSlot,
-      fault(surroundings.breakSlot!, () => any(connections!.pairs, (pair) => world.disconnect(pair))),
+      environment.breakSlot,
+      fault(environment.breakSlot!, () => any(connections!.pairs, (pair) => world.disconnect(pair))),
     ],
     [
       lies.length,

@@ -9,13 +9,13 @@ import { severalTimes, waitLimits } from '../agenda.js'
 import { evenLuck, type Luck, randomLuck, tiedLuck } from '../luck.js'
 import type { Random } from '../random.js'
 import { shorterLists } from '../shorterLists.js'
-import { Calm, type Duration } from './calm.js'
 import { type Cause, causesIn } from './causes.js'
 import type { Cut } from './cuts.js'
+import { FaultPhase } from './faultPhase.js'
 import { RareSteps } from './rareSteps.js'
 import { drawRates, faultFree, type Rates } from './rates.js'
+import { type Duration, RecoveryPhase } from './recoveryPhase.js'
 import { repeat } from './replay.js'
-import { Storm } from './storm.js'
 import { Watch } from './watch.js'
 import type { Move } from './world/moves.js'
 import { type Setting, World } from './world/world.js'
@@ -83,7 +83,7 @@ const shrinking = { work: 20_000, perMove: 10 }
 export class Runs {
   readonly world: World
   readonly watch: Watch
-  readonly #calm: Calm
+  readonly #calm: RecoveryPhase
   readonly #rareSteps: RareSteps<Place>
   readonly #causes: readonly Cause[]
   readonly #lucks: readonly Luck[]
@@ -103,7 +103,10 @@ export class Runs {
     this.watch = new Watch(this.world, options.milestones)
     this.world.onlooker = this.watch
     this.#rareSteps = new RareSteps(this.world)
-    this.#calm = new Calm(this.watch, new Storm(this.world, random, [], { ...drawRates(random), ...faultFree }, 1))
+    this.#calm = new RecoveryPhase(
+      this.watch,
+      new FaultPhase(this.world, random, [], { ...drawRates(random), ...faultFree }, 1),
+    )
     this.#causes = causesIn(this.world, random)
     const { goals } = this.watch
     const isFair = goals.length > 0 && goals.every(({ fairness }) => fairness.chance === 'fair')
@@ -182,15 +185,15 @@ export class Runs {
   }
 
   /** A storm that goes on from where the world is. */
-  stormOf(length: number, rates?: Partial<Rates>, hasFaults = true): Storm {
+  stormOf(length: number, rates?: Partial<Rates>, hasFaults = true): FaultPhase {
     const causes = hasFaults ? this.#causes : this.#causes.filter(({ isFault }) => !isFault)
-    return new Storm(this.world, this.random, causes, { ...drawRates(this.random), ...rates }, length)
+    return new FaultPhase(this.world, this.random, causes, { ...drawRates(this.random), ...rates }, length)
   }
 
   /** A usual storm ends nearly every outage, because it has many chances to. */
-  #lastingStorm(length: number): Storm {
+  #lastingStorm(length: number): FaultPhase {
     const causes = this.#causes.filter(({ isRecovery }) => !isRecovery)
-    return new Storm(this.world, this.random, causes, { ...drawRates(this.random), reboot: 0 }, length)
+    return new FaultPhase(this.world, this.random, causes, { ...drawRates(this.random), reboot: 0 }, length)
   }
 
   /** Begins a run, and takes those moves of a script that are possible. Yields often. */

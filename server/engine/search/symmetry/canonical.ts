@@ -99,7 +99,7 @@ export class Canonical {
     this.#mailboxes = network
     this.#found = false
     const count = this.#count
-    const inForce = this.model.surroundings.at(configuration[count], slot.partition)
+    const inForce = this.model.environment.at(configuration[count], slot.partition)
     this.#referring.length = 0
     for (let node = 0; node < count; node++) {
       const own = this.#ownOf(node)
@@ -131,7 +131,7 @@ export class Canonical {
 
   /** Renames the surroundings and the states of the observers. */
   #imageOfOthers(configuration: Int32Array, to: Permutation, into: VectorPair): void {
-    into.configuration[this.#count] = this.renaming.surroundings(configuration[this.#count], to)
+    into.configuration[this.#count] = this.renaming.environment(configuration[this.#count], to)
     for (let observer = 0; observer < this.#observers; observer++) {
       const at = this.#count + 1 + observer
       into.configuration[at] = this.observers.state(observer, configuration[at], to)
@@ -321,8 +321,8 @@ export class Canonical {
       const { bits } = this.observers.of(observer, state)
       if ((bits & moved) !== 0 && this.observers.state(observer, state, to) !== state) return false
     }
-    const surroundings = locals[this.#count]
-    return renaming.surroundings(surroundings, to) === surroundings
+    const environment = locals[this.#count]
+    return renaming.environment(environment, to) === environment
   }
 
   /**

@@ -110,8 +110,8 @@ export class CoreSymmetry implements Reduction, Orbits, StepListener {
     return this.symmetry.verifying(() => this.#shapes.rename(...question))
   }
 
-  ownSteps(local: number, surroundings: number): void {
-    this.symmetry.verifying(() => this.symmetry.equivariance.verifyOwn(local, surroundings))
+  ownSteps(local: number, environment: number): void {
+    this.symmetry.verifying(() => this.symmetry.equivariance.verifyOwn(local, environment))
   }
 
   delivery(local: number, envelope: number): void {

@@ -68,9 +68,9 @@ export class Equivariance {
    * @param surroundings they say whether time passes. Default: it does not
    * @throws ReductionRefused as {@link verify}
    */
-  verifyOwn(local: number, surroundings?: number): void {
-    const { clock, surroundings: all } = this.model
-    const isTimed = clock !== undefined && surroundings !== undefined && all.at(surroundings, slot.stabilise) === 0
+  verifyOwn(local: number, environment?: number): void {
+    const { clock, environment: all } = this.model
+    const isTimed = clock !== undefined && environment !== undefined && all.at(environment, slot.stabilise) === 0
     const verified = this.#locals[isTimed ? 1 : 0]
     if (!verified[local]) this.#verifyLocal(local, verified, isTimed)
     if (!this.#given[local]) this.#verifyInputs(local)

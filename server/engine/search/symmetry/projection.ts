@@ -70,7 +70,7 @@ export class Projection {
   /** A number that two subjects share if and only if they have the same projection. */
   keyOf({ states, action }: Subject): number {
     const { reads } = this
-    const { localStates, mailboxes, surroundings, nodes, values } = this.views.model
+    const { localStates, mailboxes, environment, nodes, values } = this.views.model
     let key = -1
     const add = (value: number) => {
       key = this.#keys.of(key, value)
@@ -78,7 +78,7 @@ export class Projection {
     if (reads.action) add(this.#texts.of(values.of(action).name))
     const contexts: object[] = []
     for (const { configuration, network } of states) {
-      add(surroundings.at(configuration[nodes.length], slot.stabilise))
+      add(environment.at(configuration[nodes.length], slot.stabilise))
       for (const node of this.#nodes) add(this.#signatureOf(configuration[node]))
       for (const node of this.#withContext) {
         const { context } = localStates.all[configuration[node]]

@@ -36,7 +36,7 @@ export class RenamedInputs {
     { generators }: SymmetricNodes,
     readonly values: Values,
   ) {
-    const { inputs, surroundings } = model
+    const { inputs, environment } = model
     this.named = inputs.map(({ event }) => values.nodesIn(event))
     const naming = [...inputs.keys()].filter((input) => this.named[input].length > 0)
     this.#byKey = Map.groupBy(naming, (input) => this.#keyOf(input))
@@ -49,7 +49,7 @@ export class RenamedInputs {
       .map((input) => ({ input, slot: inputs[input].budget, nodes: values.nodesIn(inputs[input].declared.event) }))
       .filter(
         ({ input, slot, nodes }) =>
-          this.#isRenamed[input] && nodes.length > 0 && surroundings.at(surroundings.initial, slot) > 0,
+          this.#isRenamed[input] && nodes.length > 0 && environment.at(environment.initial, slot) > 0,
       )
   }
 
@@ -74,10 +74,10 @@ export class RenamedInputs {
   }
 
   /** The surroundings in which each renamed input has the budget of its original. */
-  surroundings(surroundings: number, to: Permutation): number {
-    if (this.budgets.length === 0) return surroundings
+  environment(environment: number, to: Permutation): number {
+    if (this.budgets.length === 0) return environment
     const moves = this.budgets.map(({ input, slot }) => [slot, this.model.inputs[this.of(input, to)].budget] as const)
-    return this.model.surroundings.moved(surroundings, moves)
+    return this.model.environment.moved(environment, moves)
   }
 
   #counterpart(input: number, to: Permutation): number | undefined {

@@ -157,22 +157,22 @@ export class Renaming {
   }
 
   /** Renames the surroundings: the budgets of inputs that name nodes, the nodes that are down, and the links of a partition. */
-  surroundings(original: number, to: Permutation): number {
-    const { partitions, surroundings: all, nodes } = this.model
-    let surroundings = this.inputs.surroundings(original, to)
+  environment(original: number, to: Permutation): number {
+    const { partitions, environment: all, nodes } = this.model
+    let environment = this.inputs.environment(original, to)
     if (all.nodeSlots.some((_, node) => all.isDown(original, node))) {
       const moves = all.nodeSlots.map((own, node) => [own, all.nodeSlots[to[node]]] as const)
-      surroundings = all.moved(surroundings, moves)
+      environment = all.moved(environment, moves)
     }
-    const inForce = all.at(surroundings, slot.partition)
-    if (inForce === 0) return surroundings
+    const inForce = all.at(environment, slot.partition)
+    if (inForce === 0) return environment
     const key = new Uint8Array(nodes.length * nodes.length)
     for (const [a, b] of partitions[inForce - 1].links) key[to[a] * nodes.length + to[b]] = 1
     const renamed = this.#partitions.get(key.join(''))
     if (renamed === undefined) {
       throw new ReductionRefused('symmetry', 'the partitions that may happen are not the same for all nodes of a role.')
     }
-    return all.part(surroundings, renamed)
+    return all.part(environment, renamed)
   }
 
   /** Symmetric nodes that occur in a local state, without the node to which it belongs. */

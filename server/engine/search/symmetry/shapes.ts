@@ -138,13 +138,13 @@ function valuePartsOf(symmetry: Symmetry): readonly ValueParts[] {
   const { nodes, observers } = symmetry.model
   return [
     ...nodes.map((_, node) => localStates(symmetry, node)),
-    surroundings(symmetry),
+    environment(symmetry),
     ...observers.all.map((_, observer) => observerStates(symmetry, observer)),
     ...nodes.map((_, node) => mailboxes(symmetry, node)),
   ]
 }
 
-const kinds = { local: 0, mailbox: 1, surroundings: 2, firstObserver: 3 } as const
+const kinds = { local: 0, mailbox: 1, environment: 2, firstObserver: 3 } as const
 
 const localStates = ({ renaming }: Symmetry, own: number): ValueParts => ({
   own,
@@ -167,17 +167,17 @@ const mailboxes = ({ renaming, nodes }: Symmetry, own: number): ValueParts => ({
 })
 
 /** Renaming of the surroundings, in which nodes occur as down, in the links of a partition and in budgets of inputs. */
-function surroundings(symmetry: Symmetry): ValueParts {
+function environment(symmetry: Symmetry): ValueParts {
   const { model, nodes, renaming } = symmetry
-  const linksOf = (value: number) => model.partitions[model.surroundings.at(value, slot.partition) - 1]?.links ?? []
+  const linksOf = (value: number) => model.partitions[model.environment.at(value, slot.partition) - 1]?.links ?? []
   const cutAt = (value: number, node: number, end: number) => linksOf(value).filter((link) => link[end] === node).length
   const budgetsOf = (node: number) => renaming.inputs.budgets.filter((budget) => budget.nodes.includes(node))
   const leftFor = (value: number, node: number) =>
     budgetsOf(node)
-      .map((budget) => model.surroundings.at(value, budget.slot))
+      .map((budget) => model.environment.at(value, budget.slot))
       .sort()
-  const isDown = (value: number, node: number) => model.surroundings.isDown(value, node)
-  return ofNobody(symmetry, kinds.surroundings, {
+  const isDown = (value: number, node: number) => model.environment.isDown(value, node)
+  return ofNobody(symmetry, kinds.environment, {
     others: (value) =>
       nodes.classes
         .flat()
@@ -188,7 +188,7 @@ function surroundings(symmetry: Symmetry): ValueParts {
     label: (value, node) =>
       [cutAt(value, node, 0), cutAt(value, node, 1), ...leftFor(value, node)].join(' ') +
       (isDown(value, node) ? ' down' : ''),
-    renamed: (value, to) => renaming.surroundings(value, to),
+    renamed: (value, to) => renaming.environment(value, to),
   })
 }
 

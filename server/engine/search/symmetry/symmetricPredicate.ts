@@ -138,7 +138,7 @@ class SymmetricPredicate {
       return { ...action, between: [one, other] }
     }
     if (action.type !== 'partition') return model.values.of(renaming.value(action, to)).value as Action
-    const partition = model.surroundings.at(after.configuration[model.nodes.length], slot.partition)
+    const partition = model.environment.at(after.configuration[model.nodes.length], slot.partition)
     return { ...action, blocked: blockedLinks(model, partition) }
   }
 

@@ -7,7 +7,7 @@ import { withClosure } from '../../../../protocols/model/actions/action.js'
 import { idsByRole, nodesOf, type Protocol } from '../../../../protocols/model/index.js'
 import { getOrMake } from '../../../common/util/collections.js'
 import { nodesIn, syntaxOf } from '../../code/functions.js'
-import { type InputEntry, inputsOf } from './surroundings.js'
+import { type InputEntry, inputsOf } from './environmentStates.js'
 
 type When = NonNullable<InputEntry['when']>
 

@@ -8,8 +8,8 @@
 import type { Property, Protocol } from '../../../../protocols/model/index.js'
 import { traitsOf } from '../../../common/report/propertyKinds.js'
 import { prefixOf } from '../prefix.js'
+import { type EnvironmentStates, slot } from './environmentStates.js'
 import type { Envelope, Envelopes } from './network.js'
-import { type Surroundings, slot } from './surroundings.js'
 import type { Partition } from './topology.js'
 
 /** The end that is down, or the partition. */
@@ -71,7 +71,7 @@ export class Losses implements LossRules {
     protocol: Protocol,
     rules: LossRules,
     readonly envelopes: Envelopes,
-    readonly surroundings: Surroundings,
+    readonly environment: EnvironmentStates,
     readonly partitions: readonly Partition[],
   ) {
     this.byCrash = rules.byCrash
@@ -84,9 +84,9 @@ export class Losses implements LossRules {
 
   /** Is a fault in force that loses messages? @param now id of the surroundings */
   arePossibleIn(now: number): boolean {
-    const { surroundings } = this
-    if (this.byPartition && surroundings.at(now, slot.partition) !== 0) return true
-    return this.byCrash && surroundings.nodeSlots.some((own) => surroundings.at(now, own) === 1)
+    const { environment } = this
+    if (this.byPartition && environment.at(now, slot.partition) !== 0) return true
+    return this.byCrash && environment.nodeSlots.some((own) => environment.at(now, own) === 1)
   }
 
   /**
@@ -96,13 +96,13 @@ export class Losses implements LossRules {
    * @param isFollowed is a later message on the same FIFO link?
    */
   causeOf({ from, to, order }: Envelope, now: number, isFollowed: boolean): LossCause | undefined {
-    const { surroundings } = this
+    const { environment } = this
     // Connections have rules of their own.
     if (!this.areAny || this.envelopes.peers[from].has(to)) return undefined
     // An order to start or to leave reaches a crashed node.
-    if (surroundings.isDown(now, to) && !order) return this.ofDeadLetters ? 'receiver' : undefined
-    if (this.byPartition && this.partitions[surroundings.at(now, slot.partition) - 1]?.blocks(from, to))
+    if (environment.isDown(now, to) && !order) return this.ofDeadLetters ? 'receiver' : undefined
+    if (this.byPartition && this.partitions[environment.at(now, slot.partition) - 1]?.blocks(from, to))
       return 'partition'
-    return surroundings.isDown(now, from) && !isFollowed ? 'sender' : undefined
+    return environment.isDown(now, from) && !isFollowed ? 'sender' : undefined
   }
 }

@@ -13,7 +13,7 @@ import type { Coverage } from '../coverage.js'
 import { chartText, snapshotKey, withoutData } from '../machine/snapshotKey.js'
 import { withContext } from '../machine/snapshots.js'
 import type { Left } from '../timers/clock.js'
-import { type ClockFace, noTimers, type TimerList, type TimerLists } from '../timers/timerLists.js'
+import { type ClockReading, noTimers, type TimerList, type TimerLists } from '../timers/timerLists.js'
 import type { NamedTimer } from '../timers/timers.js'
 import type { Node } from './nodes.js'
 
@@ -221,7 +221,7 @@ export class LocalStateTable {
     return this.#intern(node, ofNode, context, timers, [survivors], survivors)
   }
 
-  /** Id of the same local state at another time of the node's clock. @param clock see `ClockFace.clock` */
+  /** Id of the same local state at another time of the node's clock. @param clock see `ClockReading.clock` */
   at(local: number, clock: number): number {
     const { node, up, context, survivors, timerList, shape, isAbsent } = this.all[local]
     if (timerList.clock === clock) return local
@@ -244,7 +244,7 @@ export class LocalStateTable {
   }
 
   /** Like {@link timeOf}, with fractions of milliseconds. */
-  timeAt({ clock }: ClockFace): number | string {
+  timeAt({ clock }: ClockReading): number | string {
     if (this.timerLists.clock?.timing.skew === undefined) return withoutClocks
     return clockStart + clock / 1000
   }

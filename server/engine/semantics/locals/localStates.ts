@@ -16,17 +16,17 @@ import { forkOf, unlessChoosing } from '../choices/outcomes.js'
 import { pickerOf, Tape } from '../choices/tape.js'
 import type { Coverage } from '../coverage.js'
 import { canonicalSurvivor, durableAliasingIn } from '../environment/durableAliases.js'
+import type { InputEntry } from '../environment/environmentStates.js'
 import { isNextToReceiver } from '../environment/midStep.js'
 import type { Envelopes } from '../environment/network.js'
 import { inOrder } from '../environment/storage.js'
-import type { InputEntry } from '../environment/surroundings.js'
 import { ignores } from '../machine/descriptors.js'
 import { DoubleRuns } from '../machine/doubleRuns.js'
 import type { LocalStep } from '../machine/localStep.js'
 import { beyondContext } from '../machine/snapshotKey.js'
 import type { Observations } from '../observers/observers.js'
 import type { Clock } from '../timers/clock.js'
-import type { ClockFace } from '../timers/timerLists.js'
+import type { ClockReading } from '../timers/timerLists.js'
 import { areAlike, pendingBefore, type Timer } from '../timers/timers.js'
 import { type LocalState, LocalStateTable } from './localStateTable.js'
 import { movedTo, type Node, prepareNodes } from './nodes.js'
@@ -205,7 +205,7 @@ export class LocalStates {
    * First step of a node when the protocol starts.
    *
    * @param input index of the node's input
-   * @param clock see `ClockFace.clock`
+   * @param clock see `ClockReading.clock`
    */
   initial(node: number, input = 0, clock = 0): Step {
     const start = { input, clock: { clock, turned: 0 }, durable: undefined }
@@ -493,7 +493,7 @@ export class LocalStates {
     local: number,
     node: number,
     renamed: { context(context: object): object; value(value: unknown): unknown },
-    clock: ClockFace = this.all[local].timerList,
+    clock: ClockReading = this.all[local].timerList,
   ): number {
     const { snapshot, timers, context, survivors, shape, timerList, isAbsent } = this.all[local]
     if (!snapshot) {

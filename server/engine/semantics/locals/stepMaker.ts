@@ -40,7 +40,7 @@ import type { LocalStep } from '../machine/localStep.js'
 import { MachineError, missingDurable, NondeterminismError, type StepPlace } from '../machine/machineError.js'
 import type { Observations, Traffic } from '../observers/observers.js'
 import { isFailedResponse } from '../observers/recordedHistory.js'
-import { type Arranged, type ClockFace, noTimers } from '../timers/timerLists.js'
+import { type Arranged, type ClockReading, noTimers } from '../timers/timerLists.js'
 import { afterFiring, type Pending, pendingBefore, timerChange } from '../timers/timers.js'
 import { IdentityChecks, occasionOf, type Source } from './identityChecks.js'
 import type { LocalState, LocalStateTable } from './localStateTable.js'
@@ -52,7 +52,7 @@ import { TimelessSteps } from './timelessSteps.js'
 interface Start {
   /** Index of the node's input. */
   readonly input: number
-  readonly clock: ClockFace
+  readonly clock: ClockReading
   /** Durable keys that survived the crash, if the node starts again. */
   readonly durable: object | undefined
 }
@@ -467,17 +467,17 @@ export class StepMaker {
     return new Step(next, this.effects.of(effects))
   }
 
-  #clockOf(local: number): ClockFace {
+  #clockOf(local: number): ClockReading {
     return this.all[local].timerList
   }
 
   /** Sets the time that the machine of a node reads. */
-  setClock(node: number, face: ClockFace): void {
+  setClock(node: number, face: ClockReading): void {
     this.nodes[node].stepper.time = this.clocks ? this.clocks(node) + face.clock / 1000 : this.table.timeAt(face)
   }
 
   /** A clock after its machine has adjusted it. @param by microseconds */
-  turned(face: ClockFace, by: number): ClockFace {
+  turned(face: ClockReading, by: number): ClockReading {
     if (by === 0) return face
     const clock = face.clock + by
     if (!isTime(clockStart + clock / 1000)) {
@@ -500,7 +500,7 @@ export class StepMaker {
   }
 
   /** Interns the pending timers. */
-  arranged(node: number, pending: readonly Pending[], clock: ClockFace): Arranged {
+  arranged(node: number, pending: readonly Pending[], clock: ClockReading): Arranged {
     return this.table.timerLists.arranged(this.nodes[node], pending, clock)
   }
 
@@ -510,7 +510,7 @@ export class StepMaker {
    * @param survivors durable keys with which it will start again
    * @param input index of the input with which it will start again
    */
-  down(node: number, survivors: Canonical, input: number, clock: ClockFace, isAbsent = false): number {
+  down(node: number, survivors: Canonical, input: number, clock: ClockReading, isAbsent = false): number {
     const { stepper, inputs } = this.nodes[node]
     // This context is only for display. It must not depend on the time of the crash.
     this.setClock(node, noTimers)

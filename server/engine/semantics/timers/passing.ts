@@ -5,9 +5,9 @@
 import { getOrMake } from '../../../common/util/collections.js'
 import { PairMemo } from '../../interning/pairMemo.js'
 import type { VectorPair } from '../displacement/movedParts.js'
+import { slot } from '../environment/environmentStates.js'
 import type { Moves } from '../environment/moves.js'
 import { emptyMailbox } from '../environment/network.js'
-import { slot } from '../environment/surroundings.js'
 import type { Model } from '../model.js'
 import type { Stops, Way, Ways } from './ways.js'
 
@@ -44,8 +44,8 @@ export class Passing {
     network: Int32Array,
     way: Way = this.model.clock!.ways.all[0],
   ): { readonly local: number; readonly mailbox: number } | undefined {
-    const { localStates, surroundings, nodes, protocol } = this.model
-    const inForce = surroundings.at(configuration[nodes.length], slot.partition)
+    const { localStates, environment, nodes, protocol } = this.model
+    const inForce = environment.at(configuration[nodes.length], slot.partition)
     const local = configuration[node]
     const mailbox = network[node]
     const after = localStates.table.tick(local, way.clocks[node])
@@ -74,8 +74,8 @@ export class Passing {
    * `boot` and `retire` orders. A duplicate does not expire while its receiver defers it.
    */
   standsStill(envelope: number, configuration: Int32Array): boolean {
-    const { surroundings, nodes, envelopes } = this.model
-    const inForce = surroundings.at(configuration[nodes.length], slot.partition)
+    const { environment, nodes, envelopes } = this.model
+    const inForce = environment.at(configuration[nodes.length], slot.partition)
     return this.#standsStill(envelope, inForce, configuration[envelopes.all[envelope].to])
   }
 

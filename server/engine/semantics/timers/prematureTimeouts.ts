@@ -17,11 +17,11 @@ import { unlessThrown } from '../../../common/util/errors.js'
 import type { CanonicalValues } from '../../confinement/values/values.js'
 import { SequenceTable } from '../../interning/sequenceTable.js'
 import type { Connections } from '../environment/connections.js'
+import { type EnvironmentStates, slot } from '../environment/environmentStates.js'
 import { linkQueuesOf, type Vectors } from '../environment/linkQueues.js'
 import { isKeptOut, type Losses } from '../environment/losses.js'
 import { type Move, Moves } from '../environment/moves.js'
 import { type Envelopes, emptyMailbox, type Mailboxes } from '../environment/network.js'
-import { type Surroundings, slot } from '../environment/surroundings.js'
 import type { Partition } from '../environment/topology.js'
 import type { LocalStates } from '../locals/localStates.js'
 import type { Step } from '../locals/steps.js'
@@ -43,7 +43,7 @@ interface Tables {
   readonly localStates: LocalStates
   readonly envelopes: Envelopes
   readonly mailboxes: Mailboxes
-  readonly surroundings: Surroundings
+  readonly environment: EnvironmentStates
   readonly partitions: readonly Partition[]
   readonly losses: Losses
   readonly connections: Connections | undefined
@@ -78,8 +78,8 @@ export class PrematureTimeouts {
 
   /** The timers that only this budget keeps from firing in a state. */
   heldBack(state: Vectors): readonly Overdrawn[] {
-    const { nodes, localStates, surroundings } = this.model
-    if (surroundings.at(state.configuration[nodes.length], this.slot) !== 0) return none
+    const { nodes, localStates, environment } = this.model
+    if (environment.at(state.configuration[nodes.length], this.slot) !== 0) return none
     const isPremature = this.in(state)
     return nodes.flatMap((_, node) => {
       const { timers, isSending } = localStates.all[state.configuration[node]]
@@ -110,9 +110,9 @@ export class PrematureTimeouts {
   }
 
   #arrives(now: number, node: number, { step, from }: Move): boolean {
-    const { protocol, partitions, surroundings } = this.model
+    const { protocol, partitions, environment } = this.model
     if (!step || (step.silent && protocol.network.unhandled === 'keep')) return false
-    const inForce = surroundings.at(now, slot.partition)
+    const inForce = environment.at(now, slot.partition)
     return inForce === 0 || !partitions[inForce - 1].blocks(from, node)
   }
 
@@ -123,7 +123,7 @@ export class PrematureTimeouts {
       this.#key[node] = configuration[node]
       this.#key[count + node] = network[node]
     }
-    this.#key[2 * count] = this.model.surroundings.at(configuration[count], slot.partition)
+    this.#key[2 * count] = this.model.environment.at(configuration[count], slot.partition)
     return (this.#timely[this.#resting.intern(this.#key, this.#key.length)] ??= this.#findTimely(state))
   }
 

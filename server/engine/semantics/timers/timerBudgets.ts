@@ -4,7 +4,7 @@
  * Thus a budget only removes runs, and never causes a counterexample.
  */
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { type Surroundings, slot } from '../environment/surroundings.js'
+import { type EnvironmentStates, slot } from '../environment/environmentStates.js'
 import type { LocalStates } from '../locals/localStates.js'
 import { isTimeout, type NamedTimer } from './timers.js'
 
@@ -19,7 +19,7 @@ export class TimerBudgets {
   constructor(
     readonly protocol: Protocol,
     readonly localStates: LocalStates,
-    readonly surroundings: Surroundings,
+    readonly environment: EnvironmentStates,
   ) {
     const first = slot.inputs + localStates.inputs.length
     this.slots = new Map(budgetedTimers(protocol).map(({ name }, index) => [name, first + index]))
@@ -36,9 +36,9 @@ export class TimerBudgets {
     return this.slots.size > 0 && isTimeout(timer) ? this.slots.get(this.keyOf(timer.name)) : undefined
   }
 
-  isSpent(timer: NamedTimer, surroundings: number): boolean {
+  isSpent(timer: NamedTimer, environment: number): boolean {
     const budget = this.slotOf(timer)
-    return budget !== undefined && this.surroundings.at(surroundings, budget) === 0
+    return budget !== undefined && this.environment.at(environment, budget) === 0
   }
 
   /** The timers that only their budgets keep from firing in a configuration. */
@@ -46,7 +46,7 @@ export class TimerBudgets {
     if (this.slots.size === 0) return none
     const { localStates } = this
     const now = configuration[localStates.nodes.length]
-    const isTimed = this.protocol.timing.kind !== 'asynchronous' && this.surroundings.at(now, slot.stabilise) === 0
+    const isTimed = this.protocol.timing.kind !== 'asynchronous' && this.environment.at(now, slot.stabilise) === 0
     const found: Overdrawn[] = []
     for (let node = 0; node < localStates.nodes.length; node++) {
       const local = configuration[node]

@@ -16,7 +16,7 @@ import { hasLooseTies, type LooseLeft, loosened, Ties, withLooseTurns } from './
 import { isTimeout, type NamedTimer, type Pending, type Timer } from './timers.js'
 
 /** What the clock of a node shows. */
-export interface ClockFace {
+export interface ClockReading {
   /**
    * Time on the clock since the start, in microseconds; in simulations only the time by which the machine has adjusted
    * it. Always 0 if the model has no clocks: see nodeClock.ts.
@@ -30,7 +30,7 @@ export interface ClockFace {
 }
 
 /** The timers of a local state, and its node's clock. */
-export interface TimerList extends ClockFace {
+export interface TimerList extends ClockReading {
   readonly number: number
   /** Sorted by id and event. The order in which timers were set matters only in timed models, and is in `left`. */
   readonly timers: readonly NamedTimer[]
@@ -41,7 +41,7 @@ export interface TimerList extends ClockFace {
 /** The list without timers. Most local states share it. */
 export const noTimers: TimerList = { number: 0, clock: 0, turned: 0, timers: [], nextHeld: -1 }
 
-const isAtStart = ({ clock, turned }: ClockFace): boolean => clock === 0 && turned === 0
+const isAtStart = ({ clock, turned }: ClockReading): boolean => clock === 0 && turned === 0
 
 /** A timer list, and the origin of its timers. */
 export interface Arranged {
@@ -99,7 +99,7 @@ export class TimerLists {
    *
    * @param pending timers that are pending after a step. New ones do not have `left` yet.
    */
-  arranged(node: Node, pending: readonly Pending[], face: ClockFace): Arranged {
+  arranged(node: Node, pending: readonly Pending[], face: ClockReading): Arranged {
     if (pending.length === 0) return isAtStart(face) ? nothingPending : { list: this.#list([], face), pending }
     const timers = pending.map(({ timer }) => this.#known(node, timer))
     if (this.clock) {
@@ -139,7 +139,7 @@ export class TimerLists {
     )
   }
 
-  #list(timers: readonly Known[], face: ClockFace): TimerList {
+  #list(timers: readonly Known[], face: ClockReading): TimerList {
     const { length } = timers
     if (length >= this.#scratch.length) this.#scratch = new Int32Array(2 * length + 1)
     for (let i = 0; i < length; i++) this.#scratch[i] = timers[i].timer.number
@@ -155,7 +155,7 @@ export class TimerLists {
     return this.#lists[number]
   }
 
-  #numberOfFace({ clock, turned }: ClockFace): number {
+  #numberOfFace({ clock, turned }: ClockReading): number {
     const key = turned === 0 ? clock : `${clock} ${turned}`
     return numberIn(this.#faces, key)
   }

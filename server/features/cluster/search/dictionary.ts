@@ -268,11 +268,11 @@ export const entryAt = ({ first, shift }: PagePlace, number: number): number =>
 
 /** Hash of a component's value; 0 for observers and mailboxes. @param value the model's number of the value */
 export function componentHash(model: Model, component: number, value: number): number {
-  const { nodes, localStates, surroundings, values } = model
+  const { nodes, localStates, environment, values } = model
   if (component > nodes.length) return 0
   let hash = component
   if (component === nodes.length) {
-    for (const each of surroundings.contentOf(value)) hash = mixPair(hash, each)
+    for (const each of environment.contentOf(value)) hash = mixPair(hash, each)
   } else {
     const { chart, context, timers } = localStates.all[value]
     hash = mixPair(mixPair(hash, values.of(chart ? statesText(chart._nodes) : '').a), values.of(context).a)

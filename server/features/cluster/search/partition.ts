@@ -93,9 +93,9 @@ export class Partition {
     const { model, spent } = this
     const { components } = this.search.store
     const component = model.nodes.length
-    const { surroundings } = model
+    const { environment } = model
     const isUsed = (budget: number, value: number) =>
-      surroundings.at(value, budget) !== surroundings.at(surroundings.initial, budget)
+      environment.at(value, budget) !== environment.at(environment.initial, budget)
     // Scan the states only for budgets that some known surroundings have used. The scan usually ends early.
     const known = Array.from({ length: components.valuesOf(component) }, (_, at) => components.meaning(component, at))
     let open: number[] = Object.values(slot).filter(

@@ -11,10 +11,10 @@ import type { ClientState } from './clientState.js'
 import { type Guest, Host } from './host.js'
 import type { Lines } from './lines.js'
 import { idOf, type Log } from './logs.js'
-import { Replay, type Surroundings } from './replay.js'
+import { Replay, type ReplayHost } from './replay.js'
 import type { Sleep } from './sleep.js'
 
-export class Process implements Guest, Surroundings {
+export class Process implements Guest, ReplayHost {
   readonly host = new Host(this)
   readonly runs: ReadonlyMap<number, Replay>
   /** The calls and sleeps that are new, in order. */

@@ -24,7 +24,7 @@ import { isResponse, readResponse, summarize } from './results.js'
 import { Sleep } from './sleep.js'
 
 /** The process in which a run is replayed. */
-export interface Surroundings {
+export interface ReplayHost {
   readonly node: string
   readonly clientState?: ClientState | undefined
   readonly lines?: Lines | undefined
@@ -65,7 +65,7 @@ export class Replay implements Execution {
   constructor(
     readonly handler: Handler,
     readonly recording: Recording,
-    readonly process: Surroundings,
+    readonly process: ReplayHost,
   ) {
     this.history = [...recording.history]
     this.hasDrivers = Object.values(handler.services).some(({ modules }) => modules)

@@ -6,12 +6,12 @@ import { isViolated, keepsFailures, keepsStates } from './findings.js'
 import type { Trials, Tried } from './trials.js'
 
 const maxChanges = 8
-const statesPerHunt = 500
+const statesPerRandomSearch = 500
 
 /** Takes random walks through the model, without the bound on changes. */
 export async function hunt(draft: Draft, trials: Trials): Promise<Tried | undefined> {
   trials.host.progress('hunting')
-  const hunting = { ...draft, changes: undefined, search: { states: statesPerHunt, isHunt: true } }
+  const hunting = { ...draft, changes: undefined, search: { states: statesPerRandomSearch, isRandom: true } }
   const { report } = await trials.check(hunting)
   return report && { draft: hunting, report }
 }
@@ -32,7 +32,7 @@ export async function narrow(tried: Tried, trials: Trials): Promise<Draft | unde
   if (!isViolated(wide.report, errorProperty)) best ??= await boundChanges({ draft: few, report }, trials)
   if (best && keepsFailures(wide.report, best.report)) return best.draft
   if (wide.report.verdict !== 'violated') return undefined
-  return { search: { states: trials.maxStates, isHunt: false }, ...wide.draft }
+  return { search: { states: trials.maxStates, isRandom: false }, ...wide.draft }
 }
 
 async function completed(draft: Draft, trials: Trials): Promise<Tried | undefined> {

@@ -49,7 +49,7 @@ export class Trials {
 
   /** Checks the draft as its notebook will, up to a limit. */
   async check(draft: Draft): Promise<Outcome> {
-    const search = draft.search ?? { states: this.maxStates, isHunt: false }
+    const search = draft.search ?? { states: this.maxStates, isRandom: false }
     const outcome = await this.#run(draft, 'model', `everyFailure: true, ${searchOptions(search)}`)
     const statistics = outcome.report?.statistics
     if (!statistics || statistics.complete || isCancelled(outcome) || this.maxStates !== firstStates || draft.search)

@@ -355,7 +355,7 @@ function adoptedState(states: StateSpace, state: number, into: StateSpace): numb
     }
     mailboxes[node] = mailbox
   }
-  locals[nodes] = fresh.surroundings.adopted(old.surroundings, configuration[nodes])
+  locals[nodes] = fresh.environment.adopted(old.environment, configuration[nodes])
   // Give the state a placeholder predecessor, so that it does not count as an initial state.
   return into.add(0)
 }

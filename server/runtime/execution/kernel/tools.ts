@@ -43,7 +43,7 @@ export const tools: { [Name in ToolName]?: Tool } = {
         : { protocol: subject, options: given }
       return options.cluster && loadCluster
         ? (await loadCluster()).serve(protocol, options)
-        : (await import('../../../strategies/hunts/threads/serveLegs.js')).serveLegs(protocol, options)
+        : (await import('../../../strategies/bugFinding/threads/serveBatches.js')).serveBatches(protocol, options)
     },
   },
   simulate: {

@@ -32,12 +32,12 @@ export function placesOfStep(
   trace: Trace,
   index: number,
 ): readonly [SteppedAt, ...SteppedAt[]] {
-  const [first, ...more] = [...surroundingsOf(protocol, trace, index), ...machinePlaces(protocol, trace, index)]
+  const [first, ...more] = [...environmentPlaces(protocol, trace, index), ...machinePlaces(protocol, trace, index)]
   return first ? [first, ...more] : [{ kind: 'protocol', place: protocol.title ?? protocol }]
 }
 
 /** Fault or setting that allows a step outside the nodes. */
-function surroundingsOf({ faults, settings }: DeclaredProtocol, trace: Trace, index: number): SteppedAt[] {
+function environmentPlaces({ faults, settings }: DeclaredProtocol, trace: Trace, index: number): SteppedAt[] {
   const { action } = trace.steps[index]
   const { option } = actionTraits(actionName(action))
   // A duplicate is shown at the transition that handles it.

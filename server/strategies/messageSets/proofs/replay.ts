@@ -50,7 +50,7 @@ function pathOf(search: Search, moves: NodeMoves, tables: Tables, run: TableRun)
   const ofKind = (...kinds: PlannedStep['kind'][]) => steps.filter(({ kind }) => kinds.includes(kind))
   const start = startOf(search, ofKind('start'))
   if (!start) return undefined
-  const { surroundings, nodes } = search.model
+  const { environment, nodes } = search.model
   const messages = new Set(ofKind('start').flatMap(({ sent }) => sent))
   const stages: Stage[] = []
   for (const { node, next, cause, sent, kind } of [...ofKind('onlySends', 'moves'), ...ofKind('last')]) {
@@ -60,8 +60,7 @@ function pathOf(search: Search, moves: NodeMoves, tables: Tables, run: TableRun)
       const envelope = cause && isMessage(cause) ? cause.envelope : undefined
       const spendsAlike = (after: Int32Array) =>
         tables.recording.budgets.every(({ slot }, budget) => {
-          const isSpent =
-            surroundings.at(after[nodes.length], slot) < surroundings.at(configuration[nodes.length], slot)
+          const isSpent = environment.at(after[nodes.length], slot) < environment.at(configuration[nodes.length], slot)
           return isSpent === (cause !== undefined && !isMessage(cause) && cause.budget === budget)
         })
       const move = (envelope === undefined ? moves.own(configuration) : moves.deliveries(configuration, envelope)).find(

@@ -27,7 +27,7 @@ interface Entry extends Listed {
   ample: AmpleSet
   readonly address: number
   /** Id of the active partition and exhausted budgets for which the ample set is valid; see `ValueFacts.classOf`. */
-  readonly surroundings: number
+  readonly environment: number
   /** First state that may have taken the ample set. */
   readonly since: number
   /** Address and size of the block with its entries and its region. */
@@ -73,9 +73,9 @@ export class Catalogue extends ContentIndex {
    * @param surroundings class of the surroundings
    * @param since first state that may take it
    */
-  add(ample: AmpleSet, surroundings: number, since: number): Listed {
+  add(ample: AmpleSet, environment: number, since: number): Listed {
     const address = this.memory.allocateWords(ofAmpleSet.bytes / 4)
-    const entry = { number: this.#entries.length, ample, address, surroundings, since }
+    const entry = { number: this.#entries.length, ample, address, environment, since }
     this.#entries.push(entry)
     this.memory.write(address, [entry.number, status.sound, ample.set.actions.length])
     this.#write(entry, ample, [])
@@ -151,12 +151,12 @@ export class Catalogue extends ContentIndex {
     })
   }
 
-  #list({ address, surroundings }: Entry, local: number, anchor: number): void {
+  #list({ address, environment }: Entry, local: number, anchor: number): void {
     const { memory } = this
-    let list = memory.core.remembered(this.#anchors, local, anchor, surroundings) >>> 0
+    let list = memory.core.remembered(this.#anchors, local, anchor, environment) >>> 0
     if (list === 0) {
       list = memory.allocateWords(1)
-      memory.remember(this.#anchors, local, anchor, surroundings, list)
+      memory.remember(this.#anchors, local, anchor, environment, list)
     }
     memory.put(list, memory.store([memory.at(list), address]))
   }

@@ -134,10 +134,10 @@ export class LevelSampler {
     const { catalogue, assumptions, search } = this
     const { set } = ample
     assumptions.verify(set)
-    const surroundings = catalogue.facts.classOf(search.successors.configuration[search.model.nodes.length])
-    if (set.isOfLinks) return catalogue.add(ample, surroundings, since).ample
+    const environment = catalogue.facts.classOf(search.successors.configuration[search.model.nodes.length])
+    if (set.isOfLinks) return catalogue.add(ample, environment, since).ample
     this.#failures[this.#keyOf(set.actions[0])] = 0
-    const key = `${surroundings} ${actionsOf(ample)}`
+    const key = `${environment} ${actionsOf(ample)}`
     const alike = (this.#alike.get(key) ?? []).filter((listed) => catalogue.isSound(listed))
     for (const listed of alike) {
       const joined = assumptions.ampleSets.joined(listed.ample, ample)
@@ -146,7 +146,7 @@ export class LevelSampler {
       catalogue.widen(listed, joined)
       return joined
     }
-    this.#alike.set(key, [catalogue.add(ample, surroundings, since), ...alike].slice(0, maxJoined))
+    this.#alike.set(key, [catalogue.add(ample, environment, since), ...alike].slice(0, maxJoined))
     return ample
   }
 }

@@ -251,7 +251,7 @@ export class InputsLeft {
 
   /** A `max` that a workload has exceeded says nothing about this run. */
   #isSpent(budget: number): boolean {
-    const { surroundings } = this.run.memory.model
-    return (this.#used.get(budget) ?? 0) === surroundings.at(surroundings.initial, budget)
+    const { environment } = this.run.memory.model
+    return (this.#used.get(budget) ?? 0) === environment.at(environment.initial, budget)
   }
 }

@@ -205,8 +205,8 @@ export class RunViews extends Views {
     return this.inFlight(network).length
   }
 
-  protected override stabilised(surroundings: number): boolean {
-    return surroundings === 1
+  protected override stabilised(environment: number): boolean {
+    return environment === 1
   }
 
   protected override inFlight(network: Int32Array): number[] {

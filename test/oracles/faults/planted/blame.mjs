@@ -1,5 +1,5 @@
 /** Faults that make a counterexample blame too much or too little. */
-const trap = 'test/server/engine/traces/mishaps.test.ts'
+const trap = 'test/server/engine/traces/deviations.test.ts'
 
 /** @type {Record<string, import('../faults.mjs').Fault>} */
 export const blame = {

@@ -40,8 +40,8 @@ export const lostMessages = {
   },
   lossSpendsBudget: {
     file: 'server/engine/semantics/nodeActions.ts',
-    replace: 'cause ? now : surroundings.spend(now, slot.loss)',
-    by: 'mayLose ? surroundings.spend(now, slot.loss) : now',
+    replace: 'cause ? now : environment.spend(now, slot.loss)',
+    by: 'mayLose ? environment.spend(now, slot.loss) : now',
     trap,
     test: 'leaves the budget of losses alone',
   },
@@ -75,7 +75,7 @@ export const lostMessages = {
   },
   lossBySenderIsLazy: {
     file: 'server/strategies/macroSteps/lazySteps.ts',
-    replace: 'this.moves.model.losses.arePossibleIn(from.surroundings)',
+    replace: 'this.moves.model.losses.arePossibleIn(from.environment)',
     by: 'false',
     trap: ofMacroSteps,
     test: 'the crash of a sender makes way',

@@ -37,9 +37,9 @@ export const reductions = {
     trap: 'test/server/strategies/reductions/macroStepTraps.test.ts',
     test: 'a step that changes what a property reads is not lazy',
   },
-  invisibleWithOtherSurroundings: {
+  invisibleInOtherEnvironment: {
     file: 'server/strategies/macroSteps/lazySteps.ts',
-    replace: 'after.surroundings === from.surroundings && ',
+    replace: 'after.environment === from.environment && ',
     by: '',
     trap: 'test/server/strategies/reductions/macroStepTraps.test.ts',
     test: 'a restart that lets another node crash is not lazy',

@@ -109,8 +109,8 @@ export const semantics = {
   },
   duplicateLeavesNodeDown: {
     file: 'server/engine/semantics/nodeActions.ts',
-    replace: 'configuration[nodes] = surroundings.spend(delivered, slot.duplication)',
-    by: 'configuration[nodes] = surroundings.spend(now, slot.duplication)',
+    replace: 'configuration[nodes] = environment.spend(delivered, slot.duplication)',
+    by: 'configuration[nodes] = environment.spend(now, slot.duplication)',
     trap: 'test/server/engine/semantics/traps/crashes.test.ts',
     test: 'also if a copy of the order stays',
   },

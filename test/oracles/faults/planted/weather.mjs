@@ -1,8 +1,8 @@
 /** Faults in the search of runs with few mishaps, and in the hunt for stuck systems. */
 
-const folder = 'server/strategies/hunts/mishaps'
-const trap = 'test/server/strategies/mishaps/stuck.slow.test.ts'
-const piles = 'test/server/strategies/mishaps/piles.test.ts'
+const folder = 'server/strategies/bugFinding/deviations'
+const trap = 'test/server/strategies/bugFinding/deviations/stuck.slow.test.ts'
+const piles = 'test/server/strategies/bugFinding/deviations/backlogs.test.ts'
 const scopeLaw = {
   trap: 'test/oracles/horizons/scopes.test.ts',
   test: 'every run that a scope includes has been searched',
@@ -11,40 +11,40 @@ const scopeLaw = {
 /** @type {Record<string, import('../faults.mjs').Fault>} */
 export const weather = {
   scopeIsOneTooWide: {
-    file: `${folder}/ladder.ts`,
+    file: `${folder}/iterativeDeepening.ts`,
     replace: 'onComplete(count,',
     by: 'onComplete(count + 1,',
     trap,
     test: 'a scope ends below the number of mishaps that a bug needs',
   },
   horizonIsNotNamed: {
-    file: `${folder}/ladder.ts`,
+    file: `${folder}/iterativeDeepening.ts`,
     replace: 'this.hasCutOffRuns ? {',
     by: 'false ? {',
     ...scopeLaw,
   },
   horizonIsTooFar: {
-    file: `${folder}/ladder.ts`,
+    file: `${folder}/iterativeDeepening.ts`,
     replace: 'Math.min(this.#reach, this.#milliseconds[id])',
     by: 'Math.min(this.#reach, 2 * this.#milliseconds[id])',
     ...scopeLaw,
   },
   earlierHorizonIsForgotten: {
-    file: `${folder}/ladder.ts`,
+    file: `${folder}/iterativeDeepening.ts`,
     replace: 'this.#level = new Set()',
     by: 'this.#level = new Set(); this.#reach = Infinity',
-    trap: 'test/server/strategies/mishaps/horizons.slow.test.ts',
+    trap: 'test/server/strategies/bugFinding/deviations/horizons.slow.test.ts',
     test: 'a scope keeps the horizon of good weather',
   },
   calmIgnoresTimers: {
     file: `${folder}/stretch.ts`,
     replace: ' && this.milliseconds >= times * this.#longest',
     by: '',
-    trap: 'test/server/strategies/mishaps/horizons.slow.test.ts',
+    trap: 'test/server/strategies/bugFinding/deviations/horizons.slow.test.ts',
     test: 'a recovery of five minutes beside a poll is not suspected, and leaves a scope',
   },
   blockerMayMove: {
-    file: `${folder}/piles.ts`,
+    file: `${folder}/backlogs.ts`,
     replace: '!moving.has(this.#linkOf(head)) && ',
     by: '',
     trap: piles,
@@ -100,7 +100,7 @@ export const weather = {
     test: 'a calm does not overlook a goal that reads the pile',
   },
   stuckRunHasNoCalm: {
-    file: 'server/strategies/hunts/hunt/randomRuns.ts',
+    file: 'server/strategies/bugFinding/random/randomRuns.ts',
     replace: 'yield* stuck.seekAfter(withoutDelays(end), luck)',
     by: 'void 0',
     trap,

@@ -102,7 +102,7 @@ export interface ActorSpec {
   readonly options: Pick<ActorOptions, 'hangs' | 'takes' | 'listens' | 'max'> & { readonly fails: boolean }
 }
 
-export interface Surroundings {
+export interface Environment {
   /** Does `sendParent` reach the first node, or the outside? */
   readonly hasParent?: boolean | undefined
   /** What `Math.random()` gives. */
@@ -111,7 +111,7 @@ export interface Surroundings {
   readonly meaning?: 'nothing' | 'a vote' | undefined
 }
 
-export interface MachineSpec extends Surroundings {
+export interface MachineSpec extends Environment {
   readonly entry: readonly ActionSpec[]
   readonly rules: readonly Rule[]
   readonly after: Delay

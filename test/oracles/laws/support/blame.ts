@@ -4,7 +4,7 @@ import { messagesOf } from '../../../../server/common/report/trace/actions.js'
 import { nodesAfter } from '../../../../server/common/report/trace/presentState.js'
 import { isAlwaysShown, isShown } from '../../../../server/common/report/trace/shownSteps.js'
 import type { Trace, TraceTiming } from '../../../../server/common/report/trace/trace.js'
-import { mishapsOf } from '../../../../server/common/wording/trace/deviations.js'
+import { deviationsOf } from '../../../../server/common/wording/trace/deviations.js'
 import { inTask } from '../../../../server/engine/confinement/index.js'
 import { Walk } from '../../../../server/tools/explorer/walk.js'
 import { type ProtocolSpec, protocolOf } from '../random/protocols.js'
@@ -16,7 +16,7 @@ export async function assertBlame(trace: Trace, spec: ProtocolSpec): Promise<voi
   const { blame, property, steps } = trace
   if (!blame) return
   assert.deepEqual(
-    mishapsOf(trace).map(({ step }) => step),
+    deviationsOf(trace).map(({ step }) => step),
     blame.steps,
   )
   for (const step of [...blame.steps, ...steps.flatMap((each, index) => (isAlwaysShown(each) ? index + 1 : []))])
@@ -28,7 +28,7 @@ export async function assertBlame(trace: Trace, spec: ProtocolSpec): Promise<voi
     const report = await checked(whole.with({ faults: { crash: { max: 0 } }, network: { loss: { max: 0 } } }))
     assert.notEqual(report?.properties[property]?.verdict, 'holds', `"${property}" needs a fault`)
   }
-  for (const { step, late } of mishapsOf(trace))
+  for (const { step, late } of deviationsOf(trace))
     if (late.length === 0 && steps[step - 1].action.type === 'crash')
       await inTask(() => assertGoneWithout(trace, spec, step))
 }

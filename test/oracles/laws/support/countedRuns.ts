@@ -1,9 +1,9 @@
 /**
  * The runs with few mishaps, as `docs/mishaps.md` defines them. This lists all actions of each state, and asks what each
- * costs. It shares the semantics with the search, and nothing of `strategies/hunts`.
+ * costs. It shares the semantics with the search, and nothing of `strategies/bugFinding`.
  */
 
-import type { MishapCounts } from '../../../../server/common/report/established.js'
+import type { DeviationCounts } from '../../../../server/common/report/established.js'
 import { getOrMake } from '../../../../server/common/util/collections.js'
 import { envelopesIn } from '../../../../server/engine/search/vectorPairs.js'
 import {
@@ -81,7 +81,7 @@ export class CountedRuns {
   }
 
   /** Yields when {@link states} has those of all runs with at most 0, 1, 2 ... mishaps. Ends if they are too many. */
-  *levels(counted: keyof MishapCounts, maxRuns: number): Generator<void, void> {
+  *levels(counted: keyof DeviationCounts, maxRuns: number): Generator<void, void> {
     const seen = new Set<string>()
     for (let open = this.#starts(); open.length > 0;) {
       const level: Run[] = []
@@ -147,12 +147,12 @@ export class CountedRuns {
 
   /** Is the receiver down or the link cut, by a fault that loses messages? */
   #isKeptOut({ state: { configuration } }: Run, letter: Letter): boolean {
-    const { envelopes, localStates, surroundings, partitions, losses, nodes } = this.model
+    const { envelopes, localStates, environment, partitions, losses, nodes } = this.model
     const { from, to, order } = envelopes.all[letter.content]
     if (envelopes.peers[from].has(to)) return false
     const isMissed = !localStates.all[configuration[to]].isReachable && !order
     if (isMissed && !losses.ofDeadLetters) return false
-    const partition = partitions[surroundings.at(configuration[nodes.length], slot.partition) - 1]
+    const partition = partitions[environment.at(configuration[nodes.length], slot.partition) - 1]
     return (isMissed && losses.byCrash) || (losses.byPartition && partition?.blocks(from, to) === true)
   }
 
@@ -332,9 +332,9 @@ export class CountedRuns {
   }
 
   #inputs(run: Run, areAmple: boolean): Action[] {
-    const { inputs, surroundings } = this.model
+    const { inputs, environment } = this.model
     return this.#possible(run, 'input').filter(({ b }) => {
-      const max = surroundings.at(surroundings.initial, inputs[indexIn(b)].budget)
+      const max = environment.at(environment.initial, inputs[indexIn(b)].budget)
       return (max < 0 || max > 4) === areAmple
     })
   }
@@ -363,8 +363,8 @@ export class CountedRuns {
   }
 
   #isTimed({ state }: Run): boolean {
-    const { clock, surroundings, nodes } = this.model
-    return clock !== undefined && surroundings.at(state.configuration[nodes.length], slot.stabilise) === 0
+    const { clock, environment, nodes } = this.model
+    return clock !== undefined && environment.at(state.configuration[nodes.length], slot.stabilise) === 0
   }
 }
 

@@ -18,7 +18,7 @@ export function assertCoversRealStates(links: Search, states: number): void {
   const keyOf = (vector: Int32Array) =>
     String([
       vector.with(model.nodes.length, 0),
-      model.surroundings.contentOf(vector[model.nodes.length]!).with(slot.loss, 0),
+      model.environment.contentOf(vector[model.nodes.length]!).with(slot.loss, 0),
     ])
   const kept = Map.groupBy(
     store.all.filter(({ coveredBy }) => !coveredBy),

@@ -80,6 +80,6 @@ test('the numbers that checkpoints contain stay as they are', () => {
     [...actionNames.keys()],
   )
   assert.ok(actionNames.length <= 31, 'the code of an action has five bits for its kind, and 31 is a rejection')
-  const { surroundings } = new Model(forbidding('input'))
-  assert.deepEqual(surroundings.contentOf(surroundings.initial), [0, 0, 0, 0, 0, 0, 0, 0, 0, 2])
+  const { environment } = new Model(forbidding('input'))
+  assert.deepEqual(environment.contentOf(environment.initial), [0, 0, 0, 0, 0, 0, 0, 0, 0, 2])
 })

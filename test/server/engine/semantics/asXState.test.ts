@@ -40,15 +40,15 @@ const noting = (config: object) =>
 const adding = (word: string) =>
   assign({ log: ({ context }: { context: MachineContext }) => `${context.log}${word} ` } as never)
 
-type Surroundings = Partial<Omit<Definition<Record<'p', AnyStateMachine>, string>, 'name' | 'nodes' | 'properties'>>
+type Environment = Partial<Omit<Definition<Record<'p', AnyStateMachine>, string>, 'name' | 'nodes' | 'properties'>>
 
-const alone = (machine: AnyStateMachine, surroundings: Surroundings = {}): Protocol =>
-  protocol({ name: 'alone', nodes: { p: { machine } }, ...surroundings }) as unknown as Protocol
+const alone = (machine: AnyStateMachine, environment: Environment = {}): Protocol =>
+  protocol({ name: 'alone', nodes: { p: { machine } }, ...environment }) as unknown as Protocol
 
 /** Logs of the node in all states in which nothing can happen. */
-async function endings(machine: AnyStateMachine, surroundings: Surroundings = {}): Promise<string[]> {
+async function endings(machine: AnyStateMachine, environment: Environment = {}): Promise<string[]> {
   const found = new Set<string>()
-  const watched = alone(machine, surroundings).with({
+  const watched = alone(machine, environment).with({
     properties: ({ quiescent }: never) =>
       ({
         ends: (quiescent as (p: (view: Record<'p', { context: { log: string } }[]>) => boolean) => unknown)(({ p }) => {
@@ -61,7 +61,7 @@ async function endings(machine: AnyStateMachine, surroundings: Surroundings = {}
   return [...found].sort()
 }
 
-const input = (...types: string[]): Surroundings => ({
+const input = (...types: string[]): Environment => ({
   inputs: { p: types.map((type) => ({ event: { type }, max: 1 })) } as never,
 })
 

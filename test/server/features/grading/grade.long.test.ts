@@ -125,9 +125,9 @@ test('a sample that finds nothing passes, says so, and earns its points on Grade
   write('upload/notes.pdf')
   const { code, statuses, document, read } = await graded(stagedLab(), 'upload', '--gradescope', '--points', '2.5,4,1')
   assert.deepEqual([code, statuses], [1, ['upload: passed,failed,undecided']])
-  const [hunted] = document.submissions[0].grades
+  const [randomSearchSection] = document.submissions[0].grades
   assert.deepEqual(
-    hunted.searches?.map(({ extent }) => extent),
+    randomSearchSection.searches?.map(({ extent }) => extent),
     ['sampled', 'sampled'],
   )
   const { score, output, tests } = JSON.parse(read('results.json'))

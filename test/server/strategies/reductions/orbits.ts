@@ -65,7 +65,7 @@ export function orbitsOf(
 function writtenOut(model: Model, locals: Int32Array, mailboxes: Int32Array, constants: readonly string[]) {
   const id = (node: number) => model.nodes[node]!.id
   const now = locals[model.nodes.length]!
-  const inForce = model.surroundings.at(now, slot.partition)
+  const inForce = model.environment.at(now, slot.partition)
   const own = (of: object) => new Map(Object.entries(of).filter(([key]) => !constants.includes(key)))
   const nodes = model.nodes.map((_, node) => {
     const { up, isAbsent, snapshot, context, timers, survivors, shape } = model.localStates.all[locals[node]!]!
@@ -100,7 +100,7 @@ function writtenOut(model: Model, locals: Int32Array, mailboxes: Int32Array, con
   const ofInputs = [...model.inputs.keys()].map((input) => slot.inputs + input)
   const { crash, loss, duplication, partitions, stabilise, byzantine, join, leave } = slot
   const budgets = [crash, loss, duplication, partitions, stabilise, byzantine, join, leave, ...ofInputs].map((place) =>
-    model.surroundings.at(now, place),
+    model.environment.at(now, place),
   )
   const blocked = inForce ? model.partitions[inForce - 1]!.links.map(([from, to]) => [id(from), id(to)]) : []
   return (renaming: ReadonlyMap<string, string>) => {

@@ -21,7 +21,7 @@ export interface Row {
   /** Does it run whole checks of other protocols? Their verdicts need no follow-up. */
   readonly checksVariants?: true
   /** Does it also take turns with `order: 'hunt'`, where `novelty` takes the place of the full search? */
-  readonly joinsHunts?: true
+  readonly isRandom?: true
   /** Not called if the full search decides everything within its own head start. */
   load(): Promise<(new (attempt: Attempt) => Strategy) & Pick<typeof Strategy, 'isRuledOut'>>
 }

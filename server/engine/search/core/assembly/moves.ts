@@ -149,13 +149,13 @@ function applyRejections(node: u32, nodes: u32): bool {
 function applyMailboxes(from: u32, to: u32, nodes: u32, isCached: bool): bool {
   const first = get(field_configuration)
   const messageBytes = get(field_messageBytes)
-  const surroundings = isCached ? component(stateKey, nodes) : 0
+  const environment = isCached ? component(stateKey, nodes) : 0
   for (let node = from; node < to; node++) {
     const local = isCached ? component(stateKey, node) : 0
     const mailbox = isCached ? component(stateKey, first + node) : 0
-    let entry = isCached ? quietEntry(node, local, mailbox, surroundings) : 0
+    let entry = isCached ? quietEntry(node, local, mailbox, environment) : 0
     let quiet: u64 = 0
-    if (isCached && isEntryOf(entry, node, local, mailbox, surroundings) && skipQuiet(entry)) {
+    if (isCached && isEntryOf(entry, node, local, mailbox, environment) && skipQuiet(entry)) {
       quiet = load<u64>(entry, quiet_positions)
       if (~quiet === 0) continue
       entry = 0
@@ -215,7 +215,7 @@ function applyMailboxes(from: u32, to: u32, nodes: u32, isCached: bool): bool {
       }
     }
     if (!isCached || entry === 0 || count > maxMessages) continue
-    claimEntry(entry, node, local, mailbox, surroundings)
+    claimEntry(entry, node, local, mailbox, environment)
     store<u64>(entry, ~withRows, quiet_positions)
     store<u32>(entry, quietLoops, quiet_loops)
     store<u32>(entry, quietKinds & isProgress, quiet_progress)

@@ -232,9 +232,9 @@ export class Network {
   }
 
   #isParted({ from, to }: Flight): boolean {
-    const { partitions, surroundings, nodes } = this.model
+    const { partitions, environment, nodes } = this.model
     if (partitions.length === 0) return false
-    const inForce = surroundings.at(this.configuration[nodes.length], slot.partition)
+    const inForce = environment.at(this.configuration[nodes.length], slot.partition)
     return inForce > 0 && partitions[inForce - 1].blocks(from, to)
   }
 

@@ -147,11 +147,11 @@ export class World {
 
   /** Is something left of a budget? */
   has(budget: number): boolean {
-    return this.model.surroundings.at(this.#surroundings, budget) !== 0
+    return this.model.environment.at(this.#environment, budget) !== 0
   }
 
   leftOf(budget: number): number {
-    const left = this.model.surroundings.at(this.#surroundings, budget)
+    const left = this.model.environment.at(this.#environment, budget)
     return left < 0 ? Number.POSITIVE_INFINITY : left
   }
 
@@ -193,7 +193,7 @@ export class World {
       if (keeps) flight.deferredIn = step.next
       return this.#giveUp()
     }
-    if (!wasReachable) this.#surroundings = model.surroundings.afterRecovery(this.#surroundings, to)
+    if (!wasReachable) this.#environment = model.environment.afterRecovery(this.#environment, to)
     if (isDuplicate) this.#spend(slot.duplication)
     else network.deliver(flight)
     return this.#end(move, step)
@@ -211,13 +211,13 @@ export class World {
 
   /** May a crash or a partition lose a message now? */
   get mayLoseToFault(): boolean {
-    return this.model.losses.arePossibleIn(this.#surroundings)
+    return this.model.losses.arePossibleIn(this.#environment)
   }
 
   /** See `Losses.causeOf`. */
   lossCauseOf(flight: Flight): LossCause | undefined {
     const { losses } = this.model
-    const cause = losses.causeOf(flight.envelope, this.#surroundings, false)
+    const cause = losses.causeOf(flight.envelope, this.#environment, false)
     const isFollowed =
       cause === 'sender' && losses.needSuffix && this.network.link(flight.from, flight.to).at(-1) !== flight
     return isFollowed ? undefined : cause
@@ -293,14 +293,14 @@ export class World {
 
   /** @param pick decides which version of the durable keys survives */
   crash(node: number, pick: (versions: number) => number): boolean {
-    const { protocol, surroundings, localStates, connections, nodes } = this.model
+    const { protocol, environment, localStates, connections, nodes } = this.model
     const { crash } = protocol.faults
-    if (!crash || !surroundings.allowsCrash(this.#surroundings) || !this.localOf(node).up) return false
+    if (!crash || !environment.allowsCrash(this.#environment) || !this.localOf(node).up) return false
     if (nodes[node].byzantine || !mayHit(crash.nodes, nodes[node])) return false
     const versions = localStates.crashes(this.nodes.interned(node))
     const move = this.#begin(ActionKind.crash, node, pick(versions.length))
     this.configuration[node] = versions[move.operand]
-    this.#surroundings = surroundings.afterCrash(this.#surroundings, node)
+    this.#environment = environment.afterCrash(this.#environment, node)
     connections?.afterCrash(this.network.links, node)
     this.events.crashes++
     return this.#end(move)
@@ -313,7 +313,7 @@ export class World {
   restart(node: number): boolean {
     if (!this.mayRestart(node)) return false
     const move = this.#begin(ActionKind.restart, node)
-    this.#surroundings = this.model.surroundings.afterRecovery(this.#surroundings, node)
+    this.#environment = this.model.environment.afterRecovery(this.#environment, node)
     return this.#end(move, this.#started(node))
   }
 
@@ -330,13 +330,13 @@ export class World {
   }
 
   leave(node: number): boolean {
-    const { protocol, nodes, surroundings, localStates } = this.model
+    const { protocol, nodes, environment, localStates } = this.model
     const { up, isAbsent, isSending } = this.localOf(node)
     if (isAbsent || isSending || nodes[node].byzantine || !this.has(slot.leave)) return false
     if (!mayHit(protocol.membership!.leave!.nodes, nodes[node])) return false
     const local = this.nodes.interned(node)
     const move = this.#begin(ActionKind.leave, node)
-    if (!up) this.#surroundings = surroundings.afterRecovery(this.#surroundings, node)
+    if (!up) this.#environment = environment.afterRecovery(this.#environment, node)
     this.#spend(slot.leave)
     this.configuration[node] = localStates.left(local)
     return this.#end(move)
@@ -358,14 +358,14 @@ export class World {
     if (number === 0 ? !this.has(slot.partition) : this.has(slot.partition) || !this.has(slot.partitions)) return false
     const move = this.#begin(number === 0 ? ActionKind.heal : ActionKind.partition, -1, number)
     if (number > 0) this.#spend(slot.partitions)
-    this.#surroundings = this.model.surroundings.part(this.#surroundings, number)
+    this.#environment = this.model.environment.part(this.#environment, number)
     return this.#end(move)
   }
 
   /** @param pair one of `Connections.pairs` */
   disconnect([a, b]: readonly [number, number]): boolean {
-    const { connections, surroundings } = this.model
-    const { breakSlot } = surroundings
+    const { connections, environment } = this.model
+    const { breakSlot } = environment
     if (breakSlot === undefined || !this.has(breakSlot) || !connections!.mayBreak(this.network.links, a, b))
       return false
     const move = this.#begin(ActionKind.disconnect, a, b)
@@ -419,12 +419,12 @@ export class World {
     return !mayArrive && !this.has(slot.partition) && !this.model.nodes.some(mayAct)
   }
 
-  get #surroundings(): number {
+  get #environment(): number {
     return this.configuration[this.model.nodes.length]
   }
 
-  set #surroundings(surroundings: number) {
-    this.configuration[this.model.nodes.length] = surroundings
+  set #environment(environment: number) {
+    this.configuration[this.model.nodes.length] = environment
   }
 
   get #isInside(): boolean {
@@ -434,7 +434,7 @@ export class World {
   }
 
   #spend(budget: number): void {
-    this.#surroundings = this.model.surroundings.spend(this.#surroundings, budget)
+    this.#environment = this.model.environment.spend(this.#environment, budget)
   }
 
   #started(node: number): Step {

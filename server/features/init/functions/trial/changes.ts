@@ -77,14 +77,14 @@ export function* curesFor(run: Run, schema: Schema): Generator<Draft> {
     const { addition } = cure
     if (addition && !draft.additions.includes(addition) && !guarding.test(droppedBy(addition, schema)))
       yield { ...draft, additions: [...draft.additions, addition] }
-  } else if (cure?.kind !== 'replaceCommand') yield* otherSurroundings(run)
+  } else if (cure?.kind !== 'replaceCommand') yield* otherSetups(run)
 }
 
 /** A trigger that does this may be what prevents a race. */
 const guarding = /\braise\s+(?!notice|log|info|debug|warning)|\bfor\s+(update|share)|lock\b/i
 
 /** Sets environment variables and replaces modules: first those that an error names, and then all. */
-export function* otherSurroundings({ draft, refusal, end, printed }: Run, onlyNamed = false): Generator<Draft> {
+export function* otherSetups({ draft, refusal, end, printed }: Run, onlyNamed = false): Generator<Draft> {
   const said = [refusal, end, printed].join('\n').replace('NEXT_REDIRECT', 'next/navigation')
   const words = new Set(said.split(/[^\w$]+/))
   const unset = Object.keys(draft.variables).filter((name) => !draft.environment.includes(name))

@@ -2,7 +2,7 @@
 import type { Draft } from '../draft.js'
 import { isHasher } from '../names.js'
 import type { Findings } from '../notebookText.js'
-import { curesFor, fitted, moreData, otherSurroundings, otherTypes, otherValues, withNewPassword } from './changes.js'
+import { curesFor, fitted, moreData, otherSetups, otherTypes, otherValues, withNewPassword } from './changes.js'
 import { loadSchema, withNeededParts } from './repairs.js'
 import type { Command, Run, Runs } from './runs.js'
 import type { Schema } from './schema.js'
@@ -68,12 +68,12 @@ function* changesOf(run: Run, schema: Schema): Generator<Draft> {
   yield* otherTypes(run, schema)
   // A run that fails before its first call, or after a write, rarely lacks a row.
   const suspectsData = callsOf(run).length > 0 && writesOf(run) === 0
-  if (!isGood(run) && !suspectsData) yield* otherSurroundings(run, true)
+  if (!isGood(run) && !suspectsData) yield* otherSetups(run, true)
   yield* moreData(run, schema)
   if (isGood(run)) return
-  yield* otherSurroundings(run, suspectsData)
+  yield* otherSetups(run, suspectsData)
   yield* otherValues(run, schema)
-  if (suspectsData) yield* otherSurroundings(run)
+  if (suspectsData) yield* otherSetups(run)
 }
 
 export interface Found extends Findings {

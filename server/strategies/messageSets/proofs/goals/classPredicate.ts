@@ -55,7 +55,7 @@ export class ClassPredicate {
     this.#classifier = new Classifier(model, readsOnlyByName(predicate))
     this.#views = new ClassViews(model)
     this.#real = new StateFunction(this.#views, predicate, truthOf)
-    this.#locals = new Int32Array(model.width).fill(model.surroundings.initial)
+    this.#locals = new Int32Array(model.width).fill(model.environment.initial)
     this.#network = new Int32Array(model.nodes.length)
   }
 

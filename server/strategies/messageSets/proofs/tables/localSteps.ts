@@ -51,11 +51,11 @@ export class LocalSteps implements StepSource {
   readonly #starts: Map<string, LocalStep>[]
 
   constructor(readonly model: Model) {
-    const { nodes, surroundings } = model
-    const ignored = [slot.loss, slot.duplication, slot.partitions, surroundings.downSlot]
+    const { nodes, environment } = model
+    const ignored = [slot.loss, slot.duplication, slot.partitions, environment.downSlot]
     this.nodeCount = nodes.length
-    this.budgets = surroundings
-      .contentOf(surroundings.initial)
+    this.budgets = environment
+      .contentOf(environment.initial)
       .flatMap((max, slot) => (max > 0 && max <= maxCountedUses && !ignored.includes(slot) ? { slot, max } : []))
     this.#successors = new Successors(model)
     this.#starts = nodes.map(() => new Map())
@@ -103,7 +103,7 @@ export class LocalSteps implements StepSource {
 
   /** The step that has led to the loaded state. */
   #describe(node: number, step: Step | undefined): LocalStep {
-    const { envelopes, surroundings } = this.model
+    const { envelopes, environment } = this.model
     const { configuration } = this.#successors
     invariant(!step?.outcomes, 'no fork is taken for a step')
     const sent = step?.sent ?? []
@@ -113,7 +113,7 @@ export class LocalSteps implements StepSource {
     return {
       next: configuration[node],
       sent: sent.every(arrives) ? sent : sent.filter(arrives),
-      budget: this.budgets.findIndex(({ slot, max }) => surroundings.at(configuration[this.nodeCount], slot) < max),
+      budget: this.budgets.findIndex(({ slot, max }) => environment.at(configuration[this.nodeCount], slot) < max),
     }
   }
 }

@@ -151,9 +151,9 @@ longTest('after memory was full, a run is real and the shortest, and paths are n
   })
   const options = { memory: 4 * 2 ** 20, threads: 2 }
   // The searches for bugs need no state graph to find the run that aborts.
-  const hunted = (await check(protocol, options)).properties.path!
-  assert.equal(hunted.verdict, 'violated')
-  replay(protocol, hunted.trace!)
+  const randomSearchSection = (await check(protocol, options)).properties.path!
+  assert.equal(randomSearchSection.verdict, 'violated')
+  replay(protocol, randomSearchSection.trace!)
   const { properties, limits } = await checkAt({ idle: [...randomSearches, 'mishaps'] }, protocol, options)
   const { verdict, trace } = properties.state!
   assert.deepEqual([verdict, trace?.steps.length, trace?.shortest], ['violated', 19, true])

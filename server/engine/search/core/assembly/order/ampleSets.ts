@@ -66,7 +66,7 @@ function firstWith(status: u32, after: u64, most: u32): u32 {
   const first = get(field_configuration)
   const messageBytes = get(field_messageBytes)
   const anchors = inCatalogue(catalogue_anchors)
-  const surroundings = meaningOf(stateKey, nodes)
+  const environment = meaningOf(stateKey, nodes)
   let best: u32 = 0
   for (let node: u32 = 0; node < nodes; node++) {
     const local = meaningOf(stateKey, node)
@@ -74,7 +74,7 @@ function firstWith(status: u32, after: u64, most: u32): u32 {
     const end = contents + 4 + load<u32>(contents) * messageBytes
     // The action of an anchor is the first word of a message, or `any` for the node's own actions.
     for (let message = contents + 4; message <= end; message += messageBytes) {
-      const list = remembered(anchors, local, message < end ? load<u32>(message) : any, surroundings)
+      const list = remembered(anchors, local, message < end ? load<u32>(message) : any, environment)
       if (list !== 0) best = firstIn(list, best, status, after, most)
     }
     if (best !== 0 && load<u32>(best, ample_size) === 1) break

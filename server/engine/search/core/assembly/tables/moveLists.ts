@@ -88,9 +88,9 @@ export function effectsOf(node: u32, nodes: u32, word: u32): u32 {
 
 @inline
 export function ownOf(node: u32, nodes: u32): u32 {
-  const surroundings = component(stateKey, nodes)
-  if (node === nodes) return remembered(get(field_global), surroundings, 0, 0)
-  return remembered(get(field_own), component(stateKey, node), surroundings, node)
+  const environment = component(stateKey, nodes)
+  if (node === nodes) return remembered(get(field_global), environment, 0, 0)
+  return remembered(get(field_own), component(stateKey, node), environment, node)
 }
 
 /** Address of the moves behind a gate; 0 if they are not recorded. */
@@ -118,6 +118,6 @@ export function rejectedOf(node: u32, nodes: u32): u32 {
 @inline
 export function mailboxMovesOf(node: u32, nodes: u32): u32 {
   const mailbox = component(stateKey, get(field_configuration) + node)
-  const surroundings = component(stateKey, nodes)
-  return remembered(get(field_mailboxMoves), component(stateKey, node), mailbox, (surroundings << nodesBits) | node)
+  const environment = component(stateKey, nodes)
+  return remembered(get(field_mailboxMoves), component(stateKey, node), mailbox, (environment << nodesBits) | node)
 }

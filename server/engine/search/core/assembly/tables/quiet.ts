@@ -43,21 +43,21 @@ export function forgetQuiet(): void {
 
 /** Address of the cache slot for a mailbox. It may hold another mailbox's entry; see {@link isEntryOf}. */
 @inline
-export function quietEntry(node: u32, local: u32, mailbox: u32, surroundings: u32): u32 {
-  const hash = local * 0x9e3779b1 + mailbox * 0x85ebca77 + surroundings * 0xc2b2ae3d + node * 0x27d4eb2f
+export function quietEntry(node: u32, local: u32, mailbox: u32, environment: u32): u32 {
+  const hash = local * 0x9e3779b1 + mailbox * 0x85ebca77 + environment * 0xc2b2ae3d + node * 0x27d4eb2f
   return entries + ((hash >> (32 - entryBits)) << entryShift)
 }
 
 @inline
-export function isEntryOf(entry: u32, node: u32, local: u32, mailbox: u32, surroundings: u32): bool {
-  return ((load<u64>(entry) ^ pairOf(local, mailbox)) | (load<u64>(entry, quiet_surroundings) ^ pairOf(surroundings, node + 1))) === 0
+export function isEntryOf(entry: u32, node: u32, local: u32, mailbox: u32, environment: u32): bool {
+  return ((load<u64>(entry) ^ pairOf(local, mailbox)) | (load<u64>(entry, quiet_surroundings) ^ pairOf(environment, node + 1))) === 0
 }
 
 /** Writes the key of a cache entry. The caller writes the rest. */
 @inline
-export function claimEntry(entry: u32, node: u32, local: u32, mailbox: u32, surroundings: u32): void {
+export function claimEntry(entry: u32, node: u32, local: u32, mailbox: u32, environment: u32): void {
   store<u64>(entry, pairOf(local, mailbox))
-  store<u64>(entry, pairOf(surroundings, node + 1), quiet_surroundings)
+  store<u64>(entry, pairOf(environment, node + 1), quiet_surroundings)
 }
 
 /**

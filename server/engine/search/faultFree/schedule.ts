@@ -1,0 +1,139 @@
+/**
+ * Good weather is a deterministic, fair scheduler. It fires the timers that are due, node by node, and then delivers the
+ * oldest message. If neither is left, the moment is **quiet**, and time passes until the next timer is due.
+ */
+
+import {
+  ActionKind,
+  areRivals,
+  isFailure,
+  isKeptOut,
+  type Model,
+  slot,
+  type VectorPair,
+} from '../../semantics/index.js'
+import { contentOf, isHeld, maxBurst, never } from '../agenda.js'
+import { type Scheduled, type Stepper, take, type Wanted } from './stepper.js'
+
+/** The step that good weather takes in a moment. */
+export interface GoodStep<M> {
+  /** The node that acts; -1 if a message is lost. */
+  readonly node: number
+  /** Name of the timer that runs out. */
+  readonly timer?: string
+  readonly delivery?: Required<Wanted>
+  /** One for each outcome that stays inside the bound. */
+  readonly next: readonly M[]
+}
+
+/** See {@link Scheduled.cut}. */
+export const separates = (cut: number, from: number, to: number): boolean =>
+  cut < 0 ? (from === -1 - cut) !== (to === -1 - cut) : (((cut >> from) ^ (cut >> to)) & 1) === 1
+
+/** Does a message wait for a restart of its receiver, or for the end of a declared partition? */
+export function isStranded(model: Model, envelope: number, { configuration }: VectorPair): boolean {
+  const { from, to, order, isNotice } = model.envelopes.all[envelope]
+  if (!order && !model.localStates.all[configuration[to]].isReachable) return true
+  const partition = model.environment.at(configuration[model.nodes.length], slot.partition)
+  return partition > 0 && !isNotice && model.partitions[partition - 1].blocks(from, to)
+}
+
+/** Loads the moment. @returns `undefined` if it is quiet */
+export function goodStep<M extends Scheduled>(stepper: Stepper<M>, moment: M): GoodStep<M> | undefined {
+  stepper.load(moment)
+  if (moment.burst >= maxBurst(stepper.model)) return undefined
+  return dueTimer(stepper, moment) ?? oldestMessage(stepper, moment)
+}
+
+function dueTimer<M extends Scheduled>(stepper: Stepper<M>, moment: M): GoodStep<M> | undefined {
+  const { model, agenda, successors } = stepper
+  const { configuration } = successors
+  for (let node = 0; node < model.nodes.length; node++) {
+    const { timers } = model.localStates.all[configuration[node]]
+    const timesLeft = agenda.timesLeft(moment.dues, node)
+    for (let place = 0; place < timers.length; place++) {
+      const timer = timers[place]
+      const isDue = timesLeft[place] === 0 || timer.held !== undefined || (timer.left?.latest === 0 && isTimed(stepper))
+      if (!isDue) continue
+      // The ways in which an actor may end are the outcomes of one step.
+      const taken = timers.map((each, b) =>
+        (b === place || areRivals(timer, each)) && !isFailure(each)
+          ? take(stepper, moment, { kind: ActionKind.timer, a: node, b })
+          : undefined,
+      )
+      if (taken.some(Boolean)) return { node, timer: timer.name, next: taken.flatMap((next) => next ?? []) }
+    }
+  }
+  return undefined
+}
+
+/** Delivers the oldest message of the loaded moment that can arrive, or loses it if it never can. */
+export function oldestMessage<M extends Scheduled>(stepper: Stepper<M>, moment: M): GoodStep<M> | undefined {
+  const { model, successors } = stepper
+  const { queue, cut } = moment
+  for (let entry = 0; entry < queue.length; entry++) {
+    if (isHeld(queue[entry])) continue
+    const content = contentOf(queue[entry])
+    const { from, to } = model.envelopes.all[content]
+    const isCut = separates(cut, from, to)
+    const isLost =
+      (isCut && model.protocol.network.loss === 'unbounded') ||
+      isKeptOut(model.losses.causeOf(model.envelopes.all[content], successors.configuration[model.nodes.length], true))
+    if (!isLost && (isCut || isStranded(model, content, successors))) continue
+    const delivery = deliveryOf(stepper, moment, entry)
+    const next = take(stepper, moment, isLost ? { ...delivery, kind: ActionKind.lose } : delivery)
+    if (next) return isLost ? { node: -1, next } : { node: to, delivery, next }
+  }
+  return undefined
+}
+
+/** Finds an entry of the loaded moment's queue in its mailbox. */
+export function deliveryOf<M extends Scheduled>(
+  { model, successors }: Stepper<M>,
+  { queue }: M,
+  entry: number,
+): Required<Wanted> {
+  const { mailboxes, envelopes } = model
+  const content = contentOf(queue[entry])
+  const mailbox = successors.network[envelopes.all[content].to]
+  const envelopeAt = (position: number) => envelopes.all[mailboxes.at(mailbox, position)]
+  const copies: number[] = []
+  for (let position = 0; position < mailboxes.count(mailbox); position++)
+    if (envelopeAt(position).content === content && !envelopeAt(position).arrived) copies.push(position)
+  let [b] = copies
+  if (copies.length > 1) {
+    if (mailboxes.discipline !== 'fifo') copies.sort((x, y) => (envelopeAt(x).left ?? 0) - (envelopeAt(y).left ?? 0))
+    b = copies[queue.filter((each, at) => at < entry && contentOf(each) === content).length]
+    // Only the first of equal messages has actions.
+    while (!mailboxes.losable(mailbox, b)) b--
+  }
+  return { kind: ActionKind.deliver, a: mailboxes.at(mailbox, b), b, entry }
+}
+
+const isTimed = <M extends Scheduled>({ model, successors }: Stepper<M>): boolean =>
+  model.clock !== undefined && model.environment.at(successors.configuration[model.nodes.length], slot.stabilise) === 0
+
+/**
+ * Lets time pass after a quiet moment: until a timer is due, or as long as the timing allows.
+ *
+ * @returns `undefined` if nothing can follow
+ */
+export function wait<M extends Scheduled>(stepper: Stepper<M>, quiet: M): M | undefined {
+  const { model, agenda, successors } = stepper
+  const soonest = agenda.soonest(quiet.dues)
+  let moment = quiet
+  stepper.load(moment)
+  let left = soonest === never ? 1 : soonest
+  let ticks: M[] | undefined
+  while (left > 0 && (isTimed(stepper) || model.times)) {
+    ticks = take(stepper, moment, { kind: ActionKind.tick })
+    if (!ticks?.length) break
+    moment = ticks[0]
+    left -= model.clock!.ways.all[moment.trail.a].length / 1000
+    stepper.load(moment)
+  }
+  // A model has no tick that changes nothing, as when only a promise is pending. Time passes all the same.
+  const mayPass = () => !isTimed(stepper) || model.nodes.every((_, node) => successors.timeOf(node))
+  if (!ticks && soonest !== never && mayPass()) return { ...agenda.later(moment, left), burst: 0 }
+  return moment.trail !== quiet.trail || quiet.burst >= maxBurst(model) ? { ...moment, burst: 0 } : undefined
+}

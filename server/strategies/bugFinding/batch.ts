@@ -1,0 +1,79 @@
+/**
+ * One search for bugs beside a check. The random hunt is a sequence of such legs, each with the next seed and the same
+ * amount of work. A leg depends only on its plan, so any thread can run it: see threads/legsAhead.ts.
+ */
+import type { Protocol } from '../../../protocols/model/index.js'
+import type { Established } from '../../common/report/established.js'
+import type { RandomSearchReport } from '../../common/report/randomSearch.js'
+import { type Attempt, derive, ofProtocol, only } from '../../engine/checker/attempts/attempt.js'
+import { Turns } from '../../engine/checker/attempts/turns.js'
+import { establishedBy } from '../../engine/checker/stalls.js'
+import { defaultMemory, type SearchOptions } from '../../engine/search/index.js'
+import { inheritedOptions } from './shared.js'
+
+/** Limits on the tables of a leg, in bytes. A random hunt seldom needs its old steps again. */
+const maxMemory = { deviations: 2 ** 29, others: 2 ** 27 }
+
+export interface BatchPlan {
+  /** The check's protocol, prepared for all incidents so far. */
+  readonly protocol: Protocol
+  /** The properties that it looks for. */
+  readonly names: readonly string[]
+  /** Those among them that an earlier leg has a warning about. */
+  readonly suspected: readonly string[]
+  readonly seed: number
+  readonly member: NonNullable<SearchOptions['member']>
+  readonly firstRuns?: SearchOptions['firstRuns']
+}
+
+export class Batch extends Turns {
+  /**
+   * Has the leg ended only because its work or its memory was used up, or to show a warning? Then the next one follows.
+   */
+  isSpent = false
+
+  constructor(
+    attempt: Attempt,
+    readonly plan: BatchPlan,
+    isHarmless: (error: unknown) => boolean,
+  ) {
+    const { seed, member, firstRuns } = plan
+    const protocol = only(plan.protocol, plan.names)
+    const memory = Math.min(
+      maxMemory[member === 'deviations' ? member : 'others'],
+      (attempt.options.memory ?? defaultMemory) / 4,
+    )
+    // A leg is limited by its turns. The default limit of a hunt would also count the time in which it waits.
+    const own = { order: 'hunt', takesTurns: true, memory, seed, seconds: Number.POSITIVE_INFINITY } as const
+    const changes = { ...ofProtocol(protocol), options: { ...own, member, firstRuns }, earlier: undefined }
+    const isSpeculative = attempt.isSpeculative || attempt.options.order !== 'hunt'
+    super(derive(attempt, { ...changes, isSpeculative }, inheritedOptions), isHarmless)
+  }
+
+  get established(): Established | undefined {
+    return this.search ? establishedBy(this.search) : this.report?.established
+  }
+
+  get covered(): RandomSearchReport | undefined {
+    return (this.search?.schedule ?? this.report)?.statistics?.hunt
+  }
+
+  get isConcluding(): boolean {
+    return this.search?.schedule.isConcluding === true
+  }
+
+  async takeTurn(): Promise<void> {
+    await this.give()
+    const { search, report, work, plan } = this
+    if (plan.member === 'deviations') return
+    const hasWarning = [...(search?.schedule.stuck?.suspicions.keys() ?? [])].some(
+      (name) => !plan.suspected.includes(name),
+    )
+    const { thresholds, options } = this.attempt
+    // The next one has to pass the milestones again.
+    const maxWork = thresholds.batch * (1 + Object.keys(options.milestones ?? {}).length)
+    const isDone = search && (work >= maxWork || hasWarning) && !this.isConcluding
+    this.isSpent = Boolean(isDone || (work > 0 && report?.limits.some(({ limit }) => limit === 'memory')))
+    if (isDone) await this.stop()
+  }
+}

@@ -1,0 +1,68 @@
+/**
+ * The messages that may pile up while a loop repeats, because none of its steps depends on them:
+ *
+ * - those that are stranded, if the same nodes are down and the same links are cut all the while;
+ * - those behind a **blocker**, which is the head of its link in every state, and from whose link no step takes anything.
+ *   In an unordered network, these are its own copies. The blocker is no part of the pile, so fairness still sees it.
+ */
+
+import { isStranded } from '../../../engine/search/faultFree/schedule.js'
+import { headsIn } from '../../../engine/search/vectorPairs.js'
+import {
+  type CodedAction,
+  isAboutMessage,
+  type Model,
+  nowhere,
+  slot,
+  type VectorPair,
+} from '../../../engine/semantics/index.js'
+
+export function withoutStranded(model: Model, state: VectorPair): VectorPair {
+  const kept = (envelope: number) => (isStranded(model, envelope, state) ? nowhere : envelope)
+  return { configuration: state.configuration, network: state.network.map((each) => model.mailboxes.map(each, kept)) }
+}
+
+export class Backlogs {
+  readonly blockers: readonly number[]
+  readonly #isOneOutage: boolean
+
+  constructor(
+    readonly model: Model,
+    states: readonly VectorPair[],
+    steps: readonly CodedAction[],
+  ) {
+    const { nodes, localStates, environment } = model
+    const outageIn = ({ configuration }: VectorPair) =>
+      nodes.map((_, node) => localStates.all[configuration[node]].isReachable).join() +
+      environment.at(configuration[nodes.length], slot.partition)
+    this.#isOneOutage = new Set(states.map(outageIn)).size === 1
+    const moving = new Set(steps.flatMap(({ kind, a }) => (isAboutMessage(kind) ? this.#linkOf(a) : [])))
+    this.blockers = headsIn(model, this.#withoutStranded(states[0])).filter(
+      (head) => !moving.has(this.#linkOf(head)) && states.every((state) => headsIn(model, state).includes(head)),
+    )
+  }
+
+  removedFrom(state: VectorPair): VectorPair {
+    const { mailboxes, envelopes } = this.model
+    const live = this.#withoutStranded(state)
+    if (this.blockers.length === 0) return live
+    const blocked = new Set<number>()
+    const kept = (envelope: number) => {
+      // The notice of a broken connection overtakes.
+      if (blocked.has(this.#linkOf(envelope)) && !envelopes.all[envelope].isNotice) return nowhere
+      if (this.blockers.includes(envelope)) blocked.add(this.#linkOf(envelope))
+      return envelope
+    }
+    return { configuration: live.configuration, network: live.network.map((mailbox) => mailboxes.map(mailbox, kept)) }
+  }
+
+  #withoutStranded(state: VectorPair): VectorPair {
+    return this.#isOneOutage ? withoutStranded(this.model, state) : state
+  }
+
+  #linkOf(envelope: number): number {
+    const { mailboxes, envelopes, nodes } = this.model
+    const { from, to } = envelopes.all[envelope]
+    return mailboxes.discipline === 'fifo' ? from * nodes.length + to : envelope
+  }
+}

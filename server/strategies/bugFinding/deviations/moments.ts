@@ -1,0 +1,148 @@
+/** Takes the steps of a search for mishaps: stores their states, and keeps the pending goals up to date. */
+
+import { Agenda, type Dues, type Queue, released } from '../../../engine/search/agenda.js'
+import type { DirectExpander } from '../../../engine/search/directExpander.js'
+import { wait } from '../../../engine/search/faultFree/schedule.js'
+import {
+  type Schedule,
+  type Stepper,
+  scheduleAfter,
+  take,
+  type Wanted,
+} from '../../../engine/search/faultFree/stepper.js'
+import { owedAt } from '../../../engine/search/liveness/goals.js'
+import { Goals, type Pending } from '../../../engine/search/liveness/pendingGoals.js'
+import { evenLuck, type Luck } from '../../../engine/search/luck.js'
+import type { Search } from '../../../engine/search/search.js'
+import { pairOf } from '../../../engine/search/vectorPairs.js'
+import {
+  type CodedAction,
+  copyOf,
+  type Model,
+  type Step,
+  type Successors,
+  type VectorPair,
+} from '../../../engine/semantics/index.js'
+
+/** A run, as its last step and the run before that. In an initial state, `a` is one of `Successors.starts`. */
+export interface Trail extends CodedAction {
+  readonly state: number
+  readonly before: Trail | undefined
+  readonly step: Step | undefined
+  readonly length: number
+}
+
+/** A run, and what its scheduler remembers. */
+export interface Moment extends Schedule {
+  readonly trail: Trail
+  readonly pending: Pending
+  /** How many inputs with an ample budget have come at no cost. */
+  readonly inputs: number
+}
+
+export const withoutDelays = (moment: Moment): Moment => ({ ...moment, cut: 0, queue: moment.queue.map(released) })
+
+/** The search for which steps are taken. Its store must hold states as they are. */
+export interface Host {
+  readonly expander: DirectExpander
+  load(state: number): void
+  /** Stores and judges the successor that a sink has received. @returns `false` if a bound or a limit excludes it */
+  admit(kind: number, a: number, b: number, step: Step | undefined): boolean
+}
+
+export class Moments implements Stepper<Moment> {
+  readonly search: Search
+  readonly successors: Successors
+  readonly model: Model
+  readonly agenda: Agenda
+  readonly goals: Goals
+  luck: Luck
+  /** See {@link breakOff}. */
+  isMidway = false
+
+  constructor(readonly host: Host) {
+    this.search = host.expander.search
+    this.successors = this.search.successors
+    this.model = this.search.model
+    this.luck = evenLuck(this.model)
+    this.agenda = new Agenda(this.model, (node) => this.luck.spread(node))
+    this.goals = new Goals(this.search)
+  }
+
+  /** @param start one of `Successors.starts` @returns `undefined` if the search has left it out */
+  first(start: number): Moment | undefined {
+    const { search, agenda, goals } = this
+    const { successors } = search
+    const steps = successors.initialise(start)
+    const state = search.numberOf(successors)
+    if (state < 0) return undefined
+    const sent = steps.reduce<Queue>((queue, step) => agenda.queueAfter(queue, step, successors), [])
+    const none: Dues = steps.map(() => 0)
+    const dues = this.model.prefixRuns
+      ? agenda.duesIn(successors)
+      : steps.reduce((all, step, node) => agenda.duesAfter(all, node, step), none)
+    const pending = goals.after(
+      owedAt(this.model, goals.all, start),
+      successors,
+      search.states.configuration(state),
+      () => successors,
+    )
+    const trail = { kind: -1, a: start, b: 0, state, before: undefined, step: undefined, length: 0 }
+    const queue = agenda.reconciled(sent, successors, true)
+    return { trail, queue, dues, now: 0, pending, cut: 0, burst: 0, inputs: 0 }
+  }
+
+  withLuck<T>(luck: Luck, work: () => T): T {
+    const usual = this.luck
+    this.luck = luck
+    const result = work()
+    this.luck = usual
+    return result
+  }
+
+  /** Yields only for the sake of the clock: no search counts this as a step, or lets another run go on. */
+  *breakOff(): Generator<void, void> {
+    this.isMidway = true
+    yield
+    this.isMidway = false
+  }
+
+  load({ trail }: Moment): void {
+    this.host.load(trail.state)
+  }
+
+  /** See {@link take}. */
+  take(from: Moment, wanted: Wanted): Moment[] | undefined {
+    return take(this, from, wanted)
+  }
+
+  /** See {@link wait}. */
+  wait(quiet: Moment): Moment | undefined {
+    const { pending, trail } = quiet
+    if (pending.length === 0) return wait(this, quiet)
+    return wait(this, { ...quiet, pending: this.goals.afterWaiting(pending, pairOf(this.search, trail.state)) })
+  }
+
+  /** Leaves the vectors of the search alone, because they hold a successor. */
+  #stateOf({ trail }: Moment): VectorPair {
+    const state = copyOf(this.search.successors)
+    this.search.readState(trail.state, state.configuration, state.network)
+    return state
+  }
+
+  after(from: Moment, action: CodedAction, step: Step | undefined, entry?: number): Moment | undefined {
+    const { model, successors } = this
+    const { kind, a, b } = action
+    const { store } = this.host.expander
+    const { size } = store
+    if (model.protocol.growing?.apart !== undefined && !model.relative!.isInside(successors)) return undefined
+    if (!this.host.admit(kind, a, b, step)) return undefined
+    const state = store.size > size ? size : store.selectedNumber
+    const { queue, dues, now, cut, burst } = scheduleAfter(this, from, action, step, entry)
+    let { pending } = from
+    if (this.goals.all.length > 0)
+      pending = this.goals.after(pending, successors, store.configuration(state), () => this.#stateOf(from))
+    const trail = { kind, a, b, state, before: from.trail, step, length: from.trail.length + 1 }
+    return { trail, queue, dues, now, pending, cut, burst, inputs: from.inputs }
+  }
+}

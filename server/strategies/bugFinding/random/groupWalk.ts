@@ -1,0 +1,186 @@
+import { uniformly } from '../../../engine/search/schedules/walks.js'
+import { ActionKind, actorOf, indexIn, type Step, type SuccessorSink } from '../../../engine/semantics/index.js'
+import { type Enabled, isCause, isTimeout, type MemberContext, type Next } from './member.js'
+
+/** Length of a run, for each node and each timeout that it allows. */
+const stepsPerNode = 8
+
+export const majorityOf = (nodes: readonly number[]): number => (nodes.length >> 1) + 1
+
+/**
+ * A walk in which only a group of nodes acts at a time. Messages from and to the others stay in flight. The budget of
+ * timeouts rises over the runs.
+ */
+export class GroupWalk {
+  /** The nodes of each role. */
+  readonly #roles: readonly (readonly number[])[]
+  readonly #steps: SingleSteps
+  #group = new Set<number>()
+  /** Envelopes that the group has received from a network that keeps them, until they are sent again. */
+  readonly #received = new Set<number>()
+  #runs = 0
+  #timeoutsLeft = 0
+  #stepsLeft = 0
+
+  constructor(readonly hunt: MemberContext) {
+    this.#steps = new SingleSteps(hunt)
+    const roles = hunt.model.nodes.map(({ role }) => role)
+    this.#roles = [...new Set(roles)].map((role) => [...roles.keys()].filter((node) => roles[node] === role))
+  }
+
+  /** All enabled actions of the loaded state, also those outside the group. */
+  get enabled(): readonly Enabled[] {
+    return this.#steps.all()
+  }
+
+  /** @returns the state in which the run begins */
+  begin(minTimeouts: number): number {
+    const { model, random, length } = this.hunt
+    this.#timeoutsLeft = minTimeouts - 1 + luby(++this.#runs) + random.below(2)
+    this.#stepsLeft = Math.min(length, stepsPerNode * model.nodes.length * this.#timeoutsLeft)
+    return this.hunt.start()
+  }
+
+  load(state: number): void {
+    this.#steps.load(state)
+  }
+
+  next([taken]: readonly Next[]): number {
+    if (!taken || this.#stepsLeft-- === 0) return -1
+    const { model } = this.hunt
+    if (isTimeout(model, taken.kind, taken.step)) this.#timeoutsLeft--
+    if (model.mailboxes.discipline === 'set') {
+      if (taken.kind === ActionKind.deliver) this.#received.add(model.envelopes.all[taken.a].content)
+      for (const envelope of taken.step?.sent ?? []) this.#received.delete(envelope)
+    }
+    return taken.state
+  }
+
+  /**
+   * Draws the next group.
+   *
+   * @param sizeOf how many of the nodes of a role belong to it
+   * @param avoidsLast true if it overlaps the last group as little as possible
+   */
+  regroup(sizeOf: (nodes: readonly number[]) => number, avoidsLast = false): void {
+    const group = this.#roles.flatMap((nodes) => {
+      const order = this.hunt.random.shuffled(nodes.length).map((index) => nodes[index])
+      if (avoidsLast) order.sort((one, other) => Number(this.#group.has(one)) - Number(this.#group.has(other)))
+      return order.slice(0, sizeOf(nodes))
+    })
+    this.#group = new Set(group)
+    this.#received.clear()
+  }
+
+  /** Delivers a random message within the group. @returns `false` if there is none */
+  deliver(admits: (delivery: Enabled) => boolean = () => true): boolean {
+    const { model, random, expander } = this.hunt
+    const { mailboxes, envelopes } = model
+    const due: [node: number, position: number][] = []
+    for (const node of this.#group) {
+      const mailbox = expander.search.successors.network[node]
+      for (let position = 0; position < mailboxes.count(mailbox); position++) {
+        const { from, content } = envelopes.all[mailboxes.at(mailbox, position)]
+        if (!this.#group.has(from) || !mailboxes.deliverable(mailbox, position)) continue
+        if (!this.#received.has(content)) due.push([node, position])
+      }
+    }
+    while (due.length > 0) {
+      const [message] = due.splice(random.below(due.length), 1)
+      const delivery = uniformly(random, this.#steps.deliveries(...message))
+      if (delivery && admits(delivery) && this.#steps.take(delivery)) return true
+    }
+    return false
+  }
+
+  /** Takes an action in the group that is no delivery. @returns `false` if there is none */
+  beginRound(admits: (action: Enabled) => boolean = () => true): boolean {
+    const { model, random } = this.hunt
+    const actions = this.enabled.filter((action) => this.#mayBeginRound(action) && admits(action))
+    while (actions.length > 0) {
+      // Restarts and the like usually come before the next cause.
+      const consequences = actions.filter((action) => !isCause(model, action))
+      const preferred = consequences.length > 0 && random.below(4) > 0 ? consequences : actions
+      // Draw the kind first, or the many possible faults would crowd out a single input.
+      const kind = uniformly(random, [...new Set(preferred.map(({ kind }) => kind))])
+      const ofKind = preferred.filter((action) => action.kind === kind)
+      const chosen = uniformly(random, ofKind)!
+      if (this.#steps.take(chosen)) return true
+      actions.splice(actions.indexOf(chosen), 1)
+    }
+    return false
+  }
+
+  #mayBeginRound({ kind, node, step }: Enabled): boolean {
+    if (kind === ActionKind.deliver || (node >= 0 && !this.#group.has(node))) return false
+    return this.#timeoutsLeft > 0 || !isTimeout(this.hunt.model, kind, step)
+  }
+}
+
+/**
+ * Lists actions without storing their successors, and takes one of them. Running machines is most of the cost of a
+ * hunt, so a member that asks only for the deliveries it wants gets much further in the same time.
+ */
+class SingleSteps implements SuccessorSink {
+  #listed: Enabled[] = []
+  #all: readonly Enabled[] | undefined
+
+  constructor(readonly hunt: MemberContext) {}
+
+  load(state: number): void {
+    this.#all = undefined
+    this.hunt.expander.load(state)
+    // A reduction verifies its conditions while a whole state is expanded.
+    if (this.hunt.expander.search.reducers.length > 0) this.all()
+  }
+
+  /** All enabled actions. This also judges the state if it is stuck. */
+  all(): readonly Enabled[] {
+    if (this.#all) return this.#all
+    this.#all = this.#listed = []
+    this.hunt.expander.expandLoaded(this)
+    return this.#all
+  }
+
+  /** The deliveries of one message: one for each outcome of its step, or none if it cannot arrive. */
+  deliveries(node: number, position: number): readonly Enabled[] {
+    this.#listed = []
+    this.hunt.expander.search.successors.expandMessage(node, position, this)
+    return this.#listed.filter(({ kind }) => kind === ActionKind.deliver)
+  }
+
+  /** @returns `false` if a bound excludes the successor */
+  take(action: Enabled): boolean {
+    const { successors } = this.hunt.expander.search
+    let isAdmitted = false
+    const sink: SuccessorSink = {
+      successor: (kind, a, b) => {
+        this.hunt.charge()
+        if (kind !== action.kind || a !== action.a || b !== action.b) return true
+        isAdmitted = this.hunt.admit(kind, a, b, action.step)
+        return false
+      },
+    }
+    if (action.kind === ActionKind.deliver) successors.expandMessage(action.node, indexIn(action.b), sink)
+    else successors.expand(sink)
+    return isAdmitted
+  }
+
+  successor(kind: number, a: number, b: number, step: Step | undefined): boolean {
+    this.hunt.charge()
+    this.#listed.push({ kind, a, b, step, node: actorOf(this.hunt.model, kind, a) })
+    return true
+  }
+}
+
+/**
+ * Member of the sequence 1, 1, 2, 1, 1, 2, 4, ... (Luby, Sinclair, Zuckerman, "Optimal Speedup of Las Vegas Algorithms",
+ * 1993). Runs with these lengths spend as much time on many short runs as on a few long ones.
+ *
+ * @param index from 1
+ */
+function luby(index: number): number {
+  let size = 1
+  while (size < index + 1) size *= 2
+  return size === index + 1 ? size / 2 : luby(index - size / 2 + 1)
+}

@@ -1,0 +1,71 @@
+import type { PassedMilestone } from '../../../common/report/randomSearch.js'
+import { grown } from '../../../engine/interning/index.js'
+import type { StatePredicate } from '../../../engine/properties/index.js'
+import type { CheckOptions } from '../../../engine/search/options.js'
+import type { Random } from '../../../engine/search/random.js'
+import type { Search } from '../../../engine/search/search.js'
+import { copyOf, type VectorPair } from '../../../engine/semantics/index.js'
+
+/** Tracks how many of the author's milestones the runs of a hunt have passed in turn, and lets runs begin there. */
+export class Milestones {
+  readonly #predicates: readonly StatePredicate[]
+  /** The initial states; then, for each milestone that was passed, the states in which a run has passed it. */
+  readonly #stages: number[][] = [[]]
+  /** By state: 1 + the most milestones that a known run to it has passed; 0 if the state is new. */
+  #marks = new Int32Array(1024)
+  readonly #vectors: VectorPair
+
+  /** @param search a search at its initial states */
+  constructor(
+    readonly search: Search,
+    milestones: CheckOptions['milestones'] = {},
+  ) {
+    this.#predicates = Object.entries(milestones).map(([name, predicate]) => search.judge.predicate(name, predicate))
+    this.#vectors = copyOf(search.successors)
+    for (let state = 0; state < search.states.size; state++) {
+      this.#stages[0].push(state)
+      this.#arrive(state, 0)
+    }
+  }
+
+  /** Number of milestones that the furthest run has passed. */
+  get passed(): number {
+    return this.#stages.length - 1
+  }
+
+  get report(): PassedMilestone[] {
+    return this.#predicates.map(({ name }, index) => ({ name, states: this.#stages[index + 1]?.length ?? 0 }))
+  }
+
+  noteStep(from: number, to: number): void {
+    if (this.#predicates.length > 0) this.#arrive(to, this.#marks[from] - 1)
+  }
+
+  /**
+   * Draws the first state of a run. The furthest milestone gets most runs, but never all, because it may be a dead end.
+   * Of a few states there, the nearest one wins, since it has spent least of the budgets.
+   *
+   * @param depths by state: the number of steps to it
+   */
+  start(random: Random, depths: Int32Array): number {
+    const stage = this.passed > 0 && random.below(2) === 0 ? random.below(this.passed + 1) : this.passed
+    const states = this.#stages[stage]
+    if (states.length === 1) return states[0]
+    const drawn = Array.from({ length: 1 << random.below(6) }, () => states[random.below(states.length)])
+    return drawn.reduce((best, each) => (depths[each] < depths[best] ? each : best))
+  }
+
+  /** @param before number of milestones that the run has passed before the state */
+  #arrive(state: number, before: number): void {
+    if (state >= this.#marks.length) this.#marks = grown(this.#marks, this.#marks.length, state + 1)
+    if (this.#marks[state] > before) return
+    const { configuration, network } = this.#vectors
+    this.search.readState(state, configuration, network)
+    let passed = before
+    while (this.#predicates[passed]?.at(this.search.states.configuration(state), configuration, network)) {
+      this.#stages[++passed] ??= []
+      this.#stages[passed].push(state)
+    }
+    this.#marks[state] = passed + 1
+  }
+}

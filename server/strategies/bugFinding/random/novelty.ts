@@ -1,0 +1,123 @@
+import { mixPair } from '../../../engine/interning/index.js'
+import { actorOf, type Step, type SuccessorSink } from '../../../engine/semantics/index.js'
+import { changesState, isCause, isNeedless, isTimeout, type Member, type MemberContext, type Next } from './member.js'
+
+/** Number of distinct steps after which a run ends, which bounds its memory. */
+const maxSteps = 1 << 19
+
+/** A state that a run has kept, and what happened on the way to it. */
+interface Kept {
+  readonly state: number
+  readonly timeouts: number
+  readonly causes: number
+  /** Sum of the ages of the causes, in steps. */
+  readonly earliness: number
+  /** Number of steps in which a machine has changed its state, and not only its context. */
+  readonly changes: number
+}
+
+const startAt = (state: number): Kept => ({ state, timeouts: 0, causes: 0, earliness: 0, changes: 0 })
+
+/**
+ * A breadth-first search that keeps a state only if the step to it is new, or has not yet been taken with one of these
+ * message types in flight. It ignores the other nodes, so it grows with the sum of the nodes' states and not with their
+ * product, and still carries a late message to every step that it could disturb. Planners call this width-based search.
+ *
+ * Each run allows one more timeout.
+ */
+export class Novelty implements Member, SuccessorSink {
+  readonly name = 'breadth-first through new steps'
+  /** By the hash of a step: the messages that were in flight after it, as the bits of {@link #typesIn}. */
+  readonly #seen = new Map<number, number>()
+  readonly #bitOfType = new Map<string, number>()
+  readonly #typesByMailbox = new Map<number, number>()
+  /** States that are left in this level; the last one comes next. */
+  #level: Kept[] = []
+  #nextLevel: Kept[] = []
+  #from = startAt(0)
+  #runs = 0
+
+  constructor(readonly hunt: MemberContext) {}
+
+  begin(): number {
+    this.#seen.clear()
+    this.#typesByMailbox.clear()
+    this.#level = []
+    this.#nextLevel = []
+    this.#runs++
+    this.#from = startAt(this.hunt.start())
+    return this.#from.state
+  }
+
+  expand(state: number): void {
+    this.hunt.expander.expand(state, this)
+  }
+
+  successor(kind: number, a: number, b: number, step: Step | undefined): boolean {
+    const { model, expander } = this.hunt
+    const { search } = expander
+    this.hunt.charge()
+    if (this.#from.timeouts >= this.#runs && isTimeout(model, kind, step)) return true
+    if (isNeedless(model, kind, step)) return true
+    const hash = this.#hashOf(kind, a, step)
+    let types = 0
+    for (const mailbox of search.successors.network) types |= this.#typesIn(mailbox)
+    const seen = this.#seen.get(hash)
+    const isNew = seen === undefined || (types & ~seen) !== 0
+    if (isNew && this.hunt.admit(kind, a, b, step)) this.#seen.set(hash, types | (seen ?? 0))
+    return !search.stopped
+  }
+
+  next(found: readonly Next[]): number {
+    const { model, random } = this.hunt
+    const { timeouts, causes, earliness, changes } = this.#from
+    for (const index of random.shuffled(found.length)) {
+      const next = found[index]
+      this.#nextLevel.push({
+        state: next.state,
+        timeouts: timeouts + Number(isTimeout(model, next.kind, next.step)),
+        causes: causes + Number(isCause(model, next)),
+        earliness: earliness + causes,
+        changes: changes + Number(changesState(this.hunt, next)),
+      })
+    }
+    if (this.#level.length === 0) {
+      // The first run to a step is kept. Prefer one whose causes come early, because more happens at once in it;
+      // then one that disturbs the machines least, because they still wait for the late messages.
+      this.#level = this.#nextLevel.sort((one, other) => one.earliness - other.earliness || other.changes - one.changes)
+      this.#nextLevel = []
+    }
+    if (this.#level.length === 0 || this.#seen.size > maxSteps) return -1
+    this.#from = this.#level.pop()!
+    return this.#from.state
+  }
+
+  /** Hash of what a step sends, and of its node, the budgets and the observers after it. */
+  #hashOf(kind: number, a: number, step: Step | undefined): number {
+    const { model, expander } = this.hunt
+    const { configuration } = expander.search.successors
+    const node = actorOf(model, kind, a)
+    let hash = node < 0 ? 0 : configuration[node]
+    for (let at = node < 0 ? 0 : model.nodes.length; at < configuration.length; at++)
+      hash = mixPair(hash, configuration[at])
+    for (const envelope of step && !step.silent ? step.sent : [a]) hash = mixPair(hash, envelope)
+    // A Map is fastest with small integers.
+    return hash >> 2
+  }
+
+  /** Two bits for each message type: the mailbox has one such message, and it has two. Beyond 15, types share bits. */
+  #typesIn(mailbox: number): number {
+    let types = this.#typesByMailbox.get(mailbox)
+    if (types !== undefined) return types
+    types = 0
+    const { mailboxes, envelopes } = this.hunt.model
+    for (let position = 0; position < mailboxes.count(mailbox); position++) {
+      const { type } = envelopes.all[mailboxes.at(mailbox, position)].sent
+      const bit = this.#bitOfType.get(type) ?? 1 << (2 * (this.#bitOfType.size % 15))
+      this.#bitOfType.set(type, bit)
+      types |= bit | ((types & bit) << 1)
+    }
+    this.#typesByMailbox.set(mailbox, types)
+    return types
+  }
+}

@@ -1,0 +1,182 @@
+/**
+ * Most lies only add to what a node has heard, so a random walk seldom completes a quorum. This member tries lies out,
+ * each from all Byzantine nodes at once, and tells one to which the node reacts. A trial runs the machine, so it begins
+ * with the lies that resemble the node's latest message, such as those of the same round and value.
+ */
+import { isDeepStrictEqual } from 'node:util'
+import { envelopesIn, pairOf } from '../../../engine/search/vectorPairs.js'
+import {
+  ActionKind,
+  actorOf,
+  type CodedAction,
+  copyInto,
+  copyOf,
+  indexIn,
+  isSameAction,
+  type Step,
+  type SuccessorSink,
+  type VectorPair,
+} from '../../../engine/semantics/index.js'
+import { equalLies } from '../deviations/disturbances.js'
+import { GroupWalk } from './groupWalk.js'
+import type { Member, MemberContext, Next } from './member.js'
+
+/** Each run draws how often it turns to each node, how many lies it then tries, and its share of ordinary steps. */
+const draws = { moves: [4, 6, 12], trials: [10, 10, 20, 40], ordinary: [0, 0, 0.3, 0.6, 0.8] }
+
+const minTimeouts = 2
+
+/** Steps that were tried out. Their states are neither stored nor judged. */
+interface Trial {
+  readonly actions: readonly CodedAction[]
+  readonly end: VectorPair
+  /** Has a correct node sent or emitted something, or entered another state of its machine? */
+  readonly hasReaction: boolean
+}
+
+export class Persuasion implements Member {
+  readonly name = 'lies with an effect'
+  readonly #receivers: readonly number[]
+  readonly #walk: GroupWalk
+  #run!: { readonly trials: number; readonly ordinary: number; moves: number }
+  #planned: CodedAction[] = []
+  #state = 0
+  /** By node: the envelope that it has last sent or received. */
+  #latest: (number | undefined)[] = []
+
+  constructor(readonly hunt: MemberContext) {
+    this.#receivers = [...new Set(hunt.model.lies.map(({ to }) => to))]
+    this.#walk = new GroupWalk(hunt)
+  }
+
+  begin(): number {
+    const { hunt } = this
+    const { random, model, expander } = hunt
+    this.#walk.regroup(({ length }) => length)
+    this.#state = this.#walk.begin(minTimeouts)
+    this.#run = {
+      trials: random.oneOf(draws.trials),
+      ordinary: random.oneOf(draws.ordinary),
+      moves: random.oneOf(draws.moves) * this.#receivers.length,
+    }
+    this.#planned = []
+    this.#latest = []
+    for (const mailbox of pairOf(expander.search, this.#state).network)
+      for (const envelope of envelopesIn(model, mailbox)) this.#latest[model.envelopes.all[envelope].from] = envelope
+    return this.#state
+  }
+
+  expand(state: number): void {
+    const { hunt } = this
+    if (this.#planned.length === 0) {
+      if (hunt.random.unit() < this.#run.ordinary) {
+        this.#walk.load(state)
+        if (!this.#walk.deliver()) this.#walk.beginRound(({ kind }) => kind !== ActionKind.byzantine)
+        return
+      }
+      this.#run.moves--
+      this.#planned = [...this.#plan(pairOf(hunt.expander.search, state), hunt.random.oneOf(this.#receivers))]
+    }
+    const action = this.#planned.shift()
+    if (!action) return
+    hunt.load(state)
+    this.#outcomesOf(action, (each, step) => {
+      if (isSameAction(each, action) && !hunt.admit(each.kind, each.a, each.b, step)) this.#planned = []
+    })
+  }
+
+  next([taken]: readonly Next[]): number {
+    if (taken) {
+      const { kind, a, node, step, state } = taken
+      this.#state = state
+      if (step) this.#latest[node] = step.sent.at(-1) ?? (kind === ActionKind.deliver ? a : this.#latest[node])
+    }
+    return this.#run.moves > 0 || this.#planned.length > 0 ? this.#state : -1
+  }
+
+  /** The best lie causes a reaction. The next best enables one to an input or a timer. */
+  #plan(state: VectorPair, node: number): readonly CodedAction[] {
+    const { random } = this.hunt
+    const start: Trial = { actions: [], end: state, hasReaction: false }
+    const heard: Trial[] = []
+    for (const lies of this.#likeliestLies(node)) {
+      const told = lies.reduce((trial, lie) => (trial.hasReaction ? trial : (this.#tell(trial, lie) ?? trial)), start)
+      if (told.hasReaction) return told.actions
+      if (told.end.configuration[node] !== state.configuration[node]) heard.push(told)
+    }
+    const idle = this.#ownActions(start, node).filter((action) => !this.#try(start, action)?.hasReaction)
+    for (const told of heard) {
+      const enabled = idle.map((action) => this.#try(told, action)).find((trial) => trial?.hasReaction)
+      if (enabled) return enabled.actions
+    }
+    // A reaction may need two different lies.
+    return heard.length > 0 && random.below(2) === 0 ? heard[0].actions : []
+  }
+
+  /** Groups of equal lies, by the number of fields that they share with the node's latest message. */
+  #likeliestLies(node: number): number[][] {
+    const { model, random } = this.hunt
+    const latest = this.#latest[node]
+    const fields = latest === undefined ? [] : Object.entries(model.envelopes.all[latest].sent)
+    const ranked = equalLies(model)[node].map((lies) => {
+      const { sent } = model.envelopes.all[model.lies[lies[0]].envelope]
+      const shared = fields.filter(([key, value]) => key !== 'type' && isDeepStrictEqual(Reflect.get(sent, key), value))
+      return { lies, rank: shared.length + random.unit() }
+    })
+    this.hunt.charge(ranked.length)
+    ranked.sort((one, other) => other.rank - one.rank)
+    return ranked.slice(0, this.#run.trials).map(({ lies }) => lies)
+  }
+
+  /** Sends a lie, unless it is in flight, and delivers it. @returns `undefined` if it cannot arrive at once */
+  #tell(before: Trial, lie: number): Trial | undefined {
+    const { model } = this.hunt
+    const { node, to, envelope } = model.lies[lie]
+    const sent = this.#try(before, { kind: ActionKind.byzantine, a: node, b: lie }) ?? before
+    const position = envelopesIn(model, sent.end.network[to]).indexOf(envelope)
+    return position < 0 ? undefined : this.#try(sent, { kind: ActionKind.deliver, a: envelope, b: position })
+  }
+
+  #ownActions({ end }: Trial, a: number): CodedAction[] {
+    const { inputs, nodes, localStates } = this.hunt.model
+    return [
+      ...inputs.flatMap(({ role }, b) => (role === nodes[a].role ? { kind: ActionKind.input, a, b } : [])),
+      ...localStates.all[end.configuration[a]].timers.map((_, b) => ({ kind: ActionKind.timer, a, b })),
+    ]
+  }
+
+  /** Extends a trial by a random outcome of an action. @returns `undefined` if none is possible inside the bound */
+  #try(before: Trial, wanted: CodedAction): Trial | undefined {
+    const { model, random, expander } = this.hunt
+    const { successors, judge, configurations } = expander.search
+    const { all } = model.localStates
+    const { shape } = all[before.end.configuration[actorOf(model, wanted.kind, wanted.a)]]
+    const found: Trial[] = []
+    copyInto(successors, before.end)
+    this.#outcomesOf(wanted, (action, { sent, observed, next }) => {
+      const end = copyOf(successors)
+      if (!judge.inside(configurations.intern(end.configuration), end.configuration, end.network)) return
+      const acts = sent.length > 0 || observed.length > 0 || all[next].shape !== shape
+      const hasReaction = acts && action.kind !== ActionKind.byzantine
+      found.push({ actions: [...before.actions, action], end, hasReaction })
+    })
+    return found[0] && random.oneOf(found)
+  }
+
+  /** Visits each outcome of an action of the loaded state, while the vectors hold its successor. */
+  #outcomesOf({ kind, a, b }: CodedAction, visit: (action: CodedAction, step: Step) => void): void {
+    const { model, expander } = this.hunt
+    const { successors } = expander.search
+    const sink: SuccessorSink = {
+      wants: (asked, _, index) => asked === kind && index === indexIn(b),
+      successor(taken, _, operand, step) {
+        if (taken === kind) visit({ kind, a, b: operand }, step!)
+        return true
+      },
+    }
+    this.hunt.charge(4)
+    if (kind === ActionKind.byzantine) successors.expandLie(b, sink)
+    else if (kind === ActionKind.deliver) successors.expandMessage(actorOf(model, kind, a), indexIn(b), sink)
+    else successors.expandOwn(a, sink)
+  }
+}

@@ -1,0 +1,160 @@
+/** The member of a hunt that takes runs which store nothing, and lets the search take those that seem to decide something. */
+import type { Protocol } from '../../../../protocols/model/index.js'
+import type { Established } from '../../../common/report/established.js'
+import type { Trace } from '../../../common/report/trace/trace.js'
+import { countIn } from '../../../common/util/collections.js'
+import { assertPrepared } from '../../../engine/search/incidents.js'
+import type { Luck } from '../../../engine/search/luck.js'
+import type { CheckOptions } from '../../../engine/search/options.js'
+import { Random } from '../../../engine/search/random.js'
+import { type Proposal, type RunOptions, Runs, stepWork } from '../../../engine/search/runs/runs.js'
+import { doubleRunSteps } from '../../../engine/search/schedules/slices.js'
+import { Model } from '../../../engine/semantics/index.js'
+import { type Moment, withoutDelays } from '../deviations/moments.js'
+import type { StuckRuns } from '../deviations/stuckRuns.js'
+import { Follower, followTrace } from './confirm.js'
+import { look, type Member, type MemberContext } from './member.js'
+
+/**
+ * Now and then the search takes a run that has found nothing, too. Its states count for premises, and it tries the
+ * calms that these runs lack. That begins after so many steps, and each of its steps stands for so many of theirs.
+ */
+const samples = { after: 20_000, stepsPerStep: 400, maxMoves: 200 }
+
+/** A stuck run that is not confirmed is tried again with so many moves of its calm, and then with twice as many. */
+const firstOfCalm = 100
+
+/** The same seed gives the same runs. @param sampling how a model draws its initial states, if they are too many to list */
+export function runsWith(
+  protocol: Protocol,
+  seed: number,
+  { depth, inFlight, milestones }: RunOptions,
+  sampling?: Model['starts']['sampling'],
+): Runs {
+  const model = new Model(protocol)
+  model.localStates.runs.twice = doubleRunSteps
+  model.starts.sampling = sampling && { ...sampling, random: new Random(seed, 'starts') }
+  return new Runs(model, new Random(seed, 'runs'), { depth, inFlight, milestones })
+}
+
+export class RandomRuns implements Member {
+  readonly name = 'random runs'
+  /** Is it shrinking or confirming a run? */
+  isConcluding: boolean
+  readonly #runs: Runs
+  /** See `SearchOptions.firstRuns`. */
+  readonly #first: (Trace | Proposal)[]
+  readonly #follower: Follower
+  /** By property: how many runs have claimed to decide it. */
+  readonly #claims = new Map<string | undefined, number>()
+  #run: Generator<void, void> | undefined
+  #isOver = false
+  #ended = 0
+  #charged = 0
+  #sampled = 0
+
+  constructor(
+    readonly hunt: MemberContext,
+    readonly stuck: StuckRuns,
+    seed: number,
+    milestones: CheckOptions['milestones'],
+    firstRuns: readonly (Trace | Proposal)[],
+  ) {
+    const { model, limits } = hunt.expander.search
+    this.#runs = runsWith(model.protocol, seed, { ...limits, milestones }, model.starts.sampling)
+    this.#first = [...firstRuns]
+    this.isConcluding = firstRuns.length > 0
+    this.#follower = new Follower(stuck.moments)
+  }
+
+  /** What has happened in the runs. */
+  get events(): Runs['world']['events'] {
+    return this.#runs.world.events
+  }
+
+  /** A claim that has been confirmed decides its property, and is then of no interest. */
+  get sample(): NonNullable<Established['sample']> {
+    const claims = [...this.#claims].filter(([name]) => name !== undefined)
+    return { runs: this.#ended, unconfirmed: Object.fromEntries(claims) }
+  }
+
+  get bytes(): number {
+    return this.#runs.model.bytes
+  }
+
+  begin(): number {
+    this.#run = this.#first.length > 0 ? this.#takeFirst() : this.#take()
+    return 0
+  }
+
+  expand(): void {
+    this.#isOver = this.#run!.next().done === true
+    const { work } = this.#runs.world
+    this.hunt.charge((stepWork * (work - this.#charged)) / look)
+    this.#charged = work
+  }
+
+  next(): number {
+    return this.#isOver ? -1 : 0
+  }
+
+  *#take(): Generator<void, void> {
+    const runs = this.#runs
+    const { findings, violatedOnPaths, model } = this.hunt.expander.search
+    runs.watch.ignored = [...findings.map(({ property }) => property), ...violatedOnPaths]
+    const found = yield* runs.next()
+    assertPrepared(runs.model)
+    this.#ended++
+    // The search takes few of these runs, and must not report that nothing has happened in the others.
+    model.coverage.observedIn(runs.model.coverage)
+    if (found.claim === 'nothing') return yield* this.#sampleIfDue(found)
+    // A claim that the search has not confirmed is likely to come again and again.
+    const isDue = found.claim === 'milestone' || Number.isInteger(Math.log2(countIn(this.#claims, found.property)) / 2)
+    if (!isDue) return
+    this.isConcluding = true
+    yield* this.#confirmWhole(yield* runs.shrink(found))
+    this.isConcluding = false
+    // A property may compare parts of contexts by identity, which only interned values get right.
+    if (found.claim === 'decides' && !findings.some(({ property }) => property === found.property))
+      runs.world.nodes.mayOwn = false
+  }
+
+  *#takeFirst(): Generator<void, void> {
+    const run = this.#first.shift()!
+    yield* 'claim' in run ? this.#confirmWhole(run) : this.#judge(yield* followTrace(this.stuck, run), true)
+    this.isConcluding = this.#first.length > 0
+  }
+
+  *#sampleIfDue(run: Proposal): Generator<void, void> {
+    const { world } = this.#runs
+    if (world.work < samples.after + samples.stepsPerStep * this.#sampled || run.moves.length > samples.maxMoves) return
+    const { search } = this.hunt.expander
+    const { generated } = search
+    yield* this.#confirm(run)
+    this.#sampled += 1 + search.generated - generated
+  }
+
+  /** Where chance decides, good weather may only be sure to fail once the trouble has spread. */
+  *#confirmWhole(proposal: Proposal): Generator<void, void> {
+    const { calm = [] } = proposal
+    yield* this.#confirm(proposal)
+    const { violations, inDoubt } = this.stuck
+    const isSettled = () => violations.has(proposal.property!) || inDoubt.has(proposal.property!)
+    for (let count = firstOfCalm; count < 2 * calm.length && !isSettled(); count *= 2)
+      yield* this.#confirm({ ...proposal, moves: [...proposal.moves, ...calm.slice(0, count)] })
+  }
+
+  *#confirm(proposal: Proposal): Generator<void, void> {
+    const { moment } = yield* this.#follower.follow(proposal)
+    yield* this.#judge(moment, proposal.claim === 'stuck' || proposal.claim === 'nothing', proposal.setting.luck)
+  }
+
+  /** The search has judged the states on the way. This judges the end of a run. */
+  *#judge(end: Moment | undefined, mayBeStuck: boolean, luck?: Luck): Generator<void, void> {
+    const { stuck } = this
+    if (!end || this.hunt.expander.search.stopped) return
+    stuck.moments.load(end)
+    stuck.judgeDeadlock(end)
+    if (mayBeStuck) yield* stuck.seekAfter(withoutDelays(end), luck)
+  }
+}

@@ -1,0 +1,48 @@
+import { GroupWalk, majorityOf } from './groupWalk.js'
+import type { Member, MemberContext, Next } from './member.js'
+
+/** Probability that a round has another group than the one before. */
+const regrouping = 0.3
+/** Number of groups in a row in which nothing can happen, after which a run ends. */
+const maxIdleGroups = 4
+const minTimeouts = 2
+
+/**
+ * Walks in rounds. A round begins with one timeout, input or fault. Then messages are delivered within a bare majority
+ * of each role until none is left. So an election or a commit, which a random walk hardly ever completes, takes one
+ * choice.
+ */
+export class Rounds implements Member {
+  readonly name = 'rounds in groups of nodes'
+  readonly #walk: GroupWalk
+
+  constructor(readonly hunt: MemberContext) {
+    this.#walk = new GroupWalk(hunt)
+  }
+
+  begin(): number {
+    this.#regroup()
+    return this.#walk.begin(minTimeouts)
+  }
+
+  expand(state: number): void {
+    const { random } = this.hunt
+    const walk = this.#walk
+    walk.load(state)
+    if (walk.deliver()) return
+    if (random.unit() >= regrouping && walk.beginRound()) return
+    for (let groups = 0; groups < maxIdleGroups; groups++) {
+      this.#regroup()
+      if (random.below(2) === 0 ? walk.beginRound() || walk.deliver() : walk.deliver() || walk.beginRound()) return
+    }
+  }
+
+  next(found: readonly Next[]): number {
+    return this.#walk.next(found)
+  }
+
+  /** Quorums fail where they overlap least, so half of the groups avoid the last one. */
+  #regroup(): void {
+    this.#walk.regroup(majorityOf, this.hunt.random.below(2) === 0)
+  }
+}

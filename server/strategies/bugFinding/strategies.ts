@@ -1,0 +1,269 @@
+/** The searches for bugs that take turns with the full search. They only add runs: no `holds` rests on them. */
+
+import { mapValues } from 'es-toolkit'
+import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import { traitsOf } from '../../common/report/propertyKinds.js'
+import { joinRandomSearches } from '../../common/report/randomSearch.js'
+import type { CheckReport, PropertyReport } from '../../common/report/report.js'
+import type { Trace } from '../../common/report/trace/trace.js'
+import { foundAssumptions, withAssumptions } from '../../common/wording/assumptions.js'
+import { coveredText } from '../../common/wording/randomSearch.js'
+import type { Attempt } from '../../engine/checker/attempts/attempt.js'
+import { mergeVerdicts, shownByRun, withCoverageOf } from '../../engine/checker/attempts/merge.js'
+import { isDistributed } from '../../engine/checker/attempts/portfolio/profile.js'
+import {
+  type Coverage,
+  type Known,
+  type LastTurns,
+  type Status,
+  Strategy,
+} from '../../engine/checker/attempts/portfolio/strategy.js'
+import { waitingIn } from '../../engine/checker/attempts/turns.js'
+import { type Incident, restartFor } from '../../engine/confinement/index.js'
+import { awaitedNames, propertiesOf } from '../../engine/properties/index.js'
+import { mayHaveLimit } from '../../engine/search/growth/limits.js'
+import { doValuesRise, incidentsOf, prepared, unprepared } from '../../engine/search/index.js'
+import { Batch, type BatchPlan } from './batch.js'
+import { areRunsRuledOut, asksForBrevity, shiftsStates } from './shared.js'
+import { BatchesAhead } from './threads/batchesAhead.js'
+
+const notes = [
+  'A mishap is a declared fault, a late message, an isolated node, an early timer or an untimely input. A cut splits the network in two.',
+  'Horizon: unless a time is given, each run was followed until it repeated itself or came to rest. A pending goal is awaited for three times the longest timer, and at least 200 timeouts.',
+  'Not varied: the oldest message arrives first, random delays are spread over their range, and clocks do not drift. Of the inputs without a low `max`, only two are free. All bounds apply.',
+]
+
+/** The work that it may have done after a limit. */
+const lastPortions = { usual: 5, ofFix: 200 }
+
+/** The first member of a hunt may use up a low limit on states alone. So each other one gets this work for each state. */
+const workPerRandomState = 10
+
+/** A full search with so many levels has covered all runs of the usual length, so a search for bugs ends after so much work. */
+const deep = { levels: 1000, portions: 32 }
+
+abstract class BugSearch extends Strategy {
+  /** A search ends at its first violation or witness. Then the next one looks for the other properties. */
+  override readonly turns: Batch[] = []
+  /** The attempt's protocol, if it had to be prepared for more incidents. */
+  #protocol: Protocol | undefined
+  #hasFailed = false
+  /** The old counterexamples that legs have got. A check that begins again has them all again. */
+  readonly #given = new Set<object>()
+  #ahead: BatchesAhead | undefined
+  abstract readonly member: BatchPlan['member']
+
+  static override isRuledOut(attempt: Attempt): boolean {
+    return areRunsRuledOut(attempt)
+  }
+
+  /** A run that is being shrunk or confirmed waits for nobody. */
+  override get isUrgent(): boolean {
+    return this.turns.at(-1)?.isConcluding || this.#suspects.length > 0
+  }
+
+  protected get runsCovered(): Coverage {
+    return { established: this.turns.flatMap(({ established }) => established ?? []), suspicions: this.#suspicions }
+  }
+
+  get #suspicions(): Coverage['suspicions'] {
+    return this.turns.flatMap(({ report }) => report?.suspicions ?? [])
+  }
+
+  get verdicts(): CheckReport['properties'] {
+    return Object.assign({}, ...this.turns.map(({ report }) => report && shownByRun(report)))
+  }
+
+  override isGuess({ trace }: PropertyReport): boolean {
+    return trace?.raised !== undefined && mayHaveLimit(this.attempt.protocol, trace.raised)
+  }
+
+  appliesTo({ profile: { levels, states, isSample }, awaits }: Status): boolean {
+    const { protocol, thresholds } = this.attempt
+    // A search that hardly branches is itself one long run, but it finds no loop in which a counter rises.
+    const isOneRun = states < 2 * levels && propertiesOf(protocol).every(([, { decidedBy }]) => decidedBy !== 'path')
+    const isSpent = levels > deep.levels && (isOneRun || this.work >= deep.portions * thresholds.portion)
+    // Each search computes the initial states again, so their cost alone is no reason for another one.
+    const isOfUse = (isSample || levels > 1) && !isSpent && !asksForBrevity(this.attempt)
+    return (isOfUse || this.isUrgent) && awaits(this.#scope)
+  }
+
+  /** The properties that a single run can decide. Only some searches look for loops. */
+  get #scope(): readonly string[] {
+    const isOver = this.turns.some((hunt) => hunt.report && !hasRun(hunt.report) && !hunt.isSpent)
+    if (isOver || this.#hasFailed) return []
+    return propertiesOf(this.attempt.protocol).flatMap(([name, { demand, decidedBy }]) =>
+      demand === 'possible' || (decidedBy === 'path' && !this.coverage) ? [] : name,
+    )
+  }
+
+  async step({ isOpen, profile }: Known): Promise<void> {
+    const firstRuns = this.#suspects.filter(({ property }) => isOpen(property))
+    for (const run of this.#suspects) this.#given.add(run)
+    const last = this.turns.at(-1)
+    if (firstRuns.length > 0 && last && !last.hasEnded) {
+      await last.stop()
+      last.isSpent = true
+    }
+    const begin = () => this.#begin({ ...this.#nextPlan(isOpen), ...(firstRuns.length > 0 && { firstRuns }) })
+    const batch = waitingIn(this.turns, begin)
+    await batch.takeTurn()
+    // A leg may end at its first counterexample or at an incident, before it has taken all the old ones.
+    if (batch.hasEnded && !batch.isSpent) for (const run of batch.plan.firstRuns ?? []) this.#given.delete(run)
+    // Elsewhere the search of all states has a better use for the processors.
+    const isEndless = profile && (profile.isSample || doValuesRise(profile) || profile.network === 'piling')
+    // What other threads do is wasted unless the first leg ends, and most checks end before that.
+    const isWorthThreads = isEndless && this.work > 0.75 * this.attempt.thresholds.batch
+    const { pool } = this.attempt
+    if (pool && isWorthThreads && this.member === 'randomRuns')
+      (this.#ahead ??= new BatchesAhead(this.attempt, pool as BatchesAhead['pool'])).prepare(this.#nextPlan(isOpen))
+  }
+
+  /** A search that has met its limit on states or memory leaves an `unknown`, which needs a scope. */
+  override lastTurns({ properties, limits, statistics }: CheckReport): LastTurns | undefined {
+    const { options, thresholds, evidence } = this.attempt
+    const isCut = limits.some(({ limit }) => limit === 'states' || limit === 'memory')
+    const { model } = evidence.borders
+    if (!model || !isCut || options.untilViolation) return undefined
+    // Where no mishap can happen, random runs look beyond the limit. They are also the evidence for a fix.
+    const isOfFix = this.member === 'randomRuns' && this.attempt.earlier !== undefined
+    const givesScope = this.member === (isDistributed(model) ? 'deviations' : 'randomRuns')
+    const isRandomOnly = options.order === 'hunt'
+    if (!isOfFix && !isRandomOnly && (!givesScope || statistics.distinct < thresholds.few)) return undefined
+    const isOpen = (name: string) => properties[name]?.verdict === 'unknown' && !this.verdicts[name]
+    const isWanted = () =>
+      this.#scope.some((name) => isOpen(name) && awaitedNames(this.attempt.protocol).includes(name))
+    const usualWork = isRandomOnly ? workPerRandomState * statistics.distinct : lastPortions.usual * thresholds.portion
+    return { maxWork: isOfFix ? lastPortions.ofFix * thresholds.portion : usualWork, isOpen, isWanted }
+  }
+
+  override merge(searched: CheckReport, isDecisive: boolean): CheckReport {
+    this.#ahead?.end()
+    const report = searched.statistics.hunt ? this.#joinedTo(searched, isDecisive) : searched
+    this.attempt.evidence.isRounded ||= this.turns.some(({ attempt }) => attempt.evidence.isRounded)
+    // A loop with counters rests on probes, and a complete search does not.
+    const isRefuted = (name: string) =>
+      this.verdicts[name].trace!.raised && report.properties[name]?.verdict === 'holds'
+    const runs = Object.entries(this.verdicts).filter(([name]) => !report.properties[name]?.trace && !isRefuted(name))
+    if (runs.length === 0) return report
+    const merged = mergeVerdicts(this.#withCoverage(report), Object.fromEntries(runs))
+    const isOpen = awaitedNames(this.attempt.protocol).some((name) => merged.properties[name].verdict === 'unknown')
+    // The advice about the limits of a search is of no use once its properties are decided.
+    return isOpen ? merged : { ...merged, limits: [], estimate: undefined, large: undefined, growing: undefined }
+  }
+
+  /** With `order: 'hunt'`, the report counts the runs of all searches. */
+  #joinedTo(report: CheckReport, isDecisive: boolean): CheckReport {
+    const first = { ...report.statistics.hunt!, ...(this.#ahead && { threads: this.#ahead.threads }) }
+    const hunt = this.turns.flatMap(({ covered }) => covered ?? []).reduce(joinRandomSearches, first)
+    const properties = mapValues(report.properties, (found) => {
+      const isGoal = traitsOf(found.kind).isGoal === true
+      return found.text === coveredText(isGoal, first) ? { ...found, text: coveredText(isGoal, hunt) } : found
+    })
+    const limits = isDecisive ? [] : report.limits
+    return this.#withCoverage({ ...report, properties, limits, statistics: { ...report.statistics, hunt } })
+  }
+
+  #withCoverage(report: CheckReport): CheckReport {
+    const own = this.turns.flatMap((each) => each.report ?? [])
+    return withAssumptions(own.reduce(withCoverageOf, report), own.flatMap(foundAssumptions))
+  }
+
+  /** The old counterexamples that no leg has taken yet. */
+  get #suspects(): Trace[] {
+    const all = (this.member === 'randomRuns' && this.attempt.earlier?.suspects) || []
+    return all.filter((run) => !this.#given.has(run) && !this.verdicts[run.property])
+  }
+
+  #nextPlan(isOpen: Known['isOpen']): BatchPlan {
+    const { protocol, options } = this.attempt
+    return {
+      protocol: this.#protocol ?? protocol,
+      names: this.#scope.filter(isOpen),
+      suspected: [...new Set(this.#suspicions.map(({ property }) => property!))],
+      seed: (options.seed ?? 1) + this.turns.length,
+      member: this.member,
+    }
+  }
+
+  #begin(plan: BatchPlan): Batch {
+    const isHarmless = (error: unknown) => this.#goOnAfter(error)
+    return this.#ahead?.take(plan, isHarmless) ?? new Batch(this.attempt, plan, isHarmless)
+  }
+
+  /** A long run meets incidents that the search of all states never gets to. @returns `false` if the check has to act */
+  #goOnAfter(error: unknown): boolean {
+    const { protocol, declared, options } = this.attempt
+    // The author has asked for these runs.
+    if (options.order === 'hunt') return false
+    const met = restartFor(error, 'incident')?.incidents
+    if (!met) {
+      this.#hasFailed = true
+      return error instanceof ProtocolError
+    }
+    const isNew = (incident: Incident) => met.includes(incident) && !incidentsOf(protocol).includes(incident)
+    // A hunt need not be finite.
+    const incidents: readonly Incident[] = isNew('manyIds') ? [...met, 'freshIds'] : met
+    this.#protocol = prepared(unprepared(protocol), declared, incidents)
+    return !isNew('error')
+  }
+}
+
+const hasRun = (report: CheckReport): boolean => Object.keys(shownByRun(report)).length > 0
+
+/** Finds the deep bug to which a search that multiplies never gets. */
+export class RandomRuns extends BugSearch {
+  readonly member = 'randomRuns'
+
+  static override isRuledOut(attempt: Attempt): boolean {
+    return areRunsRuledOut(attempt) || shiftsStates(attempt.protocol)
+  }
+
+  override coverage(): Coverage {
+    return this.runsCovered
+  }
+}
+
+/** Finds the bug that needs a long run but few deviations from the fault-free schedule, and gives an `unknown` its scope. */
+export class Deviations extends BugSearch {
+  readonly member = 'deviations'
+
+  static override isRuledOut(attempt: Attempt): boolean {
+    const { depth, inFlight } = attempt.options
+    const isBounded = [depth, inFlight, attempt.protocol.prematureTimeouts].some((bound) => bound !== undefined)
+    return areRunsRuledOut(attempt) || isBounded
+  }
+
+  override appliesTo(status: Status): boolean {
+    return status.profile.isDistributed && super.appliesTo(status)
+  }
+
+  override coverage(): Coverage {
+    const covered = this.runsCovered
+    return covered.established.some(({ mishaps }) => mishaps !== undefined) ? { ...covered, notes } : covered
+  }
+}
+
+export class Rounds extends BugSearch {
+  readonly member = 'rounds'
+}
+
+export class Novelty extends BugSearch {
+  readonly member = 'novelty'
+}
+
+export class Persuasion extends BugSearch {
+  readonly member = 'persuasion'
+
+  static override isRuledOut(attempt: Attempt): boolean {
+    return areRunsRuledOut(attempt) || shiftsStates(attempt.protocol)
+  }
+
+  override appliesTo(status: Status): boolean {
+    return status.search.model.lies.length > 0 && super.appliesTo(status)
+  }
+
+  override lastTurns(report: CheckReport): LastTurns | undefined {
+    return this.attempt.evidence.borders.model?.lies.length ? super.lastTurns(report) : undefined
+  }
+}

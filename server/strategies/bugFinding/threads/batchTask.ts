@@ -1,0 +1,62 @@
+/** The data that a check exchanges with a thread that runs a leg of its hunt. */
+import type { Protocol } from '../../../../protocols/model/index.js'
+import type { Established } from '../../../common/report/established.js'
+import type { RandomSearchReport } from '../../../common/report/randomSearch.js'
+import type { CheckReport } from '../../../common/report/report.js'
+import type { Attempt } from '../../../engine/checker/attempts/attempt.js'
+import type { Thresholds } from '../../../engine/checker/attempts/thresholds.js'
+import type { Incident } from '../../../engine/confinement/index.js'
+import { baselineOf } from '../../../engine/properties/index.js'
+import { incidentsOf, unprepared } from '../../../engine/search/index.js'
+import type { BatchPlan } from '../batch.js'
+import { inheritedOptions } from '../shared.js'
+
+/** A `BatchPlan` as plain data, with all that the leg inherits. */
+export interface BatchTask extends Pick<BatchPlan, 'names' | 'suspected' | 'seed'> {
+  /** The properties of the whole check, apart from the implied ones. */
+  readonly checked: readonly string[]
+  readonly incidents: readonly Incident[]
+  readonly options: Attempt['options']
+  readonly thresholds: Thresholds
+}
+
+/** A leg after one of its turns. */
+export interface BatchState {
+  readonly work: number
+  readonly established: Established | undefined
+  readonly covered: RandomSearchReport | undefined
+  readonly isConcluding: boolean
+  /** The properties of which it would have something to report if it were stopped now. */
+  readonly violated: readonly string[]
+  readonly suspected: readonly string[]
+}
+
+/** A leg after its last turn. */
+export interface BatchEnd extends BatchState {
+  readonly report: CheckReport
+  readonly isSpent: boolean
+  readonly isRounded: boolean
+}
+
+/** @returns `undefined` if another thread cannot make the plan's protocol from the declared one */
+export function taskOf({ declared, options, thresholds }: Attempt, plan: BatchPlan): BatchTask | undefined {
+  const plain = unprepared(plan.protocol)
+  const checked = Object.keys(plain.properties)
+  const fields = Object.keys({ ...declared, ...plain }) as (keyof Protocol)[]
+  const isDeclared =
+    fields.every((field) => field === 'properties' || plain[field] === declared[field]) &&
+    checked.every((name) => plain.properties[name] === declared.properties[name])
+  if (!isDeclared || plan.firstRuns || baselineOf(declared.properties)) return undefined
+  const inherited = ([...inheritedOptions, 'memory', 'order'] as const).filter(
+    (name) => name !== 'signal' && name !== 'milestones',
+  )
+  return {
+    names: plan.names,
+    suspected: plan.suspected,
+    seed: plan.seed,
+    checked,
+    incidents: incidentsOf(plan.protocol),
+    options: Object.fromEntries(inherited.map((name) => [name, options[name]])),
+    thresholds,
+  }
+}

@@ -1,0 +1,40 @@
+/** The side of a thread that runs a leg of the hunt for a check in another thread. */
+import type { Protocol } from '../../../../protocols/model/index.js'
+import type { CheckReport } from '../../../common/report/report.js'
+import type { Handler } from '../../../common/threads/channel.js'
+import { type Attempt, only } from '../../../engine/checker/attempts/attempt.js'
+import { checkWith } from '../../../engine/checker/check.js'
+import { type CheckOptions, prepared } from '../../../engine/search/index.js'
+import { Batch } from '../batch.js'
+import type { BatchEnd, BatchState, BatchTask } from './batchTask.js'
+
+/** Sends the state after each turn as its progress. Any error is left to the check's own thread, which meets it again. */
+export function serveBatches(declared: Protocol, { milestones }: CheckOptions = {}): Handler<BatchTask, BatchEnd> {
+  return async ({ names, suspected, seed, checked, incidents, options, thresholds }, { signal, progress }) => {
+    let end: BatchEnd | undefined
+    async function errand(first: Attempt): Promise<CheckReport> {
+      const protocol = prepared(only(declared, checked), declared, incidents)
+      const batch = new Batch(first, { protocol, names, suspected, seed, member: 'randomRuns' }, () => false)
+      for (await batch.takeTurn(); !batch.hasEnded; await batch.takeTurn()) progress(stateOf(batch))
+      const { report, isSpent, attempt } = batch
+      end = { ...stateOf(batch), report: report!, isSpent, isRounded: attempt.evidence.isRounded === true }
+      return report!
+    }
+    const { untilViolation, ...own } = options
+    const given = { ...own, milestones, signal, threads: 1 } as CheckOptions
+    await checkWith({ errand, thresholds, untilViolation, isSpeculative: true }, declared, given)
+    return end!
+  }
+}
+
+function stateOf({ work, established, covered, isConcluding, search }: Batch): BatchState {
+  const { violations, suspicions } = search?.schedule.stuck ?? {}
+  return {
+    work,
+    established,
+    covered,
+    isConcluding,
+    violated: [...(violations?.keys() ?? [])],
+    suspected: [...(suspicions?.keys() ?? [])],
+  }
+}
