@@ -1,4 +1,4 @@
-/** What may happen in place of the next step of good weather. `docs/mishaps.md` has the definition. */
+/** What may happen in place of the next step of good weather. `docs/large-models.md` has the definition. */
 import { getOrMake } from '../../../common/util/collections.js'
 import { memoize } from '../../../engine/code/syntax.js'
 import { contentOf, held, isHeld, released } from '../../../engine/search/agenda.js'

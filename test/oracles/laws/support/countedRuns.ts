@@ -1,5 +1,5 @@
 /**
- * The runs with few mishaps, as `docs/mishaps.md` defines them. This lists all actions of each state, and asks what each
+ * The runs with few mishaps, as `docs/large-models.md` defines them. This lists all actions of each state, and asks what each
  * costs. It shares the semantics with the search, and nothing of `strategies/bugFinding`.
  */
 
