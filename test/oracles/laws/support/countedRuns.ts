@@ -1,6 +1,6 @@
 /**
- * The runs with few mishaps, as `docs/large-models.md` defines them. This lists all actions of each state, and asks what each
- * costs. It shares the semantics with the search, and nothing of `strategies/bugFinding`.
+ * The runs with few deviations, as `docs/large-models.md` defines them. This lists all actions of each state, and asks
+ * what each costs. It shares the semantics with the search, and nothing of `strategies/bugFinding`.
  */
 
 import type { DeviationCounts } from '../../../../server/common/report/established.js'
