@@ -1,5 +1,5 @@
 /** The case studies, in English only: reported bugs of real systems, and reproductions of published results. */
-import { type Edition, editionsOf, type Listed, type Part, type Read } from './gallery.js'
+import { type Edition, editionsOf, type GalleryPart, type Listed, type Read } from './gallery.js'
 
 /** The folders below `notebooks`. Each has a table of its own name, such as `papers.json`. */
 export const studyFolders = ['case-studies', 'papers'] as const
@@ -18,8 +18,8 @@ export interface CaseStudy extends Row {
   readonly editions: readonly Edition[]
 }
 
-export async function readCaseStudies(folder: StudyFolder, read: Read): Promise<Part<CaseStudy>> {
-  const { title, notebooks }: Part<Row> = JSON.parse(await read(`${folder}.json`))
+export async function readCaseStudies(folder: StudyFolder, read: Read): Promise<GalleryPart<CaseStudy>> {
+  const { title, notebooks }: GalleryPart<Row> = JSON.parse(await read(`${folder}.json`))
   const studyOf = async (row: Row): Promise<CaseStudy> => ({
     ...row,
     folder,

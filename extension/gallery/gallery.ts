@@ -29,7 +29,7 @@ interface Row extends Listed {
   readonly minutes: number
 }
 
-export interface Part<Notebook> {
+export interface GalleryPart<Notebook> {
   readonly title: Translated
   readonly notebooks: readonly Notebook[]
 }
@@ -48,7 +48,7 @@ export interface GalleryNotebook extends Row {
   readonly exercises: ReadonlyMap<number, string>
 }
 
-export type Gallery = readonly Part<GalleryNotebook>[]
+export type Gallery = readonly GalleryPart<GalleryNotebook>[]
 
 const tableFile = 'gallery.json'
 
@@ -57,7 +57,7 @@ export type Read = (file: string) => Promise<string>
 
 /** @param files names of the files in the folder of the gallery */
 export async function readGallery(files: readonly string[], read: Read): Promise<Gallery> {
-  const table: readonly Part<Row>[] = JSON.parse(await read(tableFile))
+  const table: readonly GalleryPart<Row>[] = JSON.parse(await read(tableFile))
   const notebookOf = async (row: Row): Promise<GalleryNotebook> => ({
     ...row,
     editions: await editionsOf(row.name, files, read),
@@ -81,7 +81,7 @@ export function editionsOf(name: string, files: readonly string[], read: Read): 
   return Promise.all(editions.map(async (edition) => ({ ...edition, title: titleOf(await read(edition.file)) })))
 }
 
-function withCorePath(topics: readonly Part<Row>[]): Part<Row>[] {
+function withCorePath(topics: readonly GalleryPart<Row>[]): GalleryPart<Row>[] {
   const path = topics
     .flatMap(({ notebooks }) => notebooks.filter(({ core }) => core))
     .sort((a, b) => Number(a.core) - Number(b.core))
@@ -99,7 +99,7 @@ export interface Original<Notebook = GalleryNotebook> {
 
 /** Finds the gallery notebook behind a copy by its title, since copies can be renamed. The file name breaks ties. */
 export function originalOf<Notebook extends Pick<GalleryNotebook, 'editions' | 'formerTitles'>>(
-  gallery: readonly Part<Notebook>[],
+  gallery: readonly GalleryPart<Notebook>[],
   cells: readonly Cell[],
   path: string,
 ): Original<Notebook> | undefined {

@@ -6,7 +6,7 @@ import { notebookType } from '../../server/common/editor/messages.js'
 import { suffix, withGalleryLinks } from '../examples/fileNames.js'
 import { read } from '../examples/files.js'
 import { type CaseStudy, readCaseStudies, studyFolders } from './caseStudies.js'
-import { type Edition, type Gallery, type Original, originalOf, type Part, readGallery } from './gallery.js'
+import { type Edition, type Gallery, type GalleryPart, type Original, originalOf, readGallery } from './gallery.js'
 import { type Lab, readLabs, studentsText } from './labs.js'
 
 /** An edition of a lesson, a lab or a case study, and how to copy it. */
@@ -33,8 +33,8 @@ export class InstalledGallery {
   readonly #notebooksFolder: Uri
   readonly #address: string
   #gallery: Promise<Gallery> | undefined
-  #labs: Promise<Part<Lab>> | undefined
-  #caseStudies: Promise<Part<CaseStudy>[]> | undefined
+  #labs: Promise<GalleryPart<Lab>> | undefined
+  #caseStudies: Promise<GalleryPart<CaseStudy>[]> | undefined
 
   /** @param address base URI of the links that VS Code routes to this extension */
   constructor(extension: Uri, address: string) {
@@ -50,13 +50,13 @@ export class InstalledGallery {
     return this.#gallery
   }
 
-  labs(): Promise<Part<Lab>> {
+  labs(): Promise<GalleryPart<Lab>> {
     const folder = this.#labsFolder
     this.#labs ??= readdir(folder.fsPath).then((files) => readLabs(files, (file) => read(Uri.joinPath(folder, file))))
     return this.#labs
   }
 
-  caseStudies(): Promise<Part<CaseStudy>[]> {
+  caseStudies(): Promise<GalleryPart<CaseStudy>[]> {
     this.#caseStudies ??= Promise.all(
       studyFolders.map((folder) =>
         readCaseStudies(folder, (file) => read(Uri.joinPath(this.#notebooksFolder, folder, file))),

@@ -1,6 +1,6 @@
 /** The labs from their table `labs.json` and their files. A student's copy is the one that `handout` writes. */
 import { exercisesIn, forStudents, parseNotebook } from '../../notebooks/format/index.js'
-import { type Edition, editionsOf, type Listed, type Part, type Read } from './gallery.js'
+import { type Edition, editionsOf, type GalleryPart, type Listed, type Read } from './gallery.js'
 
 /** Row of `labs.json`. */
 interface Row extends Listed {
@@ -14,8 +14,8 @@ export interface Lab extends Row {
 }
 
 /** @param files names of the files in the folder of the labs */
-export async function readLabs(files: readonly string[], read: Read): Promise<Part<Lab>> {
-  const { title, notebooks }: Part<Row> = JSON.parse(await read('labs.json'))
+export async function readLabs(files: readonly string[], read: Read): Promise<GalleryPart<Lab>> {
+  const { title, notebooks }: GalleryPart<Row> = JSON.parse(await read('labs.json'))
   const labOf = async (row: Row): Promise<Lab> => {
     const editions = await editionsOf(row.name, files, read)
     return { ...row, editions, stages: exercisesIn(parseNotebook(await read(editions[0].file)).cells).size }

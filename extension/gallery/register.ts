@@ -21,7 +21,7 @@ import { openShared } from '../sharing/register.js'
 import type { CaseStudy } from './caseStudies.js'
 import { Copies } from './copies.js'
 import { registerFirstRun } from './firstRun.js'
-import { editionIn, type Gallery, type GalleryNotebook, languagesOf, type Part, textIn } from './gallery.js'
+import { editionIn, type Gallery, type GalleryNotebook, type GalleryPart, languagesOf, textIn } from './gallery.js'
 import { InstalledGallery, labId } from './installed.js'
 import type { Lab } from './labs.js'
 import { type GalleryView, pageOf } from './page.js'
@@ -130,7 +130,7 @@ class GalleryPage implements Disposable {
     if (this.#panel) this.#panel.webview.html = pageOf(this.#view(gallery, parts, pictureOf))
   }
 
-  #view(gallery: Gallery, parts: readonly Part<Entry>[], pictures: ReadonlyMap<string, string>): GalleryView {
+  #view(gallery: Gallery, parts: readonly GalleryPart<Entry>[], pictures: ReadonlyMap<string, string>): GalleryView {
     const language = this.#language
     const notebooks = gallery.flatMap((part) => part.notebooks)
     const solvedOf = (some: readonly GalleryNotebook[]) => {
@@ -184,7 +184,7 @@ class GalleryPage implements Disposable {
 }
 
 /** The labs and the case studies follow the core path, on which they build. */
-async function partsOf(gallery: InstalledGallery): Promise<Part<Entry>[]> {
+async function partsOf(gallery: InstalledGallery): Promise<GalleryPart<Entry>[]> {
   const [corePath, ...topics] = await gallery.read()
   return [corePath, await gallery.labs(), ...(await gallery.caseStudies()), ...topics]
 }

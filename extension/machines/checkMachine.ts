@@ -87,7 +87,7 @@ async function isExported(document: TextDocument, { name, obstacle, exportAt }: 
 const stageText = (stage: TrialStage): string =>
   ({
     trying: l10n.t('Trying the proposed values'),
-    hunting: l10n.t('Looking for errors far from the start'),
+    sampling: l10n.t('Looking for errors far from the start'),
     reaching: l10n.t('Looking for ways into more states'),
     bounding: l10n.t('Looking for a bound within which the check ends'),
     unloadable: l10n.t('The file did not load with side effects blocked'),

@@ -7,7 +7,7 @@ import type { Reading } from '../trace/reading/reading.js'
 import { slotOfSteps } from '../trace/reading/slots.js'
 import { Screen } from '../trace/Screen.js'
 import { Happening, hasPicture, StateAfter } from '../trace/step/StepPanel.js'
-import { type Move, Stepper } from '../trace/step/Stepper.js'
+import { Stepper, type StepperButton } from '../trace/step/Stepper.js'
 import { useMeasure, useWidth } from '../useSize.js'
 import { ActionList } from './actions/ActionList.js'
 import type { WalkInView } from './useWalk.js'
@@ -27,7 +27,7 @@ export function WalkScreen({ walk, keys, reading }: Props) {
   const { trace, path, at } = exploration
   const view = useMemo(() => viewOf(reading, { ...optionsFor(trace), scope: 'all' }), [reading])
   const canRedo = step < trace.steps.length
-  const move = (key: string, icon: IconName, title: string, isPossible: boolean): Move => ({
+  const move = (key: string, icon: IconName, title: string, isPossible: boolean): StepperButton => ({
     icon,
     title,
     isPossible: idle && isPossible,

@@ -15,7 +15,7 @@ import { HeatKey } from './marks/HeatMarks.js'
 import { PlotDrawing } from './PlotDrawing.js'
 import { PlotTools } from './PlotTools.js'
 import { savePlot } from './saving.js'
-import { type Table, tableOf } from './tables.js'
+import { type TableData, tableOf } from './tables.js'
 import { useChart } from './useChart.js'
 
 /** Visible part of several plots over the same axis. */
@@ -100,7 +100,7 @@ function hiddenAfter(hidden: ReadonlySet<string>, name: string, alone: boolean, 
 const maxRows = 1000
 
 /** Table with the numbers of a plot. */
-function PlotTable({ table: { head, rows }, title }: { table: Table; title: string }) {
+function PlotTable({ table: { head, rows }, title }: { table: TableData; title: string }) {
   return (
     <section class="pn-plottable" tabindex={0} aria-label={l10n.t('Data of {0}', title)}>
       <table>

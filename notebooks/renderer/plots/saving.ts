@@ -1,13 +1,13 @@
 /** Saves a plot as a file: its numbers, or its drawing. */
 import type { Measure } from '../textWidth.js'
-import { csvOf, type Table } from './tables.js'
+import { csvOf, type TableData } from './tables.js'
 
 /** @param figure element of the plot */
 export function savePlot(
   figure: HTMLElement,
   title: string,
   kind: 'csv' | 'svg',
-  table: Table,
+  table: TableData,
   measure: Measure,
 ): void {
   const name = `${fileName(title) || 'plot'}.${kind}`

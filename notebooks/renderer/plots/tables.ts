@@ -10,12 +10,12 @@ import {
 } from '../../../server/common/report/simulation/plot.js'
 import { csvText, textField } from '../../../server/common/util/csv.js'
 
-export interface Table {
+export interface TableData {
   readonly head: readonly string[]
   readonly rows: readonly (readonly (string | number | null)[])[]
 }
 
-export function tableOf(plot: Plot): Table {
+export function tableOf(plot: Plot): TableData {
   switch (plot.kind) {
     case 'curves':
       return curvesTable(plot)
@@ -27,7 +27,7 @@ export function tableOf(plot: Plot): Table {
 }
 
 /** Table of curves. Curves with the same x values get a column each; other curves are listed one after the other. */
-function curvesTable({ x, y, curves }: CurvePlot): Table {
+function curvesTable({ x, y, curves }: CurvePlot): TableData {
   const [first] = curves
   const same = curves.every((curve) => !curve.reference && !curve.labels && sameList(curve.x, first.x))
   const place = (value: number) => x.names?.[value] ?? value
@@ -56,7 +56,7 @@ function curvesTable({ x, y, curves }: CurvePlot): Table {
   }
 }
 
-function heatTable({ x, y, xEdges, yEdges, unit, cells }: HeatPlot): Table {
+function heatTable({ x, y, xEdges, yEdges, unit, cells }: HeatPlot): TableData {
   const ends = (axis: Axis, edges: readonly number[] | undefined, cell: number) =>
     edges ? [edges[cell], edges[cell + 1]] : [axis.names?.[cell] ?? cell]
   const heads = (axis: Axis, edges: readonly number[] | undefined) =>
@@ -67,7 +67,7 @@ function heatTable({ x, y, xEdges, yEdges, unit, cells }: HeatPlot): Table {
   }
 }
 
-const lanesTable = ({ spans }: LanePlot): Table => ({
+const lanesTable = ({ spans }: LanePlot): TableData => ({
   head: ['node', 'state', 'from (ms)', 'to (ms)'],
   rows: spans.map(({ node, state, from, to }) => [node, state, from, to]),
 })
@@ -75,7 +75,7 @@ const lanesTable = ({ spans }: LanePlot): Table => ({
 const sameList = (one: readonly number[], other: readonly number[]): boolean =>
   one.length === other.length && one.every((value, index) => value === other[index])
 
-export const csvOf = ({ head, rows }: Table): string => csvText([head, ...rows].map((row) => row.map(fieldOf)))
+export const csvOf = ({ head, rows }: TableData): string => csvText([head, ...rows].map((row) => row.map(fieldOf)))
 
 /** The names on an axis may be the numbers of a sweep, which a spreadsheet should compute with. */
 const fieldOf = (cell: string | number | null) =>

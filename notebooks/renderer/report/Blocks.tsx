@@ -7,7 +7,7 @@ import {
   muted,
   present,
   type Some,
-  type Table,
+  type TableBlock,
   type TraceLink,
   type Verdicts,
 } from '../../../server/common/wording/blocks/block.js'
@@ -124,7 +124,7 @@ const verdictTable = ({ rows }: Verdicts, shown?: Shown): JSX.Element => (
   </table>
 )
 
-const amountTable = ({ heads, groups }: Table, shown?: Shown): JSX.Element => (
+const amountTable = ({ heads, groups }: TableBlock, shown?: Shown): JSX.Element => (
   <table class="pn-budgets">
     <TableHead titles={[...heads, <span class="pn-hidden">{l10n.t('Run')}</span>]} />
     {groups.map(({ name, kind, tone, rows, note }) => (

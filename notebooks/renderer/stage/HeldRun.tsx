@@ -7,9 +7,9 @@ import { useWalk, type Walked } from '../explore/useWalk.js'
 import { useHost } from '../host.js'
 import { Code } from '../report/Code.js'
 import { RunStage, type RunStageProps } from './RunStage.js'
-import { type HeldWalk, type Holding, type OpenedWalk, useHeldWalk } from './useHeldWalk.js'
+import { type HeldTrace, type HeldWalk, type OpenedWalk, useHeldWalk } from './useHeldWalk.js'
 
-export interface HeldRunProps extends Holding, Pick<RunStageProps, 'reading' | 'player'> {
+export interface HeldRunProps extends HeldTrace, Pick<RunStageProps, 'reading' | 'player'> {
   /** Should the checker search at once? */
   readonly breaks: boolean
 }
@@ -55,7 +55,7 @@ export function HeldRun(props: HeldRunProps) {
 }
 
 /** Says where an edit has changed the run. */
-function Parting({ run, step: selected, show }: Holding) {
+function Parting({ run, step: selected, show }: HeldTrace) {
   const { text, step = 0 } = run.changed ?? {}
   if (!text) return null
   return (

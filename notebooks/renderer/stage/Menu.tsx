@@ -4,7 +4,7 @@ import { Icon, type IconName } from '../icons.js'
 import type { Point } from '../trace/geometry/box.js'
 import { moved } from '../trace/navigation/moved.js'
 
-export interface Move {
+export interface MenuItem {
   readonly text: string
   readonly icon: IconName
   readonly note?: string | undefined
@@ -15,7 +15,7 @@ export interface Move {
 interface Props {
   readonly title: string
   readonly lines: readonly (readonly [name: string, text: string])[]
-  readonly moves: readonly Move[]
+  readonly moves: readonly MenuItem[]
   readonly at: Point
   /** Size of the stage, in which it stays if it can. */
   readonly room: { readonly width: number; readonly height: number }

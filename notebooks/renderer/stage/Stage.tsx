@@ -5,7 +5,7 @@ import { countIn } from '../../../server/common/util/collections.js'
 import { l10n } from '../../../server/common/util/l10n.js'
 import type { Point } from '../trace/geometry/box.js'
 import { between, layoutOf } from './layout.js'
-import { Menu, type Move } from './Menu.js'
+import { Menu, type MenuItem } from './Menu.js'
 import { marksOfTypes, shortNamesOf } from './names.js'
 import { Marker, MessageShape, NodeShape } from './shapes.js'
 
@@ -14,7 +14,7 @@ export type Target = number | string
 
 /** How the reader takes part. Without it, a click only shows what a node or message holds. */
 export interface Steering {
-  movesOf(target: Target): readonly Move[]
+  movesOf(target: Target): readonly MenuItem[]
   /** Should it be marked, because the run waits for the reader there? */
   hasOffer(target: Target): boolean
   /** Set while a click chooses nodes, and opens no menu. */

@@ -6,7 +6,7 @@ import { l10n } from '../../../server/common/util/l10n.js'
 import { useHost } from '../host.js'
 import type { ShownRun } from '../trace/useShownRun.js'
 
-export interface Holding {
+export interface HeldTrace {
   readonly protocol: string
   /** The trace of the report. */
   readonly trace: Trace
@@ -38,7 +38,7 @@ export interface HeldWalk {
   reopen(trace?: Trace): void
 }
 
-export function useHeldWalk(holding: Holding): HeldWalk {
+export function useHeldWalk(holding: HeldTrace): HeldWalk {
   const { walk, onEdit } = useHost()
   const [opened, setOpened] = useState<OpenedWalk>()
   const [trouble, setTrouble] = useState<string>()

@@ -1,6 +1,6 @@
 /** Records as a table. A long one shows its first rows, and the others on request. */
 import { useState } from 'preact/hooks'
-import type { Datum, Table } from '../../../server/common/report/display.js'
+import type { Datum, DisplayedTable } from '../../../server/common/report/display.js'
 import { number } from '../../../server/common/util/amounts.js'
 import { l10n } from '../../../server/common/util/l10n.js'
 import { cellText } from '../../../server/common/wording/notation.js'
@@ -8,7 +8,7 @@ import { Tree } from './Tree.js'
 
 const firstRows = 25
 
-export function RecordTable({ table: { columns, rows, isKeyed, omitted } }: { table: Table }) {
+export function RecordTable({ table: { columns, rows, isKeyed, omitted } }: { table: DisplayedTable }) {
   const [isWhole, setWhole] = useState(false)
   const shown = isWhole ? rows : rows.slice(0, firstRows)
   const total = rows.length + omitted

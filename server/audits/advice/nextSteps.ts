@@ -85,7 +85,7 @@ function withoutBound(limit: LimitReport, growing: Growing | undefined): LimitRe
 function withNextSteps(limits: readonly LimitReport[], outcome: Outcome): readonly LimitReport[] {
   const ended = limits.find(isLimitOfSize) ?? limits.at(-1)
   if (!ended) return limits
-  const finders = [idBound, deadLetters, manyNodes, symmetry, hunt, moreMemory]
+  const finders = [idBound, deadLetters, manyNodes, symmetry, randomSearch, moreMemory]
   const hints = [...(ended.hints ?? []), ...finders.flatMap((find) => find(outcome, ended) ?? [])]
   return limits.map((limit) => (limit === ended && hints.length > 0 ? { ...limit, hints } : limit))
 }
@@ -125,7 +125,7 @@ function symmetry(outcome: Outcome): Hint | undefined {
   return { kind: 'symmetry', roles }
 }
 
-function hunt(outcome: Outcome): Hint | undefined {
+function randomSearch(outcome: Outcome): Hint | undefined {
   const verdicts = Object.values(outcome.properties).flatMap(({ kind, verdict }) =>
     traitsOf(kind).isGoal ? [] : [verdict],
   )

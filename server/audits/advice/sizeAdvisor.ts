@@ -74,7 +74,7 @@ export class SizeAdvisor implements Advisor {
     if (this.#growth?.model !== model) this.#growth = new Growth(model)
     this.#growth.measure()
     const found = this.#found
-    // The steps of the proof would change the course of a hunt, at a moment that depends on the clock.
+    // The steps of the proof would change the course of a random search, at a moment that depends on the clock.
     if (found && this.mayProbe && !this.#wasTried && search.isConsistent && !search.sampled) {
       this.#wasTried = true
       this.#endless = endlessGrowthIn(search)

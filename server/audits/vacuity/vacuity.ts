@@ -12,7 +12,7 @@ import { falsifiability } from './falsifiable.js'
 import { ingredientsOf } from './ingredients.js'
 import { changeFor, decisiveAmong, excusedRunIn, type Premise, premisesOf } from './premises.js'
 
-/** Limits of the hunts for a premise. The first is mostly enough. A small model never gets to a limit on states. */
+/** Limits of the searches for a premise. The first usually suffices. A small model never reaches a limit on states. */
 const randomSearchLimits = [
   { member: 'novelty', states: 2000, portions: 25 },
   { member: 'randomRuns', states: 50_000, portions: 100 },

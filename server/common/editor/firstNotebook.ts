@@ -35,7 +35,7 @@ export const machinesInFile: RequestOf<{ path: string; text: string }, readonly 
 }
 
 /** What the trial of a proposed notebook is doing. */
-export type TrialStage = 'trying' | 'hunting' | 'reaching' | 'bounding' | 'unloadable'
+export type TrialStage = 'trying' | 'sampling' | 'reaching' | 'bounding' | 'unloadable'
 
 /** Progress of {@link firstNotebook} for the machine's file at `path`. */
 export const trialProgress: NotificationOf<{ path: string; stage: TrialStage }> = {

@@ -15,13 +15,13 @@ export interface ActionTraits {
   readonly subject: 'message' | 'timer' | 'input' | 'node' | 'lie' | 'network' | 'time'
   /** Path of the protocol's option that allows the action. */
   readonly option?: readonly string[]
-  /** The budget that it spends: its `slot` in the surroundings, and what it counts. */
+  /** The budget that it spends: its `slot` in the environment state, and what it counts. */
   readonly budget?: { readonly slot: string; readonly of: string }
   /** Its level of fairness, or the key of `fairness` that sets it. Messages, timers and inputs have theirs by name. */
   readonly fairness?: 'weak' | 'strong' | 'restarts' | 'heals'
   /** True for an injected failure. The explorer can leave these out, and the debugger can stop at them. */
   readonly isFault?: true
-  /** True if it happens spontaneously, so a hunt rations it. All other actions follow from these. */
+  /** True if it happens spontaneously, so a random search rations it. All other actions follow from these. */
   readonly isCause?: true
   /** True if a counterexample should have as few of these as possible. */
   readonly isAvoided?: true

@@ -37,7 +37,7 @@ export interface Column {
   readonly isNumeric: boolean
 }
 
-export interface Table {
+export interface DisplayedTable {
   readonly columns: readonly Column[]
   /** True if the first column has the keys under which the records are stored. */
   readonly isKeyed: boolean
@@ -50,7 +50,7 @@ export interface Table {
 export type Form =
   | { readonly form: 'text'; readonly text: string }
   | { readonly form: 'machine'; readonly name: string; readonly outline: StateOutline }
-  | ({ readonly form: 'table' } & Table)
+  | ({ readonly form: 'table' } & DisplayedTable)
   | { readonly form: 'tree'; readonly root: Compound }
 
 /** Its `text` is for viewers without our renderer. */

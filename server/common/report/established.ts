@@ -2,9 +2,9 @@
 import { sumOf } from '../util/collections.js'
 import { type RunEvents, sumOfEvents } from './randomSearch.js'
 
-/** All runs with at most so many mishaps have been searched. A count is missing until its first level is complete. */
+/** All runs with up to this many deviations were searched. A count is missing until its first level is complete. */
 export interface DeviationCounts {
-  /** Mishaps of any kind: declared faults, late messages, isolated nodes, early timers and untimely inputs. */
+  /** Deviations of any kind: declared faults, late messages, isolated nodes, early timers and untimely inputs. */
   readonly mishaps?: number
   /** Declared faults alone. */
   readonly faults?: number

@@ -105,7 +105,7 @@ export type Hint =
   | { readonly kind: 'nodes'; readonly role: string; readonly count: number }
   /** Nothing is known against a symmetry of these roles. */
   | { readonly kind: 'symmetry'; readonly roles: readonly string[] }
-  /** A hunt is possible, if need be in place of the option `reductions`. */
+  /** A random search is possible, if need be in place of the option `reductions`. */
   | { readonly kind: 'hunt'; readonly replacesReductions: boolean }
   /** The option `memory` may be raised up to `bytes`. */
   | { readonly kind: 'memory'; readonly bytes: number }

@@ -1,8 +1,8 @@
-/** What a hunt for violations has covered (`order: 'hunt'`). */
+/** What a random search for violations has covered (`order: 'hunt'`). */
 
 import { sumOf } from '../util/collections.js'
 
-/** How often something has happened in all the runs of a hunt together. */
+/** How often something has happened in all the runs of a random search together. */
 export interface RunEvents {
   readonly crashes: number
   readonly timeouts: number
@@ -16,36 +16,36 @@ export const sumOfEvents = (all: readonly RunEvents[]): RunEvents => ({
 export interface RandomSearchReport {
   readonly seed: number
   readonly threads: number
-  /** Total number of runs of all the hunt's searches. */
+  /** Total number of runs of all the random search's searches. */
   readonly runs: number
   /** What has happened in them. */
   readonly inRuns?: RunEvents
   /** Number of states that were expanded; a state counts each time. */
   readonly steps: number
   readonly members: readonly RandomSearchMember[]
-  /** Only in reports of 0.8.0 and earlier: the new coverage that was found in each tenth of the hunt. */
+  /** Only in reports of 0.8.0 and earlier: the new coverage that was found in each tenth of the random search. */
   readonly news?: readonly number[]
-  /** How far the hunt has come; `undefined` without the option `milestones`. */
+  /** How far the random search has come; `undefined` without the option `milestones`. */
   readonly milestones?: readonly PassedMilestone[]
   /** Search that found the first violation; `undefined` if none was found. */
   readonly foundBy?: { readonly member: string; readonly seed: number }
 }
 
-/** One of the search strategies that make up a hunt. */
+/** One of the search strategies that make up a random search. */
 export interface RandomSearchMember {
   readonly name: string
   readonly runs: number
   readonly steps: number
 }
 
-/** A milestone of a hunt, and how often it was passed. */
+/** A milestone of a random search, and how often it was passed. */
 export interface PassedMilestone {
   readonly name: string
   /** Number of states in which a run has passed it, after all earlier milestones. Of several searches, the maximum. */
   readonly states: number
 }
 
-/** What two searches of a hunt have covered together. */
+/** What two searches of a random search have covered together. */
 export function joinRandomSearches(first: RandomSearchReport, second: RandomSearchReport): RandomSearchReport {
   const byName = Map.groupBy([...first.members, ...second.members], ({ name }) => name)
   const members = [...byName].map(([name, all]) => ({

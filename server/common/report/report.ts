@@ -284,7 +284,7 @@ export interface CheckStatistics {
   readonly storage?: StorageReport
   /** The symmetry and partial-order reductions of the search. `undefined` if there were none. */
   readonly reductions?: ReductionReport
-  /** What a hunt has covered. Only with `order: 'hunt'`. */
+  /** What a random search has covered. Only with `order: 'hunt'`. */
   readonly hunt?: RandomSearchReport
 }
 

@@ -1,7 +1,7 @@
 /** When a check passes a task although its verdict is `unknown`. The editor and `grade` have to agree on that. */
 import type { CheckReport } from './report.js'
 
-/** True for a hunt, and for random walks. */
+/** True for a random search, and for random walks. */
 export const isSample = ({ statistics, properties }: CheckReport): boolean =>
   statistics.hunt !== undefined ||
   Object.values(properties).some(({ hints = [] }) => hints.some(({ kind }) => kind === 'walks'))

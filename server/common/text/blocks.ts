@@ -7,7 +7,7 @@ import {
   muted,
   present,
   type Some,
-  type Table,
+  type TableBlock,
   type Verdicts,
 } from '../wording/blocks/block.js'
 import { columnsOf, tableLines, toLeft } from './columns.js'
@@ -62,7 +62,7 @@ function verdictLines({ rows, verdictWidth }: Verdicts, { style, width }: Layout
   })
 }
 
-function rowLines({ heads, groups }: Table): string[] {
+function rowLines({ heads, groups }: TableBlock): string[] {
   const body = groups.flatMap(({ name, rows }) =>
     rows.map(({ amounts, result }, index) => [index === 0 ? name : '', ...amounts, result]),
   )

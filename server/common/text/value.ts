@@ -1,6 +1,6 @@
 /** The display of a value as text. */
 
-import type { Datum, Form, Table, ValueOutput } from '../report/display.js'
+import type { Datum, DisplayedTable, Form, ValueOutput } from '../report/display.js'
 import { number, plural } from '../util/amounts.js'
 import { printableLines } from '../util/printable.js'
 import { cellText, lineOf, notationOf } from '../wording/notation.js'
@@ -33,7 +33,7 @@ export const displayText = ({ text, display }: ValueOutput, layout?: Layout): st
     ? formText(display, layout)
     : printableLines(display?.text ?? text)
 
-function recordLines({ columns, rows, omitted }: Table, { style, width }: Layout): string[] {
+function recordLines({ columns, rows, omitted }: DisplayedTable, { style, width }: Layout): string[] {
   const titles = columns.map(({ title }) => title)
   const texts = rows.map((row) => row.map(textOf))
   const needed = titles.map((_, at) => Math.max(...[titles, ...texts].map((row) => columnsOf(row[at]))))

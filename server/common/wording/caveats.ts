@@ -6,12 +6,12 @@ import { handlerCaveats } from './caveats/handlers.js'
 import { machineCaveats } from './caveats/machines.js'
 import { modelCaveats } from './caveats/model.js'
 import { propertyCaveats } from './caveats/properties.js'
-import { type Assumed, l10n, type Noted, type Table } from './caveats/row.js'
+import { type Assumed, type CaveatTable, l10n, type Noted } from './caveats/row.js'
 
 const { nodes, from, bounds, childBound, ...restOfModel } = modelCaveats
 
 /** Assumptions are in the order of a report: the nodes, then the most surprising. */
-export const caveats: Table = {
+export const caveats: CaveatTable = {
   nodes,
   from,
   bounds,
@@ -23,7 +23,7 @@ export const caveats: Table = {
 }
 
 /** A retired kind has no traits. Nothing words it, because its report has the text. */
-const rowAt = <Row>(kind: string): Row => (caveats[kind as keyof Table] ?? {}) as Row
+const rowAt = <Row>(kind: string): Row => (caveats[kind as keyof CaveatTable] ?? {}) as Row
 
 export const rowOf = ({ kind }: Assumption): Assumed<Assumption> => rowAt(kind)
 

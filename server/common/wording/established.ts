@@ -7,7 +7,7 @@ import { l10n } from '../util/l10n.js'
 import { eventsText } from './randomSearch.js'
 
 /**
- * "No violation with at most 1 mishap in the first 16 s, or in 40,000 random runs. `epoch` rises without end."
+ * "No violation with at most 1 deviation in the first 16 s, or in 40,000 random runs. `epoch` rises without end."
  *
  * @returns `undefined` if no run has been judged yet
  */
@@ -34,8 +34,8 @@ const timerText = (name: string): string => `\`${/^\d/.test(name) ? 'after ' : '
 function countsOf({ mishaps, faults = 0, cuts = 0 }: Established): [keyof DeviationCounts, string][] {
   const counts: [keyof DeviationCounts, string][] = []
   if (mishaps === 0) counts.push(['mishaps', l10n.t('while nothing fails or is late')])
-  else if (mishaps) counts.push(['mishaps', l10n.t('with at most {0}', l10n.count(mishaps, 'mishap'))])
-  // Faults and isolated nodes are mishaps, so a count that is no higher would add little.
+  else if (mishaps) counts.push(['mishaps', l10n.t('with at most {0}', l10n.count(mishaps, 'deviation'))])
+  // Faults and isolated nodes are deviations, so a count that is no higher would add little.
   if (faults > (mishaps ?? 0)) counts.push(['faults', l10n.t('with {0}', l10n.count(faults, 'fault'))])
   if (cuts > (mishaps ?? 0)) counts.push(['cuts', l10n.t('with {0}', l10n.count(cuts, 'cut'))])
   return counts
@@ -51,7 +51,8 @@ function growthSentence({ of, site, unit, endless }: Growing): string {
 }
 
 /**
- * The sentence for one property. A complete search says more, also under a budget of premature timeouts, and a hunt that was asked for has its own words.
+ * The sentence for one property. A complete search says more, also under a budget of premature timeouts, and a random
+ * search that was asked for has its own words.
  *
  * @param isSampled does another sentence count the random runs?
  */

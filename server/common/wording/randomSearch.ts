@@ -20,8 +20,8 @@ export function milestonesText(milestones: readonly PassedMilestone[]): string {
   return `passed ${passed.length} of ${plural(milestones.length, 'milestone')}${names && `: ${names}`}${next ? `; no run got to "${next.name}"` : ''}`
 }
 
-/** Sentence about a property that a hunt did not decide. @param isGoal true for a `reachable` property */
+/** Sentence about a property that a random search did not decide. @param isGoal true for a `reachable` property */
 export function coveredText(isGoal: boolean, { runs, inRuns }: RandomSearchReport): string {
   const found = isGoal ? 'No such state was found' : 'No violation was found'
-  return `${found} on ${plural(runs, 'run')}${eventsText(inRuns)}. A hunt cannot prove that there is none.`
+  return `${found} on ${plural(runs, 'run')}${eventsText(inRuns)}. A random search cannot prove that there is none.`
 }

@@ -13,11 +13,11 @@ export function validated(protocol: Protocol, options: CheckOptions): CheckOptio
   validateOptions<CheckOptions>(subject, options, { ...checkFields(protocol), ...fromFields })
   refuseUndeclaredDelays(protocol, subject)
   if (options.milestones && options.order !== 'hunt')
-    throw new ProtocolError(`${subject}: only a hunt follows \`milestones\`. Set \`order: 'hunt'\`.`)
+    throw new ProtocolError(`${subject}: only a random search follows \`milestones\`. Set \`order: 'hunt'\`.`)
   const other = options.fixes && optionsWithoutSample.find((name) => isSet(options, name))
   if (other)
     throw new ProtocolError(
-      `${subject}: \`fixes\` needs the random runs of a default check or a hunt. Remove it, or \`${other}\`.`,
+      `${subject}: \`fixes\` needs the random runs of a default check or a random search. Remove it, or \`${other}\`.`,
     )
   return options
 }

@@ -14,14 +14,14 @@ import type { Model } from '../semantics/index.js'
 import { Replay } from '../traces/writer.js'
 import type { GivenRun } from './alongTrace.js'
 import { narrowStartsToSteps } from './likeTrace.js'
-import { type Move, SimilarSteps, type Way } from './similarSteps.js'
+import { type CandidateStep, SimilarSteps, type Way } from './similarSteps.js'
 
 export interface NearestRun {
   readonly space: StateSpace
   readonly start: number
   /** The `seen` steps that describe its start. */
   readonly seen: readonly RunStep[]
-  readonly moves: readonly Move[]
+  readonly moves: readonly CandidateStep[]
   /** Does the run violate a property? Steps alone violate no liveness property. */
   readonly isViolation: boolean
 }
@@ -29,7 +29,7 @@ export interface NearestRun {
 /** A run that has dealt with the first `index` steps. */
 interface Branch {
   readonly before?: Branch
-  readonly moves: readonly Move[]
+  readonly moves: readonly CandidateStep[]
   readonly state: number
   readonly index: number
   readonly skipped: number
@@ -121,7 +121,7 @@ function* searchFrom(
 }
 
 /** @param last the state in which the run ends, if it does */
-function violates(space: StateSpace, moves: readonly Move[], last?: number): boolean {
+function violates(space: StateSpace, moves: readonly CandidateStep[], last?: number): boolean {
   unlessThrown(() => {
     for (const { from, action, end } of moves) space.judgeMove(from, action, end)
     if (last !== undefined) space.judgeEnd(last)

@@ -17,7 +17,7 @@ import { EntryPaths, type WrittenInput } from './entryPaths.js'
 import { fitsAction, fitsChoices } from './fits.js'
 import { hiddenStepsOf } from './hiddenSteps.js'
 
-export interface Move {
+export interface CandidateStep {
   readonly from: number
   readonly action: CodedAction
   readonly end: number
@@ -30,7 +30,7 @@ export interface Move {
 }
 
 /** Inserted steps, and then the one that stands for the written step. Empty if that step is left out. */
-export type Way = readonly Move[]
+export type Way = readonly CandidateStep[]
 
 interface Match {
   readonly way: Way
@@ -82,7 +82,7 @@ export class SimilarSteps {
 
   /** Waits of any length. A machine that reads its clock may need more time, although every step is possible. */
   *longerWaits(state: number): Generator<void, Way[]> {
-    const way: Move[] = []
+    const way: CandidateStep[] = []
     while (this.space.model.times && way.length < maxSteps.forClock) {
       const move = this.#towardsTick(way.at(-1)?.end ?? state)
       if (!move) break
@@ -94,7 +94,7 @@ export class SimilarSteps {
 
   /** Delivers the messages in flight, and those that follow from them. */
   deliveries(state: number): Way {
-    const way: Move[] = []
+    const way: CandidateStep[] = []
     while (way.length < maxSteps.atEnd) {
       const move = this.#insertable(way.at(-1)?.end ?? state).find(({ decoded }) => decoded.type === 'deliver')
       if (!move) break
@@ -104,7 +104,7 @@ export class SimilarSteps {
   }
 
   /** Lets {@link earlySteps} offer steps like those that a run has inserted. @returns `false` if there are none */
-  hasten(moves: readonly Move[]): boolean {
+  hasten(moves: readonly CandidateStep[]): boolean {
     this.#early = new Set(moves.flatMap(({ written, decoded }) => (!written && keyOf(decoded)) || []))
     return this.#early.size > 0
   }
@@ -144,7 +144,7 @@ export class SimilarSteps {
    * @throws ProtocolError if that takes too many steps, since leaving the timer out would pass for a fix
    */
   *#awaited(state: number, step: RunStep & { timer: string; at: string }): Generator<void, Match[]> {
-    const way: Move[] = []
+    const way: CandidateStep[] = []
     for (let [at, ticksLeft] = [state, Number.POSITIVE_INFINITY]; way.length < maxSteps.forTimer; yield) {
       const found = this.#matches(at, step, way)
       const left = this.#timersAt(at, step.at).find(({ name }) => name === step.timer)?.left
@@ -162,10 +162,10 @@ export class SimilarSteps {
   }
 
   /** The longest tick, or else a step for which time waits. */
-  #towardsTick(state: number): Move | undefined {
+  #towardsTick(state: number): CandidateStep | undefined {
     if (!this.space.model.clock) return undefined
     const moves = this.#insertable(state)
-    const isDue = ({ decoded, action }: Move) =>
+    const isDue = ({ decoded, action }: CandidateStep) =>
       decoded.type === 'timer'
         ? this.#timersAt(state, decoded.node)[indexIn(action.b)].left?.latest === 0
         : 'due' in decoded
@@ -194,11 +194,11 @@ export class SimilarSteps {
   }
 
   /** The steps that need no budget and no decision of the environment. */
-  #insertable(state: number): Move[] {
+  #insertable(state: number): CandidateStep[] {
     const { model } = this.space
     const arrival = model.mailboxes.discipline === 'set' ? ActionKind.duplicate : ActionKind.deliver
     const kinds = [ActionKind.deliver, arrival, ActionKind.timer, ActionKind.tick, ActionKind.heal]
-    const found: Move[] = []
+    const found: CandidateStep[] = []
     this.#expand(() =>
       this.paths.expand(state, undefined, (action, was, _, step) => {
         if (kinds.includes(action.kind)) found.push(this.#moveOf(state, action, was, step))
@@ -217,13 +217,13 @@ export class SimilarSteps {
     }
   }
 
-  #moveOf(from: number, action: CodedAction, was: number | undefined, step: Step | undefined): Move {
+  #moveOf(from: number, action: CodedAction, was: number | undefined, step: Step | undefined): CandidateStep {
     const { space } = this
     const decoded = actionOf(space.model, action, was)
     return { from, action, end: space.add(from), decoded, chosen: step ? chosenIn(step) : [] }
   }
 
-  #isAdded({ action }: Move): boolean {
+  #isAdded({ action }: CandidateStep): boolean {
     const { inputs } = this.space.model
     return action.kind === ActionKind.input && (inputs[indexIn(action.b)].declared as WrittenInput).steps !== undefined
   }

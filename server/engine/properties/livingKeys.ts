@@ -36,22 +36,22 @@ export function hasWrongValues(name: string, predicate: Predicate, views: Views,
   const { model } = views
   const rejected = new KeyJudge(name, predicate, views).rejectedIn(state)
   if (rejected.length === 0) return false
-  const known = getOrMake(surveys, model, () => new Map<string, Survey>())
-  const { wrong, isInDoubt } = getOrMake(known, name, () => survey(name, predicate, model))
+  const known = getOrMake(findings, model, () => new Map<string, KeyFindings>())
+  const { wrong, isInDoubt } = getOrMake(known, name, () => examine(name, predicate, model))
   if (isInDoubt) (model.protocol as Marked).dependOnExpiry?.add(name)
   return rejected.some((living) => wrong.has(textOf(living)))
 }
 
-interface Survey {
+interface KeyFindings {
   /** The values that some run leaves, where those of another would satisfy the predicate. */
   readonly wrong: ReadonlySet<string>
   /** May the predicate reject the values that a run leaves? */
   readonly isInDoubt: boolean
 }
 
-const surveys = new WeakMap<Model, Map<string, Survey>>()
+const findings = new WeakMap<Model, Map<string, KeyFindings>>()
 
-function survey(name: string, predicate: Predicate, model: Model): Survey {
+function examine(name: string, predicate: Predicate, model: Model): KeyFindings {
   const { views, states, isComplete } = faultlessEnds(model)
   const judge = new KeyJudge(name, predicate, views)
   const keysOf = (living: Living) => textOf(living.map((each) => Object.keys(each)))

@@ -114,9 +114,9 @@ export const conflicts: { readonly [T in Technique]?: { readonly [F in Feature]?
     from: onCluster('begins in the initial states', 'from'),
   },
   hunt: {
-    checkpoint: 'Walks and hunts have no checkpoints. Remove `checkpoint`, and run them again with another `seed`.',
+    checkpoint: 'Random searches have no checkpoints. Remove `checkpoint`, and run them again with another `seed`.',
     fingerprints:
-      'Walks and hunts return to stored states, which fingerprints cannot find. Remove `storage` or `order`.',
+      'Random searches return to stored states, which fingerprints cannot find. Remove `storage` or `order`.',
   },
   symmetry: {
     skew: 'the protocol has clocks (`skew`), and each node has its own.',

@@ -46,7 +46,14 @@ export { Agreements, finalStates, isResultIn } from './consistency/agreements.js
 export { Histories, tooManyOrders } from './consistency/histories.js'
 export { breaksCausality, judges } from './consistency/judges.js'
 export { maxWork, type Work } from './consistency/order.js'
-export { byKey, type Change, type Move, Moves, type Part, SpecifiedPart } from './consistency/transactions/moves.js'
+export {
+  type AtomicSteps,
+  byKey,
+  type Change,
+  Moves,
+  type PartAutomaton,
+  SpecifiedPart,
+} from './consistency/transactions/moves.js'
 export { serialOrder, type Task } from './consistency/transactions/serialOrder.js'
 export {
   isIsolationLevel,
@@ -131,7 +138,7 @@ export { timerIdentity, undeclaredDelays } from './machine/delays.js'
 export { hasTransition } from './machine/descriptors.js'
 export { interningOwned } from './machine/doubleRuns.js'
 export { areExclusive, exitsOf, hasEnd, isWithin, statesPassed } from './machine/exits.js'
-export { doesAsExpected, type Outcome } from './machine/expectedStep.js'
+export { doesAsExpected, type StepOutcome } from './machine/expectedStep.js'
 export { spentIdsIn } from './machine/idFloor.js'
 export { LocalStepper } from './machine/localStepper.js'
 export { MachineError, placed, showsBug } from './machine/machineError.js'

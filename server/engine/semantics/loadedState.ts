@@ -1,6 +1,6 @@
 /**
  * The loaded state as two vectors, and the initial states. `configuration` has a local state for each node, then the
- * surroundings, then a state for each observer; `network` has a mailbox for each node.
+ * environment, then a state for each observer; `network` has a mailbox for each node.
  */
 
 import { truthOf } from '../../../protocols/model/results.js'
@@ -16,8 +16,8 @@ import { Views } from './view.js'
 
 export class LoadedState {
   /**
-   * The id of each node's local state, then of the surroundings (fault budgets and partition), then of each observer's
-   * state.
+   * The id of each node's local state, then of the environment state (fault budgets and partition), then of each
+   * observer's state.
    */
   readonly configuration: Int32Array
   /** Mailboxes by receiver. */

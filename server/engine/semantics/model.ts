@@ -1,6 +1,6 @@
 /**
  * A protocol that is prepared to run. Its nodes, inputs and partitions have numbers, and equal local states, messages
- * and surroundings share one id. A global state is two vectors of these numbers, and {@link Successors} finds its
+ * and environment states share one id. A global state is two vectors of these numbers, and {@link Successors} finds its
  * successors.
  */
 import type { EventObject } from 'xstate'
@@ -182,7 +182,7 @@ export class Model {
     return this.localStates.nodes
   }
 
-  /** Number of components of a configuration: one for each node, one for the surroundings, one for each observer. */
+  /** Number of components of a configuration: one for each node, one for the environment, one for each observer. */
   get width(): number {
     return this.nodes.length + 1 + this.observers.all.length
   }

@@ -68,7 +68,7 @@ export class NodeActions extends LoadedState {
   protected readonly expandedConfiguration: Int32Array
   protected readonly expandedNetwork: Int32Array
   protected readonly moves: Moves
-  /** Number of nodes, which is also the index of the surroundings in a configuration. */
+  /** Number of nodes, which is also the index of the environment state in a configuration. */
   protected readonly nodeCount: number
   readonly #hasConditions: boolean
   /** The inputs' `when` conditions, by their number in `Model.conditions`. */

@@ -73,7 +73,7 @@ export class Views {
    * View of a global state. It must be read while `network` is unchanged, because messages are looked up only when a
    * property reads them.
    *
-   * @param configuration ids of the local states by node, then the id of the surroundings
+   * @param configuration ids of the local states by node, then the id of the environment state
    * @param network ids of the mailboxes by node
    */
   of(configuration: Int32Array, network: Int32Array): object {
@@ -176,7 +176,7 @@ export class Views {
     return sending.length > 0 ? sending : undefined
   }
 
-  /** Is the network stable? Always false in an asynchronous model. @param surroundings id of the surroundings */
+  /** Is the network stable? Always false in an asynchronous model. @param environment id of the environment state */
   protected stabilised(environment: number): boolean {
     return this.model.clock !== undefined && this.model.environment.at(environment, slot.stabilise) === 0
   }

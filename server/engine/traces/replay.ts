@@ -272,7 +272,7 @@ export function withHistory({ model, property, observed }: Replay, trace: Trace)
   return { ...trace, text, ...(operations && { operations }), ...(cycle && { cycle }) }
 }
 
-/** The trace, with its causal cone, its explanation, its reason, and the mishaps and data that decide it, unless it is late. */
+/** The trace with its causal cone, explanation, reason, and the deviations and data that decide it, if time allows. */
 export function* explained(replay: Replay, trace: Trace): Hurriable<Trace> {
   const told = (yield* unlessLate(withExplanations(replay, trace))) ?? trace
   const start = replay.startText(relatedChoices(told))

@@ -14,9 +14,9 @@ type Fate = Pick<MutantReport, 'outcome' | 'text' | 'property' | 'raise'>
 
 /** Number of the latest killing runs that are tried on a mutant before it is searched. */
 const maxRuns = 12
-/** Walks may find new states ever more rarely, so a limit on states alone might not end a hunt. */
+/** Walks may find new states ever more rarely, so a limit on states alone might not end a random search. */
 const randomSearchSeconds = 30
-/** Share of the limit on states for a hunt, whose states cost more than those of a search. */
+/** Share of the limit on states for a random search, whose states cost more than those of a search. */
 const randomSearchShare = 1 / 6
 /** Share of the limit on states for a first round, in which most mutants that can be killed are. */
 const quickShare = 1 / 50
@@ -79,8 +79,8 @@ export class Inquiry {
       ...varies(added),
       ...tries('comparison'),
     ])
-    const bugFinding: Job[] = added.map((index) => (examine) => this.#hunt(examine, index))
-    await team.run([...bugFinding, ...varies(bounds)])
+    const deeper: Job[] = added.map((index) => (examine) => this.#searchAtRandom(examine, index))
+    await team.run([...deeper, ...varies(bounds)])
     // An idle mutant gets its fate without a search, and only a mutant with a fate is tried with a wider bound.
     await team.run(all.filter((index) => this.#isIdle(index)).map((index) => (examine) => this.#try(examine, index)))
     await team.run([...widens(true), ...tries('action')])
@@ -139,8 +139,8 @@ export class Inquiry {
     this.#record(variation, result)
   }
 
-  /** Looks deeper into a fault with too many states: without the declared faults, and then by a hunt. */
-  async #hunt(examine: Examine, variation: number): Promise<void> {
+  /** Looks deeper into a fault with too many states: without the declared faults, and then by a random search. */
+  async #searchAtRandom(examine: Examine, variation: number): Promise<void> {
     if (this.varied.get(variation)?.outcome !== 'undecided') return
     const options = this.#withoutGoals
     const task = { variation, isAlone: true, options }

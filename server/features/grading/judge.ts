@@ -172,7 +172,7 @@ function searchOfCheck(report: CheckReport): Search {
   const { complete, distinct, hunt, reductions } = report.statistics
   const states = reductions?.proofs ? 'proved from facts about single nodes' : plural(distinct, 'state')
   const extent = complete ? 'complete' : isSample(report) ? 'sampled' : 'partial'
-  const size = hunt && !complete ? `a hunt of ${plural(hunt.runs, 'run')} through ${states}` : states
+  const size = hunt && !complete ? `a random search of ${plural(hunt.runs, 'run')} through ${states}` : states
   const text = [size, ...scopeNotes(scopeOfHolding(report)), ...briefAssumptions(report)].join(' · ')
   return { protocol: report.protocol, extent, text }
 }

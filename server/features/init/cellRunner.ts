@@ -2,7 +2,7 @@
 
 import { basename, dirname } from 'node:path'
 import { type KernelSettings, NotebookSession, silence } from '../../runtime/execution/session.js'
-import type { Outcome } from './trial/trials.js'
+import type { TrialOutcome } from './trial/trials.js'
 
 /** The checks of a trial are bounded by their work. This ends a cell whose code never returns. */
 const maxCellMilliseconds = 120_000
@@ -17,7 +17,7 @@ try {
 
 export class CellRunner {
   readonly #session: NotebookSession
-  #outcome: Outcome = {}
+  #outcome: TrialOutcome = {}
   #printed: string[] = []
   #first: { id: string; text: string }[] = []
   #isOver = false
@@ -34,7 +34,7 @@ export class CellRunner {
             this.#printed.push(...output.error.frames.map(({ position }) => position?.uri ?? ''))
           if (output.type === 'check') this.#outcome = { report: output.report }
           if (output.type === 'error' && !this.#outcome.report)
-            this.#outcome = { refusal: output.error.message, cure: output.error.cure as Outcome['cure'] }
+            this.#outcome = { refusal: output.error.message, cure: output.error.cure as TrialOutcome['cure'] }
         },
         status: (status) => {
           this.#isOver ||= status === 'dead'
@@ -48,7 +48,7 @@ export class CellRunner {
    *
    * @param stays true to keep the cell above the later ones, which may then use its names and its modules
    */
-  async evaluate(text: string, stays = false): Promise<Outcome> {
+  async evaluate(text: string, stays = false): Promise<TrialOutcome> {
     const cell = { id: stays ? 'first' : 'trial', text }
     if (stays) this.#first = [cell]
     this.#outcome = {}

@@ -10,7 +10,7 @@ import { CellRunner, guardedLoad } from './cellRunner.js'
 import type { Draft } from './draft.js'
 import { notebookText } from './notebookText.js'
 import { repair } from './trial/repair.js'
-import type { Outcome } from './trial/trials.js'
+import type { TrialOutcome } from './trial/trials.js'
 
 export interface TrialOptions {
   /** Without trust, there is no trial. */
@@ -69,7 +69,7 @@ ${guardedLoad(`await withoutEffects(() => import(${JSON.stringify(`./${draft.fil
     if (!stages.has(stage)) options.progress(stage)
     stages.add(stage)
   }
-  const run = async (text: string): Promise<Outcome> => {
+  const run = async (text: string): Promise<TrialOutcome> => {
     if ((await load()).refusal === undefined) return runner.evaluate(text)
     progress('unloadable')
     return {}

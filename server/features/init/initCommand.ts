@@ -21,7 +21,7 @@ const memoryLimitBytes = 2 * 1024 ** 3
 
 const stageTexts: Record<TrialStage, string> = {
   trying: 'Trying the proposed values…',
-  hunting: 'Looking for errors far from the start…',
+  sampling: 'Looking for errors far from the start…',
   reaching: 'Looking for ways into more states…',
   bounding: 'Looking for a bound within which the check ends…',
   unloadable: 'The file fails to load, or has side effects while it loads, so the values are untried.',

@@ -4,7 +4,7 @@ import { layoutChart, layoutGraph, placeOfPart, statechartAt, statechartOf } fro
 import type { MachineRef, MachineValue, StatechartAt } from '../../common/report/chart/chart.js'
 import type { SourceOffset } from '../../common/report/places.js'
 import type { Machine } from '../../runtime/language/machines/machine.js'
-import { machineOutline, type Part, partsOf } from '../../runtime/language/machines/machineOutline.js'
+import { machineOutline, type OutlinePart, partsOf } from '../../runtime/language/machines/machineOutline.js'
 import { isAt, type Place } from '../../runtime/language/machines/reading/place.js'
 import { reportedProtocol } from '../../runtime/language/machines/stepPlaces.js'
 import type { Machines } from './machines.js'
@@ -106,7 +106,7 @@ function chartAt(machines: Machines, notebook: string, uri: string, position: So
 
 const sizeOf = ({ start, end }: Place): number => end - start
 
-function chartOf(machines: Machines, notebook: string, machine: Machine, parts: readonly Part[]): StatechartAt {
+function chartOf(machines: Machines, notebook: string, machine: Machine, parts: readonly OutlinePart[]): StatechartAt {
   const { index } = machines.of(notebook)
   const roles = index.protocols.flatMap(({ title, roles }) =>
     roles.flatMap(({ name, machine: of }) =>

@@ -9,7 +9,7 @@ import { statesOf } from '../../common/wording/chartStates.js'
 import { sourceText } from '../../common/wording/transitions.js'
 import { headingOf } from '../../runtime/language/cellFacts.js'
 import { type Machine, type Transition, triggerText } from '../../runtime/language/machines/machine.js'
-import { type Part, partsOf } from '../../runtime/language/machines/machineOutline.js'
+import { type OutlinePart, partsOf } from '../../runtime/language/machines/machineOutline.js'
 import { labelOf } from '../../runtime/language/machines/names/stateNeighbours.js'
 import { reportedProtocol } from '../../runtime/language/machines/stepPlaces.js'
 import type { LastReport } from './lastReports.js'
@@ -82,7 +82,7 @@ function declaredTests(machines: Machines, notebook: string): DeclaredTest[] {
 
 /** A part of a machine's text. `taken` is the number of steps that exercised it, or only whether any step did. */
 interface Counted {
-  readonly part: Part
+  readonly part: OutlinePart
   readonly transition?: Transition
   readonly name: string
   taken: number | boolean

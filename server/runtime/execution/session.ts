@@ -22,7 +22,7 @@ import { withPlotted } from './compile/plotted.js'
 import { explainError, syntaxErrorOf } from './errors/cellErrors.js'
 import { ExerciseRun, withoutEarlyVerdicts } from './exerciseRun.js'
 import { type CellRun, codeKeys, filesOf, freshCells, neededCells, planRun } from './freshness.js'
-import type { FromKernel, Outcome, StreamTail, Trial } from './kernel/kernelMessages.js'
+import type { CellOutcome, FromKernel, StreamTail, Trial } from './kernel/kernelMessages.js'
 import { type KernelOptions, KernelProcess } from './kernel/kernelProcess.js'
 import { cellName, type NotebookLayout, placeName, withPlaceNames } from './placeNames.js'
 
@@ -83,7 +83,7 @@ interface Running {
 }
 
 interface Ending {
-  readonly outcome: Outcome
+  readonly outcome: CellOutcome
   readonly files: readonly ReadFile[]
   /** True if the kernel died during the run. */
   readonly lost?: boolean

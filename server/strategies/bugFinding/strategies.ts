@@ -28,7 +28,7 @@ import { areRunsRuledOut, asksForBrevity, shiftsStates } from './shared.js'
 import { BatchesAhead } from './threads/batchesAhead.js'
 
 const notes = [
-  'A mishap is a declared fault, a late message, an isolated node, an early timer or an untimely input. A cut splits the network in two.',
+  'A deviation is a declared fault, a late message, an isolated node, a premature timeout or an untimely input. A cut splits the network in two.',
   'Horizon: unless a time is given, each run was followed until it repeated itself or came to rest. A pending goal is awaited for three times the longest timer, and at least 200 timeouts.',
   'Not varied: the oldest message arrives first, random delays are spread over their range, and clocks do not drift. Of the inputs without a low `max`, only two are free. All bounds apply.',
 ]

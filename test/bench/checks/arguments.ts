@@ -22,8 +22,8 @@ export const partNames: readonly string[] = words.filter(
   (word) => !/^(?:--large$|(?:only|seeds|seconds|folder|against|rounds)=)/.test(word),
 )
 /**
- * The number of hunts for each bug, the CPU time after which a search gives up, and the number of editing sessions.
- * Each part has its defaults.
+ * The number of random searches for each bug, the CPU time after which a search gives up, and the number of editing
+ * sessions. Each part has its defaults.
  */
 export const settings = { seeds: wholeNumber('seeds'), seconds: wholeNumber('seconds'), rounds: wholeNumber('rounds') }
 /** The built checkout that this one is compared with. */

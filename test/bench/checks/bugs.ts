@@ -1,4 +1,4 @@
-/** How long hunts and the default check take to find known bugs, and the verdict of each fixed version. */
+/** How long random searches and the default check take to find known bugs, and the verdict of each fixed version. */
 import { isSelected, settings } from './arguments.js'
 import { quantile, runsOf } from './runs.js'
 import { foundText, printHeader, printRow, timeText, verdictText } from './table.js'

@@ -1,4 +1,4 @@
-/** Realistic checks and hunts, and how many of the known bugs the default check decides. */
+/** Realistic checks and random searches, and how many of the known bugs the default check decides. */
 import { isSelected } from './arguments.js'
 import { printGoals, unitSeconds, y } from './goalTable.js'
 import { runsOf } from './runs.js'

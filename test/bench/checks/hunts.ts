@@ -1,4 +1,7 @@
-/** Compares a hunt with the breadth-first search by the CPU time until a planted mistake is found, on one thread. */
+/**
+ * Compares a random search with the breadth-first search by the CPU time until a planted mistake is found, on one
+ * thread.
+ */
 import { type CheckOptions, check } from '../../../server/engine/checker/check.js'
 import { type Planted, plantedMistakes } from '../../models/planted/planted.js'
 import { twoPhaseCommit } from '../../models/twoPhaseCommit.js'

@@ -31,7 +31,7 @@ export interface Workload {
 export interface Goal extends Workload {
   readonly must?: number
   readonly aim?: number
-  /** The share of the seeds with which a hunt has to meet the goals. Default: 0.9 */
+  /** The share of the seeds with which a random search has to meet the goals. Default: 0.9 */
   readonly share?: number
   /** Does it run only with `--large`? */
   readonly isLarge?: boolean

@@ -42,7 +42,7 @@ test('a table passes only if each of its rows would', () => {
   assert.equal(isPassed({ result: resultOf(true, compared('holds', 'unknown')) }), false)
 })
 
-test('a hunt that finds nothing passes, unless it was cut short', () => {
+test('a random search that finds nothing passes, unless it was cut short', () => {
   const randomSearchSection = (limit: string) =>
     checked('unknown', { statistics: { hunt: { runs: 498 } }, limits: [{ limit }] })
   assert.equal(isPassed({ result: resultOf(true, randomSearchSection('states')) }), true)

@@ -11,7 +11,7 @@ export interface Planted {
   readonly protocol: Protocol
   /** Property that the mistake violates. */
   readonly property: string
-  /** Does a hunt find the mistake in few states? */
+  /** Does a random search find the mistake in few states? */
   readonly isQuick: boolean
 }
 

@@ -104,7 +104,7 @@ test('raft: a server that reads a clock is told to use a timer', () =>
   assert.rejects(withClock(everyElection), /Nodes have no clock in this lab.*use a timer/))
 
 const randomSearchSection = raftLab.with(readFileSync(join(solutions, 'raft/figure2.ts'), 'utf8'))
-test('raft: a hunt takes the same runs every time', async () => {
+test('raft: a random search takes the same runs every time', async () => {
   const coverage = async () => {
     const [report] = await randomSearchSection({ stage: 4, trial: 1 })
     return (report.type === 'check' && report.statistics.hunt) || assert.fail('This trial is no hunt.')

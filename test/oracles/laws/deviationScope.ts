@@ -1,4 +1,7 @@
-/** A scope is exact: when a search has completed k mishaps, it has visited just the states of the runs with at most k. */
+/**
+ * A scope is exact: when a search has completed k deviations, it has visited just the states of the runs with at most
+ * k.
+ */
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
 import type { Protocol } from '../../../protocols/model/index.js'
@@ -50,7 +53,7 @@ function compareAll(protocol: Protocol): string {
   return telling.join(', ') || 'good weather'
 }
 
-export const mishapScope: Law = {
+export const deviationScope: Law = {
   protocols: fc.oneof({ weight: 9, arbitrary: protocolSpec }, { weight: 1, arbitrary: electionSpec }),
   verify({ spec, choice }) {
     // A calm would add states. With `quiescent`, a set of messages notes which have arrived.

@@ -1,4 +1,7 @@
-/** Laws 2 and 4 for the searches in good weather: neither fails, their runs are runs of the model, and their loops are fair. */
+/**
+ * Laws 2 and 4 for the searches in the fault-free schedule: neither fails, their runs are runs of the model, and their
+ * loops are fair.
+ */
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'

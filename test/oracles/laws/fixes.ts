@@ -55,7 +55,7 @@ async function assertStillThere(faulty: Protocol, bug: CheckReport): Promise<voi
     if (trace?.purpose !== 'violation' || !(name in faulty.properties)) continue
     const { verdict, hints = [] } = again.properties[name]
     assert.ok(!hints.some((hint) => hint.kind === 'tried' && hint.rung?.includesBug), `A rung includes "${name}".`)
-    // A hunt has the declared tick, stays inside the bound, and judges the runs of no reduction.
+    // A random search has the declared tick, stays inside the bound, and judges the runs of no reduction.
     const isPlain = trace.loop === undefined && !trace.trap && !trace.tick && !faulty.within && !faulty.growing
     if (isPlain) assert.equal(verdict, 'violated', `The old counterexample of "${name}" is lost.`)
   }

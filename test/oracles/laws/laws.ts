@@ -8,7 +8,7 @@ import { shrinksFailures } from '../shrinking.js'
 import { bounds } from './bounds.js'
 import { counterexamples } from './counterexamples.js'
 import { declaredFaults } from './declaredFaults.js'
-import { mishapScope } from './deviationScope.js'
+import { deviationScope } from './deviationScope.js'
 import { doubts } from './doubts.js'
 import { drawnStarts } from './drawnStarts.js'
 import { fairness } from './fairness.js'
@@ -56,7 +56,7 @@ export const laws = {
   scheduler: { law: scheduler, perSeed: 20 },
   idleTime: { law: idleTime, perSeed: 15 },
   goodWeather: { law: goodWeather, perSeed: 8 },
-  mishapScope: { law: mishapScope, perSeed: 20 },
+  deviationScope: { law: deviationScope, perSeed: 20 },
   drawnStarts: { law: drawnStarts, perSeed: 4 },
   retries: { law: retries, perSeed: 15 },
   regressionCells: { law: regressionCells, perSeed: 20 },

@@ -8,7 +8,7 @@ import { type Scenario, scenarios } from './scenarios.js'
 export type ReporterName = keyof typeof reporters
 const reporterNames = Object.keys(reporters) as ReporterName[]
 
-/** Trouble that the surroundings of the process make. */
+/** Trouble that the environment of the process makes. */
 export interface Trouble {
   readonly timeoutSeconds?: number
   /** No file can be larger than this number of blocks, as on a full disk. The standard output is a file then. */

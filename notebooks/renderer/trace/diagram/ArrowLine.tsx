@@ -22,7 +22,7 @@ export function ArrowLine(props: Props) {
   const path = `M${x1} ${y1}${via ? `Q${via.x} ${via.y} ` : 'L'}${x2} ${y2}`
   return (
     <g
-      class={`pn-arrow pn-${kind}${order === 'duplicate' ? ' pn-copy' : ''}${ignored ? ' pn-ignored' : ''}${stressed ? ' pn-mishap' : ''}${selected ? ' pn-selected' : ''}${dimmed ? ' pn-aside' : ''}${props.harmless ? ' pn-harmless' : ''}`}
+      class={`pn-arrow pn-${kind}${order === 'duplicate' ? ' pn-copy' : ''}${ignored ? ' pn-ignored' : ''}${stressed ? ' pn-deviation' : ''}${selected ? ' pn-selected' : ''}${dimmed ? ' pn-aside' : ''}${props.harmless ? ' pn-harmless' : ''}`}
       data-arrow={index}
     >
       <path class="pn-reach" d={path} />

@@ -92,7 +92,7 @@ export function Background({ trace, layout, selected, pinned, differing, hatch, 
               </g>
             )}
             <text
-              class={`pn-rownumber ${row === selected ? 'pn-selected' : ''}${stressed.includes(row) ? ' pn-mishap' : ''}`}
+              class={`pn-rownumber ${row === selected ? 'pn-selected' : ''}${stressed.includes(row) ? ' pn-deviation' : ''}`}
               x={gutter - 8}
               y={y + 4}
               {...(number.length === 5 && squeezed)}

@@ -22,7 +22,7 @@ export const drawingStyle = `
 .pn-partition path { stroke: var(--pn-open); stroke-width: 1.5; }
 .pn-drawing .pn-rownumber { fill: var(--pn-muted); text-anchor: end; font-variant-numeric: tabular-nums; font-size: 10px; }
 .pn-drawing .pn-rownumber.pn-selected { fill: var(--pn-fg); font-weight: 700; }
-.pn-drawing .pn-rownumber.pn-mishap { fill: var(--pn-bad); font-weight: 700; }
+.pn-drawing .pn-rownumber.pn-deviation { fill: var(--pn-bad); font-weight: 700; }
 .pn-selectedrow { fill: var(--pn-selection); stroke: var(--vscode-contrastActiveBorder, transparent); stroke-dasharray: 4 3; }
 /* The theme's selection colour would mix with the verdict's to a muddy one. */
 .pn-deciding { fill: var(--pn-good); fill-opacity: .07; } .pn-deciding.pn-violation { fill: var(--pn-bad); }
@@ -46,10 +46,10 @@ export const drawingStyle = `
 .pn-arrow.pn-selected .pn-stroke, .pn-arrow.pn-selected .pn-end { stroke-opacity: 1; fill-opacity: 1; }
 .pn-arrow .pn-reach { stroke: transparent; stroke-width: 9; }
 .pn-arrow .pn-end { fill: var(--pn-fg); stroke-width: 1; }
-.pn-mishap .pn-end { fill: var(--pn-bad); }
+.pn-deviation .pn-end { fill: var(--pn-bad); }
 .pn-arrow .pn-hollow { fill: var(--pn-bg); fill-opacity: 1; stroke-width: 1.3; }
 .pn-ignored .pn-stroke { stroke-dasharray: 1.5 3.5; stroke-linecap: round; stroke-width: 1.8; }
-.pn-mishap .pn-stroke { stroke: var(--pn-bad); stroke-width: 2.2; } .pn-mishap .pn-end { stroke: var(--pn-bad); }
+.pn-deviation .pn-stroke { stroke: var(--pn-bad); stroke-width: 2.2; } .pn-deviation .pn-end { stroke: var(--pn-bad); }
 .pn-copy .pn-stroke { stroke-width: 3.8; } .pn-copy .pn-core { stroke: var(--pn-bg); stroke-width: 1.8; }
 .pn-lost .pn-stroke { stroke-dasharray: 7 4; stroke: var(--pn-bad); }
 .pn-arrow.pn-lost .pn-end { stroke: var(--pn-bad); stroke-width: 2.4; stroke-linecap: round; }

@@ -32,8 +32,8 @@ export interface Arrow extends Curve {
   readonly stressed: boolean
 }
 
-const isLate = ({ message }: Journey, mishaps: readonly Deviation[]): boolean =>
-  mishaps.some(({ late }) => late.includes(message))
+const isLate = ({ message }: Journey, deviations: readonly Deviation[]): boolean =>
+  deviations.some(({ late }) => late.includes(message))
 
 /** Distances of an arrow's middle from the straight line, in the order of trying. In CSS pixels, as are all sizes. */
 const bowsPx = [0, 8, -8, 15, -15, 22, -22, 32, -32]
@@ -51,7 +51,7 @@ export function arrowsOf(
   marks: readonly Mark[],
   yOf: (step: number) => number,
   inFlight: ReadonlySet<Journey>,
-  mishaps: readonly Deviation[],
+  deviations: readonly Deviation[],
 ): Arrow[] {
   const indices = new Map(marks.map(({ x, y }, index) => [`${y} ${x}`, index]))
   const firstInRow = new Map(marks.map(({ y }, index) => [y, index] as const).reverse())
@@ -72,7 +72,7 @@ export function arrowsOf(
       const curve = curveWith(bows.find((bow) => avoids(curveWith(bow), passed)) ?? bows[0])
       const order = lost ? undefined : earlier > 0 ? 'duplicate' : overtaken.has(journey) ? 'overtaken' : undefined
       const target = lost ? undefined : boxAt(end)
-      const isNamed = earlier > 0 ? mishaps.some((each) => each.step === step) : isLate(journey, mishaps)
+      const isNamed = earlier > 0 ? deviations.some((each) => each.step === step) : isLate(journey, deviations)
       const look = { kind, ignored: !handled, stressed: isNamed && !lost }
       return [{ ...curve, ...look, ...(order && { order }), target, journey, from: journey.sent, to: step }]
     }),
@@ -83,7 +83,7 @@ export function arrowsOf(
     JSON.stringify([x1, y1, x2, y2, kind, journey.message.type]),
   )
   const distinct = [...alike.values()].map(([first]) => first)
-  return withStubs(distinct, inFlight, lanes, marks, yOf, boxAt, mishaps)
+  return withStubs(distinct, inFlight, lanes, marks, yOf, boxAt, deviations)
 }
 
 /** A lost message ends in the last gap before its receiver. */
@@ -127,7 +127,7 @@ function withStubs(
   marks: readonly Mark[],
   yOf: (step: number) => number,
   boxAt: (point: Point) => Box,
-  mishaps: readonly Deviation[],
+  deviations: readonly Deviation[],
 ): Arrow[] {
   const leaving = [...inFlight].flatMap((journey) => {
     const [sender, receiver] = endsOf(journey, lanes)
@@ -140,7 +140,7 @@ function withStubs(
       side,
       journey.message.event,
       journey.message.stuck,
-      isLate(journey, mishaps),
+      isLate(journey, deviations),
     ]),
   )
   const arrows = [...arrived]
@@ -176,7 +176,7 @@ function withStubs(
       ignored: false,
       from: journey.sent,
       to: journey.sent,
-      stressed: isLate(journey, mishaps),
+      stressed: isLate(journey, deviations),
       receivers: [...new Set(copies.map(({ journey }) => journey.message.to))],
     })
   }

@@ -14,7 +14,7 @@ export interface Line {
 }
 
 /** A row of the diagram. */
-export interface Row {
+export interface DiagramRow {
   readonly top: number
   readonly height: number
   /** The centre, where the row's marks are. */

@@ -4,7 +4,7 @@
  */
 
 import { type Arrow, piecesOf, tipOf } from './arrows.js'
-import { around, type Box, type Extent, everywhere, meets, type Row } from './box.js'
+import { around, type Box, type DiagramRow, type Extent, everywhere, meets } from './box.js'
 import { losses, lossOf, type TextLine, type Wording } from './labelTexts.js'
 import { gutter, type Lanes } from './lanes.js'
 import type { Mark } from './marks.js'
@@ -27,7 +27,7 @@ export interface Label extends Subject, Spot {
 
 interface Scene extends Lanes {
   readonly height: number
-  readonly rows: readonly Row[]
+  readonly rows: readonly DiagramRow[]
   readonly slotOf: readonly number[]
   readonly arrows: readonly Arrow[]
   readonly marks: readonly Mark[]

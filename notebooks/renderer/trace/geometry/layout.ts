@@ -15,7 +15,7 @@ import { messageTextsOf } from '../reading/messageTexts.js'
 import { type Slot, slotOfSteps } from '../reading/slots.js'
 import { type View, wholeView } from '../reading/view.js'
 import { type Arrow, arrowsOf } from './arrows.js'
-import type { Box, Row } from './box.js'
+import type { Box, DiagramRow } from './box.js'
 import { Labels } from './labels.js'
 import { wordingsOf } from './labelTexts.js'
 import { untangled } from './laneOrder.js'
@@ -34,7 +34,7 @@ export interface Frame extends Lanes {
   /** Slots of the rows, from the top. */
   readonly slots: readonly Slot[]
   /** A row for each slot, and one for the space below them. */
-  readonly rows: readonly Row[]
+  readonly rows: readonly DiagramRow[]
   /** For each step, the index of its row in `slots`. */
   readonly slotOf: readonly number[]
   /** The y coordinate of a step's marks. For the step after the last one, the bottom of the rows. */
@@ -84,7 +84,7 @@ export function layoutOf(trace: Trace, size: Size, measure: Measure, view: View 
     (each) => view.shows(each.message) && !isBetweenFolds(each) && !leadsNowhere(each),
   )
   const inFlight = new Set([...missedOf(trace, journeys)].filter(({ sent }) => !folded(sent)))
-  const mishaps = namedDeviations(trace)
+  const deviations = namedDeviations(trace)
   const textsOf = messageTextsOf(trace)
   const declared = lanesOfNodes(trace, view.nodes)
   // The lanes of a walk stay where they are while it grows.
@@ -107,7 +107,7 @@ export function layoutOf(trace: Trace, size: Size, measure: Measure, view: View 
     const height = foot.top + foot.height
     const yOf = (step: number) => rows[slotOf[step]]?.y ?? foot.top
     const marks = unplaced.map((mark) => markAt(mark, yOf(mark.step)))
-    const arrows = arrowsOf(journeys, lanes, marks, yOf, inFlight, mishaps)
+    const arrows = arrowsOf(journeys, lanes, marks, yOf, inFlight, deviations)
     const scene = { ...lanes, height, slots, rows, slotOf, yOf, stretches, partitions, marks, arrows }
     const notices = noticesOf(trace, scene, measure)
     const loop = loopOf(trace, height, lanes.width, measure)

@@ -6,7 +6,7 @@ import { fitting, type Measure } from '../../textWidth.js'
 import { areApart } from '../reading/notes.js'
 import { type Slot, slotText } from '../reading/slots.js'
 import { type Arrow, piecesOf } from './arrows.js'
-import { around, type Box, meets, partOf, type Row } from './box.js'
+import { around, type Box, type DiagramRow, meets, partOf } from './box.js'
 import { gutter } from './lanes.js'
 import type { Mark } from './marks.js'
 import type { PartitionBand } from './partitions.js'
@@ -22,7 +22,7 @@ export interface Notice {
 
 interface Scene {
   readonly slots: readonly Slot[]
-  readonly rows: readonly Row[]
+  readonly rows: readonly DiagramRow[]
   readonly partitions: readonly PartitionBand[]
   readonly marks: readonly Mark[]
   readonly arrows: readonly Arrow[]

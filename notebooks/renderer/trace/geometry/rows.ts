@@ -2,7 +2,7 @@
 import { walked } from '../../../../server/common/report/exploring/exploring.js'
 import type { Trace } from '../../../../server/common/report/trace/trace.js'
 import type { Arrow } from './arrows.js'
-import type { Row } from './box.js'
+import type { DiagramRow } from './box.js'
 import type { Labels } from './labels.js'
 import { losses } from './labelTexts.js'
 import type { Mark } from './marks.js'
@@ -37,7 +37,7 @@ export function leastHeights(
   return [...Array<number>(count).fill(given ?? (isSteady ? highestPx : fitting)), foot]
 }
 
-export function rowsOf(heights: readonly number[]): Row[] {
+export function rowsOf(heights: readonly number[]): DiagramRow[] {
   let bottom = 0
   return heights.map((height) => {
     const top = bottom
@@ -47,7 +47,7 @@ export function rowsOf(heights: readonly number[]): Row[] {
 }
 
 /** Index of the row at a y coordinate, or of the nearest one. */
-export const rowAt = (rows: readonly Row[], y: number): number =>
+export const rowAt = (rows: readonly DiagramRow[], y: number): number =>
   rows.filter(({ top }, row) => row > 0 && top <= y).length
 
 interface Laid {

@@ -1,7 +1,7 @@
 /** Possible places for a label, the best first. */
 import { getOrMake } from '../../../../server/common/util/collections.js'
 import { type Arrow, pointOn } from './arrows.js'
-import { around, type Box, type Extent, type Line, type Point, type Row } from './box.js'
+import { around, type Box, type DiagramRow, type Extent, type Line, type Point } from './box.js'
 import { gutter } from './lanes.js'
 import type { Mark } from './marks.js'
 
@@ -38,7 +38,7 @@ const roomBeside = ({ lane }: Mark, width: number): readonly [left: number, righ
 ]
 
 /** Places for the notes of a mark, between its lane and the next. @param edge width of the drawing */
-export function* spotsBeside(mark: Mark, { width, height }: Size, row: Row, edge: number): Generator<Spot> {
+export function* spotsBeside(mark: Mark, { width, height }: Size, row: DiagramRow, edge: number): Generator<Spot> {
   const { x, y, box, lane } = mark
   const [left, right] = roomBeside(mark, edge)
   // In a margin, a note is out of the way of all arrows.

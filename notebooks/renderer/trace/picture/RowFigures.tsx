@@ -2,13 +2,13 @@
 
 import type { ComponentChildren } from 'preact'
 import { useRef } from 'preact/hooks'
-import type { Item, ItemRow, ItemRows, Table, Thing } from '../../../../server/common/report/trace/picture.js'
+import type { Item, ItemRow, ItemRows, PictureTable, Thing } from '../../../../server/common/report/trace/picture.js'
 import { l10n } from '../../../../server/common/util/l10n.js'
 import { useColumnStops } from '../../useColumnStops.js'
 import { type Compared, compared, comparedByPlace } from './compared.js'
 import type { FigureProps } from './figure.js'
 
-export function TableFigure({ figure: { columns, rows }, before, colourOf }: FigureProps<Table>) {
+export function TableFigure({ figure: { columns, rows }, before, colourOf }: FigureProps<PictureTable>) {
   return (
     <RowTable kind="table" columns={columns}>
       {rows.map((row) => {
@@ -117,7 +117,7 @@ export function ItemsFigure({ figure, before, colourOf, groupColour }: FigurePro
 }
 
 interface RowTableProps {
-  readonly kind: (Table | ItemRows)['kind']
+  readonly kind: (PictureTable | ItemRows)['kind']
   readonly columns: readonly (string | number)[] | undefined
   readonly children: ComponentChildren
 }

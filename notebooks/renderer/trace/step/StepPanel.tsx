@@ -17,12 +17,12 @@ import type { Viewer } from '../useViewer.js'
 import { NodeSummary, type SummaryProps } from './NodeSummary.js'
 import { Operations } from './Operations.js'
 import { Rule } from './Rule.js'
-import { type Move, Stepper } from './Stepper.js'
+import { Stepper, type StepperButton } from './Stepper.js'
 
 export function StepPanel({ viewer, protocol }: { viewer: Viewer; protocol: string }) {
   const { reading, row, last, step, pinned, player, select, pickRow, onKeyDown } = viewer
   const { trace, causality } = reading
-  const move = (icon: 'previous' | 'next', title: string, to: number): Move => ({
+  const move = (icon: 'previous' | 'next', title: string, to: number): StepperButton => ({
     icon,
     title,
     isPossible: to >= 0 && to <= last,

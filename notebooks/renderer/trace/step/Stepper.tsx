@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact'
 import { l10n } from '../../../../server/common/util/l10n.js'
 import { Icon, type IconName } from '../../icons.js'
 
-export interface Move {
+export interface StepperButton {
   readonly icon: IconName
   readonly title: string
   readonly isPossible: boolean
@@ -11,7 +11,7 @@ export interface Move {
 }
 
 interface Props {
-  readonly moves: readonly Move[]
+  readonly moves: readonly StepperButton[]
   /** Should screen readers keep quiet about a new step? */
   readonly isSilent?: boolean
   readonly onKeyDown?: (event: KeyboardEvent) => void

@@ -1,6 +1,6 @@
 /** The database as an application finds it while it loads: it has its first rows, and they stay as they are. */
 
-import type { Row } from '../../../library/stores/transactions/plan.js'
+import type { RowVersion } from '../../../library/stores/transactions/plan.js'
 import { customIn, type Result } from '../../../library/stores/transactions/state.js'
 import { ProtocolError } from '../../../model/refusal.js'
 import type { Envelope } from '../server/methods.js'
@@ -24,7 +24,7 @@ class StatementsAtLoad extends Statements {
  */
 export function connectorAtLoad(
   { database }: Statements,
-  rows: Readonly<Record<string, readonly Row[]>>,
+  rows: Readonly<Record<string, readonly RowVersion[]>>,
   onWrite: (error: Error) => void,
 ): Connector {
   const statements = new StatementsAtLoad(database)
@@ -51,7 +51,7 @@ export function connectorAtLoad(
     } = database.evaluate({
       query: part.query,
       values: [...values, '[]', '[]'],
-      snapshot: part.query.reads.map((table) => rows[table] as readonly Row<string>[]),
+      snapshot: part.query.reads.map((table) => rows[table] as readonly RowVersion<string>[]),
       settings: Object.fromEntries(customIn(settings)),
     })
     if (question) return refuseWrite(text)

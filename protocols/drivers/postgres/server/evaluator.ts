@@ -2,8 +2,8 @@
 import { randomBytes } from 'node:crypto'
 import { isEqual } from '../../../library/stores/store.js'
 import type { Change, Evaluator, Resources } from '../../../library/stores/transactions/evaluator.js'
-import type { Row } from '../../../library/stores/transactions/plan.js'
-import { type Table, triggerBits } from '../sql/catalog.js'
+import type { RowVersion } from '../../../library/stores/transactions/plan.js'
+import { type CatalogTable, triggerBits } from '../sql/catalog.js'
 import type { Query, Request } from '../sql/database.js'
 import type { Plan, Scan } from '../sql/plan.js'
 import { changeOf } from '../sql/settings.js'
@@ -23,11 +23,11 @@ export function evaluatorOf(statements: Statements): Evaluator {
     evaluate: (request: Request) => database.evaluate(request),
     answer: (question, resources, query: Query) => answer(question, resources, query, database.path),
     cellsIn,
-    conflictsIn: (table: Table, at, text: string, others: string[]) =>
+    conflictsIn: (table: CatalogTable, at, text: string, others: string[]) =>
       conflictsIn(database, table, at, [text, ...others]),
-    wrote: (table: Table, change: Change<string>) => eventsOf(database, table, change),
-    objectsOf: (table: Table, rows: Row<string>[], state) => objectsOf(database, table, rows, state),
-    locksFirst: ({ triggers }: Table) =>
+    wrote: (table: CatalogTable, change: Change<string>) => eventsOf(database, table, change),
+    objectsOf: (table: CatalogTable, rows: RowVersion<string>[], state) => objectsOf(database, table, rows, state),
+    locksFirst: ({ triggers }: CatalogTable) =>
       triggers.some(({ type }) => type & triggerBits.before && type & triggerBits.update),
     maySkip,
     foreignKeys: {
@@ -64,7 +64,7 @@ function answer(question: string, resources: Resources, query: Query, path: read
 }
 
 /** If the plan has made a join of a subquery, only the row's old partner counts. */
-function maySkip({ correlated, negated }: Scan, table: Table, seen: string, latest: string): boolean {
+function maySkip({ correlated, negated }: Scan, table: CatalogTable, seen: string, latest: string): boolean {
   const isChanged = (name: string): boolean => !isEqual(cellsIn(table, seen, [name]), cellsIn(table, latest, [name]))
   const column = negated.find(isChanged)
   if (column)

@@ -6,14 +6,14 @@
 import { isEqual } from '../../../library/stores/store.js'
 import { type Change, type Conflicts, Failure } from '../../../library/stores/transactions/evaluator.js'
 import type { KeyEvent } from '../../../library/stores/transactions/state.js'
-import type { ForeignKey, Index, Table } from '../sql/catalog.js'
+import type { CatalogTable, ForeignKey, Index } from '../sql/catalog.js'
 import type { Database, Query } from '../sql/database.js'
 import type { SqlError } from '../sql/pglite.js'
 import { identifier, unsupported } from '../sql/syntax.js'
 import { cellsIn } from './rows.js'
 
 /** For each index, a list with the position of each row that conflicts with the first, and the first row's key. */
-function comparisonOf({ sql, indexes }: Table): Query {
+function comparisonOf({ sql, indexes }: CatalogTable): Query {
   const columns = indexes.flatMap(({ keys, predicate }, i) => [
     `${predicate ?? true} as p${i}`,
     ...keys.map(
@@ -35,9 +35,9 @@ function comparisonOf({ sql, indexes }: Table): Query {
   return { text, types: ['jsonb'], reads: [] }
 }
 
-const comparisons = new WeakMap<Table, Query>()
+const comparisons = new WeakMap<CatalogTable, Query>()
 
-export function conflictsIn(database: Database, table: Table, at: number, texts: readonly string[]): Conflicts {
+export function conflictsIn(database: Database, table: CatalogTable, at: number, texts: readonly string[]): Conflicts {
   if (!comparisons.has(table)) comparisons.set(table, comparisonOf(table))
   const values = [JSON.stringify(texts)]
   const { rows, error } = database.evaluate({ query: comparisons.get(table) as Query, values, snapshot: [] })
@@ -46,7 +46,7 @@ export function conflictsIn(database: Database, table: Table, at: number, texts:
   return { positions, violation: indexViolation(table, table.indexes[at], key) }
 }
 
-function indexViolation(table: Table, { name, keys, isExclusion }: Index, key: string): SqlError {
+function indexViolation(table: CatalogTable, { name, keys, isExclusion }: Index, key: string): SqlError {
   const subject = `Key (${keys.map(({ expression }) => expression).join(', ')})=(${key})`
   const [code, message, detail] = isExclusion
     ? ['23P01', 'conflicting key value violates exclusion constraint', `${subject} conflicts with existing key.`]
@@ -65,7 +65,7 @@ const actions: Record<ForeignKey['onDelete'], KeyEvent['action'][]> = {
 /** First those of the keys that refer to the table, then those of its own. */
 export function* eventsOf(
   database: Database,
-  table: Table,
+  table: CatalogTable,
   change: Change<string>,
 ): Iterable<[KeyEvent, isDeferred: boolean]> {
   const { id, old, text, wasOwn } = change
@@ -116,7 +116,7 @@ export function statementOf(database: Database, { key, action, next }: KeyEvent)
 export function violationOf(database: Database, { key, action, text }: KeyEvent, found: number): SqlError | undefined {
   const { name, columns, parentColumns, ...tables } = database.contents.catalog.foreignKeys[key]
   const [child, parent] = [tables.child, tables.parent].map((table) => database.table(table))
-  const subject = (table: Table, names: readonly string[]): string =>
+  const subject = (table: CatalogTable, names: readonly string[]): string =>
     `Key (${names.join(', ')})=(${cellsIn(table, text, names).join(', ')})`
   const about = { code: '23503', schema: child.schema, table: child.name, constraint: name }
   if (action === 'findParent' && found === 0) {

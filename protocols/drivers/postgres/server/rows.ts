@@ -1,11 +1,11 @@
 /** Rows as plain objects, for properties. */
-import type { Row } from '../../../library/stores/transactions/plan.js'
+import type { RowVersion } from '../../../library/stores/transactions/plan.js'
 import type { State } from '../../../library/stores/transactions/state.js'
-import type { Column, Table } from '../sql/catalog.js'
+import type { CatalogTable, Column } from '../sql/catalog.js'
 import type { Database } from '../sql/database.js'
 import { type Cell, cellsOf } from '../sql/syntax.js'
 
-export function cellsIn({ columns }: Table, text: string, names: readonly string[]): Cell[] {
+export function cellsIn({ columns }: CatalogTable, text: string, names: readonly string[]): Cell[] {
   const cells = cellsOf(text)
   return names.map((name) => cells[columns.findIndex((column) => column.name === name)])
 }
@@ -38,8 +38,8 @@ function decode(database: Database, { type, isArray }: Column, cell: Cell): unkn
 
 export function objectsOf(
   database: Database,
-  { key, columns }: Table,
-  rows: readonly Row<string>[],
+  { key, columns }: CatalogTable,
+  rows: readonly RowVersion<string>[],
   state: State,
 ): object[] {
   const known = new Map(state.rows[key]?.map(({ text }, at) => [text, state.tables[key][at]]))

@@ -52,7 +52,7 @@ export interface Trigger {
 
 export const triggerBits = { row: 1, before: 2, insert: 4, delete: 8, update: 16 }
 
-export interface Table {
+export interface CatalogTable {
   /** Its name in `context.tables`: with the schema, unless that is `public`. */
   readonly key: string
   readonly schema: string
@@ -71,7 +71,7 @@ export interface Table {
 }
 
 export interface Catalog {
-  readonly tables: readonly Table[]
+  readonly tables: readonly CatalogTable[]
   readonly foreignKeys: readonly ForeignKey[]
   readonly arrays: readonly (readonly [array: number, item: number])[]
 }

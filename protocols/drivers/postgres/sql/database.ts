@@ -2,7 +2,7 @@
 
 import type * as scheduled from '../../../library/stores/transactions/plan.js'
 import { withCleanup } from '../../../model/cleanups.js'
-import type { Table, Trigger } from './catalog.js'
+import type { CatalogTable, Trigger } from './catalog.js'
 import { type Contents, type GivenRows, load } from './loading.js'
 import { Engine, type Field, type Response } from './pglite.js'
 import { ownCode, ownSchema } from './prelude.js'
@@ -44,9 +44,9 @@ const pageBytes = 8000
 export const bypassRls = 'alter role current_user bypassrls'
 export const bypassPolicies = `Policies are not modelled. If they hide none of the rows that you give, add \`${bypassRls}\` to the schema.`
 
-export const scratchSchemaOf = ({ schema }: Table): string => `scratch ${schema}`
+export const scratchSchemaOf = ({ schema }: CatalogTable): string => `scratch ${schema}`
 
-const scratchOf = (table: Table): string => `${identifier(scratchSchemaOf(table))}.${identifier(table.name)}`
+const scratchOf = (table: CatalogTable): string => `${identifier(scratchSchemaOf(table))}.${identifier(table.name)}`
 
 export class Database {
   readonly contents: Contents
@@ -89,8 +89,8 @@ export class Database {
     return loaded.get(this.#engine) as Loaded
   }
 
-  table(key: string): Table {
-    return this.contents.catalog.tables.find((table) => table.key === key) as Table
+  table(key: string): CatalogTable {
+    return this.contents.catalog.tables.find((table) => table.key === key) as CatalogTable
   }
 
   /** Runs statements of ours. */
@@ -123,7 +123,7 @@ export class Database {
   }
 
   /** The indexes in which an INSERT looks for conflicts, as the planner infers them. */
-  arbitersOf(table: Table, insert: string, types: readonly string[]): string[] {
+  arbitersOf(table: CatalogTable, insert: string, types: readonly string[]): string[] {
     const oid = `${literal(table.sql)}::regclass`
     const oids = this.#oidsOf(types)
     return this.#undoing(() => {
@@ -214,7 +214,7 @@ export class Database {
   }
 
   /** Empties the table of dead rows, if it needs that. @returns the statement that puts the rows into it */
-  #fill(name: string, { sql, columns }: Table, texts: readonly string[]): string {
+  #fill(name: string, { sql, columns }: CatalogTable, texts: readonly string[]): string {
     const { garbage } = this.#loaded()
     const bytes = texts.reduce((sum, text) => sum + 32 + 8 * columns.length + text.length, name === sql ? 0 : 100)
     const before = garbage.get(name) ?? pageBytes
@@ -228,7 +228,7 @@ export class Database {
   }
 
   /** The copy has the defaults, checks and triggers of the table. Its unique and foreign keys are left to us. */
-  #makeScratch(table: Table): void {
+  #makeScratch(table: CatalogTable): void {
     const { scratches } = this.#loaded()
     if (scratches.has(table.key)) return
     const name = scratchOf(table)

@@ -1,6 +1,6 @@
 /** Finds all that a statement reads, also through views and functions, and refuses what would escape the scheduler. */
 
-import { keyOf, type Table, type Trigger, triggerBits } from './catalog.js'
+import { type CatalogTable, keyOf, type Trigger, triggerBits } from './catalog.js'
 import { bypassPolicies, bypassRls, type Database } from './database.js'
 import { ownSchema } from './prelude.js'
 import {
@@ -50,7 +50,7 @@ const plainStatements = /^(block|assign|if|case|loop|while|fori|fors|foreach_a|e
 
 const moveIt = 'To check its statements, send them from the handler, in a transaction.'
 
-const obstacles: Record<NonNullable<Table['obstacle']>, string> = {
+const obstacles: Record<NonNullable<CatalogTable['obstacle']>, string> = {
   partitions: 'partitions or inheritance, which are not modelled. In the schema of the check, make it one plain table.',
   noColumns: 'no columns. Add one in the schema of the check.',
   rules: 'rules, which are not modelled. Add DROP RULE to the schema of the check.',
@@ -77,7 +77,7 @@ export class Inspector {
   }
 
   /** The table or the view that a name means, unless it is that of a WITH query. */
-  relationOf({ schemaname, relname }: Tree): { table?: Table; view?: string } {
+  relationOf({ schemaname, relname }: Tree): { table?: CatalogTable; view?: string } {
     const name = [schemaname, relname].filter(Boolean).map(identifier).join('.')
     const [[key, kind, view] = []] = this.#ask(`
       select ${keyOf('c.oid')}, relkind, pg_get_viewdef(oid) from pg_class c where oid = to_regclass(${literal(name)})`)
@@ -116,7 +116,7 @@ export class Inspector {
 
   /** Adds what a write runs besides its own text. @param defaulted the columns that get their defaults */
   addWrite(
-    table: Table,
+    table: CatalogTable,
     kind: 'insert' | 'update' | 'delete',
     defaulted: (name: string) => boolean,
     usage: Usage,
@@ -143,7 +143,7 @@ export class Inspector {
   }
 
   /** Why the trigger must not fire. If it may, its usage is added. */
-  #obstacleOf(trigger: Trigger, table: Table, usage: Usage): Unsupported | undefined {
+  #obstacleOf(trigger: Trigger, table: CatalogTable, usage: Usage): Unsupported | undefined {
     const subject = `the trigger ${trigger.name}`
     const drop = `drop trigger ${identifier(trigger.name)} on ${table.sql}`
     const advice = `If the properties do not depend on it, add \`${drop}\` to the schema.`

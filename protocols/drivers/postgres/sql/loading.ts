@@ -1,6 +1,6 @@
 /** Loads a schema and its first rows into PGlite, takes the rows out, and leaves the tables empty. */
 
-import { type Catalog, catalogQuery, type Table } from './catalog.js'
+import { type Catalog, type CatalogTable, catalogQuery } from './catalog.js'
 import { migrate } from './migrations.js'
 import type { Engine, Response } from './pglite.js'
 import { afterSchema, ownSchema, prelude, reset, resetSettings } from './prelude.js'
@@ -70,7 +70,7 @@ function insertRows(engine: Engine, { tables, foreignKeys }: Catalog, given: Giv
   for (const key of Object.keys(given)) fill(key)
 }
 
-function insertRow(engine: Engine, { key, sql, columns }: Table, row: object, at: number): void {
+function insertRow(engine: Engine, { key, sql, columns }: CatalogTable, row: object, at: number): void {
   const names = Object.keys(row).filter((name) => Object(row)[name] !== undefined)
   const cure = { kind: 'changeRows', table: key } as const
   const known = columns.map(({ name }) => name)

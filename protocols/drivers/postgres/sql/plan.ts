@@ -12,7 +12,7 @@ export interface Scan extends scheduled.Scan<Query> {
 
 export type Insert = scheduled.Insert<Query>
 
-export type Part = scheduled.Part<Query>
+export type SqlPart = scheduled.PlanPart<Query>
 
 /**
  * All queries have the statement's parameters and two more, in JSON: the results of the earlier parts, and the row of

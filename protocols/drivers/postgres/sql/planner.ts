@@ -1,10 +1,10 @@
 /** Takes a statement apart into queries that PGlite can evaluate without locking or keeping anything. */
 import { type Mode, modes, type Source } from '../../../library/stores/transactions/plan.js'
-import type { Table } from './catalog.js'
+import type { CatalogTable } from './catalog.js'
 import { type Database, type Query, scratchSchemaOf } from './database.js'
 import { type Inspector, noUsage, writingTypes } from './inspection.js'
 import type { Field } from './pglite.js'
-import type { Insert, Part, Plan, Scan } from './plan.js'
+import type { Insert, Plan, Scan, SqlPart } from './plan.js'
 import { ownSchema } from './prelude.js'
 import { correlatedColumns, defaultedColumns, fixedColumns, fromItemsOf, nameOfItem, negationsIn } from './shapes.js'
 import {
@@ -35,11 +35,11 @@ const writes = (node: Tree): boolean => writingTypes.includes(typeOf(node))
 const plainSelect = { limitOption: 'LIMIT_OPTION_DEFAULT', op: 'SETOP_NONE' }
 
 /** A part, and the query that describes its result. A write has the new row before that. */
-type Planned = readonly [part: Part, fields: readonly Field[]]
+type Planned = readonly [part: SqlPart, fields: readonly Field[]]
 
 export class Planner {
   readonly #database: Database
-  readonly #parts: Part[] = []
+  readonly #parts: SqlPart[] = []
   /** The writing WITH queries that nothing reads, with the queries that they may refer to. */
   readonly #unread: [node: Tree, scope: Tree[]][] = []
   readonly #usage = noUsage()
@@ -153,7 +153,7 @@ export class Planner {
   }
 
   /** The statement on the scratch copy of its table. It emits its rows one by one, so that an error loses none. */
-  #write(type: string, body: Tree, table: Table): [Query, Field[]] {
+  #write(type: string, body: Tree, table: CatalogTable): [Query, Field[]] {
     const kind = type.replace('Stmt', '').toLowerCase() as 'insert' | 'update' | 'delete'
     this.inspector.addWrite(table, kind, defaultedColumns(kind, body, table), this.#usage)
     this.#usage.tables.add(table.key)
@@ -167,7 +167,7 @@ export class Planner {
     return [{ ...query, text }, fields.slice(1)]
   }
 
-  #targetOf({ relation }: Tree): Table {
+  #targetOf({ relation }: Tree): CatalogTable {
     const { table } = this.inspector.relationOf(relation)
     return table ?? unsupported(`it writes to the view ${relation.relname}. Write to its table.`)
   }
@@ -195,7 +195,7 @@ export class Planner {
     return [{ ...part, update, isPinned: proposals.reads.length + update.reads.length === 0 }, fields]
   }
 
-  #arbitersOf(table: Table, relation: Tree, infer: Tree): string[] {
+  #arbitersOf(table: CatalogTable, relation: Tree, infer: Tree): string[] {
     if (!infer || infer.conname) return infer ? [infer.conname] : table.indexes.map(({ name }) => name)
     const selectStmt = { SelectStmt: parseSelect('where false') }
     const onConflictClause = { action: 'ONCONFLICT_NOTHING', infer }
@@ -343,7 +343,7 @@ function withXmax(insert: Tree, xmax: number): Tree {
 }
 
 /** Turns `public.users.id` into `users.id`, which also fits whatever takes the place of the table. */
-function dropSchema(tree: Tree, { schema, name }: Table): void {
+function dropSchema(tree: Tree, { schema, name }: CatalogTable): void {
   for (const { fields } of nodesIn(tree, 'ColumnRef')) {
     const names = namesIn(fields)
     if (names.length === 3 && names[0] === schema && names[1] === name) fields.shift()

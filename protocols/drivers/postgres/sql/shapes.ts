@@ -1,5 +1,5 @@
 /** Questions about the clauses of a statement. */
-import type { Table } from './catalog.js'
+import type { CatalogTable } from './catalog.js'
 import { contentOf, namesIn, nodesIn, type Tree, unsupported } from './syntax.js'
 
 /** The items of FROM, without the joins between them. */
@@ -28,7 +28,7 @@ export const negationsIn = (tree: Tree): Tree[] =>
   nodesIn(tree, 'BoolExpr').filter(({ boolop }) => boolop === 'NOT_EXPR')
 
 /** The outer columns on which an IN or an EXISTS depends. PostgreSQL may turn such a subquery into a join. */
-export function correlatedColumns(condition: Tree, tableOf: (relation: Tree) => Table | undefined): string[] {
+export function correlatedColumns(condition: Tree, tableOf: (relation: Tree) => CatalogTable | undefined): string[] {
   const joinable = nodesIn(condition, 'SubLink').filter(({ subLinkType }) => /^(ANY|EXISTS)_/.test(subLinkType))
   return joinable.flatMap(({ testexpr, subselect }) => {
     const items = fromItemsOf(nodesIn(subselect, 'fromClause').flat())
@@ -40,7 +40,7 @@ export function correlatedColumns(condition: Tree, tableOf: (relation: Tree) => 
 }
 
 /** Tells whether a write may give a column its default. */
-export function defaultedColumns(kind: string, body: Tree, table: Table): (column: string) => boolean {
+export function defaultedColumns(kind: string, body: Tree, table: CatalogTable): (column: string) => boolean {
   const targets: Tree[] = (body.cols ?? body.targetList ?? []).map(contentOf)
   if (kind !== 'insert')
     return (column) => targets.some((each) => each.name === column && nodesIn(each, 'SetToDefault').length > 0)

@@ -1,13 +1,13 @@
 /** Answers the scheduler in plain JavaScript. A statement's text is its kind, and its values are its table and its query. */
 import { isEqual } from '../store.js'
-import type { Change, Evaluator, Table } from '../transactions/evaluator.js'
+import type { Change, Evaluator, IndexedTable } from '../transactions/evaluator.js'
 import {
   type Evaluation,
   modes,
-  type Part,
   type Plan,
+  type PlanPart,
   type Request,
-  type Row as RowVersion,
+  type RowVersion,
   type Source,
 } from '../transactions/plan.js'
 import type { Text } from '../transactions/state.js'
@@ -43,7 +43,7 @@ export const textOf = (kind: Kind, table: string, query: Query): Text => ({
 export const haveSameKey = (columns: readonly string[], a: Columns, b: Columns): boolean =>
   columns.every((column) => !isNull(a[column]) && isEqual(a[column], b[column]))
 
-function partOf(kind: Kind, { key: table, indexes }: Table, query: Query): Part {
+function partOf(kind: Kind, { key: table, indexes }: IndexedTable, query: Query): PlanPart {
   const { where = {}, set, forUpdate, onConflict } = query
   // No result depends on the order of a table, because each is sorted.
   const task = (task: Task['task'], ...reads: string[]): Task => ({ task, table, query, reads, isSet: true })
@@ -109,7 +109,7 @@ function evaluate(
   }
 }
 
-function tableOf({ table: { name, indexes } }: Schema): Table {
+function tableOf({ table: { name, indexes } }: Schema): IndexedTable {
   const indexOf = (columns: readonly string[], at: number) => ({
     name: String(at),
     columns,

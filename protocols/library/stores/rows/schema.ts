@@ -16,7 +16,7 @@ export type ColumnType = 'string' | 'number' | 'bigint' | 'boolean' | 'date' | '
 /** The columns of each unique index of a table, the primary key first. */
 export type Indexes = readonly (readonly string[])[]
 
-export interface Table {
+export interface TableSchema {
   readonly name: string
   /** The names of all tables. They tell stores apart, but not a store from its variant with other rows. */
   readonly store: string
@@ -70,7 +70,7 @@ function readingsOf(operand: unknown): unknown[] {
 }
 
 export class Schema {
-  constructor(readonly table: Table) {}
+  constructor(readonly table: TableSchema) {}
 
   /** Refuses initial rows and unique keys that do not fit the declared columns. */
   validate(fail: Fail): void {

@@ -1,5 +1,16 @@
 /** What the scheduler asks of a database: `postgres()` answers with PGlite, and `rowStore` in plain JavaScript. */
-import type { Cell, Content, Evaluation, Plan, Query, Request, Row, RowId, Scan, StatementError } from './plan.js'
+import type {
+  Cell,
+  Content,
+  Evaluation,
+  Plan,
+  Query,
+  Request,
+  RowId,
+  RowVersion,
+  Scan,
+  StatementError,
+} from './plan.js'
 import type { KeyEvent, Run, Settings, State, Text } from './state.js'
 
 /** A unique index, or an exclusion constraint. */
@@ -13,7 +24,7 @@ export interface Index {
   readonly isExclusion: boolean
 }
 
-export interface Table {
+export interface IndexedTable {
   /** Its name in `context.tables`. */
   readonly key: string
   readonly name: string
@@ -51,23 +62,23 @@ export class Failure {
 
 export interface Evaluator {
   planOf(text: Text): Plan
-  table(key: string): Table
+  table(key: string): IndexedTable
   /** The `values` of a request. @param sources the row of each source */
   valuesOf(run: Run, sources: readonly Cell[]): readonly Cell[]
   /** The result depends on nothing but the request. An evaluation that needs anything else ends with a question. */
   evaluate(request: Request): Evaluation
   answer(question: string, resources: Resources, query: Query): string
-  cellsIn(table: Table, text: Content, columns: readonly string[]): unknown[]
+  cellsIn(table: IndexedTable, text: Content, columns: readonly string[]): unknown[]
   /** Which of the other rows conflict with this one in an index. */
-  conflictsIn(table: Table, index: number, text: Content, others: readonly Content[]): Conflicts
+  conflictsIn(table: IndexedTable, index: number, text: Content, others: readonly Content[]): Conflicts
   /** Is told of each row that has been written. @returns what the foreign keys have to do */
-  wrote(table: Table, change: Change): Iterable<[KeyEvent, isDeferred: boolean]>
+  wrote(table: IndexedTable, change: Change): Iterable<[KeyEvent, isDeferred: boolean]>
   /** The rows that a table is about to have, as properties read them. */
-  objectsOf(table: Table, rows: readonly Row[], state: State): readonly object[]
+  objectsOf(table: IndexedTable, rows: readonly RowVersion[], state: State): readonly object[]
   /** Does an UPDATE lock a row before anything is computed for it? */
-  locksFirst?(table: Table): boolean
+  locksFirst?(table: IndexedTable): boolean
   /** Could a scan skip a row that has changed, even though it still matches? */
-  maySkip?(scan: Scan, table: Table, seen: Content, latest: Content): boolean
+  maySkip?(scan: Scan, table: IndexedTable, seen: Content, latest: Content): boolean
   readonly foreignKeys?: ForeignKeys
 }
 

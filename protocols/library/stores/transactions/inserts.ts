@@ -1,5 +1,5 @@
 /** Runs an INSERT, row by row. */
-import type { Table } from './evaluator.js'
+import type { IndexedTable } from './evaluator.js'
 import type { Cell, Content, Insert } from './plan.js'
 import { newId } from './rows.js'
 import { committedText, isSameId, itemsOf, latestIn, noProgress, type RowName } from './state.js'
@@ -22,7 +22,7 @@ export function runInsert(step: Step, insert: Insert): void {
 
 type Returned = readonly Cell[] | undefined
 
-function insertRow(step: Step, insert: Insert, table: Table, text: Content, returned: Cell[]): Returned {
+function insertRow(step: Step, insert: Insert, table: IndexedTable, text: Content, returned: Cell[]): Returned {
   const { run } = step
   while (!run.progress.pending?.old) {
     if (!run.progress.pending) {
@@ -49,7 +49,7 @@ const isTaken = ({ state }: Step, row: RowName): boolean =>
   )
 
 /** After a wait, PostgreSQL finishes its round of the arbiters before it looks at the earlier ones again. */
-function findConflict(step: Step, { arbiters }: Insert, table: Table, text: Content): RowName | undefined {
+function findConflict(step: Step, { arbiters }: Insert, table: IndexedTable, text: Content): RowName | undefined {
   for (const [at, { name }] of table.indexes.entries()) {
     if (at < step.run.progress.arbiter || !arbiters.includes(name)) continue
     step.note({ arbiter: at })
@@ -64,7 +64,7 @@ function findConflict(step: Step, { arbiters }: Insert, table: Table, text: Cont
 function resolveConflict(
   step: Step,
   { update, assigned }: Insert,
-  table: Table,
+  table: IndexedTable,
   row: RowName,
   text: Content,
 ): Returned {

@@ -2,7 +2,7 @@
 import { asyncRuntime } from '../../../model/roles/asyncRuntime.js'
 import { chooseAmong, isEqual } from '../store.js'
 import type { Evaluator } from './evaluator.js'
-import type { Request, Row, Rows } from './plan.js'
+import type { Request, Rows, RowVersion } from './plan.js'
 
 /** All orders of four rows. Each result is another state of the handler. */
 const maxResults = 24
@@ -40,7 +40,7 @@ function* neighboursOf(snapshot: Snapshot): Iterable<Snapshot> {
   for (const [at, rows] of snapshot.entries())
     for (const row of rows) {
       const others = rows.filter((each) => each !== row)
-      const replaced = (table: readonly Row[]) => snapshot.map((each, index) => (index === at ? table : each))
+      const replaced = (table: readonly RowVersion[]) => snapshot.map((each, index) => (index === at ? table : each))
       yield replaced([row, ...others])
       yield replaced([...others, row])
     }

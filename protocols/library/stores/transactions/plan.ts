@@ -14,7 +14,7 @@ export type Rows<C = Cell> = readonly (readonly C[])[]
 export type RowId<Text = Content> = Text extends string ? string : string | readonly [key: string, primes: string]
 
 /** A version of a row. */
-export interface Row<Text = Content> {
+export interface RowVersion<Text = Content> {
   /** Stays the same through updates. */
   readonly id: RowId<Text>
   readonly text: Text
@@ -33,7 +33,7 @@ export interface Request<Q = Query, Text = Content> {
   readonly query: Q
   readonly values: readonly (Text | null)[]
   /** The rows of each table that the query reads. */
-  readonly snapshot: readonly (readonly Row<Text>[])[]
+  readonly snapshot: readonly (readonly RowVersion<Text>[])[]
   /** Set if they are not in the order of their ids. */
   readonly isReordered?: true
   /** The row that a write changes. */
@@ -104,14 +104,14 @@ export interface Insert<Q = Query> {
   readonly assigned: readonly string[]
 }
 
-export type Part<Q = Query> = (Scan<Q> | Insert<Q> | { readonly kind: 'select'; readonly query: Q }) & {
+export type PlanPart<Q = Query> = (Scan<Q> | Insert<Q> | { readonly kind: 'select'; readonly query: Q }) & {
   /** Does it only look at the row with one key? Then nothing that happens between its snapshot and its lock matters. */
   readonly isPinned: boolean
 }
 
 /** Each subquery that locks or writes is a part of its own. */
 export interface Plan<Q = Query> {
-  readonly parts: readonly Part<Q>[]
+  readonly parts: readonly PlanPart<Q>[]
   /** The index of the part that gives the result. */
   readonly main: number
   readonly command: 'SELECT' | 'INSERT' | 'UPDATE' | 'DELETE'

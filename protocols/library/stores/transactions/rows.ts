@@ -1,9 +1,14 @@
 /** The ids of new rows, and the committed rows. */
-import type { Evaluator, Table } from './evaluator.js'
-import type { Content, Row, RowId } from './plan.js'
+import type { Evaluator, IndexedTable } from './evaluator.js'
+import type { Content, RowId, RowVersion } from './plan.js'
 import { byId, idText, type State } from './state.js'
 
-export function newId(evaluator: Evaluator, table: Table, text: Content, isTaken: (id: RowId) => boolean): RowId {
+export function newId(
+  evaluator: Evaluator,
+  table: IndexedTable,
+  text: Content,
+  isTaken: (id: RowId) => boolean,
+): RowId {
   const primary = table.indexes.find(({ isPrimary }) => isPrimary)
   const key = String(primary ? evaluator.cellsIn(table, text, primary.columns) : text)
   let primes = ''
@@ -11,7 +16,7 @@ export function newId(evaluator: Evaluator, table: Table, text: Content, isTaken
   return primes && typeof text !== 'string' ? [key, primes] : key + primes
 }
 
-export function setRows(state: State, evaluator: Evaluator, table: string, rows: readonly Row[]): void {
+export function setRows(state: State, evaluator: Evaluator, table: string, rows: readonly RowVersion[]): void {
   state.tables[table] = evaluator.objectsOf(evaluator.table(table), rows, state)
   state.rows[table] = rows
 }
@@ -23,7 +28,7 @@ export function initialState(
 ): State {
   const state: State = { tables: {}, rows: {}, sequences, durableNumbers: {}, sessions: new Set(), commits: [] }
   for (const [key, texts] of Object.entries(rows)) {
-    const made = new Map<string, Row>()
+    const made = new Map<string, RowVersion>()
     for (const text of texts) {
       const id = newId(evaluator, evaluator.table(key), text, (id) => made.has(idText(id)))
       made.set(idText(id), { id, text })

@@ -2,7 +2,7 @@
 
 import { asyncRuntime } from '../../../model/roles/asyncRuntime.js'
 import { type Commits, copyCommits, type Footprint } from './dependencies.js'
-import type { Cell, Content, Mode, Request, Row, RowId, Rows, StatementError } from './plan.js'
+import type { Cell, Content, Mode, Request, RowId, Rows, RowVersion, StatementError } from './plan.js'
 import type { Sequences } from './sequences.js'
 import type { Name } from './waiting.js'
 
@@ -10,7 +10,7 @@ export interface State extends Sequences {
   /** The committed rows, as properties read them. */
   readonly tables: Record<string, readonly object[]>
   /** The committed rows of each table, in the order of their ids. */
-  readonly rows: Record<string, readonly Row[]>
+  readonly rows: Record<string, readonly RowVersion[]>
   /** The connections that hold or do something. */
   readonly sessions: Set<Session>
   commits: Commits<Footprint<Read, Version>>
@@ -242,7 +242,11 @@ export const byId = (a: { id: RowId }, b: { id: RowId }): number =>
   Number(sortKeyOf(a) > sortKeyOf(b)) - Number(sortKeyOf(a) < sortKeyOf(b))
 
 /** The rows of a table, with other versions in the place of some. Of several versions, the last one counts. */
-export function withVersions(rows: readonly Row[], table: string, versions: readonly Version[]): readonly Row[] {
+export function withVersions(
+  rows: readonly RowVersion[],
+  table: string,
+  versions: readonly Version[],
+): readonly RowVersion[] {
   const own = versions.filter((version) => version.table === table)
   if (own.length === 0) return rows
   const latest = new Map([...rows, ...own].map((each) => [idText(each.id), each]))

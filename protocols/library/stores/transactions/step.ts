@@ -9,8 +9,8 @@ import {
   modes,
   type Query,
   type Request,
-  type Row,
   type Rows,
+  type RowVersion,
   type WaitPolicy,
 } from './plan.js'
 import { nextval } from './sequences.js'
@@ -108,12 +108,12 @@ export class Step implements Resources {
     this.transaction.work = { ...this.transaction.work, ...changes }
   }
 
-  visibleRows(table: string): readonly Row[] {
+  visibleRows(table: string): readonly RowVersion[] {
     const own = this.transaction.work.writes.slice(0, this.run.visibleWrites)
     return withVersions(this.state.rows[table], table, [...this.outdated, ...own])
   }
 
-  latestRows(table: string): readonly Row[] {
+  latestRows(table: string): readonly RowVersion[] {
     return withVersions(this.state.rows[table], table, this.transaction.work.writes)
   }
 

@@ -4,7 +4,7 @@ import { asyncRuntime } from '../../../model/roles/asyncRuntime.js'
 import { distinct, has, isEqual } from '../store.js'
 import { addCommit, forget } from './dependencies.js'
 import type { Evaluator } from './evaluator.js'
-import type { Row, StatementError } from './plan.js'
+import type { RowVersion, StatementError } from './plan.js'
 import { setRows } from './rows.js'
 import { commitNumber } from './sequences.js'
 import {
@@ -116,7 +116,7 @@ function certify(state: State, { name, transaction }: Session, changes: Version[
   const resultWith = ({ limit, ...request }: Read, versions: readonly Version[]): unknown => {
     const snapshot = request.query.reads.map((table, at) => {
       const rows = withVersions(request.snapshot[at], table, versions)
-      const placeOf = ({ id }: Row) => request.snapshot[at].findIndex((each) => isEqual(each.id, id))
+      const placeOf = ({ id }: RowVersion) => request.snapshot[at].findIndex((each) => isEqual(each.id, id))
       return request.isReordered ? [...rows].sort((a, b) => placeOf(a) - placeOf(b)) : rows
     })
     const evaluation = evaluator.evaluate({ ...request, snapshot })

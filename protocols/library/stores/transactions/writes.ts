@@ -1,26 +1,37 @@
 /** Writes one row. It is there at once, for others to wait for, and then enters the unique indexes one by one. */
 import { chooseAmong, distinct, isEqual } from '../store.js'
-import { Failure, type Table } from './evaluator.js'
-import { type Cell, type Content, type Mode, modes, type Row, type RowId, type StatementError } from './plan.js'
+import { Failure, type IndexedTable } from './evaluator.js'
+import { type Cell, type Content, type Mode, modes, type RowId, type RowVersion, type StatementError } from './plan.js'
 import { byId, isSameId, latestIn, type Progress, type Session, type Write } from './state.js'
 import { pause, type Step } from './step.js'
 import { isSerializable, wake } from './transactions.js'
 
 type Pending = NonNullable<Progress['pending']>
 
-const keyColumnsOf = ({ indexes }: Table): string[] => indexes.flatMap(({ isKey, columns }) => (isKey ? columns : []))
+const keyColumnsOf = ({ indexes }: IndexedTable): string[] =>
+  indexes.flatMap(({ isKey, columns }) => (isKey ? columns : []))
 
-const differ = ({ evaluator }: Step, table: Table, columns: readonly string[], old: Content, text: Content): boolean =>
-  !isEqual(evaluator.cellsIn(table, old, columns), evaluator.cellsIn(table, text, columns))
+const differ = (
+  { evaluator }: Step,
+  table: IndexedTable,
+  columns: readonly string[],
+  old: Content,
+  text: Content,
+): boolean => !isEqual(evaluator.cellsIn(table, old, columns), evaluator.cellsIn(table, text, columns))
 
-export const modeOfChange = (step: Step, table: Table, old: Content, text: Content | undefined): Mode =>
+export const modeOfChange = (step: Step, table: IndexedTable, old: Content, text: Content | undefined): Mode =>
   text === undefined || differ(step, table, keyColumnsOf(table), old, text) ? modes.update : modes.noKeyUpdate
 
 /** The mode of a lock that is taken before the new values are known. */
-export const modeOfAssignment = (table: Table, assigned: readonly string[]): Mode =>
+export const modeOfAssignment = (table: IndexedTable, assigned: readonly string[]): Mode =>
   keyColumnsOf(table).some((column) => assigned.includes(column)) ? modes.update : modes.noKeyUpdate
 
-function needsEntries(step: Step, table: Table, old: Content | undefined, text: Content | undefined): text is Content {
+function needsEntries(
+  step: Step,
+  table: IndexedTable,
+  old: Content | undefined,
+  text: Content | undefined,
+): text is Content {
   const indexed = table.indexes.flatMap(({ columns }) => columns)
   return text !== undefined && (old === undefined || differ(step, table, indexed, old, text))
 }
@@ -29,7 +40,7 @@ function needsEntries(step: Step, table: Table, old: Content | undefined, text: 
  * Locks and writes a row, which stays `pending`. The step may end here.
  * @param text `undefined` deletes the row
  */
-export function beginWrite(step: Step, table: Table, pending: Pending, text: Content | undefined): void {
+export function beginWrite(step: Step, table: IndexedTable, pending: Pending, text: Content | undefined): void {
   const { transaction } = step
   const row = { table: table.key, id: pending.id }
   if (pending.old) step.lock({ ...row, mode: modeOfChange(step, table, pending.old, text) })
@@ -41,7 +52,11 @@ export function beginWrite(step: Step, table: Table, pending: Pending, text: Con
 }
 
 /** @returns what RETURNING gives, or `undefined` if it has met a row in one of the arbiters, and is undone */
-export function finishWrite(step: Step, table: Table, arbiters: readonly string[] = []): readonly Cell[] | undefined {
+export function finishWrite(
+  step: Step,
+  table: IndexedTable,
+  arbiters: readonly string[] = [],
+): readonly Cell[] | undefined {
   const pending = step.run.progress.pending as Pending
   const { id, old, returned } = pending
   const earlier = step.transaction.work.writes.slice(0, -1)
@@ -79,7 +94,7 @@ export function finishWrite(step: Step, table: Table, arbiters: readonly string[
 
 interface Conflict {
   /** A row with the same key that no other open transaction has written. */
-  readonly row?: Row
+  readonly row?: RowVersion
   /** Whether the key is taken is open until these end. */
   readonly writers: Session[]
   /** Set with `row`. */
@@ -90,12 +105,12 @@ interface Conflict {
  * Unique indexes and exclusion constraints.
  * @param id of the row that has this text, if it is written already
  */
-export function conflictIn(step: Step, table: Table, at: number, text: Content, id?: RowId): Conflict {
+export function conflictIn(step: Step, table: IndexedTable, at: number, text: Content, id?: RowId): Conflict {
   // A row enters an exclusion constraint before it is checked, so two may wait for each other.
   const least = table.indexes[at].isExclusion ? at : at + 1
   const writesOf = ({ transaction }: Session) =>
     transaction?.work.writes.filter((each) => each.table === table.key) ?? []
-  const candidates: (Row & { writer?: Session; entered?: number })[] = [
+  const candidates: (RowVersion & { writer?: Session; entered?: number })[] = [
     ...step.latestRows(table.key).map((row) => ({
       ...row,
       writer: step.others.find((other) => latestIn(writesOf(other), { ...row, table: table.key })),

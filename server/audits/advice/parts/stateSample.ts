@@ -45,7 +45,7 @@ export class StateSample {
     return this.search.model
   }
 
-  /** Local state of a node in the sampled state `at`; the surroundings if `node` is the number of nodes. */
+  /** Local state of a node in the sampled state `at`; the environment state if `node` is the number of nodes. */
   local(at: number, node: number): number {
     return this.#words[at * this.#width + node]
   }

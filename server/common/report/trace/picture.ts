@@ -7,7 +7,7 @@ export interface Picture {
   readonly fault?: string
 }
 
-export type Figure = Ring | Table | ItemRows
+export type Figure = Ring | PictureTable | ItemRows
 
 interface Titled {
   /** Heading of the figure. `undefined` if the picture has only one figure, without a title. */
@@ -30,7 +30,7 @@ export interface Ring extends Titled {
   readonly arrows: readonly { readonly from: number; readonly to: number; readonly text: string }[]
 }
 
-export interface Table extends Titled {
+export interface PictureTable extends Titled {
   readonly kind: 'table'
   readonly columns: readonly string[]
   /** Each row has a cell for each column. */

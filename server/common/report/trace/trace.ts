@@ -264,13 +264,13 @@ export interface TraceRule {
   readonly place?: { readonly text: string; readonly at?: SourcePosition }
 }
 
-/** The mishaps that matter. Each was made to go well, and in good weather the violation was then gone. */
+/** The deviations that matter. Each was made to go well, and in the fault-free schedule the violation was then gone. */
 export interface TraceBlame {
   /** Numbers of the steps: faults, early timeouts, and steps for which a message is late. */
   readonly steps: readonly number[]
-  /** Those of the steps whose mishap is a duration. */
+  /** Those of the steps whose deviation is a duration. */
   readonly timings?: readonly TraceTiming[]
-  /** Set if a run without any mishap violates the property: its inputs, such as "`stall` at member1". */
+  /** Set if a run without any deviation violates the property: its inputs, such as "`stall` at member1". */
   readonly inputs?: readonly string[]
 }
 

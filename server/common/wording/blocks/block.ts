@@ -5,7 +5,7 @@
 import type { SourceLink } from '../../report/sourcePosition.js'
 import type { Tone } from '../headline.js'
 
-export type Block = Heading | Line | List | Terms | Figures | Verdicts | Table | Section
+export type Block = Heading | Line | List | Terms | Figures | Verdicts | TableBlock | Section
 
 /** A list whose falsy items are left out. */
 export type Some<Item> = readonly (Item | false | '' | undefined)[]
@@ -90,7 +90,7 @@ export interface Verdicts {
 }
 
 /** Rows of numbers by property. The first column has the property, and the last one a result. */
-export interface Table {
+export interface TableBlock {
   readonly type: 'table'
   readonly heads: readonly string[]
   readonly groups: readonly (Property & {

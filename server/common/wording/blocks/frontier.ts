@@ -11,10 +11,10 @@ import { traitsOf } from '../../report/propertyKinds.js'
 import { l10n } from '../../util/l10n.js'
 import { headingIn } from '../exercise.js'
 import { toneOf } from '../headline.js'
-import { type Block, type Heading, muted, type Table } from './block.js'
+import { type Block, type Heading, muted, type TableBlock } from './block.js'
 import { effortText } from './stateSpace.js'
 
-export function frontierBlocks(report: FrontierReport): { heading: Heading; table: Table; effort: Block } {
+export function frontierBlocks(report: FrontierReport): { heading: Heading; table: TableBlock; effort: Block } {
   const { protocol, upTo, asExpected, statistics } = report
   const properties = Object.entries<FrontierProperty>(report.properties)
   const isOpen = properties.some(([, { unknown }]) => unknown.length > 0)
@@ -52,7 +52,7 @@ export const frontierRuns = ({ properties }: FrontierReport): (Breaking & { key:
 
 const keyOf = (property: string, { name }: Breaking): string => `${property}\n${name}`
 
-function groupOf(name: string, property: FrontierProperty, budgets: readonly string[]): Table['groups'][number] {
+function groupOf(name: string, property: FrontierProperty, budgets: readonly string[]): TableBlock['groups'][number] {
   const { kind, verdict, asExpected, unknown, expected, minimal, text } = property
   const { isGoal } = traitsOf(kind)
   const rows = minimal.map((one) => ({

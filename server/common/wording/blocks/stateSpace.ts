@@ -119,7 +119,7 @@ function partialOrderText({ reduced, distinct, generated }: NonNullable<Reductio
   return l10n.t('{0}, which left {1}', where, sizeText(distinct, generated))
 }
 
-/** Which search of a hunt found a violation, the runs, and how coverage grew. */
+/** Which search of a random search found a violation, the runs, and how coverage grew. */
 function randomSearchSection({
   foundBy,
   seed,
@@ -131,8 +131,12 @@ function randomSearchSection({
   milestones,
 }: RandomSearchReport): Block {
   const by = members.filter(({ runs }) => runs > 0).map(({ name, runs }) => `${name} (${number(runs)})`)
-  const start = l10n.t(threads > 1 ? 'hunt with seed {0} in {1} threads' : 'hunt with seed {0}', seed, threads)
-  const growth = l10n.t('new combinations of machine states and new kinds of steps, in each tenth of the hunt')
+  const start = l10n.t(
+    threads > 1 ? 'random search with seed {0} in {1} threads' : 'random search with seed {0}',
+    seed,
+    threads,
+  )
+  const growth = l10n.t('new combinations of machine states and new kinds of steps, in each tenth of the search')
   return section('hunt', [
     muted(foundBy ? l10n.t('found by {0} with seed {1}', foundBy.member, foundBy.seed) : start),
     milestones && muted(milestonesText(milestones)),

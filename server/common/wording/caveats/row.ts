@@ -43,12 +43,12 @@ export type Rows<A extends Assumption, U extends Untested> = {
   readonly [Kind in U['kind']]: Noted<U & { kind: Kind }>
 }
 
-export type Table = Rows<Exclude<Assumption, RetiredAssumption>, Exclude<Untested, RetiredUntested>>
+export type CaveatTable = Rows<Exclude<Assumption, RetiredAssumption>, Exclude<Untested, RetiredUntested>>
 
 /** Returns a function that gives these traits to some rows. */
 const having =
   (traits: Pick<Assumed<never>, 'isFound' | 'isStandIn'>) =>
-  <Kinds extends keyof Table>(rows: Pick<Table, Kinds>) =>
+  <Kinds extends keyof CaveatTable>(rows: Pick<CaveatTable, Kinds>) =>
     Object.fromEntries(Object.entries<object>(rows).map(([kind, row]) => [kind, { ...traits, ...row }])) as typeof rows
 
 export const found = having({ isFound: true })

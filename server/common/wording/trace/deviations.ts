@@ -14,7 +14,7 @@ export interface Deviation {
   readonly late: readonly TraceMessage[]
 }
 
-/** A line with more mishaps is no summary. */
+/** A line with more deviations is no summary. */
 const maxNamed = 6
 
 /** What the line of causes names, and the diagram stresses. */

@@ -46,11 +46,11 @@ const betweenTicks: Rule = ({ hint }) => {
   }
 }
 
-/** A hunt ends at its first violation. */
+/** A random search ends at its first violation. */
 const endedAtViolation: Rule = ({ report: { verdict, limits, statistics }, name }) => {
   if (verdict !== 'violated' || limits.length > 0 || !statistics.hunt || !name) return undefined
   return {
-    cause: l10n.t('The hunt ended at the violation of another property.'),
+    cause: l10n.t('The random search ended at the violation of another property.'),
     step: l10n.t('Check this one alone: add `only: [{0}]` to the options.', quotedText(name)),
   }
 }
@@ -72,7 +72,7 @@ const sample: Rule = ({ report: { statistics }, property, hint }) => {
   }
   if (!statistics.hunt && !hint('walks')) return undefined
   return {
-    cause: l10n.t('Hunts and walks try only some runs, so they cannot prove anything about the others.'),
+    cause: l10n.t('Random searches try only some runs, so they cannot prove anything about the others.'),
     step:
       property?.expected === 'unknown'
         ? l10n.t('Nothing to change: this is the expected result.')

@@ -31,7 +31,7 @@ export interface Use {
   readonly variable: string
   readonly value: unknown
   /** What the function gets hold of: of `app.prices.round(n)`, only `round`. */
-  readonly parts: readonly Part[]
+  readonly parts: readonly UsedValue[]
   /** The expression that has the value, if the function's syntax shows it. */
   readonly node?: AnyNode | undefined
   /** The scope that declares the variable; `undefined` for a global. */
@@ -48,7 +48,7 @@ export interface Use {
   readonly load?: () => readonly unknown[]
 }
 
-export interface Part {
+export interface UsedValue {
   readonly name: string
   readonly value: unknown
   /** Is it a function that is called here, and not passed on? */
@@ -103,7 +103,7 @@ function memberAfter(node: AnyNode, user: AnyFunction): string {
 }
 
 /** Of `const { round } = prices`, too, only `round` is used, unless the function writes to it, as to a queue. */
-function partsUsed(value: unknown, reference: Reference, user: AnyFunction): Part[] {
+function partsUsed(value: unknown, reference: Reference, user: AnyFunction): UsedValue[] {
   const whole = { name: reference.name, value }
   const parent = parentsIn(user).get(reference.node)
   if (parent?.type !== 'VariableDeclarator' || parent.id.type !== 'ObjectPattern')
@@ -111,10 +111,10 @@ function partsUsed(value: unknown, reference: Reference, user: AnyFunction): Par
   const written = [...writesIn(user).through.keys()].map((node) => node && nameOf(node))
   const isWritten = descendantsOf(parent.id).some((node) => nameOf(node) && written.includes(nameOf(node)))
   const parts = parent.id.properties.map((member) => nameOf(member) && memberUsed(whole, nameOf(member), false))
-  return !isWritten && parts.every(isObject) ? (parts as Part[]) : [whole]
+  return !isWritten && parts.every(isObject) ? (parts as UsedValue[]) : [whole]
 }
 
-function partUsed(whole: Part, { member, node }: Reference, user: AnyFunction): Part {
+function partUsed(whole: UsedValue, { member, node }: Reference, user: AnyFunction): UsedValue {
   const parents = parentsIn(user)
   const isCallee = (at: AnyNode | undefined): boolean => {
     const parent = parents.get(at)
@@ -140,7 +140,7 @@ function partUsed(whole: Part, { member, node }: Reference, user: AnyFunction): 
 }
 
 /** `undefined` if code that names this member may use all of its owner, as a method does. */
-function memberUsed({ name, value: owner }: Part, key: string, isCalled: boolean): Part | undefined {
+function memberUsed({ name, value: owner }: UsedValue, key: string, isCalled: boolean): UsedValue | undefined {
   if (!isObject(owner) || types.isProxy(owner) || isStandIn(owner) || isLeaf(owner)) return undefined
   if (isModule(name, owner)) return { name: key, value: exportOf(owner, key) }
   const own = Object.getOwnPropertyDescriptor(owner, key)

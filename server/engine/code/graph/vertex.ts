@@ -12,7 +12,7 @@ import { clientPackageOf, type OrmPart, type OrmParts } from './clientPackages.j
 import type { Closures } from './closures.js'
 import { classWith, hidesState, isLeaf } from './contents.js'
 import { type Maker, makerOf } from './makers.js'
-import { heldAs, type Part, type Use, useOf } from './uses.js'
+import { heldAs, type Use, type UsedValue, useOf } from './uses.js'
 
 /** An edge from an object. `hidden`: what V8 keeps in a proxy, a `WeakMap`, a `WeakRef` or a promise. */
 interface Edge {
@@ -61,7 +61,7 @@ export class Vertex {
   }
 
   /** All that a function gets hold of through its variables. */
-  get parts(): readonly Part[] {
+  get parts(): readonly UsedValue[] {
     return this.code.uses.flatMap(({ parts }) => parts)
   }
 

@@ -4,7 +4,7 @@
  */
 import type { IsolationLevel } from '../../../../protocols/model/index.js'
 import { bisect } from '../../../common/util/collections.js'
-import type { Move, Moves, Task } from '../../semantics/index.js'
+import type { AtomicSteps, Moves, Task } from '../../semantics/index.js'
 import { Graph } from './graph.js'
 import { type Access, isWrite, type Transaction, type Version } from './transaction.js'
 
@@ -26,7 +26,7 @@ const kinds: readonly Dependency['kind'][] = ['write-write', 'write-read', 'read
 
 export class Dependencies {
   /** By node. Further nodes are hubs, which connect many moves to many others with few edges. */
-  readonly #moves: (Move & { readonly transaction: Transaction })[] = []
+  readonly #moves: (AtomicSteps & { readonly transaction: Transaction })[] = []
   readonly #graph = new Graph<Dependency>()
   readonly #commits = new Map<Transaction, number>()
   readonly #level: IsolationLevel

@@ -3,7 +3,7 @@ import type { IsolationLevel } from '../../../../protocols/model/index.js'
 import {
   byKey,
   Moves,
-  type Part,
+  type PartAutomaton,
   type Sequential,
   SpecifiedPart,
   serialOrder,
@@ -75,7 +75,7 @@ function findOrder(
   shapes: ReadonlyMap<string, Shape>,
   work: Work,
 ): Transaction[] | Finding | false | undefined {
-  const parts = new Map<string, Part>()
+  const parts = new Map<string, PartAutomaton>()
   const traced: TracedKey[] = []
   for (const [key, steps] of keys) {
     const shape = shapes.get(key)

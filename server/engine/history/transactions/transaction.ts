@@ -1,4 +1,4 @@
-import type { Part, TransactionStep as Step } from '../../semantics/index.js'
+import type { PartAutomaton, TransactionStep as Step } from '../../semantics/index.js'
 import type { Operation } from '../operations.js'
 
 /** A recorded transaction, and what the analysis has found out about it. */
@@ -61,7 +61,7 @@ export interface Version {
 }
 
 /** A key whose reads can be traced to its writes: a register or a list. */
-export interface TracedKey extends Part {
+export interface TracedKey extends PartAutomaton {
   /** Traces the reads, and marks the transactions that they have seen. It is called before all other members. */
   trace(): BadRead | undefined
   /** @param inRealTime true if a write that ended before another one began comes first */

@@ -11,7 +11,7 @@
 import { eventText } from '../../../common/wording/values.js'
 import { inAnyOrder } from '../../confinement/index.js'
 import { PairMemo } from '../../interning/index.js'
-import { doesAsExpected, emptyMailbox, type Model, type Outcome, Step, slot } from '../../semantics/index.js'
+import { doesAsExpected, emptyMailbox, type Model, Step, type StepOutcome, slot } from '../../semantics/index.js'
 import { ReductionRefused } from '../reductions/refusal.js'
 import { ComparedSteps, inOrder } from './comparedSteps.js'
 import type { RenamedObservers } from './renamedObservers.js'
@@ -152,7 +152,7 @@ export class Equivariance {
    *
    * @param cause number of the envelope, or -1 minus the number of the input
    */
-  #verifyOrbit(local: number, cause: number, step: Outcome | Step): void {
+  #verifyOrbit(local: number, cause: number, step: StepOutcome | Step): void {
     const { next, observations, handled, silent } = step
     const { renaming, nodes, model } = this
     const sent = inOrder(model, Int32Array.from(step.sent))
@@ -195,7 +195,7 @@ export class Equivariance {
   }
 
   /** Renames the outcome of a step. */
-  #renamed({ next, sent, observations, handled, silent }: Outcome, to: Permutation): Outcome {
+  #renamed({ next, sent, observations, handled, silent }: StepOutcome, to: Permutation): StepOutcome {
     return {
       next: this.renaming.local(next, to),
       sent: sent.length === 0 ? sent : this.#renamedList(sent, to),
@@ -205,14 +205,14 @@ export class Equivariance {
     }
   }
 
-  #renamedList(sent: Outcome['sent'], to: Permutation): Outcome['sent'] {
+  #renamedList(sent: StepOutcome['sent'], to: Permutation): StepOutcome['sent'] {
     const renamed = new Int32Array(sent.length)
     for (let i = 0; i < renamed.length; i++) renamed[i] = this.renaming.envelope(sent[i], to)
     return inOrder(this.model, renamed)
   }
 
   /** Outcome of an input. If the node refuses the input, nothing changes. */
-  #inputOf(local: number, input: number): Outcome {
+  #inputOf(local: number, input: number): StepOutcome {
     const { localStates } = this.model
     const taken = localStates.runs.once(() => localStates.onInputs(local)).find((entry) => entry.input === input)
     return taken?.step ?? { next: local, sent: [], observations: 0, handled: false, silent: true }
@@ -220,7 +220,7 @@ export class Equivariance {
 }
 
 /** Are the outcomes of a step equal before and after a renaming? */
-const isSameOutcome = (a: Outcome, b: Outcome): boolean =>
+const isSameOutcome = (a: StepOutcome, b: StepOutcome): boolean =>
   a.next === b.next &&
   a.observations === b.observations &&
   a.sent.length === b.sent.length &&

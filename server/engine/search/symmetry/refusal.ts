@@ -14,6 +14,6 @@ export function refuseSendOrder({ localStates, nodes }: Model, local: number, ot
   throw new SendOrderMatters(
     'symmetry',
     `${id} sends to ${one.join(', then ')}, and with \`faults.crash.midStep\` this order tells them apart. ` +
-      'Such a protocol needs `reductions: { symmetry: true }`, asynchronous timing, no checkpoint and no hunt.',
+      'Such a protocol needs `reductions: { symmetry: true }`, asynchronous timing, no checkpoint and no random search.',
   )
 }

@@ -11,7 +11,7 @@ import { errorWithoutFrames } from '../../confinement/values/instances/classes.j
 import { FirstMade, outlineOf } from '../../confinement/values/instances/firstMade.js'
 import { given as withConstants } from '../../confinement/values/instances/opaque.js'
 import { anyTime, numberOfRange } from '../timers/randomDelays.js'
-import type { Outcome } from '../timers/timers.js'
+import type { ActorEnding } from '../timers/timers.js'
 import type { Logic } from './logics.js'
 import { isOutcomeEvent, type OutcomeEvent, outcomeEvent } from './relays.js'
 
@@ -63,7 +63,7 @@ export function declaredBy<T>(option: string, call: () => T): T {
 }
 
 /** The `delay` of an outcome's timer: milliseconds, or a number that encodes a range. */
-export function delayOf({ name, kind, options }: Logic, outcome: Outcome): number {
+export function delayOf({ name, kind, options }: Logic, outcome: ActorEnding): number {
   const takes = (kind === 'promise' || outcome === 'sends' ? options?.takes : undefined) ?? anyTime
   return typeof takes === 'number' ? takes : numberOfRange(`actors.${name}.takes`, takes)
 }

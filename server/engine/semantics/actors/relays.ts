@@ -2,7 +2,7 @@
 import type { EventObject } from 'xstate'
 import { toJson } from '../../../common/util/json.js'
 import { codeText, fullEventText } from '../../../common/wording/values.js'
-import type { Outcome, Timer } from '../timers/timers.js'
+import type { ActorEnding, Timer } from '../timers/timers.js'
 import type { StoredRef } from './tree.js'
 
 /** Event of a timer that belongs to a child or targets one. */
@@ -23,13 +23,13 @@ export const isRelay = (event: EventObject): event is Relay => event.type === 'x
 /** The event that a stubbed actor receives when the timer of one of its outcomes fires. */
 export interface OutcomeEvent extends EventObject {
   readonly type: 'xstate.outcome'
-  readonly outcome: Outcome
+  readonly outcome: ActorEnding
   readonly value: unknown
   /** Present if the user has not declared the value. */
   readonly isDefault?: true
 }
 
-export const outcomeEvent = (outcome: Outcome, value?: unknown): OutcomeEvent => ({
+export const outcomeEvent = (outcome: ActorEnding, value?: unknown): OutcomeEvent => ({
   type: 'xstate.outcome',
   outcome,
   value,

@@ -1,6 +1,6 @@
 /**
- * Surroundings: the part of a global state that belongs to no node. It holds the remaining budgets of faults, inputs
- * and timers, the partition in force, and which nodes are down.
+ * The environment's state: the part of a global state that belongs to no node. It holds the remaining budgets of
+ * faults, inputs and timers, the partition in force, and which nodes are down.
  */
 
 import type { EventObject } from 'xstate'
@@ -11,8 +11,8 @@ import { getOrMake } from '../../../common/util/collections.js'
 import { PairMemo } from '../../interning/pairMemo.js'
 
 /**
- * Indices into the vector of surroundings. The budgets of the inputs start at `inputs`, and those of timers follow.
- * `stabilise` is 1 until the network of a partially synchronous model becomes stable; otherwise it is 0.
+ * Indices into the vector of an environment state. The budgets of the inputs start at `inputs`, and those of timers
+ * follow. `stabilise` is 1 until the network of a partially synchronous model becomes stable; otherwise it is 0.
  */
 export const slot = {
   crash: 0,
@@ -53,7 +53,7 @@ function sizeOf(budget: 'unbounded' | { readonly max?: number | 'unbounded' }): 
   return budget !== 'unbounded' && typeof budget.max === 'number' ? budget.max : unbounded
 }
 
-/** Distinct surroundings, each with an id. */
+/** Distinct environment states, each with an id. */
 export class EnvironmentStates {
   readonly #all: Int32Array[] = []
   readonly #numbers = new Map<string, number>()
@@ -70,7 +70,7 @@ export class EnvironmentStates {
   readonly downSlot: number | undefined
   /**
    * By node, the slot that is 1 while it is down, if crashes lose messages. The local states tell the same, but moves
-   * are cached by the surroundings and the receiver alone, and a loss also depends on the sender.
+   * are cached by the environment state and the receiver alone, and a loss also depends on the sender.
    */
   readonly nodeSlots: readonly number[]
 
@@ -102,12 +102,12 @@ export class EnvironmentStates {
     return this.#all[environment][component]
   }
 
-  /** Translates the id of surroundings from another table of the same protocol into this table. */
+  /** Translates the id of an environment state from another table of the same protocol into this table. */
   adopted(others: EnvironmentStates, environment: number): number {
     return this.#intern(others.#all[environment])
   }
 
-  /** The surroundings after one use of a budget. */
+  /** The environment state after one use of a budget. */
   spend(environment: number, component: number): number {
     const budgets = this.#all[environment]
     if (budgets[component] === unbounded) return environment
@@ -133,7 +133,7 @@ export class EnvironmentStates {
     return this.#withDown(this.#crashed, this.spend(environment, slot.crash), node, true)
   }
 
-  /** The surroundings after a crashed node has restarted or left. */
+  /** The environment state after a crashed node has restarted or left. */
   afterRecovery(environment: number, node: number): number {
     return this.#withDown(this.#recovered, environment, node, false)
   }
@@ -153,7 +153,7 @@ export class EnvironmentStates {
     return after
   }
 
-  /** The surroundings with another partition in force. @param partition number of the partition; 0 for none */
+  /** The environment state with another partition in force. @param partition number of the partition; 0 for none */
   part(environment: number, partition: number): number {
     let after = this.#parted.get(environment, partition)
     if (after < 0) {
@@ -163,7 +163,7 @@ export class EnvironmentStates {
     return after
   }
 
-  /** The surroundings with some budgets in other places. @param moves a permutation of some components */
+  /** The environment state with some budgets in other places. @param moves a permutation of some components */
   moved(environment: number, moves: readonly (readonly [from: number, to: number])[]): number {
     const before = this.#all[environment]
     const after = before.slice()
@@ -183,7 +183,7 @@ export interface InputEntry {
   /** `undefined` if the input may always happen. */
   readonly when: ((state: never, input: { node: never; event: EventObject }) => boolean) | undefined
   readonly declared: Input<EventObject>
-  /** Index of its budget in the surroundings. The entries of one declaration share the slot of the first. */
+  /** Index of its budget in the environment state. The entries of one declaration share the slot of the first. */
   readonly budget: number
 }
 
@@ -201,6 +201,6 @@ export function inputsOf(protocol: Protocol): InputEntry[] {
   return entries
 }
 
-/** Initial value of each entry's slot in the surroundings. */
+/** Initial value of each entry's slot in the environment state. */
 export const budgetsOf = (entries: readonly InputEntry[]): Input<EventObject>['max'][] =>
   entries.map(({ declared, budget }, index) => (budget === slot.inputs + index ? declared.max : 0))

@@ -82,7 +82,7 @@ export class Losses implements LossRules {
     this.needSuffix = rules.byCrash && protocol.network.order === 'fifo'
   }
 
-  /** Is a fault in force that loses messages? @param now id of the surroundings */
+  /** Is a fault in force that loses messages? @param now id of the environment state */
   arePossibleIn(now: number): boolean {
     const { environment } = this
     if (this.byPartition && environment.at(now, slot.partition) !== 0) return true
@@ -92,7 +92,7 @@ export class Losses implements LossRules {
   /**
    * Why a message in flight may be lost without spending a budget; `undefined` if it may not.
    *
-   * @param now id of the surroundings
+   * @param now id of the environment state
    * @param isFollowed is a later message on the same FIFO link?
    */
   causeOf({ from, to, order }: Envelope, now: number, isFollowed: boolean): LossCause | undefined {

@@ -69,7 +69,7 @@ export function withGivenPartitions(protocol: Protocol, givenPartitions: readonl
 }
 
 /**
- * All partitions of a protocol, without duplicates. They cut only links that exist. The surroundings number partitions
+ * All partitions of a protocol, without duplicates. They cut only links that exist. The environment numbers partitions
  * from 1, so partition k is element k - 1.
  */
 export function partitionsOf(protocol: Cutting, topology = new Topology(protocol)): Partition[] {

@@ -10,7 +10,7 @@ import type { LocalStep } from './localStep.js'
 import { beyondContext } from './snapshotKey.js'
 
 /** Result of a step. */
-export interface Outcome {
+export interface StepOutcome {
   /** Id of the local state after it. */
   readonly next: number
   /** Ids of the envelopes sent; their order counts only among those to one receiver. */
@@ -28,7 +28,7 @@ export interface Outcome {
  * @returns true if both are equal; false if they differ, or if timers, histories, explicitly synced storage or an error
  *   prevent the comparison
  */
-export function doesAsExpected(model: Model, local: number, event: EventObject, expected: Outcome): boolean {
+export function doesAsExpected(model: Model, local: number, event: EventObject, expected: StepOutcome): boolean {
   const { localStates } = model
   const before = localStates.all[local]
   const after = localStates.all[expected.next]
@@ -39,7 +39,7 @@ export function doesAsExpected(model: Model, local: number, event: EventObject, 
   return isSameSnapshot(step.snapshot, after) && endsAsExpected(model, local, expected, step)
 }
 
-function endsAsExpected(model: Model, local: number, expected: Outcome, { sent, observed }: LocalStep): boolean {
+function endsAsExpected(model: Model, local: number, expected: StepOutcome, { sent, observed }: LocalStep): boolean {
   const { observers, observations, localStates } = model
   if (!sendsSame(model, localStates.all[local].node, sent, expected.sent)) return false
   const silent = expected.next === local && sent.length === 0 && observed.length === 0

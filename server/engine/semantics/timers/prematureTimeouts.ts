@@ -57,7 +57,7 @@ export class PrematureTimeouts {
   readonly #timely: (readonly number[])[] = []
   readonly #key: Int32Array
 
-  /** @param slot index of the budget in the surroundings */
+  /** @param slot index of the budget in the environment state */
   constructor(
     readonly model: Tables,
     readonly slot: number,

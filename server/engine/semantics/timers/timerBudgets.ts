@@ -13,7 +13,7 @@ export const budgetedTimers = ({ timers = {} }: Protocol): { readonly name: stri
   Object.entries(timers).flatMap(([name, budget]) => (typeof budget === 'object' ? [{ name, max: budget.max }] : []))
 
 export class TimerBudgets {
-  /** Index of each budget in the surroundings, by its key in `timers`. */
+  /** Index of each budget in the environment state, by its key in `timers`. */
   readonly slots: ReadonlyMap<string, number>
 
   constructor(
@@ -31,7 +31,7 @@ export class TimerBudgets {
     return Object.hasOwn(timers, name) && timers[name] !== undefined ? name : '*'
   }
 
-  /** Index of a timer's budget in the surroundings. Outcomes of actors and messages that wait to leave have none. */
+  /** Index of a timer's budget in the environment. Outcomes of actors and messages that wait to leave have none. */
   slotOf(timer: NamedTimer): number | undefined {
     return this.slots.size > 0 && isTimeout(timer) ? this.slots.get(this.keyOf(timer.name)) : undefined
   }

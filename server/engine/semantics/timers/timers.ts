@@ -9,9 +9,9 @@ import { inPresentPhase, phaseOf } from './ties.js'
  * Possible outcomes of an actor whose body never runs. A promise must end in one of the first three; the others are
  * optional.
  */
-export type Outcome = 'resolves' | 'rejects' | 'hangs' | 'sends' | 'completes' | 'fails'
+export type ActorEnding = 'resolves' | 'rejects' | 'hangs' | 'sends' | 'completes' | 'fails'
 
-export const isOwed = (outcome: Outcome): boolean => ['resolves', 'rejects', 'hangs'].includes(outcome)
+export const isOwed = (outcome: ActorEnding): boolean => ['resolves', 'rejects', 'hangs'].includes(outcome)
 
 /** The failure of a call or a stream is a fault: it may happen, but it is no progress, and no way out of a trap. */
 export const isFailure = (timer: Timer | undefined): boolean => timer?.outcome === 'fails'
@@ -42,7 +42,7 @@ export interface Timer {
   /** Path of the child that has set the timer. Default: the node's own machine. */
   readonly owner?: string
   /** Present if the timer stands for an outcome of its owner. See outcomes.ts. */
-  readonly outcome?: Outcome
+  readonly outcome?: ActorEnding
 }
 
 /** A timer of a local state. */
@@ -118,7 +118,7 @@ function drawnDelay(after: readonly Pending[], place: number): number {
   const { timer } = after[place]
   if (after.findIndex((other) => areRivals(timer, other.timer)) < place) return anyTime
   if (timer.delay !== anyTime) return timer.delay
-  const longest = timer.outcome === 'sends' ? 1000 : isOwed(timer.outcome as Outcome) ? 100 : 10_000
+  const longest = timer.outcome === 'sends' ? 1000 : isOwed(timer.outcome as ActorEnding) ? 100 : 10_000
   return numberOfRange('takes', uniform(0, longest))
 }
 

@@ -1,4 +1,4 @@
-/** Finds out by experiment which mishaps of a counterexample matter. */
+/** Finds out by experiment which deviations of a counterexample matter. */
 import { isDeepStrictEqual } from 'node:util'
 import { mapMessages } from '../../../common/report/trace/actions.js'
 import type { Trace, TraceBlame, TraceMessage } from '../../../common/report/trace/trace.js'
@@ -21,7 +21,7 @@ const isRepetition = (one: TraceMessage, other: TraceMessage): boolean =>
 /** If the experiments fail, as the user's code may in a state that no search has reached, nothing is blamed. */
 export function* withBlame(trace: Trace, replayed: Replayed): Generator<undefined, Trace> {
   const { model } = replayed
-  // A schedule's reason has its faults, and a simulated world may not allow what good weather does.
+  // A schedule's reason has its faults, and a simulated world may not allow what the fault-free schedule does.
   if (trace.purpose !== 'violation' || trace.services || model.localStates.isSampled) return trace
   const blamed: Suspect[] = []
   function* experiment() {
@@ -43,13 +43,13 @@ export function* withBlame(trace: Trace, replayed: Replayed): Generator<undefine
   })
 }
 
-/** @returns `undefined` unless a run without any mishap violates the property */
+/** @returns `undefined` unless a run without any deviation violates the property */
 function violatingGoodRun(experiments: Experiments): readonly Moment[] | undefined {
   const { isViolated, isCertain, moments } = experiments.run(0, [])
   return isViolated && isCertain && moments.length > 1 ? moments : undefined
 }
 
-/** Good weather fires a due timer before it delivers a message to that node. The other order may be the lucky one. */
+/** The fault-free schedule fires a node's due timer before delivering to it. The other order may avoid the bug. */
 const hasTie = ({ envelopes }: Model, moments: readonly Moment[]): boolean =>
   moments.some(
     ({ trail: { kind, a, before } }) =>
@@ -65,9 +65,9 @@ function inputsOf(model: Model, moments: readonly Moment[]): string[] {
 }
 
 /**
- * A mishap matters if the violation is gone once it goes well, both in good weather and with the run's later steps. If
- * either of two mishaps is enough, none passes the second test. Then the last one that passes the first is blamed,
- * unless it is only another order of events.
+ * A deviation matters if the violation is gone once it goes well, both in the fault-free schedule and with the run's
+ * later steps. If either of two deviations is enough, none passes the second test. Then the last one that passes the
+ * first is blamed, unless it is only another order of events.
  */
 function* findCulprits(trace: Trace, experiments: Experiments, blamed: Suspect[]): Generator<undefined, void> {
   const { coded } = experiments.replayed

@@ -1,4 +1,4 @@
-/** Changes a counterexample at one step, continues in good weather, and judges whether the property is still violated. */
+/** Changes a counterexample at one step, continues without faults, and judges whether the violation remains. */
 import { briefTimeoutMs, withTimeout } from '../../confinement/index.js'
 import { isAlmostSure } from '../../properties/index.js'
 import { goodStep } from '../../search/index.js'
@@ -12,19 +12,19 @@ import { type Moment, SideSteps } from './sideSteps.js'
 /** Counts rather than times, so that a busy computer shows the same trace. */
 const maxSteps = { ofOne: 2000, ofAll: 20_000 }
 
-/** Good weather lasts this many times as long as the longest timer. Liveness is judged by its last third. */
+/** The fault-free schedule lasts this many times as long as the longest timer. Liveness is judged by its last third. */
 const timesLongestTimer = { safety: 3, liveness: 6 }
 
-/** Steps of good weather for a protocol without timers, whose messages answer each other for ever. */
+/** Steps of the fault-free schedule for a protocol without timers, whose messages answer each other for ever. */
 const maxStepsWithoutWaiting = 300
 
 const isRepair = kindsWith(({ isAvoided, isFault }) => isAvoided && !isFault)
 
-/** Inputs and repairs come from outside, so good weather alone would never bring them. */
+/** Inputs and repairs come from outside, so the fault-free schedule alone would never bring them. */
 const isGiven = ({ kind }: CodedAction): boolean =>
   kind === ActionKind.input || kind === ActionKind.heal || kind === ActionKind.stabilise || isRepair(kind)
 
-export interface Outcome {
+export interface ExperimentResult {
   /** For liveness, also true if the goal may only be late. */
   readonly isViolated: boolean
   /** Does the run show the violation for certain? */
@@ -59,7 +59,7 @@ export class Experiments {
    * @param kept actions that are taken after these, as far as they are possible
    * @throws if the budget is spent, or if the user's code fails or does not end
    */
-  run(at: number, instead: readonly Moment[], kept: readonly CodedAction[] = []): Outcome {
+  run(at: number, instead: readonly Moment[], kept: readonly CodedAction[] = []): ExperimentResult {
     if (this.#steps > maxSteps.ofAll) throw new RangeError('Too many steps were taken.')
     return withTimeout(2 * briefTimeoutMs, () => {
       const moments = this.moments.slice(0, at + 1)
@@ -81,8 +81,8 @@ export class Experiments {
   }
 
   /**
-   * Yields the moments of good weather after the last one of a run. Each of the given actions comes at the first quiet
-   * moment at which it is possible.
+   * Yields the moments of the fault-free schedule after the last one of a run. Each of the given actions comes at the
+   * first quiet moment at which it is possible.
    *
    * @returns the index of the moment from which the run repeats; `undefined` if it was cut off
    */
@@ -129,7 +129,7 @@ export class Experiments {
   }
 
   /** Judges a run in which no step violates the property. @param loop see {@link #calm} */
-  #judged(moments: readonly Moment[], loop: number | undefined): Omit<Outcome, 'moments'> {
+  #judged(moments: readonly Moment[], loop: number | undefined): Omit<ExperimentResult, 'moments'> {
     const { test, successors, store } = this.#variants
     const property = decidedIn(this.replayed)!
     const start = loop ?? Math.floor((2 * moments.length) / 3)

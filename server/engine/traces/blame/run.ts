@@ -1,4 +1,4 @@
-/** A counterexample as the search for its mishaps sees it: which messages are in flight, and what follows from what. */
+/** A counterexample as the search for its deviations sees it: the messages in flight, and their causal order. */
 import { isDeepStrictEqual } from 'node:util'
 import { actsOn } from '../../../common/report/trace/actions.js'
 import type { Trace, TraceMessage, TraceTiming } from '../../../common/report/trace/trace.js'
@@ -8,14 +8,14 @@ import { payloadOf } from '../messagesInFlight.js'
 import type { Experiments } from './experiments.js'
 import type { Moment } from './sideSteps.js'
 
-/** A mishap, with what happens if it goes well. */
+/** A deviation, with what happens if it goes well. */
 export interface Suspect {
   /** Index of the step that goes wrong. */
   readonly step: number
   /** The message that the step comes too early for. */
   readonly late?: TraceMessage
   readonly timing?: Omit<TraceTiming, 'step'>
-  /** True if it is a mishap whatever its effect, and not just one of several possible orders. */
+  /** True if it is a deviation whatever its effect, and not just one of several possible orders. */
   readonly isSure?: boolean
   /** Index of the first step that is different if it goes well, and the moments in its place. */
   readonly at: number

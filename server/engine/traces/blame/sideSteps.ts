@@ -83,7 +83,7 @@ export class SideSteps implements Stepper<Moment> {
     return undefined
   }
 
-  /** The step of good weather if no timer is due. */
+  /** The step of the fault-free schedule if no timer is due. */
   deliverOldest(from: Moment): Moment | undefined {
     this.load(from)
     return oldestMessage(this, from)?.next[0]

@@ -1,6 +1,6 @@
 /**
- * The mishaps of a run, each with what happens if it goes well. Two concurrent messages may arrive in either order, and
- * a timer may run out while unrelated messages are in flight: such a race is no mishap.
+ * The deviations of a run, each with what happens if it goes well. Two concurrent messages may arrive in either order,
+ * and a timer may run out while unrelated messages are in flight: such a race is no deviation.
  */
 import { actionTraits } from '../../../common/report/actionKinds.js'
 import { actionName, actsOn, messagesOf } from '../../../common/report/trace/actions.js'
@@ -43,7 +43,7 @@ function fault(run: Run, step: number): Suspect | undefined {
   return goesWrong || (timer && isFailure(timer)) ? { ...suspect, instead: [] } : undefined
 }
 
-/** Where time passes, a message is late if it takes longer than the timing promises for good weather. */
+/** Where time passes, a message is late if it takes longer than the timing promises in the absence of faults. */
 function* slowMessages(run: Run, step: number): Generator<Suspect> {
   const { moments, replayed } = run.experiments
   const { action, inCone } = run.trace.steps[step]

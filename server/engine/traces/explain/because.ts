@@ -1,5 +1,5 @@
 /** Says in words why an expression is true or false: names the parts that decided it. */
-import type { Frame, Recorded, Row } from './recording.js'
+import type { Frame, Recorded, RecordedExpression } from './recording.js'
 
 /** Maximum number of reasons to list. The rest are summarised as a count. */
 const maxReasons = 4
@@ -14,7 +14,7 @@ export class Because {
   /** The sub-expressions that decided the value, as indices into `Recording.rows`. */
   readonly decisive = new Set<number>()
 
-  constructor(readonly rows: readonly Row[]) {}
+  constructor(readonly rows: readonly RecordedExpression[]) {}
 
   /**
    * Reason why a function returned its value; `undefined` if it is not known.

@@ -13,7 +13,7 @@ import { type Instrumented, instrumentedOf, type SubExpression, type ValueReport
  * An expression of a property, or of a function that the property calls. `parent`, `owner` and `declared` are indices
  * into {@link Recording.rows}.
  */
-export interface Row extends SubExpression {
+export interface RecordedExpression extends SubExpression {
   readonly uri: string
 }
 
@@ -40,7 +40,7 @@ export interface Frame {
 const maxCallDepth = 20
 
 export class Recording {
-  readonly rows: Row[] = []
+  readonly rows: RecordedExpression[] = []
   /** Source text of calls to functions that are not instrumented. */
   readonly unfollowed = new Set<string>()
   /**

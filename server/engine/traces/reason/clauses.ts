@@ -178,7 +178,7 @@ function saidOf(own: readonly Fact[], all: readonly Fact[], scene: Scene): Said 
 }
 
 /** Such as "2 rows in `orders`", if the part is the length of a table of a database. */
-function rowCountText({ name, value }: Part, context: unknown): string | undefined {
+function rowCountText({ name, value }: NamedValue, context: unknown): string | undefined {
   const table = /^tables\.(.+)\.length$/.exec(name)?.[1]
   if (!table || !('sessions' in Object(context))) return undefined
   return `${value === 0 ? 'no rows' : plural(Number(value), 'row')} in ${code(table)}`
@@ -252,7 +252,7 @@ function networkClauses(facts: readonly Fact[], { tense, states }: Scene): strin
 }
 
 /** A value, or a part of one, with its name: `log[2].command`. */
-export interface Part {
+export interface NamedValue {
   readonly name: string
   readonly value: unknown
 }
@@ -266,7 +266,7 @@ const contextChars = 12
  *
  * @param all the compared values, including this one.
  */
-function contrasted(part: Part, all: readonly unknown[]): Part {
+function contrasted(part: NamedValue, all: readonly unknown[]): NamedValue {
   const { name, value } = part
   const [one] = all
   const at = all.findIndex((each) => keyOf(each) !== keyOf(one))

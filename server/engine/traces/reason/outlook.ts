@@ -21,7 +21,7 @@ import {
 } from '../../semantics/index.js'
 import { forbiddenAmong, type PathProperty } from '../explain/forbiddenAmong.js'
 
-export interface Move {
+export interface LoopStep {
   readonly from: VectorPair
   readonly action: CodedAction
 }
@@ -29,7 +29,7 @@ export interface Move {
 /** The part of a run that repeats. It has one state and no move if nothing more happens. */
 export interface Loop {
   readonly states: readonly VectorPair[]
-  readonly moves: readonly Move[]
+  readonly moves: readonly LoopStep[]
 }
 
 export interface Outlook {
@@ -38,7 +38,7 @@ export interface Outlook {
   /** Was every way followed, until the goal? */
   readonly isComplete: boolean
   /** A shortest way to the goal by fair steps alone. Empty if none was found. */
-  readonly way: readonly Move[]
+  readonly way: readonly LoopStep[]
 }
 
 /** So many states are expanded along fair steps, and as many again along all steps. */
@@ -86,7 +86,7 @@ export function outlookFrom(
   const { among, visiting, valueIn } = forbiddenAmong(graph.states, new Views(labels.model), name, property)
   const isGoal = (state: number) => !among(state) || (!valueIn && visiting?.(state) === false)
 
-  const ways = new Map<number, readonly Move[]>(start.states.map((state) => [graph.add(state, -1), []]))
+  const ways = new Map<number, readonly LoopStep[]>(start.states.map((state) => [graph.add(state, -1), []]))
   for (const [state, way] of ways) {
     if (graph.expanded.size >= start.states.length + maxStates) break
     for (const { action, target, isFair } of among(state) ? graph.edgesOf(state) : [])

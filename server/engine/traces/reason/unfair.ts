@@ -11,7 +11,7 @@ import { fairnessFor, type KnownProperty } from '../../properties/index.js'
 import { type FairKind, FairLabels } from '../../search/index.js'
 import { ActionKind, actionOf, indexIn, type Model } from '../../semantics/index.js'
 import { isAboutPaths } from '../explain/forbiddenAmong.js'
-import { KnownSteps, type Loop, type Move, outlookFrom } from './outlook.js'
+import { KnownSteps, type Loop, type LoopStep, outlookFrom } from './outlook.js'
 import type { Story } from './story.js'
 import { code } from './words.js'
 
@@ -114,7 +114,7 @@ function starvedIn({ states, moves }: Loop, steps: KnownSteps, labels: FairLabel
 }
 
 /** The ways in which fairness can name a step. */
-function possibleIn(model: Model, { from, action: coded }: Move): Possible[] {
+function possibleIn(model: Model, { from, action: coded }: LoopStep): Possible[] {
   const { kind, a, b } = coded
   // Fairness knows neither an optional delivery nor the outcomes that a promise need not have.
   if (kind === ActionKind.deliver && model.mailboxes.isOptional(from.network[model.envelopes.all[a].to], indexIn(b)))

@@ -43,7 +43,7 @@ export interface PagePlace {
 export type SharedAction = readonly [number, number, number, number]
 
 /** A successor, and the action that leads to it. */
-export interface Outcome {
+export interface Successor {
   readonly action: CodedAction
   /** Components of the configuration, then the envelopes that the action sends. */
   readonly parts: readonly number[]
@@ -147,7 +147,7 @@ export class Dictionary {
   }
 
   /** All successors of a state. @param state the model's numbers of its components */
-  outcomesOf(state: readonly number[]): Outcome[] {
+  outcomesOf(state: readonly number[]): Successor[] {
     const successors = this.#successors
     const { configuration, network } = successors
     configuration.set(state.slice(0, configuration.length))
@@ -156,7 +156,7 @@ export class Dictionary {
   }
 
   /** @throws ProtocolError if none of the outcomes has the action */
-  outcomeBy([kind, operand, time, b]: SharedAction, outcomes: readonly Outcome[]): Outcome {
+  outcomeBy([kind, operand, time, b]: SharedAction, outcomes: readonly Successor[]): Successor {
     const isMessage = isAboutMessage(kind)
     const a = isMessage ? this.#envelope(operand, time) : operand
     const isAnywhere = isMessage && this.model.mailboxes.discipline !== 'fifo'
@@ -173,7 +173,7 @@ export class Dictionary {
    *
    * @param entryOf entries as the writer of the page has numbered them
    */
-  checksumOf(outcomes: readonly Outcome[], entryOf = this.entryOf.bind(this)): number {
+  checksumOf(outcomes: readonly Successor[], entryOf = this.entryOf.bind(this)): number {
     let sum = 0
     for (const { action, parts } of outcomes) {
       const entries = parts.map((meaning, part) => entryOf(this.componentOfPart(part), meaning) ?? -1)
@@ -182,7 +182,7 @@ export class Dictionary {
     return sum >>> 1
   }
 
-  /** State component for an index into {@link Outcome.parts}; {@link count} for a sent message. */
+  /** State component for an index into {@link Successor.parts}; {@link count} for a sent message. */
   componentOfPart(part: number): number {
     return part < this.model.width ? part : this.count
   }

@@ -96,7 +96,7 @@ export class Partition {
     const { environment } = model
     const isUsed = (budget: number, value: number) =>
       environment.at(value, budget) !== environment.at(environment.initial, budget)
-    // Scan the states only for budgets that some known surroundings have used. The scan usually ends early.
+    // Scan the states only for budgets that some known environment state has used. The scan usually ends early.
     const known = Array.from({ length: components.valuesOf(component) }, (_, at) => components.meaning(component, at))
     let open: number[] = Object.values(slot).filter(
       (each) => !spent.has(each) && known.some((one) => isUsed(each, one)),

@@ -33,7 +33,7 @@ export interface Code {
   readonly position: ScriptPosition | undefined
 }
 
-export interface Part {
+export interface GraphNode {
   /** Keys that lead to the part from the root. A variable's name starts with `$`. */
   readonly path: readonly string[]
   readonly children: Set<object>
@@ -42,12 +42,12 @@ export interface Part {
   members?: Set<string>
 }
 
-type AddChild = (key: string, child: unknown, parent?: Part) => Part | undefined
+type AddChild = (key: string, child: unknown, parent?: GraphNode) => GraphNode | undefined
 
 const prototypes = new Set<unknown>([null, ...[Object, Array, Map, Set, WeakMap].map(({ prototype }) => prototype)])
 
 export class CodeGraph {
-  readonly parts = new Map<object, Part>()
+  readonly parts = new Map<object, GraphNode>()
   /** The parts that a copy must not share with the original: the author's code, its caches, and what leads to them. */
   readonly copied = new Set<object>()
 
@@ -70,7 +70,7 @@ export class CodeGraph {
     return reached.flatMap((each) => this.parts.get(each)?.code ?? []).filter(({ position }) => position)
   }
 
-  #add(value: unknown, path: readonly string[], parent?: Part): Part | undefined {
+  #add(value: unknown, path: readonly string[], parent?: GraphNode): GraphNode | undefined {
     if (Object(value) !== value || types.isProxy(value)) return undefined
     if (typeof value !== 'function' && !prototypes.has(Object.getPrototypeOf(value)) && !isMachine(value))
       return undefined
@@ -102,7 +102,7 @@ export class CodeGraph {
   }
 
   /** @returns false if the function cannot be compiled apart from its surroundings */
-  #readFunction(value: AnyFunction, part: Part, add: AddChild): boolean {
+  #readFunction(value: AnyFunction, part: GraphNode, add: AddChild): boolean {
     const source = sourceOf(value)
     const node = syntaxOf(value)
     if (!node || !('params' in node)) return false
@@ -141,7 +141,7 @@ export class CodeGraph {
  * Finds the data that the author's functions change, such as caches. Constants are left alone, because their identity
  * may matter. It follows a value through members, local variables, arguments and `this`.
  */
-function changedBy(parts: ReadonlyMap<unknown, Part>): Set<object> {
+function changedBy(parts: ReadonlyMap<unknown, GraphNode>): Set<object> {
   const changed = new Set<object>()
   /** The values that each name in a function may have. */
   const scopes = new Map<Code, Map<string, Set<unknown>>>()

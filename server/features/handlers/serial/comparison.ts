@@ -1,6 +1,6 @@
 /** Compares an outcome with the serial ones. */
 import { getOrMake } from '../../../common/util/collections.js'
-import { type Outcome, precedes, type Run } from './outcome.js'
+import { type ExecutionOutcome, precedes, type Run } from './outcome.js'
 import { type SerialOrders, type SerialOutcome, turnsOf } from './search.js'
 import { areAlike, compound, type Term } from './terms.js'
 
@@ -12,7 +12,7 @@ const skeletonOf = (runs: readonly Run[], held: Term): string =>
 const termOf = (runs: readonly Run[], held: Term, expiring: readonly Term[]): Term =>
   compound([held, ...termsOf(runs), ...expiring])
 
-const contentKeyOf = ({ held, expiring }: Outcome): string => compound([held, compound(expiring, true)]).key
+const contentKeyOf = ({ held, expiring }: ExecutionOutcome): string => compound([held, compound(expiring, true)]).key
 
 export class Comparison {
   /** By the skeletons of their terms. */
@@ -31,12 +31,12 @@ export class Comparison {
   }
 
   /** Is it the outcome of a serial order of its runs, perhaps without some that have given up? */
-  allows(outcome: Outcome): boolean {
+  allows(outcome: ExecutionOutcome): boolean {
     return this.excusedIn(outcome) !== undefined
   }
 
   /** The runs that have given up, and that a serial order has to do without. `undefined` if there is none even so. */
-  excusedIn(outcome: Outcome): Run[] | undefined {
+  excusedIn(outcome: ExecutionOutcome): Run[] | undefined {
     const [optional, needed] = [true, false].map((is) => outcome.runs.filter((run) => this.hasGivenUp(run) === is))
     const leftOut = (runs: readonly Run[], [next, ...rest]: readonly Run[]): Run[] | undefined => {
       if (next) return leftOut([...runs, next], rest) ?? leftOut(runs, rest)
@@ -56,14 +56,18 @@ export class Comparison {
   }
 
   /** An expiry between two serial runs would excuse many a race in which nothing has expired. */
-  #has(runs: readonly Run[], outcome: Outcome): boolean {
+  #has(runs: readonly Run[], outcome: ExecutionOutcome): boolean {
     const similar = this.#serial.get(skeletonOf(runs, outcome.held)) ?? []
     return similar.some((serial) => (outcome.hasLapses || !serial.hasLapses) && explains(serial, runs, outcome))
   }
 }
 
 /** The serial outcome may have more keys that expire, but only if a key has expired in this one. */
-function explains(serial: SerialOutcome, runs: readonly Run[], { held, expiring, hasLapses }: Outcome): boolean {
+function explains(
+  serial: SerialOutcome,
+  runs: readonly Run[],
+  { held, expiring, hasLapses }: ExecutionOutcome,
+): boolean {
   if (!hasLapses && expiring.length !== serial.expiring.length) return false
   const turns = turnsOf(serial)
   const fits = (run: Run, turn: Run, taken: readonly Run[]) =>

@@ -7,7 +7,7 @@ import { eventText, valueText } from '../../../common/wording/values.js'
 import { isPlainObject } from '../../../engine/code/objects.js'
 import { partsOf } from '../../../engine/confinement/index.js'
 import type { Comparison } from './comparison.js'
-import { type Holding, type Outcome, precedes, type Run } from './outcome.js'
+import { type ExecutionOutcome, precedes, type Run, type StoredValue } from './outcome.js'
 import { type SerialOutcome, turnsOf } from './search.js'
 import { areAlike, constant, entriesOf, type Term } from './terms.js'
 
@@ -37,7 +37,7 @@ function unmatched<T>(left: readonly T[], right: readonly T[], termOf: (item: T)
   return [left.filter((item) => !take(item)), rest]
 }
 
-export function differenceText(outcome: Outcome, comparison: Comparison): string {
+export function differenceText(outcome: ExecutionOutcome, comparison: Comparison): string {
   const serial = nearestTo(outcome, comparison)
   if (!serial) return 'One after the other, the same runs cannot all end.'
   const [odd, expected] = unmatched(outcome.runs, serial.runs, ({ term }) => term)
@@ -62,7 +62,7 @@ const clauses = (all: readonly string[]): string =>
   all.length > 1 ? `${all.slice(0, -1).join(', ')}, and ${all.at(-1)}` : all[0]
 
 /** Of the serial outcomes with the same runs, or else without some, the one that differs least. */
-function nearestTo(outcome: Outcome, comparison: Comparison): SerialOutcome | undefined {
+function nearestTo(outcome: ExecutionOutcome, comparison: Comparison): SerialOutcome | undefined {
   const rated = comparison.orders.outcomes.flatMap((serial) => {
     const [missing, extra] = unmatched(outcome.runs, serial.runs, (run) => constant(`${run.node} ${run.request}`))
     if (extra.length > 0 || missing.some((run) => !comparison.hasGivenUp(run))) return []
@@ -133,7 +133,7 @@ function turnOf(run: Run, serial: SerialOutcome): string {
   return (isAlone && nameOf(run, runs)) || byTurn
 }
 
-function contrastsOf(actual: Holding, serial: Holding): Contrast[] {
+function contrastsOf(actual: StoredValue, serial: StoredValue): Contrast[] {
   if (actual.lifetimes) return contrastsOfKeys(actual, serial)
   if (areAlike(actual.term, serial.term)) return []
   if (!actual.isTable) return contrastsIn(actual.path.join('.'), actual.value, serial.value)
@@ -160,7 +160,7 @@ function contrastsOf(actual: Holding, serial: Holding): Contrast[] {
   )
 }
 
-function contrastsOfKeys(actual: Holding, serial: Holding): Contrast[] {
+function contrastsOfKeys(actual: StoredValue, serial: StoredValue): Contrast[] {
   const [one, other] = [actual, serial].map(({ value }) => new Map(entriesOf(value as object)))
   const [expires, would] = [actual, serial].map(({ lifetimes }) => new Set(lifetimes!.keys))
   const lifeText = (has: boolean) => (has ? 'has a lifetime' : 'never expires')

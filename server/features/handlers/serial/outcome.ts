@@ -30,7 +30,7 @@ export interface Run {
 export const precedes = (one: Run, other: Run): boolean => one.node === other.node && one.rank < (other.end.$after ?? 0)
 
 /** A table, or another part of what a service holds. */
-export interface Holding {
+export interface StoredValue {
   /** The node, and then the keys. */
   readonly path: readonly string[]
   readonly value: unknown
@@ -41,9 +41,9 @@ export interface Holding {
   readonly term: Term
 }
 
-export interface Outcome {
+export interface ExecutionOutcome {
   readonly runs: readonly Run[]
-  readonly holdings: readonly Holding[]
+  readonly holdings: readonly StoredValue[]
   /** All holdings, without the keys that may expire. */
   readonly held: Term
   /** Each of those keys, with its value. */
@@ -69,7 +69,7 @@ export function heldKeysOf(machine: AnyStateMachine): string[] {
   return service ? durable.filter((key) => !internalKeys.includes(key)) : []
 }
 
-export function outcomeOf(protocol: Protocol, state: State, ids: GeneratedIds): Outcome {
+export function outcomeOf(protocol: Protocol, state: State, ids: GeneratedIds): ExecutionOutcome {
   const nodes = asyncNodesIn(protocol, state)
   const leaves = leavesWith(ids, nodes.flatMap(sequencesOf))
   const runs = nodes.flatMap(({ id, role, context }) =>
@@ -89,7 +89,7 @@ export function outcomeOf(protocol: Protocol, state: State, ids: GeneratedIds): 
     }),
   )
   const expiring: Term[] = []
-  const holdings = nodes.flatMap(contentsOf).map(({ path, value, isTable, lifetimes }): Holding => {
+  const holdings = nodes.flatMap(contentsOf).map(({ path, value, isTable, lifetimes }): StoredValue => {
     if (lifetimes) {
       const lasting: Term[] = []
       for (const [key, part] of entriesOf(value as object)) {
@@ -140,7 +140,7 @@ function isErrorStatus(result: unknown): boolean {
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
 
 /** A store is seen as its latest call has left it, so that its keys are alive. */
-function contentsOf({ id, machine, traits: { store }, context }: AsyncNode): Omit<Holding, 'term'>[] {
+function contentsOf({ id, machine, traits: { store }, context }: AsyncNode): Omit<StoredValue, 'term'>[] {
   const state = (store && (context as ServiceRecord).$lapses?.before) || context
   const own = Object.fromEntries(heldKeysOf(machine).map((key) => [key, state[key]]))
   const held = ignoringOrders(() => store?.holds?.(state as never)) ?? own
@@ -153,7 +153,7 @@ function contentsOf({ id, machine, traits: { store }, context }: AsyncNode): Omi
     const rows = !store && countedRowsIn(value, machine.config.context, state)
     return rows ? { path: [id, 'tables', key], value: rows, isTable: true } : { path: [id, key], value, isTable: false }
   }
-  return entriesOf(held).flatMap(([key, value]): Omit<Holding, 'term'>[] =>
+  return entriesOf(held).flatMap(([key, value]): Omit<StoredValue, 'term'>[] =>
     store && key === 'tables'
       ? entriesOf(value as object).map(([table, rows]) => ({ path: [id, key, table], value: rows, isTable: true }))
       : [ownHolding(key, value)],

@@ -6,13 +6,13 @@ import { reconfigured } from '../../../../protocols/model/roles/serialRuns.js'
 import { getOrMake } from '../../../common/util/collections.js'
 import { ActionKind, indexIn, Model, Successors, type VectorPair, Views } from '../../../engine/semantics/index.js'
 import { GeneratedIds } from './generated.js'
-import { type Outcome, outcomeOf, type Run, type State } from './outcome.js'
+import { type ExecutionOutcome, outcomeOf, type Run, type State } from './outcome.js'
 
-export interface SerialOutcome extends Outcome {
+export interface SerialOutcome extends ExecutionOutcome {
   /** The node of each run, in their order. */
   readonly order: readonly string[]
   /** When the last run began. `undefined` if there is no run. */
-  readonly before: Outcome | undefined
+  readonly before: ExecutionOutcome | undefined
 }
 
 /** Its runs, in their order. */
@@ -71,7 +71,7 @@ export function* searchSerially(
   const ids = new GeneratedIds(model)
   const views = new Views(model)
   const stateOf = ({ configuration, network }: Found) => views.of(configuration, network) as State
-  const known = new Map<Found, Outcome>()
+  const known = new Map<Found, ExecutionOutcome>()
   const outcomeAt = (found: Found) => getOrMake(known, found, () => outcomeOf(protocol, stateOf(found), ids))
   const outcomes: SerialOutcome[] = []
   for (const found of atRest) {

@@ -17,8 +17,8 @@ export interface Slot {
   readonly accepts?: 'string' | 'any'
 }
 
-export type Row = { readonly [column: string]: Scalar | object }
-export type Rows = { readonly [table: string]: readonly Row[] }
+export type SeedRow = { readonly [column: string]: Scalar | object }
+export type Rows = { readonly [table: string]: readonly SeedRow[] }
 
 /** What the code that the function can reach does with values. Names are {@link normal}. */
 export interface Clues {

@@ -9,11 +9,11 @@ const maxChanges = 8
 const statesPerRandomSearch = 500
 
 /** Takes random walks through the model, without the bound on changes. */
-export async function hunt(draft: Draft, trials: Trials): Promise<Tried | undefined> {
-  trials.host.progress('hunting')
-  const hunting = { ...draft, changes: undefined, search: { states: statesPerRandomSearch, isRandom: true } }
-  const { report } = await trials.check(hunting)
-  return report && { draft: hunting, report }
+export async function searchAtRandom(draft: Draft, trials: Trials): Promise<Tried | undefined> {
+  trials.host.progress('sampling')
+  const atRandom = { ...draft, changes: undefined, search: { states: statesPerRandomSearch, isRandom: true } }
+  const { report } = await trials.check(atRandom)
+  return report && { draft: atRandom, report }
 }
 
 /** The last resort for a check that does not end: fewer values, and then a bound on how many fields have changed. */
@@ -21,7 +21,7 @@ export async function narrow(tried: Tried, trials: Trials): Promise<Draft | unde
   const { draft, report } = tried
   if (report.statistics.complete || draft.search) return undefined
   // The narrow model may lack the values of an error, so look for one first.
-  const far = isViolated(report, errorProperty) ? undefined : await hunt(draft, trials)
+  const far = isViolated(report, errorProperty) ? undefined : await searchAtRandom(draft, trials)
   const wide = far && isViolated(far.report, errorProperty) ? far : tried
   trials.host.progress('bounding')
   const few = withFewValues(draft, 1)

@@ -4,7 +4,7 @@ import type { Draft, Guard } from '../draft.js'
 import { deadEndProperty, missingMembers, reachProperty } from '../notebookText.js'
 import { written } from '../reading/code.js'
 import { dependsOnTime, isTimed } from '../timingText.js'
-import { hunt } from './bounding.js'
+import { searchAtRandom } from './bounding.js'
 import { withInputs } from './cures.js'
 import {
   doorsOf,
@@ -87,7 +87,7 @@ export async function nameMissed(tried: Tried, trials: Trials): Promise<Draft | 
   if (!isViolated(report, reachProperty)) return undefined
   const doors = doorsOf(tried)
   const isCut = report.statistics.outside > 0
-  const far = doors.length > 0 && (isCut || draft.isNarrowed) ? await hunt(draft, trials) : undefined
+  const far = doors.length > 0 && (isCut || draft.isNarrowed) ? await searchAtRandom(draft, trials) : undefined
   const untried = draft.sources.flatMap(missingMembers).map((member) => member.split(':')[0])
   const isOwn = (door: Transition) => {
     const guards = guardsAt(draft, door)

@@ -9,7 +9,7 @@ import { declareSystem, ignoreEffect, skipAction } from './cures.js'
 import { admitAwaited, nameMissed, nameWaiting, openGuards } from './reaching.js'
 import { nameLastStates, nameUndecided } from './resting.js'
 import { dropRefusedTiming, dropTiming } from './timing.js'
-import { type Outcome, type TrialHost, Trials, type Tried } from './trials.js'
+import { type TrialHost, type TrialOutcome, Trials, type Tried } from './trials.js'
 
 /** Returns a better draft, if it has one. */
 type Rule = (tried: Tried, trials: Trials) => Draft | undefined | Promise<Draft | undefined>
@@ -43,7 +43,7 @@ export async function repair(proposed: Draft, host: TrialHost): Promise<Draft> {
 }
 
 /** Supplies what the check has missed in the model. */
-async function cure(draft: Draft, { report, refusal, cure }: Outcome, trials: Trials): Promise<Draft | undefined> {
+async function cure(draft: Draft, { report, refusal, cure }: TrialOutcome, trials: Trials): Promise<Draft | undefined> {
   if (cure?.kind === 'parent') return draft.hasParent ? undefined : { ...draft, hasParent: true }
   if (cure?.kind === 'declareDelays') return draft.missingDelays ? undefined : { ...draft, missingDelays: cure.names }
   if (cure?.kind === 'ignoreEffect') return ignoreEffect(draft, cure)

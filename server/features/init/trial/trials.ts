@@ -6,7 +6,7 @@ import type { JsonValue } from '../../../common/util/json.js'
 import type { Draft } from '../draft.js'
 import { modelLines, searchOptions } from '../notebookText.js'
 
-export interface Outcome {
+export interface TrialOutcome {
   readonly report?: CheckReport
   /** Message of the error with which the cell failed. */
   readonly refusal?: string
@@ -23,7 +23,7 @@ export interface Tried {
 
 export interface TrialHost {
   /** Evaluates a cell. The outcome is empty once the trial was stopped. */
-  run(code: string): Promise<Outcome>
+  run(code: string): Promise<TrialOutcome>
   progress(stage: TrialStage): void
 }
 
@@ -43,12 +43,12 @@ export class Trials {
   /** The limit of each check. */
   maxStates = firstStates
   #steps = 0
-  readonly #outcomes = new Map<string, Outcome>()
+  readonly #outcomes = new Map<string, TrialOutcome>()
 
   constructor(readonly host: TrialHost) {}
 
   /** Checks the draft as its notebook will, up to a limit. */
-  async check(draft: Draft): Promise<Outcome> {
+  async check(draft: Draft): Promise<TrialOutcome> {
     const search = draft.search ?? { states: this.maxStates, isRandom: false }
     const outcome = await this.#run(draft, 'model', `everyFailure: true, ${searchOptions(search)}`)
     const statistics = outcome.report?.statistics
@@ -71,7 +71,7 @@ export class Trials {
     return Object.values(report?.properties.start.trace?.initial.nodes ?? {})[0]?.context ?? null
   }
 
-  async #run(draft: Draft, model: string, options: string): Promise<Outcome> {
+  async #run(draft: Draft, model: string, options: string): Promise<TrialOutcome> {
     const code = [
       ...modelLines(draft).filter((line) => !line.trimStart().startsWith('//')),
       limited(`check(${model}, { ${options}, threads: 1, signal: $stop.signal })`),
@@ -94,7 +94,8 @@ try {
   clearInterval($timer)
 }`
 
-const isCancelled = ({ report }: Outcome): boolean => report?.limits.some(({ limit }) => limit === 'cancelled') ?? false
+const isCancelled = ({ report }: TrialOutcome): boolean =>
+  report?.limits.some(({ limit }) => limit === 'cancelled') ?? false
 
 const costOf = ({ sources }: Draft): number =>
   sources.some(({ kind }) => kind !== 'event' && kind !== 'input') ? costWithActors : 1

@@ -15,7 +15,7 @@ import { identityOf } from '../../../tools/simulator/index.js'
 import type { Exports } from '../modules/packages.js'
 import { Call, Interrupted, type RunSettings, type RunSink, type Tool } from './call.js'
 import { isReport, outputOf, type Report } from './display.js'
-import type { Outcome } from './kernelMessages.js'
+import type { CellOutcome } from './kernelMessages.js'
 import { cellErrorOf } from './stacks.js'
 import { loadTool, tools } from './tools.js'
 
@@ -130,7 +130,7 @@ export class CellRun {
   }
 
   /** Waits for the calls that the cell did not await, including any that start in the meantime. */
-  async end(): Promise<Outcome> {
+  async end(): Promise<CellOutcome> {
     do {
       await Promise.all(this.#calls.splice(0))
       // Yield to the event loop, so that code which awaited a call can start its next call, or throw.

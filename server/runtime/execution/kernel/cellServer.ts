@@ -17,7 +17,7 @@ import { Counterexamples } from './counterexamples.js'
 import { awaitDelayedCall } from './delayedCalls.js'
 import { outputsOfError } from './display.js'
 import { type Expression, Inspections } from './inspections.js'
-import type { Answer, CompiledCell, FromKernel, Outcome, ToKernel, Trial } from './kernelMessages.js'
+import type { Answer, CellOutcome, CompiledCell, FromKernel, ToKernel, Trial } from './kernelMessages.js'
 import { librariesWith } from './libraries.js'
 import { LiveRuns } from './liveRuns.js'
 import { cellErrorOf, SourceError, setLayout } from './stacks.js'
@@ -136,7 +136,7 @@ export class CellServer {
     forgetEndlessCall()
     const run = this.#begin(cell, trial)
     const files = new Map<string, ReadFile>()
-    let outcome: Outcome
+    let outcome: CellOutcome
     let showsError = true
     this.#isEvaluating = true
     try {

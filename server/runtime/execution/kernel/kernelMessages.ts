@@ -96,7 +96,7 @@ export type ToKernel =
  * End of a cell's run. `unexpected`: the cell ran to its end and its names have their values, but the result of a check
  * was not as expected. `failed`: the cell did not run to its end.
  */
-export type Outcome = 'done' | 'unexpected' | 'failed' | 'interrupted'
+export type CellOutcome = 'done' | 'unexpected' | 'failed' | 'interrupted'
 
 /** Last lines of a stream that prints more than is shown, and number of dropped lines before them. */
 export interface StreamTail {
@@ -114,7 +114,12 @@ export type FromKernel =
   /** Replaces the cell's earlier tail of the same stream. The tail is shown when the cell ends, for any reason. */
   | { readonly type: 'tail'; readonly cell: string; readonly tail: StreamTail }
   | { readonly type: 'progress'; readonly cell: string; readonly progress: Progress }
-  | { readonly type: 'ended'; readonly cell: string; readonly outcome: Outcome; readonly files: readonly ReadFile[] }
+  | {
+      readonly type: 'ended'
+      readonly cell: string
+      readonly outcome: CellOutcome
+      readonly files: readonly ReadFile[]
+    }
   /** Code has converted a function to a string. */
   | { readonly type: 'readFunction' }
   | { readonly type: 'walked'; readonly request: number; readonly answer: WalkAnswer }

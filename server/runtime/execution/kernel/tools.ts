@@ -121,7 +121,7 @@ async function checkInCell(
       edited,
       isUnseen: settings.trial !== undefined,
       warnings: warningsOfMaxima(options),
-      pool: workers.threads(options.order === 'hunt' ? 'hunt' : undefined, row?.index),
+      pool: workers.threads(options.order === 'hunt' ? 'random search' : undefined, row?.index),
       cluster: async () => (await workers.cluster())?.forCheck(),
     },
     protocol,

@@ -1,6 +1,12 @@
 /** Arranges records as a table. */
 
-import { type Atom, type Compound, type Datum, isCompound, type Table } from '../../../common/report/display.js'
+import {
+  type Atom,
+  type Compound,
+  type Datum,
+  type DisplayedTable,
+  isCompound,
+} from '../../../common/report/display.js'
 import { sumOf } from '../../../common/util/collections.js'
 
 const maxColumns = 40
@@ -13,7 +19,7 @@ const exactDigits = 15
 const maxDecimals = 12
 
 /** The table of a list of records, or of similar records under keys; `undefined` for other data. */
-export function tableOf({ kind, entries, omitted }: Compound): Table | undefined {
+export function tableOf({ kind, entries, omitted }: Compound): DisplayedTable | undefined {
   const records = entries.map(({ value }) => value)
   if (!records.every(isRecord)) return undefined
   // The size limit of a copy may have left the last records empty.

@@ -39,7 +39,7 @@ function outline(state: StateNode): StateOutline {
 }
 
 /** A state or a transition, with its source range. */
-export interface Part {
+export interface OutlinePart {
   /** Path of a state, or key of a transition. */
   readonly id: string
   readonly place: Place
@@ -48,7 +48,7 @@ export interface Part {
 }
 
 /** All states and transitions of a machine. Each state comes before its transitions and its children. */
-export function partsOf({ origin }: Machine): Part[] {
+export function partsOf({ origin }: Machine): OutlinePart[] {
   return origin.states.flatMap((state) => {
     const path = state.path.join('.')
     const own = { id: path, place: state.place, names: state.name ? [state.name] : [] }
@@ -56,7 +56,7 @@ export function partsOf({ origin }: Machine): Part[] {
   })
 }
 
-function partOf(transition: Transition): Part {
+function partOf(transition: Transition): OutlinePart {
   const { from, order } = transition
   const id = transitionKey({ state: from.path.join('.'), on: triggerText(transition), order })
   const name = triggerName(transition)

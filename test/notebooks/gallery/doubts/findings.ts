@@ -20,7 +20,7 @@ export async function findingsOf(context: Pick<TestContext, 'after'>, name: stri
   if (isPage) kernel.write('parts.protocol.md', readFileSync(join(root, 'docs/examples/parts.protocol.md'), 'utf8'))
   const texts: string[] = []
   for (const [names, protocol, states = defaultStates] of subjects[name]) {
-    // With `expect` there is no time limit, except on the hunts for undeclared faults.
+    // With `expect` there is no time limit, except on the random searches for undeclared faults.
     kernel.edit([
       `import * as kit from 'protocol-notebook'
       import { ${names} } from './${name}.protocol.md'

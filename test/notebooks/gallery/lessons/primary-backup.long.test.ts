@@ -87,7 +87,8 @@ test('the exercises reject wrong answers', async () => {
 })
 
 test('in exercise 3, any silence above 10 ms will do, unless the copy is lost', async () => {
-  await lesson.assertExercise(3, [], 'const silence = 1001')
+  await lesson.edit('silence = 5', 'silence = 1001').run(`
+    await check(punctual, { only: ['at most one ticket'], expect: { 'at most one ticket': 'holds' } })`)
   await lesson.edit('silence = 5', 'silence = 15').run(`
     await check(punctual.with({ network: { loss: { max: 1 } } }), {
       only: ['at most one ticket'], expect: { 'at most one ticket': 'violated' },

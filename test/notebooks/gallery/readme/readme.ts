@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type Edition, type Listed, type Part, readGallery } from '../../../../extension/gallery/gallery.js'
+import { type Edition, type GalleryPart, type Listed, readGallery } from '../../../../extension/gallery/gallery.js'
 import { readLabs } from '../../../../extension/gallery/labs.js'
 import { papers, studies } from '../../case-studies/studies.js'
 import { labs } from '../../labs/names.js'
@@ -34,7 +34,7 @@ function rowOf(entry: Entry, folder: string): string {
   return `| ${links.join(' · ')} | ${entry.about.en} | ${levels[entry.level]} | ${length} |`
 }
 
-const sectionOf = ({ title, notebooks }: Part<Entry>, folder = ''): string => `## ${title.en}
+const sectionOf = ({ title, notebooks }: GalleryPart<Entry>, folder = ''): string => `## ${title.en}
 
 | notebook | about | level | length |
 |---|---|---|---|

@@ -1,4 +1,4 @@
-/** Faults in the search of runs with few mishaps, and in the hunt for stuck systems. */
+/** Faults in the search of runs with few deviations, and in the random search for stuck systems. */
 
 const folder = 'server/strategies/bugFinding/deviations'
 const trap = 'test/server/strategies/bugFinding/deviations/stuck.slow.test.ts'
@@ -15,7 +15,7 @@ export const weather = {
     replace: 'onComplete(count,',
     by: 'onComplete(count + 1,',
     trap,
-    test: 'a scope ends below the number of mishaps that a bug needs',
+    test: 'a scope ends below the number of deviations that a bug needs',
   },
   horizonIsNotNamed: {
     file: `${folder}/iterativeDeepening.ts`,
@@ -34,7 +34,7 @@ export const weather = {
     replace: 'this.#level = new Set()',
     by: 'this.#level = new Set(); this.#reach = Infinity',
     trap: 'test/server/strategies/bugFinding/deviations/horizons.slow.test.ts',
-    test: 'a scope keeps the horizon of good weather',
+    test: 'a scope keeps the horizon of the fault-free schedule',
   },
   calmIgnoresTimers: {
     file: `${folder}/stretch.ts`,
@@ -69,35 +69,35 @@ export const weather = {
     replace: 'envelopes.all[envelope].sent,',
     by: 'envelopes.all[envelope],',
     trap,
-    test: 'the same lie from two traitors is one mishap',
+    test: 'the same lie from two traitors is one deviation',
   },
   lateMessageNeverArrives: {
     file: `${folder}/disturbances.ts`,
     replace: 'if (isHeld(entry)) this',
     by: 'if (false) this',
     trap,
-    test: 'a message that is overtaken is one mishap',
+    test: 'a message that is overtaken is one deviation',
   },
   unfairLoopCounts: {
     file: `${folder}/loops.ts`,
     replace: 'labels.levelOf(label) === Level.weak && ',
     by: '',
     trap,
-    test: 'a calm does not overlook a strongly fair input',
+    test: 'a recovery phase does not overlook a strongly fair input',
   },
   constantsAreNotProbed: {
     file: `${folder}/rise.ts`,
     replace: '[0, ...all]',
     by: '[0]',
     trap,
-    test: 'a calm does not overlook a limit that only one round meets',
+    test: 'a recovery phase does not overlook a limit that only one round meets',
   },
   readPileIsIgnored: {
     file: `${folder}/loops.ts`,
     replace: 'readsMessages ||',
     by: '',
     trap,
-    test: 'a calm does not overlook a goal that reads the pile',
+    test: 'a recovery phase does not overlook a goal that reads the pile',
   },
   stuckRunHasNoCalm: {
     file: 'server/strategies/bugFinding/random/randomRuns.ts',

@@ -52,7 +52,10 @@ function assertTiming(trace: Trace, { step, ms, beats }: TraceTiming, spec: Prot
   assert.ok(ms > (Object(spec.timing).delta ?? 0), `${message.id} is in time`)
 }
 
-/** Good weather begins by delivering the messages in flight, the oldest first. That must not violate the property. */
+/**
+ * The fault-free schedule begins by delivering the messages in flight, the oldest first. That must not violate the
+ * property.
+ */
 function assertGoneWithout(trace: Trace, spec: ProtocolSpec, step: number): void {
   const { walk } = Walk.following(protocolOf(spec), trace, step - 1)
   for (let count = 0; count < maxDeliveries; count++) {

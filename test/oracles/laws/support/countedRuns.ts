@@ -52,7 +52,7 @@ interface Run {
   readonly now: number
 }
 
-/** What good weather does next, with all outcomes. */
+/** What the fault-free schedule does next, with all outcomes. */
 interface Scheduled {
   readonly next: Run[]
   readonly node?: number
@@ -80,7 +80,9 @@ export class CountedRuns {
     this.#nodes = [...model.nodes.keys()]
   }
 
-  /** Yields when {@link states} has those of all runs with at most 0, 1, 2 ... mishaps. Ends if they are too many. */
+  /**
+   * Yields when {@link states} has those of all runs with at most 0, 1, 2 ... deviations. Ends if they are too many.
+   */
   *levels(counted: keyof DeviationCounts, maxRuns: number): Generator<void, void> {
     const seen = new Set<string>()
     for (let open = this.#starts(); open.length > 0;) {

@@ -58,7 +58,7 @@ test('the sentence has a count only where it says more, and calls only proved gr
       { ...none, mishaps: 1, faults: 1, cuts: 3, randomRuns: 40_000 },
       { ...growing, endless: { by: 1, with: 'beat' } },
     ),
-    'No violation with at most 1 mishap, or with 3 cuts, or in 40,000 random runs. `epoch` rises without end.',
+    'No violation with at most 1 deviation, or with 3 cuts, or in 40,000 random runs. `epoch` rises without end.',
   )
   assert.equal(
     establishedText({ ...none, mishaps: 0, faults: 2 }, growing),

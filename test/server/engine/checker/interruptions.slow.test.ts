@@ -236,7 +236,7 @@ const echoing = protocol({
         types: {} as { input: { peers: readonly string[] }; events: { type: 'gossip'; queue: number[] } },
         context: ({ input }) => ({ peer: input.peers[0], queue: [1] }),
         initial: 'on',
-        // This timer makes good weather last.
+        // This timer makes the fault-free schedule last.
         after: { 60000: {} },
         states: {
           on: {
@@ -263,7 +263,7 @@ const echoing = protocol({
 
 for (const isSystematic of [false, true]) {
   const options = { order: 'hunt', takesTurns: true, member: isSystematic ? 'deviations' : 'rounds' } as const
-  const name = isSystematic ? 'the search of all mishaps' : 'a hunt'
+  const name = isSystematic ? 'the search of all deviations' : 'a random search'
 
   test(`${name} reads the clock after each step, and leaves a run whose queues explode`, () => {
     const [withGoal, without] = ['quiet', 'busy'].map((property) =>

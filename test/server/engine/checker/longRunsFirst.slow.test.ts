@@ -50,7 +50,7 @@ const heartbeats: Trap = {
   },
 }
 
-test('the run in good weather finds a bug that only needs time', async () => {
+test('the run in the fault-free schedule finds a bug that only needs time', async () => {
   const { properties, statistics } = await checked(heartbeats, ({ always }) => always((state) => !isIn('done')(state)))
   assert.equal(properties.goal.verdict, 'violated')
   assert.ok(statistics.depth < 60)
@@ -62,7 +62,7 @@ test('a long run witnesses a goal that the search of all states does not get to'
   assert.ok(properties.goal.trace!.steps.length > statistics.depth)
 })
 
-test('a model without messages, timers or faults is not searched for mishaps', async () => {
+test('a model without messages, timers or faults is not searched for deviations', async () => {
   const counting = (key: string) => ({ actions: assign(({ context }) => ({ [key]: context[key] + 1 })) })
   const a = node({ context: { x: 0, y: 0 }, on: { left: counting('x'), right: counting('y') } } as Config)
   const model = { nodes: { a }, inputs: { a: events('unbounded', 'left', 'right') } }

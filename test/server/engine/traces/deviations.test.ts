@@ -1,4 +1,4 @@
-/** A counterexample comes in its natural order, and blames only the mishaps that matter. */
+/** A counterexample comes in its natural order, and blames only the deviations that matter. */
 import assert from 'node:assert/strict'
 import { assign, createMachine } from 'xstate'
 import {
@@ -40,7 +40,7 @@ const asking = protocol({
   inputs: { client: [{ event: { type: 'go' }, max: 2 }] },
 })
 
-test('independent exchanges follow each other, and a violation in good weather names its inputs', async () => {
+test('independent exchanges follow each other, and a violation in the fault-free schedule names its inputs', async () => {
   const trace = await traceOf(
     asking.with({
       properties: ({ always }) => ({ right: always(({ client }) => !client.every((each) => each.matches('done'))) }),

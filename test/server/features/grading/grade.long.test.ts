@@ -136,9 +136,12 @@ test('a sample that finds nothing passes, says so, and earns its points on Grade
     tests.map((each: Record<string, unknown>) => [each.name, each.status, each.score, each.max_score].join(' ')),
     ['stage 1 passed 2.5 2.5', 'stage 2 failed 0 4', 'stage 3 failed 0 1'],
   )
-  assert.match(read('upload.txt'), /Open upload\.html.*Only sampled: Stage 1 · a hunt of.*1–107 +107 steps: add/s)
+  assert.match(
+    read('upload.txt'),
+    /Open upload\.html.*Only sampled: Stage 1 · a random search of.*1–107 +107 steps: add/s,
+  )
   assert.doesNotMatch(read('upload.txt'), /--traces|--verbose/)
-  assert.match(read('upload.html'), /<details><summary>Only sampled: 2<\/summary>.*a hunt of/s)
+  assert.match(read('upload.html'), /<details><summary>Only sampled: 2<\/summary>.*a random search of/s)
   const [, drawn] = /id="report">(.*?)<\/script>/.exec(read('upload.html')) ?? []
   assert.equal(JSON.parse(drawn).properties.small.trace.steps.length, 120)
 })

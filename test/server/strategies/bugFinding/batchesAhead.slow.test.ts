@@ -1,4 +1,4 @@
-/** Other threads run legs of the hunt beside a check, and its result stays the same. */
+/** Other threads run legs of the random search beside a check, and its result stays the same. */
 import assert from 'node:assert/strict'
 import { createPool, type Pool } from '../../../../server/common/threads/pool.js'
 import { workDone } from '../../../../server/common/util/workDone.js'

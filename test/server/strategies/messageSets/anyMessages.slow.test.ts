@@ -67,7 +67,7 @@ test('safety holds with any number of messages in a network that grows, although
   assert.match(reportText(report), /It holds with any number of retries and messages in flight/)
 })
 
-test('a hunt stays a hunt in a network that grows', async () => {
+test('a random search stays a random search in a network that grows', async () => {
   const { verdict, statistics } = await check(market, { order: 'hunt', states: 400, only: ['paid once'] })
   assert.deepEqual([verdict, statistics.reductions?.messageSets, statistics.hunt?.seed], ['unknown', undefined, 1])
 })

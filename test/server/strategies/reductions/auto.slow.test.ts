@@ -46,7 +46,7 @@ longTest('equal nodes are reduced by symmetry if partial order leaves too many s
   assert.match(statistics.reductions!.refused!.join(), /`partialOrder` is not used: it saves too little/)
 })
 
-/** `complete` keeps macro steps and hunts from deciding first. */
+/** `complete` keeps macro steps and random searches from deciding first. */
 const withoutShortcuts = { reductions: 'auto', complete: true } as const
 
 longTest('macro steps decide the invariants of a large search', async () => {

@@ -10,10 +10,10 @@ import { evidenceOf } from '../notes/evidence.js'
 import { type Grid, type Paragraph, say, type Tone } from './entries.js'
 import { withShortUuids } from './uuids.js'
 
-export type Row = { readonly [column: string]: unknown }
-type Tables = { readonly [table: string]: readonly Row[] }
+export type ShownRow = { readonly [column: string]: unknown }
+type Tables = { readonly [table: string]: readonly ShownRow[] }
 
-const contextAt = (trace: Trace, step: number, node: NodeId): Row =>
+const contextAt = (trace: Trace, step: number, node: NodeId): ShownRow =>
   Object(evidenceOf(trace).states[step][node]?.context)
 
 export const isDatabase = (trace: Trace, node: NodeId): boolean =>
@@ -25,8 +25,8 @@ const tablesAt = (trace: Trace, step: number, node: NodeId): Tables => Object(co
 export interface Effect {
   readonly table?: string
   /** The versions of a row. An insert has no `old`, and a deletion no `next`. */
-  readonly old?: Row
-  readonly next?: Row
+  readonly old?: ShownRow
+  readonly next?: ShownRow
   readonly text: string
   /** Default: `change`. */
   readonly tone?: Tone
@@ -58,17 +58,17 @@ export function effectsOf(trace: Trace, step: number, node: NodeId): Effect[] {
 
 export const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
 
-const fieldsText = (row: Row, columns: readonly string[]): string =>
+const fieldsText = (row: ShownRow, columns: readonly string[]): string =>
   columns.map((column) => `${column} ${itemText(row[column])}`).join(', ')
 
 /** A trace has no keys of rows. So a row counts as changed if one with its id, or its first column, takes its place. */
-function rowChanges(table: string, before: readonly Row[], after: readonly Row[]): Effect[] {
+function rowChanges(table: string, before: readonly ShownRow[], after: readonly ShownRow[]): Effect[] {
   const gone = [...before]
   const come = after.filter((row) => {
     const at = gone.findIndex((old) => isSame(old, row))
     return at < 0 || !gone.splice(at, 1)
   })
-  const whole = (row: Row) => `${table}(${fieldsText(row, Object.keys(row))})`
+  const whole = (row: ShownRow) => `${table}(${fieldsText(row, Object.keys(row))})`
   const effects = come.map((row) => {
     const key = 'id' in row ? 'id' : Object.keys(row)[0]
     const at = gone.findIndex((old) => isSame(old[key], row[key]))
@@ -90,10 +90,10 @@ const changedNames = (trace: Trace): ReadonlySet<string> =>
     return new Set(changes.flatMap(({ path }) => path.split(/[.[\]]/)))
   })
 
-export const areRows = (value: unknown): value is readonly Row[] =>
+export const areRows = (value: unknown): value is readonly ShownRow[] =>
   Array.isArray(value) && value.every((row) => isObject(row) && !Object.keys(row).some((key) => key.startsWith('$')))
 
-export function gridOf(trace: Trace, rows: readonly Row[], title?: string): Grid {
+export function gridOf(trace: Trace, rows: readonly ShownRow[], title?: string): Grid {
   const columns = [...new Set(rows.flatMap((row) => Object.keys(row)))]
   const rank = (at: number) => (changedNames(trace).has(columns[at]) ? 0 : columns[at] === 'id' ? 1 : 2)
   return {

@@ -5,7 +5,7 @@
 import { isObject, shownResult } from '../../values.js'
 import type { Call } from './calls.js'
 import { requestText } from './callTexts.js'
-import { areRows, type Effect, isSame, type Row } from './contents.js'
+import { areRows, type Effect, isSame, type ShownRow } from './contents.js'
 
 type Equations = readonly (readonly [column: string, value: string])[]
 
@@ -41,7 +41,7 @@ export function effectsOnRead(call: Call, effects: readonly Effect[]): Effect[] 
   const equations = equationsOf(call)
   const result = shownResult(Object(call.reply?.event).value)
   if (!equations || !areRows(result)) return []
-  const isSought = (row: Row | undefined) =>
+  const isSought = (row: ShownRow | undefined) =>
     row !== undefined && equations.every(([column, value]) => row[column] !== null && String(row[column]) === value)
   return effects.filter(({ table, old, next }) => {
     if (table !== call.request.statement?.tables?.[0]) return false

@@ -8,7 +8,7 @@ import type { Sequential } from '../../linearizability/sequential.js'
 import type { Step } from './transactions.js'
 
 /** A part of the object, such as a key, as an automaton whose states are numbers. */
-export interface Part {
+export interface PartAutomaton {
   readonly initial: number
   /**
    * @param steps what one move does with this part
@@ -19,7 +19,7 @@ export interface Part {
 
 /** What a move does with one part. */
 export interface Change {
-  readonly part: Part
+  readonly part: PartAutomaton
   /** Possible states afterwards. Empty if the move does not fit. */
   next(state: number): readonly number[]
   /** True if making the change as soon as it fits never excludes a solution. */
@@ -27,7 +27,7 @@ export interface Change {
 }
 
 /** Steps of one transaction that take effect at one moment. */
-export interface Move {
+export interface AtomicSteps {
   readonly steps: readonly Step[]
   readonly changes: readonly Change[]
 }
@@ -39,7 +39,7 @@ export class Moves {
   constructor(
     readonly level: IsolationLevel,
     readonly single: Sequential,
-    readonly partOf: (key: string) => Part,
+    readonly partOf: (key: string) => PartAutomaton,
   ) {}
 
   /**
@@ -48,7 +48,7 @@ export class Moves {
    *
    * @throws ProtocolError if the level needs to know the write set, and the specification does not tell it
    */
-  of(steps: readonly Step[]): Move[] {
+  of(steps: readonly Step[]): AtomicSteps[] {
     const { level } = this
     if (level === 'serializable' || level === 'strictlySerializable') return [this.#move(steps)]
     const written = new Set<string>()
@@ -66,7 +66,7 @@ export class Moves {
     return [this.#move(early, all('acquire')), this.#move(late, all('release'), true)]
   }
 
-  #move(steps: readonly Step[], locks: readonly Change[] = [], isLocked = false): Move {
+  #move(steps: readonly Step[], locks: readonly Change[] = [], isLocked = false): AtomicSteps {
     const changes = [...byKey(steps)].map(([key, some]) => this.partOf(key).changeOf(some, isLocked))
     return { steps, changes: changes.concat(locks) }
   }
@@ -90,7 +90,7 @@ export function byKey<S extends Step>(steps: readonly S[]): Map<string, S[]> {
 
 const [free, held] = [0, 1]
 
-class Lock implements Part {
+class Lock implements PartAutomaton {
   readonly initial = free
   readonly pass = this.changeOf()
   readonly acquire: Change = { part: this, next: (state) => (state === free ? [held] : []), isSafe: false }
@@ -103,7 +103,7 @@ class Lock implements Part {
 }
 
 /** A part of which nothing is known but what the specification computes. */
-export class SpecifiedPart implements Part {
+export class SpecifiedPart implements PartAutomaton {
   readonly initial: number
 
   constructor(readonly single: Sequential) {

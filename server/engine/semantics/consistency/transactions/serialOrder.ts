@@ -5,7 +5,7 @@ import { getOrMake } from '../../../../common/util/collections.js'
 import { imul, mix } from '../../../interning/hash.js'
 import type { Recorded, Sequential } from '../../linearizability/sequential.js'
 import { maxPoints, type Work } from '../order.js'
-import { type Change, Moves, type Part, SpecifiedPart } from './moves.js'
+import { type Change, Moves, type PartAutomaton, SpecifiedPart } from './moves.js'
 import { singleOf, stepsOf } from './transactions.js'
 
 /** A move with the constraints on its place in the order. */
@@ -86,7 +86,7 @@ class Search {
   readonly #earlier: Int32Array
   /** For each task, the number of its predecessors that are not taken. */
   readonly #blockers: Int32Array
-  readonly #parts = new Map<Part, { readonly number: number; state: number }>()
+  readonly #parts = new Map<PartAutomaton, { readonly number: number; state: number }>()
   /** Zobrist hash, of 64 bits, of the set of taken tasks and of the states. */
   #low = 0
   #high = 0
@@ -170,7 +170,7 @@ export function isIsolated(
   work: Work,
 ): boolean | undefined {
   const single = singleOf(sequential)
-  const parts = new Map<string, Part>()
+  const parts = new Map<string, PartAutomaton>()
   const moves = new Moves(level, single, (key) => getOrMake(parts, key, () => new SpecifiedPart(single)))
   const tasks: Task[] = []
   for (const { operation, result } of operations) {

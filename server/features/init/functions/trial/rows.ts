@@ -1,22 +1,22 @@
 /** Adds a row to a draft, with all that its table requires, and with its parents. */
 
 import { pick } from 'es-toolkit'
-import type { Draft, Row, Rows, Scalar } from '../draft.js'
+import type { Draft, Rows, Scalar, SeedRow } from '../draft.js'
 import { cellOf, keyOf, type Schema, valuesFor } from './schema.js'
 
 type Cells = { readonly [column: string]: Scalar }
 
-const agree = (row: Row, cells: Row, names: readonly string[]): boolean =>
+const agree = (row: SeedRow, cells: SeedRow, names: readonly string[]): boolean =>
   names.length > 0 && names.every((name) => cells[name] !== undefined && String(row[name]) === String(cells[name]))
 
 /** If a row has the same unique key, it gets these cells instead. */
 export function withRow(draft: Draft, schema: Schema, table: string, cells: Cells, depth = 0): Draft {
   const rows = draft.rows[table] ?? []
   const uniqueKeys = schema.uniqueKeysOf(table)
-  const isCompatible = (row: Row) =>
+  const isCompatible = (row: SeedRow) =>
     Object.keys(cells).every((name) => row[name] === undefined || agree(row, cells, [name]))
   const known = rows.find((row) => uniqueKeys.some((key) => agree(row, cells, key))) ?? rows.find(isCompatible)
-  const row: Record<string, Row[string]> = {}
+  const row: Record<string, SeedRow[string]> = {}
   for (const column of schema.columnsOf(table)) {
     const { name } = column
     const value = Object.hasOwn(cells, name) ? cells[name] : known ? known[name] : valuesFor(column, draft)[0]
@@ -34,7 +34,7 @@ export function withRow(draft: Draft, schema: Schema, table: string, cells: Cell
 const maxAncestors = 8
 
 /** Gives a table other rows, and adds the parents that they lack. */
-export function withRows(draft: Draft, schema: Schema, table: string, rows: readonly Row[], depth = 0): Draft {
+export function withRows(draft: Draft, schema: Schema, table: string, rows: readonly SeedRow[], depth = 0): Draft {
   let result: Draft = { ...draft, rows: { ...draft.rows, [table]: rows } }
   for (const { child, parent, columns, parentColumns } of depth < maxAncestors ? schema.foreignKeys : [])
     for (const row of child === table ? rows : []) {

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import type { Catalog } from '../../../../../protocols/drivers/postgres/sql/catalog.js'
 import type { Trace } from '../../../../common/report/trace/trace.js'
 import { guardedLoad } from '../../cellRunner.js'
-import type { Outcome } from '../../trial/trials.js'
+import type { TrialOutcome } from '../../trial/trials.js'
 import { type Draft, filled } from '../draft.js'
 import {
   cacheText,
@@ -40,7 +40,7 @@ export interface Command {
   readonly reply: Json
 }
 
-export interface Run extends Pick<Outcome, 'cure'> {
+export interface Run extends Pick<TrialOutcome, 'cure'> {
   readonly draft: Draft
   /** Why the file has not loaded, or the check has not run the function to its end. */
   readonly refusal?: string
@@ -61,13 +61,13 @@ const maxStates = 2000
 export class Runs {
   /** Has any draft loaded without an effect? */
   hasLoaded = false
-  #loaded: { readonly code: string; readonly outcome: Outcome } | undefined
+  #loaded: { readonly code: string; readonly outcome: TrialOutcome } | undefined
   readonly #trees = new Map<string, Json>()
 
-  constructor(readonly evaluate: (code: string, stays?: boolean) => Promise<Outcome>) {}
+  constructor(readonly evaluate: (code: string, stays?: boolean) => Promise<TrialOutcome>) {}
 
   /** @returns the refusal if the schema does not load */
-  async schema(draft: Draft): Promise<Schema | Outcome> {
+  async schema(draft: Draft): Promise<Schema | TrialOutcome> {
     if (!draft.standIns.includes('postgres')) return new Schema({ tables: [], foreignKeys: [], arrays: [] }, [])
     const { refusal, cure } = await this.evaluate(`${imports}\n${stores(draft)}
 $trial.sql = db[Symbol.for('protocol-notebook.sql')]`)
@@ -103,13 +103,13 @@ $trial.sql = db[Symbol.for('protocol-notebook.sql')]`)
   }
 
   /** Why a short check of two runs in one process ends with an error, if it does. Only then do they share memory. */
-  async refusalOfTwo(draft: Draft): Promise<Outcome> {
+  async refusalOfTwo(draft: Draft): Promise<TrialOutcome> {
     const loading = await this.#load(draft)
     return loading.refusal === undefined ? this.evaluate(twoRunsCell(draft)) : loading
   }
 
   /** The application loads again only if something has changed that it sees while it loads. */
-  async #load(draft: Draft): Promise<Outcome> {
+  async #load(draft: Draft): Promise<TrialOutcome> {
     const constants = draft.constants.map(
       ({ name, value }) =>
         `const ${name} = await withDrivers(${servicesText(draft)}, () => withoutEffects(async () => ${filled(value, draft)}))`,

@@ -1,6 +1,6 @@
 /** The tables of a project, and values that their columns admit. */
-import type { Catalog, ForeignKey, Table } from '../../../../../protocols/drivers/postgres/sql/catalog.js'
-import { type Draft, isId, literalsFor, normal, type Row, type Scalar, times, uuid } from '../draft.js'
+import type { Catalog, CatalogTable, ForeignKey } from '../../../../../protocols/drivers/postgres/sql/catalog.js'
+import { type Draft, isId, literalsFor, normal, type Scalar, type SeedRow, times, uuid } from '../draft.js'
 import { hashMark, idFor, isHasher, passwords, textFor } from '../names.js'
 
 /** What a made-up row must know of a column, besides what a check does. */
@@ -20,7 +20,7 @@ export const detailsQuery = `
     join pg_type t on t.oid = atttypid
   where c.oid >= 16384 and relkind = 'r' and attnum > 0 and not attisdropped`
 
-export type Column = Table['columns'][number] &
+export type Column = CatalogTable['columns'][number] &
   Details & { readonly isKey: boolean; readonly checks: readonly string[] }
 
 export const isNumeric = ({ type }: Column): boolean => /^(int|float|numeric|money)\d?$/.test(type)
@@ -94,12 +94,12 @@ const enabling = /active|enabled|valid|verified|available|published|open|approve
  * The values to try in a column, the likeliest first. Numbers leave room for exactly one run, where races show.
  * `undefined` leaves the column to its default.
  */
-export function valuesFor(column: Column, { clues, slots, replaced }: Draft): (Row[string] | undefined)[] {
+export function valuesFor(column: Column, { clues, slots, replaced }: Draft): (SeedRow[string] | undefined)[] {
   const { name, type, labels, isKey } = column
   const isNeeded = isKey || (column.isRequired && column.default === null && !column.sequence)
   const isRead = clues.read.includes(normal(name))
   const literals = literalsFor(clues, name)
-  const lazily = (...values: Row[string][]) => (isNeeded ? values : [undefined, ...values])
+  const lazily = (...values: SeedRow[string][]) => (isNeeded ? values : [undefined, ...values])
   if (column.isArray) return lazily([])
   if (labels) return lazily(...new Set([...labels.filter((each) => literals.includes(each)), ...labels]))
   if (type === 'bool') return lazily(enabling.test(name), !enabling.test(name))

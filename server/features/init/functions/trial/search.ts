@@ -125,7 +125,7 @@ async function searchWith(
     seen.add(behaviourOf(next))
     const gain = compare(next, best)
     if (gain > 0) [best, refused, open] = [next, undefined, []]
-    // Other surroundings may cause a refusal by themselves, but hardly one of a statement.
+    // Another setup may cause a refusal by themselves, but hardly one of a statement.
     const isOwn = hasSameMocks(next, best) || next.cure?.kind === 'replaceStatement'
     if (next.refusal && next.cure?.kind !== 'changeRows' && isOwn) refused = next
     // Another error may mean that one more condition is met.

@@ -150,7 +150,7 @@ test('properties, bounds, monitors and specifications may not write', async () =
   }
 })
 
-test('the functions in the options of a simulation or a hunt may not write', async () => {
+test('the functions in the options of a simulation or a random search may not write', async () => {
   const still = protocolOf(onGo({}), () => true)
   const write = ({ p }: Any) => after(bump(p[0].context.form), true)
   await assert.rejects(simulate(still, { duration: 10, available: write }), inPlace)

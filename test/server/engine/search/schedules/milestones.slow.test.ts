@@ -7,7 +7,7 @@ import { check } from '../../../../../server/engine/checker/check.js'
 import { twoPhaseCommit } from '../../../../models/twoPhaseCommit.js'
 import { replay } from '../../../../oracles/reference/replay.js'
 
-test('milestones lead a hunt to a violation that it misses without them', async () => {
+test('milestones lead a random search to a violation that it misses without them', async () => {
   const code = 'abbabaaabbab'
   const keypad = createMachine({
     context: { typed: '' },
@@ -32,7 +32,7 @@ test('milestones lead a hunt to a violation that it misses without them', async 
   replay(lock as never, report.properties.locked.trace!)
 })
 
-test('milestones count only in turn, and the report says how far the hunt has come', async () => {
+test('milestones count only in turn, and the report says how far the random search has come', async () => {
   const { verdict, statistics } = await check(twoPhaseCommit(3), {
     ...{ order: 'hunt', states: 200 },
     milestones: {

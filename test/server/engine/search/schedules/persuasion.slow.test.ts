@@ -1,4 +1,4 @@
-/** A hunt finds the few lies, among many, that complete one quorum after the other. */
+/** A random search finds the few lies, among many, that complete one quorum after the other. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { assign, createMachine } from 'xstate'
@@ -57,7 +57,7 @@ const sealing = (order: 'fifo' | 'unordered', max: number) =>
 const hunting = { threads: 1, order: 'hunt', states: 4000 } as const
 
 for (const order of ['unordered', 'fifo'] as const) {
-  test(`a hunt finds the eight lies that fit together, in a network that is ${order}`, async () => {
+  test(`a random search finds the eight lies that fit together, in a network that is ${order}`, async () => {
     const { properties, statistics } = await check(sealing(order, 8), hunting)
     assert.equal(statistics.hunt!.foundBy?.member, 'lies with an effect')
     replay(sealing(order, 8), properties.open.trace!)

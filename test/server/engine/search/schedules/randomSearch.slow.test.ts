@@ -12,7 +12,7 @@ import { protocolOf, protocolSpec } from '../../../../oracles/reference/random/r
 import { replay } from '../../../../oracles/reference/replay.js'
 import { Counts, seedOr } from '../../../../seeded.js'
 
-/** Limit on the states of a hunt, so that its length does not depend on the machine. */
+/** Limit on the states of a random search, so that its length does not depend on the machine. */
 const states = 200_000
 
 for (const { name, protocol, property, isQuick } of plantedMistakes) {
@@ -90,7 +90,7 @@ scaledTest('a hunt decides only what a run shows, and what it finds can be follo
   await counts.draw(property, { seed: seedOr(20261224) })
 })
 
-test('a hunt without a violation is unknown, and says what it has covered', async () => {
+test('a random search without a violation is unknown, and says what it has covered', async () => {
   const report = await check(twoPhaseCommit(6), { order: 'hunt', states: 1000 })
   assert.equal(report.verdict, 'unknown')
   assert.equal(report.statistics.complete, false)

@@ -25,7 +25,7 @@ test('a search that probes its steps reads the clock after each state, in every 
       const search = searchOf(model, { order }, planOf(model, { order }))
       for (let slices = 1; slices <= 5; slices++) {
         search.run(now, 0)
-        // A hunt need not generate all successors of a state.
+        // A random search need not generate all successors of a state.
         if (order === 'hunt') assert.equal(search.schedule.statistics!.hunt!.steps, slices)
         else assert.equal(search.generated, 1 + 3 * slices, order)
       }

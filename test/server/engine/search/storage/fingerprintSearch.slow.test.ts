@@ -118,7 +118,7 @@ test('fingerprints are refused together with what needs states', async () => {
   for (const options of refused) {
     await assert.rejects(check(model, { ...options, storage: 'fingerprints' }), (error: Error) => {
       assert.ok(error instanceof ProtocolError)
-      assert.match(error.message, /^Walks and hunts return to stored states/)
+      assert.match(error.message, /^Random searches return to stored states/)
       return true
     })
   }

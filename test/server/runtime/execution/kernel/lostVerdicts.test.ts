@@ -70,7 +70,7 @@ longTest('a thread that lacks the change of another cell takes no part in a hunt
   notebook.edit([
     `${endless.replace('>= 0', '< rules.limit')}\nconst rules = { limit: 3 }`,
     'rules.limit = Infinity',
-    // With many counters, the hunt finds new states until it is interrupted.
+    // With many counters, the random search finds new states until it is interrupted.
     'const many = counting.with({ nodes: { counter: { machine: counter, count: 8 } } })',
     "await check(many, { order: 'hunt', threads: 2, seconds: 600 })",
   ])
@@ -78,5 +78,5 @@ longTest('a thread that lacks the change of another cell takes no part in a hunt
   await Promise.race([running, notebook.until(() => notebook.printed !== '')])
   notebook.session.interrupt()
   await running
-  assert.match(notebook.printed, /The hunt runs in one thread/)
+  assert.match(notebook.printed, /The random search runs in one thread/)
 })

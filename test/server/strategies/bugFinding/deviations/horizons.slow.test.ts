@@ -1,4 +1,4 @@
-/** Designs with a heartbeat beside a long timeout: what the search for mishaps finds, suspects and claims. */
+/** Designs with a heartbeat beside a long timeout: what the search for deviations finds, suspects and claims. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { assign } from 'xstate'
@@ -105,7 +105,7 @@ test('a scope of faults outlasts the slow timer, too', async () => {
   assert.ok(established!.horizons!.faults!.milliseconds >= 2000)
 })
 
-test('a scope keeps the horizon of good weather, although every run ends after a crash', async () => {
+test('a scope keeps the horizon of the fault-free schedule, although every run ends after a crash', async () => {
   const nodes = { a: doneAfter(1000), b: beating(100) }
   const model = { nodes, faults: { crash: { max: 1, nodes: ['b'], restart: false } } }
   const { established } = await searched(model, ({ always }) => always(() => true))
@@ -132,7 +132,7 @@ test('a goal that waits for longer than any calm gets neither a warning nor a sc
   assert.deepEqual([suspicions, established!.mishaps], [undefined, undefined])
 })
 
-test('a calm notices a state that goes wrong only every fifty heartbeats', async () => {
+test('a recovery phase notices a state that goes wrong only every fifty heartbeats', async () => {
   const a = node({
     initial: 'right',
     states: { right: { after: { 5000: 'wrong' } }, wrong: { after: { 100: 'right' } } },
@@ -151,11 +151,11 @@ test('a joint scope has each highest count with its own horizon', () => {
   ])
   assert.equal(
     establishedText({ ...scope, properties: [], randomRuns: 5, inRandomRuns: { crashes: 1, timeouts: 2000 } }),
-    'No violation with at most 1 mishap, or with 3 cuts in the first 0.3 s, or in 5 random runs (1 node crash, 2,000 timeouts).',
+    'No violation with at most 1 deviation, or with 3 cuts in the first 0.3 s, or in 5 random runs (1 node crash, 2,000 timeouts).',
   )
 })
 
-test('a hunt counts the crashes and timeouts of its runs', async () => {
+test('a random search counts the crashes and timeouts of its runs', async () => {
   const model = modelOf({ nodes: { a: beating(100) }, faults: { crash: { max: 1 } } }, ({ always }) =>
     always(({ a: [a] }) => a.context.count >= 0),
   )

@@ -117,18 +117,18 @@ function betrayed(others: Record<string, Role> = {}): Protocol {
   )
 }
 
-test('the same lie from two traitors is one mishap', async () => {
+test('the same lie from two traitors is one deviation', async () => {
   const report = await withFewMishaps(betrayed())
   assert.deepEqual([verdictOf(report), report.established!.mishaps], ['violated', 0])
 })
 
-test('a message that is overtaken is one mishap', async () => {
+test('a message that is overtaken is one deviation', async () => {
   const nodes = { a: sender('x', 'y'), b: recorder() }
   const report = await withFewMishaps(modelOf({ nodes }, ({ always }) => always((state) => !hears('yx')(state))))
   assert.deepEqual([verdictOf(report), report.established!.mishaps], ['violated', 0])
 })
 
-test('a scope ends below the number of mishaps that a bug needs', async () => {
+test('a scope ends below the number of deviations that a bug needs', async () => {
   const a = node({ context: { starts: 0 }, entry: assign({ starts: ({ context }) => context.starts + 1 }) })
   const model = modelOf({ nodes: { a: { ...a, durable: ['starts'] } }, faults: { crash: { max: 5 } } }, ({ always }) =>
     always(({ a: [{ context }] }) => context.starts < 4),
@@ -231,11 +231,11 @@ for (const [name, options] of Object.entries(searchesForBugs))
     })
 
 for (const [what, model] of Object.entries(passingStalls))
-  test(`a calm does not overlook ${what}`, async () => {
+  test(`a recovery phase does not overlook ${what}`, async () => {
     assert.equal(verdictOf(await withFewMishaps(model)), 'unknown')
   })
 
-test('a calm judges the goal after a `settles` in the right state', async () => {
+test('a recovery phase judges the goal after a `settles` in the right state', async () => {
   const report = await withFewMishaps(
     protocol<Machines, string>({
       name: 'two goals',
@@ -247,7 +247,7 @@ test('a calm judges the goal after a `settles` in the right state', async () => 
 })
 
 for (const timing of [asynchronous, synchronous({ delta: 10, tick: 10 })])
-  test(`a calm lets a promise settle without a mishap, if the timing is ${timing.kind}`, async () => {
+  test(`a recovery phase lets a promise settle without a deviation, if the timing is ${timing.kind}`, async () => {
     const a = worker({ invoke: { src: fromPromise(async () => {}), onDone: 'lost' } }, { lost: {} })
     const report = await withFewMishaps(modelOf({ nodes: { a }, timing }, finishes))
     assert.deepEqual([verdictOf(report), report.established!.mishaps], ['violated', undefined])

@@ -195,7 +195,7 @@ longTest('a proof rules out errors, also if a limit ends the search of all state
 
 longTest('its counterexamples are short runs of the declared network', async () => {
   const declared = election(7, hasty)
-  // Macro steps or a hunt would find these runs first.
+  // Macro steps or a random search would find these runs first.
   const { properties, statistics } = await checkAt({ idle: ['macroSteps', ...randomSearches] }, declared as never, {
     threads: 1,
   })
