@@ -8,7 +8,7 @@ import { allocate } from '../memory'
 import { pairOf } from './memo'
 
 /** Offsets in an entry, in bytes. It begins with the local state, the mailbox, the surroundings, and the node plus 1. */
-const quiet_surroundings: u32 = 8
+const quiet_environment: u32 = 8
 /**
  * A 64-bit mask of the mailbox positions whose messages cannot change the state. Positions past the end are set, too.
  */
@@ -50,14 +50,14 @@ export function quietEntry(node: u32, local: u32, mailbox: u32, environment: u32
 
 @inline
 export function isEntryOf(entry: u32, node: u32, local: u32, mailbox: u32, environment: u32): bool {
-  return ((load<u64>(entry) ^ pairOf(local, mailbox)) | (load<u64>(entry, quiet_surroundings) ^ pairOf(environment, node + 1))) === 0
+  return ((load<u64>(entry) ^ pairOf(local, mailbox)) | (load<u64>(entry, quiet_environment) ^ pairOf(environment, node + 1))) === 0
 }
 
 /** Writes the key of a cache entry. The caller writes the rest. */
 @inline
 export function claimEntry(entry: u32, node: u32, local: u32, mailbox: u32, environment: u32): void {
   store<u64>(entry, pairOf(local, mailbox))
-  store<u64>(entry, pairOf(environment, node + 1), quiet_surroundings)
+  store<u64>(entry, pairOf(environment, node + 1), quiet_environment)
 }
 
 /**
