@@ -6,7 +6,7 @@ import { assuming } from '../common/wording/assumptions.js'
 import { clockStart } from '../common/wording/times.js'
 import type { Audit, FinishedSearch } from '../engine/checker/audit.js'
 import { assumptionsOf } from '../engine/checker/declared/assumptions.js'
-import { impossibleFaults, type Reasons } from '../engine/checker/declared/impossibleFaults.js'
+import { type ImpossibilityReasons, impossibleFaults } from '../engine/checker/declared/impossibleFaults.js'
 import { substitutionsOf } from '../engine/confinement/index.js'
 import { propertiesOf } from '../engine/properties/index.js'
 import { type Search, unprepared } from '../engine/search/index.js'
@@ -60,7 +60,7 @@ function* childBounds({ localStates, nodes }: Model): Iterable<Assumption> {
 // tables hold at least everything that any thread or worker has met, so a fault that can happen is never reported.
 
 /** @param search must be complete */
-function reasonsFrom(search: Search): Reasons {
+function reasonsFrom(search: Search): ImpossibilityReasons {
   const { model } = search
   const { protocol, localStates, nodes } = model
   const { crash, clockSkew, storage } = protocol.faults

@@ -4,7 +4,7 @@ import type { Growing } from '../common/report/estimate.js'
 import type { CheckReport } from '../common/report/report.js'
 import type { Attempt } from '../engine/checker/attempts/attempt.js'
 import { maxProbePortions } from '../engine/checker/attempts/growthProbe.js'
-import { type Status, Strategy } from '../engine/checker/attempts/portfolio/strategy.js'
+import { type CheckStatus, Strategy } from '../engine/checker/attempts/portfolio/strategy.js'
 import { portionsOf } from '../engine/checker/attempts/thresholds.js'
 import { isLimitOfSize } from '../engine/checker/limits.js'
 import { isUnlimited, withoutCopies, workOf } from '../engine/search/index.js'
@@ -30,7 +30,7 @@ export class Growth extends Strategy {
     return this.#isUrgent
   }
 
-  appliesTo({ search, awaits }: Status): boolean {
+  appliesTo({ search, awaits }: CheckStatus): boolean {
     const { evidence, thresholds, clock, options, protocol } = this.attempt
     this.#isUrgent = clock.isMain && clock.checkSeconds >= thresholds.endlessSeconds / 3 && isUnlimited(search, options)
     const isDone = evidence.probe.isDone || this.work >= maxProbePortions * thresholds.portion
@@ -54,8 +54,8 @@ export class Growth extends Strategy {
     const { probe } = evidence
     const portions = clamp(portionsOf(workOf(statistics), thresholds), lastPortions.min, lastPortions.max)
     await probe.complete(clock, portions * thresholds.portion, thresholds.portion)
-    await probe.run(clock, (finder) => finder.seekPile())
-    const probed = [...probe.rises.growing, ...(probe.finder?.pile ? [probe.finder.pile] : [])]
+    await probe.run(clock, (finder) => finder.findBacklog())
+    const probed = [...probe.rises.growing, ...(probe.finder?.backlog ? [probe.finder.backlog] : [])]
     const [first, ...others] = withoutCopies(joined(report.growing, probed), probe.rises.copies)
     return first ? withGrowth(report, { ...first, ...(others.length > 0 && { others }) }) : report
   }

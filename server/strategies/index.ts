@@ -2,7 +2,7 @@
  * The strategies that take turns with the full search, and the schedule; see `nextTurn`. The two columns are for a model
  * that seems finite, and for one whose values or messages keep growing. Verdicts join the report in the order of the rows.
  */
-import type { Row } from '../engine/checker/attempts/portfolio/strategy.js'
+import type { StrategyRow } from '../engine/checker/attempts/portfolio/strategy.js'
 
 const forBugs = () => import('./bugFinding/strategies.js')
 const bounded = () => import('./bounds/strategies.js')
@@ -10,7 +10,7 @@ const reduced = () => import('./reductions/automatic.js')
 const inMacroSteps = () => import('./macroSteps/strategy.js')
 
 // biome-ignore format: a table.
-export const strategies: readonly Row[] = [
+export const strategies: readonly StrategyRow[] = [
   { name: 'partialOrder',  weights: [1, 4],                                              load: async () => (await reduced()).PartialOrder },
   { name: 'macroSteps',    weights: [16, 16],                                            load: async () => (await inMacroSteps()).MacroSteps },
   { name: 'deadMessages',  weights: [16, 4],         headStart: [0, 2],                  load: async () => (await inMacroSteps()).DeadMessages },

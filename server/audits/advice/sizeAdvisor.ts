@@ -23,7 +23,7 @@ const thoroughAfterWork = 2_000_000
 export interface OtherSearches {
   readonly work: number
   /** Is one of them getting somewhere? Then the user need not shrink the model yet. */
-  readonly hasLeader: boolean
+  readonly hasLikelyProver: boolean
   readonly growing?: Growing | undefined
   /** Names of the values that rise only up to a ceiling. */
   readonly capped?: readonly string[] | undefined
@@ -44,7 +44,7 @@ export class SizeAdvisor implements Advisor {
   constructor(
     readonly mayProbe = true,
     readonly known?: Growing,
-    readonly others: OtherSearches = { work: 0, hasLeader: false },
+    readonly others: OtherSearches = { work: 0, hasLikelyProver: false },
   ) {}
 
   get latest() {
@@ -57,7 +57,7 @@ export class SizeAdvisor implements Advisor {
 
   measureIfDue(search: Search, growing: Growing | undefined): void {
     const work = this.#workWith(search)
-    if (!this.mayProbe || !search.isConsistent || this.others.hasLeader || work < this.#largeAt) return
+    if (!this.mayProbe || !search.isConsistent || this.others.hasLikelyProver || work < this.#largeAt) return
     this.#largeAt = 2 * work
     this.#measure(search, growing)
   }

@@ -1,7 +1,7 @@
 import type { Fairness } from '../../../protocols/model/index.js'
 import type { CheckReport, PropertyReport } from '../../common/report/report.js'
 import type { Untested } from '../../common/report/untested.js'
-import { type Attempt, type FollowUp, only } from '../../engine/checker/attempts/attempt.js'
+import { type Attempt, type FollowUp, withOnlyProperties } from '../../engine/checker/attempts/attempt.js'
 import { checkVariant } from '../../engine/checker/attempts/extraSearches.js'
 import { propertiesOf } from '../../engine/properties/index.js'
 import { unprepared } from '../../engine/search/index.js'
@@ -46,7 +46,9 @@ async function proveReturns(attempt: Attempt, report: CheckReport): Promise<Chec
 async function searchAllSteps(attempt: Attempt, report: CheckReport): Promise<CheckReport> {
   const [names, states] = [openIn(report), statesFor(attempt, report)]
   if (names.length === 0 || report.statistics.distinct > states) return report
-  const found = await checkVariant(attempt, only(unprepared(attempt.protocol), names), states, { reductions: 'none' })
+  const found = await checkVariant(attempt, withOnlyProperties(unprepared(attempt.protocol), names), states, {
+    reductions: 'none',
+  })
   return answered(report, found, names, ({ untested = [] }) => untested.filter(isAboutTraps))
 }
 

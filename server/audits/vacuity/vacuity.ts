@@ -3,7 +3,12 @@ import type { Protocol } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../common/report/report.js'
 import type { Untested } from '../../common/report/untested.js'
 import { getOrMake } from '../../common/util/collections.js'
-import { type Attempt, forReader, only, type SearchingAudit } from '../../engine/checker/attempts/attempt.js'
+import {
+  type Attempt,
+  type SearchingAudit,
+  unlessReportUnread,
+  withOnlyProperties,
+} from '../../engine/checker/attempts/attempt.js'
 import { checkVariant, searchVariantAtRandom } from '../../engine/checker/attempts/extraSearches.js'
 import { hasProbedSteps } from '../../engine/checker/audit.js'
 import { propertyOf } from '../../engine/properties/index.js'
@@ -28,7 +33,7 @@ export class Vacuity implements SearchingAudit {
   /** The properties whose baseline may have excused a run. */
   readonly #excusing = new Map<string, Untested>()
 
-  readonly followUp = forReader((report, attempt) => this.#seekPremises(attempt, report))
+  readonly followUp = unlessReportUnread((report, attempt) => this.#seekPremises(attempt, report))
 
   constructor(readonly protocol: Protocol) {}
 
@@ -77,7 +82,7 @@ export class Vacuity implements SearchingAudit {
     for (const limits of randomSearchLimits) {
       const names = holdingIn(report).filter((name) => report.properties[name].anyMessages && isOpen(name))
       if (names.length === 0) return
-      await searchVariantAtRandom(attempt, only(unprepared(attempt.protocol), names), limits)
+      await searchVariantAtRandom(attempt, withOnlyProperties(unprepared(attempt.protocol), names), limits)
     }
   }
 

@@ -5,7 +5,7 @@ import { listed, plural } from '../../common/util/amounts.js'
 import { alwaysCutting, type CheckOptions, type CutFacts, childBound, type Search } from '../search/index.js'
 
 /** Has a search met the same bounds as with any number of threads? One that has ended early may not have. */
-export const hasMetAllBounds = ({ done, schedule, storage }: Search): boolean =>
+export const hasSeenAllBounds = ({ done, schedule, storage }: Search): boolean =>
   (done && !storage) || Boolean(schedule.proved?.size)
 
 /** @param facts those of the search, or of each of its partitions */
@@ -18,14 +18,14 @@ export function withBounds(
   const { counts } = search.result
   const { depth = 0, inFlight = 0 } = options
   const early = search.model.protocol.prematureTimeouts
-  const surveys = facts.map(({ survey }) => survey)
+  const scans = facts.map(({ survey }) => survey)
   const isCovered = report.statistics.complete || search.schedule.proved !== undefined
   const bounds = joinBounds([
     ...facts.flatMap(({ met }) => met),
-    ...surveys.flatMap(({ timers }) => timers),
+    ...scans.flatMap(({ timers }) => timers),
     ...(early === undefined ? [] : [{ kind: 'premature', text: `prematureTimeouts: ${early}`, value: early } as const]),
     ...(counts.outside > 0 ? [...search.model.coverage.excesses.values()].map(childBound) : []),
-    ...(isCovered ? alwaysCutting(surveys) : []),
+    ...(isCovered ? alwaysCutting(scans) : []),
     ...(counts.cutByDepth ? [{ kind: 'depth', text: `depth ≤ ${depth}`, value: depth } as const] : []),
     ...(counts.cutByInFlight ? [{ kind: 'inFlight', text: `inFlight ≤ ${inFlight}`, value: inFlight } as const] : []),
   ])

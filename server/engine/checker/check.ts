@@ -8,12 +8,12 @@ import { holdingPatches, inTask, isLateFor, watchLateEvents } from '../confineme
 import type { CheckOptions, SearchOptions } from '../search/index.js'
 import { placed } from '../semantics/index.js'
 import { unexplained } from '../traces/index.js'
+import { applyCaveats } from './attempts/applyCaveats.js'
 import type { Attempt } from './attempts/attempt.js'
 import { type EarlierBug, earlierBugsOf } from './attempts/earlierBugs.js'
 import { checkFirst, firstAttempt } from './attempts/first.js'
 import { noteInterruption } from './attempts/merge.js'
-import type { FirstAttempt, Helpers, RemoteSearch } from './attempts/searches.js'
-import { settled } from './attempts/settle.js'
+import type { CheckHelpers, FirstAttempt, RemoteSearch } from './attempts/searches.js'
 import { thresholds } from './attempts/thresholds.js'
 import { withBoundTexts } from './bounds.js'
 import { warningsOfMaxima } from './maxima.js'
@@ -54,7 +54,7 @@ export async function check(subject: Protocol | readonly Design[], options = {})
 
 /** Does the same as {@link check}, with helpers. */
 export async function checkWith<R extends Machines, P extends string>(
-  helpers: Partial<Helpers> &
+  helpers: Partial<CheckHelpers> &
     Pick<SearchOptions, 'untilViolation'> &
     Partial<Pick<Attempt, 'isSpeculative' | 'thresholds' | 'pool'>> & {
       /** By property, the last version that this call has found violated, before its code was edited. */
@@ -91,7 +91,7 @@ export async function checkWith<R extends Machines, P extends string>(
   return withText(withWarnings(withEstablishedTexts(withBoundTexts(report)), warnings), reportText) as CheckReport<P>
 }
 
-async function searchAndAudit(first: FirstAttempt, helpers: Helpers): Promise<CheckReport> {
+async function searchAndAudit(first: FirstAttempt, helpers: CheckHelpers): Promise<CheckReport> {
   const { untilViolation, folded, signal } = first.options
   const audits = auditsOf(first.declared, !untilViolation)
   const refuseLateEvents = watchLateEvents(first.declared)
@@ -103,14 +103,14 @@ async function searchAndAudit(first: FirstAttempt, helpers: Helpers): Promise<Ch
   if (isLateFor(signal)) report = noteInterruption(report)
   if (!untilViolation) {
     for (const audit of audits) report = (await audit.conclude?.(report)) ?? report
-    report = settled(report)
+    report = applyCaveats(report)
   }
   report = withCoverageOfTraces(earlier?.addTo(report) ?? report)
   return folded ? { ...report, repeated: true } : report
 }
 
 /** A check that restarts reuses its connection to the cluster. */
-function sharedConnection(open: NonNullable<Helpers['cluster']>, warnings: Set<string>) {
+function sharedConnection(open: NonNullable<CheckHelpers['cluster']>, warnings: Set<string>) {
   let cluster: RemoteSearch | undefined
   let connecting: Promise<RemoteSearch | undefined> | undefined
   return {

@@ -13,7 +13,7 @@ import { propertyOf } from '../properties/index.js'
 import { type Model, outcomesOf, outcomeValue, type Step } from '../semantics/index.js'
 
 /** One way to begin or to continue a run of a single node: with an input, an event or an outcome of an actor. */
-interface Move {
+interface LocalMove {
   /** The name of what carries the value. */
   readonly source: string
   readonly value: JsonValue
@@ -44,7 +44,7 @@ export function withCauses(model: Model, name: string, report: PropertyReport): 
 function causeOf(model: Model, { steps }: Trace): string | undefined {
   if (model.nodes.length > 1 || model.clock) return undefined
   const starts = model.nodes[0].inputs.map(
-    (input, index): Move => ({
+    (input, index): LocalMove => ({
       source: 'input',
       value: toJson(input),
       take: () => model.localStates.initial(0, index),
@@ -68,9 +68,9 @@ function causeOf(model: Model, { steps }: Trace): string | undefined {
 }
 
 /** The move of an action, and then those that differ from it only in their value. */
-function movesLike({ inputs, localStates }: Model, action: TraceAction): Move[] {
+function movesLike({ inputs, localStates }: Model, action: TraceAction): LocalMove[] {
   if (action.type === 'input') {
-    const all = inputs.map(({ event }): Move => {
+    const all = inputs.map(({ event }): LocalMove => {
       return { source: event.type, value: toJson(event), take: (local) => localStates.onEvent(local, event) }
     })
     const taken = all.find(({ value }) => isEqual(value, action.event))
@@ -101,7 +101,7 @@ function movesLike({ inputs, localStates }: Model, action: TraceAction): Move[] 
 }
 
 /** `undefined` if the moves are no run. A step with choices fails if one of its outcomes does. */
-function outcomeOfRun(moves: readonly Move[]): 'fails' | 'passes' | undefined {
+function outcomeOfRun(moves: readonly LocalMove[]): 'fails' | 'passes' | undefined {
   let locals = [-1]
   try {
     for (const [at, move] of moves.entries()) {

@@ -21,7 +21,7 @@ export function fairnessAssumptions(protocol: Protocol, fairness = protocol.fair
   const levels = (['weak', 'strong', 'none'] as const).filter((level) => byLevel[level].length > 0)
   return [
     ...levels.map((level): Assumption => ({ kind: 'fairness', level, actions: byLevel[level] })),
-    ...ofRejections(protocol, fairness),
+    ...rejectionAssumptions(protocol, fairness),
     ...(fairness.chance === 'fair' ? [{ kind: 'fairChance' } as const] : []),
   ]
 }
@@ -37,10 +37,10 @@ export function fairRunsText(protocol: Protocol, fairness: Fairness): string {
     ...(weak.length ? [`${listed(weak)} that stay possible`] : []),
   ]
   const served = fair.length > 0 ? [`${fair.join(', and ')}${fair.length > 1 ? ',' : ''} are not put off for ever`] : []
-  return [...served, ...ofRejections(protocol, fairness).map(assumptionText)].join(', and ')
+  return [...served, ...rejectionAssumptions(protocol, fairness).map(assumptionText)].join(', and ')
 }
 
-const ofRejections = ({ capacity }: Protocol, { rejections }: Fairness): Assumption[] =>
+const rejectionAssumptions = ({ capacity }: Protocol, { rejections }: Fairness): Assumption[] =>
   capacity && rejections === 'finite' ? [{ kind: 'finiteRejections' }] : []
 
 /** Kinds of actions that the protocol has, by their fairness: `deliveries`, `inputs of press`, `other inputs`. */
@@ -85,7 +85,7 @@ function kindsByLevel(
 
 // What a verdict on paths says about chance.
 
-const option = "`fairness: { chance: 'fair' }`"
+const fairChanceOption = "`fairness: { chance: 'fair' }`"
 
 /**
  * Sentences for a counterexample, each after a space. Empty if chance has nothing to do with it.
@@ -96,14 +96,14 @@ export function luckText(search: Search, { chance }: Fairness, violation: FairVi
   const { luck, loop } = violation
   if (luck?.kind === 'bad') {
     const lead = ' This loop needs bad luck each time'
-    if (!luck.isOnlyCause) return `${lead}; ${option} shows a run that does not.`
+    if (!luck.isOnlyCause) return `${lead}; ${fairChanceOption} shows a run that does not.`
     return isComplete
-      ? `${lead}; with ${option}, the property holds with probability 1.`
-      : `${lead}; ${option} rules that out.`
+      ? `${lead}; with ${fairChanceOption}, the property holds with probability 1.`
+      : `${lead}; ${fairChanceOption} rules that out.`
   }
   if (loop.length === 0) return ''
   const choices = pure(() => choicesIn(search, violation))
-  const neglect = neglectText(choices)
+  const neglect = neverChosenText(choices)
   if (chance !== 'fair') return neglect && `${neglect} For a random pick, use \`randomInt\` or \`toss\`.`
   const choice = choices.length > 0 ? neglect + chooseText : ''
   if (choice && !luck) return `${choice}${delaysText(search.model, false)}`
@@ -129,7 +129,7 @@ function choicesIn(search: Search, { loop, run }: FairViolation) {
 }
 
 /** Names an outcome that a node is offered in each round of the loop, and never takes. */
-function neglectText(choices: ReturnType<typeof choicesIn>): string {
+function neverChosenText(choices: ReturnType<typeof choicesIn>): string {
   // Handlers and services also make choices that their author has not written.
   const written = choices.filter(({ node }) => !kindOf(node.stepper.machine).isGenerated)
   for (const [id, own] of Map.groupBy(written, ({ node }) => node.id)) {

@@ -10,7 +10,7 @@ export { type CheckOptions, check, checkWith, type EarlierBug } from './check.js
 export { actorAssumptions, assumptionsOf } from './declared/assumptions.js'
 export { protocolCard } from './declared/card.js'
 export { warningsOfMaxima } from './maxima.js'
-export { overall } from './report.js'
+export { overallVerdict } from './report.js'
 export { sentenceOf } from './sentences.js'
 export { forSimulation, ignoredBySimulation } from './sharedOptions.js'
 export { checkRows, tableBehind } from './table/checkRows.js'

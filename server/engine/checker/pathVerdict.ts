@@ -12,7 +12,7 @@ import type { FairViolation, Liveness, Search } from '../search/index.js'
 import { isRejection } from '../semantics/index.js'
 import { traceWriter } from '../traces/index.js'
 import { fairnessAssumptions, fairRunsText, luckText } from './fairnessText.js'
-import { allVisited, boundsOf, hasGivenSteps, roundingText, stoppedAt, trappedText } from './sentences.js'
+import { allVisitedText, boundsOf, hasGivenSteps, roundingText, stoppedAtText, trappedText } from './sentences.js'
 
 /**
  * @param unknown reason why nothing is known if no violation was found; `undefined` if all states were explored */
@@ -31,7 +31,7 @@ export function* pathVerdict(
     ? ` Assumed for this property: ${fairnessAssumptions(protocol, fairness).map(assumptionText).join('; ')}.`
     : ''
   // A search that was cut may have missed a violation with fewer steps.
-  const isUncut = () => unknown === undefined && search.outside === 0 && !overdrawnTimer(search)
+  const isUncut = () => unknown === undefined && search.outside === 0 && !exhaustedTimer(search)
   const { clock } = search.model
   const inTicks = clock && demand === 'possible' ? ` This assumes that ${assumptionText({ kind: 'wholeTicks' })}.` : ''
   const trap = traps.get(name)
@@ -70,23 +70,23 @@ export function* pathVerdict(
       trace: trace.reason ? { ...trace, reason: `${trace.reason}${luck}` } : trace,
     }
   }
-  if (drawnInTicks.includes(name)) return doubtOfDraws(clock!.tick, unknown)
+  if (drawnInTicks.includes(name)) return unknownForRandomDelays(clock!.tick, unknown)
   if (unknown !== undefined) return { verdict: 'unknown', text: unknown }
-  if (timelocked.includes(name)) return { verdict: 'unknown', text: timeStandsStill, hints: [{ kind: 'zeno' }] }
-  if (heldUp.includes(name)) return { verdict: 'unknown', text: timerHeldUp }
-  const owed = debts.get(name)
-  const timer = owed ? [...owed.timers].sort()[0] : overdrawnTimer(search)
+  if (timelocked.includes(name)) return { verdict: 'unknown', text: zenoText, hints: [{ kind: 'zeno' }] }
+  if (heldUp.includes(name)) return { verdict: 'unknown', text: timerBlockedText }
+  const pending = debts.get(name)
+  const timer = pending ? [...pending.timers].sort()[0] : exhaustedTimer(search)
   if (timer !== undefined) {
     const text = `No violation was found, but there may be one in which timer ${timer} fires more often than \`timers\` allows. Raise its budget, or remove it.`
     return { verdict: 'unknown', text }
   }
   // Only `within` excuses runs: the other bounds may not even be the author's.
-  const isExcused = owed?.isOutside === false && !boundsOf(search)
-  if (search.outside > 0 && !isExcused) return { verdict: 'unknown', text: beyondBound(search) }
-  const paid = isUncut() ? '' : ', and no run is truncated while its goal is pending'
+  const isExcused = pending?.isOutside === false && !boundsOf(search)
+  if (search.outside > 0 && !isExcused) return { verdict: 'unknown', text: beyondBoundText(search) }
+  const untruncated = isUncut() ? '' : ', and no run is truncated while its goal is pending'
   return {
     verdict: 'holds',
-    text: `${guaranteeText(protocol, name)} ${allVisited(search)}${paid}.${assumed}${inTicks}`,
+    text: `${guaranteeText(protocol, name)} ${allVisitedText(search)}${untruncated}.${assumed}${inTicks}`,
   }
 }
 
@@ -99,7 +99,10 @@ function risingText({ recurrence }: FairViolation): string {
 }
 
 /** @param unknown as for {@link pathVerdict} */
-function doubtOfDraws(tick: number, unknown: string | undefined): Pick<PropertyReport, 'verdict' | 'text' | 'hints'> {
+function unknownForRandomDelays(
+  tick: number,
+  unknown: string | undefined,
+): Pick<PropertyReport, 'verdict' | 'text' | 'hints'> {
   let next = Math.floor(tick / 2)
   while (tick % next !== 0) next--
   const doubt = `It fails if random delays are whole ticks of ${tick} ms, but a delay between two ticks may end that loop.`
@@ -112,14 +115,14 @@ function doubtOfDraws(tick: number, unknown: string | undefined): Pick<PropertyR
 export function guaranteeText(protocol: Protocol, name: string): string {
   const property = propertyOf(protocol, name)!
   const fairRuns = property.demand === 'possible' ? '' : fairRunsText(protocol, fairnessFor(protocol, property))
-  const promise = promises[property.demand!]
+  const guarantee = guarantees[property.demand!]
   const inEveryRun = ['once', 'again', 'right answers'].includes(property.demand!) ? ' in every run' : ''
-  const almostSure = `With probability 1, ${promise[0].toLowerCase()}${promise.slice(1)}`
-  return `${isAlmostSure(protocol, property) ? almostSure : promise + inEveryRun}${fairRuns && `, as long as ${fairRuns}`}.`
+  const almostSure = `With probability 1, ${guarantee[0].toLowerCase()}${guarantee.slice(1)}`
+  return `${isAlmostSure(protocol, property) ? almostSure : guarantee + inEveryRun}${fairRuns && `, as long as ${fairRuns}`}.`
 }
 
 /** Name of the first timer whose budget cuts a run; `undefined` if the budgets cut none. */
-export function overdrawnTimer({ model, states, configurations }: Search): string | undefined {
+export function exhaustedTimer({ model, states, configurations }: Search): string | undefined {
   const locals = new Int32Array(model.width)
   const { timerBudgets } = model
   return [...timerBudgets.slots.keys()].find((key) => {
@@ -132,9 +135,9 @@ export function overdrawnTimer({ model, states, configurations }: Search): strin
 }
 
 /** Sentence for states that a bound has cut: why the verdict is unknown, and what to change. */
-function beyondBound(search: Search): string {
+function beyondBoundText(search: Search): string {
   const { model } = search
-  const cut = `No violation was found, but ${stoppedAt(search)}, and there may be one outside of the bound`
+  const cut = `No violation was found, but ${stoppedAtText(search)}, and there may be one outside of the bound`
   if (model.coverage.excesses.size > 0)
     return `${cut}. Raise the bound, or limit the events on which children are spawned.`
   const others = boundsOf(search)
@@ -142,13 +145,13 @@ function beyondBound(search: Search): string {
   return `${cut}. Remove \`within\`, or replace it with a guard in a machine.`
 }
 
-const timeStandsStill =
+const zenoText =
   'It fails only in runs in which time stands still: steps that take no time repeat for ever, while a timer waits. Give one of these steps a delay, or make `delta` larger than 0.'
 
-const timerHeldUp =
+const timerBlockedText =
   'No violation was found, but `prematureTimeouts` holds a timer back for ever, so the runs that decide the property are missing. Let the network come to rest, or remove that budget.'
 
-const promises: Record<PathDemand, string> = {
+const guarantees: Record<PathDemand, string> = {
   once: 'It becomes true',
   possible: 'It can still become true from every state, without the help of a fault',
   each: 'The condition always leads to the goal',

@@ -81,7 +81,7 @@ export function* reportOf(
     ...assuming([]),
     impossibleFaults: undefined,
     warnings: undefined,
-    verdict: overall(verdicts, complete),
+    verdict: overallVerdict(verdicts, complete),
     asExpected: verdicts.length ? Object.values(properties).every((property) => property.asExpected) : complete,
     properties,
     statistics: statisticsOf(search, seconds, complete),
@@ -155,7 +155,7 @@ export function withWarnings<Report extends Pick<CheckReport, 'warnings'>>(
 }
 
 /** Verdict of the whole check, from those of its properties. */
-export function overall(verdicts: readonly Verdict[], complete: boolean): Verdict {
+export function overallVerdict(verdicts: readonly Verdict[], complete: boolean): Verdict {
   if (verdicts.includes('violated')) return 'violated'
   if (verdicts.includes('unknown')) return 'unknown'
   return verdicts.length || complete ? 'holds' : 'unknown'

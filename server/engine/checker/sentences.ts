@@ -15,34 +15,34 @@ import { type DeadEnd, type Finding, type Search, unprepared } from '../search/i
 import { prefixOf, vectorsAfter, vectorsOf } from '../semantics/index.js'
 import type { MinimalRun } from '../traces/index.js'
 
-export const allVisited = (search: Search): string =>
+export const allVisitedText = (search: Search): string =>
   guaranteesOf(search).states === 'covering'
-    ? `It holds with ${anyNumber(search)}: ${covering(search)}`
+    ? `It holds with ${anyNumberText(search)}: ${coveringText(search)}`
     : search.result.counts.distinct === 1
-      ? `The only ${visitedBy(search, '')} was visited`
-      : `All ${number(search.result.counts.distinct)} ${visitedBy(search, 's')} were visited`
+      ? `The only ${visitedStatesNoun(search, '')} was visited`
+      : `All ${number(search.result.counts.distinct)} ${visitedStatesNoun(search, 's')} were visited`
 
-export const noneSatisfies = (search: Search): string =>
+export const noneSatisfiesText = (search: Search): string =>
   guaranteesOf(search).states === 'covering'
-    ? `No state satisfies it, with ${anyNumber(search)}: ${covering(search)}`
+    ? `No state satisfies it, with ${anyNumberText(search)}: ${coveringText(search)}`
     : search.result.counts.distinct === 1
-      ? `The only ${visitedBy(search, '')} does not satisfy it`
-      : `None of the ${number(search.result.counts.distinct)} ${visitedBy(search, 's')} satisfies it`
+      ? `The only ${visitedStatesNoun(search, '')} does not satisfy it`
+      : `None of the ${number(search.result.counts.distinct)} ${visitedStatesNoun(search, 's')} satisfies it`
 
 /** @param facts number of lemmas */
-export const provedFrom = (facts: number): string =>
+export const provedFromText = (facts: number): string =>
   `with any number of messages: proved from ${facts > 0 ? `${plural(facts, 'fact')} about` : 'the steps of'} single nodes`
 
 /** A bound or a timer's budget may limit the retries. */
-const anyNumber = ({ outside, model }: Search): string =>
+const anyNumberText = ({ outside, model }: Search): string =>
   outside > 0 || model.timerBudgets.slots.size > 0
     ? 'any number of messages'
     : 'any number of retries and messages in flight'
 
-const covering = ({ result }: Search): string =>
+const coveringText = ({ result }: Search): string =>
   `all reachable states are covered by ${plural(result.counts.distinct, 'visited state')}`
 
-export const stoppedAt = (search: Search): string =>
+export const stoppedAtText = (search: Search): string =>
   `${listed(boundsOf(search) ?? ['`within`'])} stopped the search at ${plural(search.result.counts.outside, 'place')}`
 
 /**
@@ -73,7 +73,7 @@ export const probedText = ({ growing }: Protocol): string =>
     : 'This assumes that machines and properties only add, subtract and compare times, which was probed, not proved.'
 
 /** @param s plural ending of the noun */
-function visitedBy(search: Search, s: '' | 's'): string {
+function visitedStatesNoun(search: Search, s: '' | 's'): string {
   const { hasOrbits, visits } = guaranteesOf(search)
   if (visits) return hasOrbits ? `orbit${s} of states ${visits}` : `state${s} ${visits}`
   if (hasOrbits) return `orbit${s} of reachable states`
@@ -104,18 +104,18 @@ export function sentenceOf(search: ReplayableStates, finding: Finding, run?: Min
     case 'state':
       return isGoal ? `The ${place} satisfies “${name}”.` : `In the ${place} “${name}” is ${decisive}.`
     case 'step':
-      return judges ? `The last step breaks “${name}”.` : unrefined(search, finding, run)
+      return judges ? `The last step breaks “${name}”.` : refinementSentence(search, finding, run)
     case 'deadlock':
       if (judges && hasOnlyExpiries(search.model, vectorsOf(search, state).locals))
         return `In the ${place} only the expiry of keys is left, and “${name}” is false.`
       return `In the ${place} nothing can happen${isInitial ? '' : ' any more'}${judges ? `, and “${name}” is false` : ''}.`
     default:
-      return observed(search, finding, run)
+      return observerSentence(search, finding, run)
   }
 }
 
 /** Sentence of the property's observer about the state in which the property is violated. */
-function observed(
+function observerSentence(
   { model, states, configurations }: ReplayableStates,
   { property, state }: Finding,
   run: MinimalRun | undefined,
@@ -126,7 +126,7 @@ function observed(
   return (found && whyViolated(found.observer, found.state)) ?? `In the last state “${property}” is violated.`
 }
 
-function unrefined(
+function refinementSentence(
   search: ReplayableStates,
   { property, state, last: found }: Finding,
   run: MinimalRun | undefined,
@@ -179,7 +179,7 @@ export function finerTickText(tick: number, states: number | undefined): string 
   return [...searched, ...(tick > 1 ? [assumed] : [])].join(' ')
 }
 
-interface Doubt {
+interface TickUncertainty {
   readonly isGoal: boolean
   /** The finest tick with which all states were visited. */
   readonly tick: number
@@ -192,7 +192,7 @@ interface Doubt {
 }
 
 /** Why a verdict is unknown although all states were visited. */
-export function betweenTicksText({ isGoal, tick, next, isOfTies, fault }: Doubt): string {
+export function betweenTicksText({ isGoal, tick, next, isOfTies, fault }: TickUncertainty): string {
   const found = `${isGoal ? 'No such state' : 'No violation'} was found in ticks of ${tick} ms, but there may be one between two ticks`
   const why = isOfTies
     ? 'timers of a node are due in the same tick, and their order may matter'

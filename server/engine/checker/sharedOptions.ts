@@ -7,9 +7,9 @@ import { validateOptions } from '../../../protocols/model/validation/validation.
 import { listed } from '../../common/util/amounts.js'
 import { type CheckOptions, checkFields, optionNamesFor } from '../search/index.js'
 
-const onlyOfCheck: readonly string[] = optionNamesFor('checkOnly')
+const checkOnlyOptions: readonly string[] = optionNamesFor('checkOnly')
 
-const onlyOfSimulation: readonly string[] = [
+const simulationOnlyOptions: readonly string[] = [
   'available',
   'deadlines',
   'duration',
@@ -29,17 +29,17 @@ const onlyOfSimulation: readonly string[] = [
 ] satisfies (keyof SimulationOptions | 'module')[]
 
 /** Options of a simulated network that set only its speed. A check tries every speed that the protocol allows. */
-const speeds = ['latency', 'jitter', 'bandwidth', 'bytes']
+const speedOptions = ['latency', 'jitter', 'bandwidth', 'bytes']
 
 const isOnlySpeed = (network: unknown): boolean =>
-  typeof network === 'object' && network !== null && Object.keys(network).every((name) => speeds.includes(name))
+  typeof network === 'object' && network !== null && Object.keys(network).every((name) => speedOptions.includes(name))
 
 type Option = readonly [name: string, value: unknown]
 
-const isOfCheck = ([name]: Option): boolean => onlyOfCheck.includes(name)
+const isOfCheck = ([name]: Option): boolean => checkOnlyOptions.includes(name)
 
 const isOfSimulation = ([name, value]: Option): boolean =>
-  onlyOfSimulation.includes(name) || (name === 'network' && isOnlySpeed(value))
+  simulationOnlyOptions.includes(name) || (name === 'network' && isOnlySpeed(value))
 
 /** The options without those that a check ignores. */
 export const forCheck = <Options extends object>(options: Options): Options => without(options, isOfSimulation)

@@ -21,33 +21,36 @@ import type { DeadEnd, Finding, Liveness, Search, ShownRun, StateOfNode } from '
 import { actorsOf, exitsOf, isWithin, type Model, statesPassed, transitionText } from '../semantics/index.js'
 import { isMinimal, traceWriter } from '../traces/index.js'
 import { timerAssumptions } from './declared/assumptions.js'
-import { overdrawnTimer } from './pathVerdict.js'
+import { exhaustedTimer } from './pathVerdict.js'
 import {
-  allVisited,
-  noneSatisfies,
-  provedFrom,
+  allVisitedText,
+  noneSatisfiesText,
+  provedFromText,
   roundingText,
   searchedSteps,
   sentenceOf,
-  stoppedAt,
+  stoppedAtText,
   trappedText,
 } from './sentences.js'
 
-type Judged = Pick<PropertyReport, 'verdict' | 'text' | 'trace' | 'otherTraces' | 'exceptions' | 'untested' | 'notes'>
+type StateVerdict = Pick<
+  PropertyReport,
+  'verdict' | 'text' | 'trace' | 'otherTraces' | 'exceptions' | 'untested' | 'notes'
+>
 
 const maxRuns = 10
 const maxNamedTransitions = 3
 
 const pathOf = ({ path }: AnyStateNode): string => path.join('.')
 const named = (texts: readonly string[]): string => listed(texts.map((text) => `\`${text}\``))
-const isCut = (search: Search): boolean => search.outside > 0 || overdrawnTimer(search) !== undefined
+const isCut = (search: Search): boolean => search.outside > 0 || exhaustedTimer(search) !== undefined
 
 const entriesOf = ({ nodes, protocol }: Model, states: readonly StateOfNode[]): string[] => [
   ...new Set(states.map(({ node, state }) => stateEntry(protocol.nodes, nodes[node].role, pathOf(state)))),
 ]
 
 /** Neither property looks into child machines, so a verdict that holds names those that have run. */
-function holds({ localStates }: Model, text: string, own: readonly Untested[] = []): Judged {
+function holds({ localStates }: Model, text: string, own: readonly Untested[] = []): StateVerdict {
   const children = localStates.all.flatMap(({ chart }) => actorsOf(chart)).filter(({ chart }) => chart)
   const names = [...new Set(children.map(({ name }) => name))].sort()
   const untested: Untested[] = names.length > 0 ? [...own, { kind: 'childStates', names }] : [...own]
@@ -60,7 +63,7 @@ export function* deadEndVerdict(
   name: string,
   { finishes }: DeadEndOptions,
   unknown: string | undefined,
-): Hurriable<Judged> {
+): Hurriable<StateVerdict> {
   const ends = deadEnds.get(name)
   if (ends?.found.length) {
     const shown = ends.found.toSorted((a, b) => a.run.stem.length - b.run.stem.length).slice(0, maxRuns)
@@ -76,7 +79,7 @@ export function* deadEndVerdict(
   invariant(ends !== undefined, 'dead ends were sought before a verdict says that there are none')
   if (ends.undecided.length === 0) {
     const promise = `Every state can be left${finishes ? ', and a final one stays within reach' : ''}`
-    return holds(search.model, `${promise}, without the help of a fault. ${allVisited(search)}.`)
+    return holds(search.model, `${promise}, without the help of a fault. ${allVisitedText(search)}.`)
   }
   const exceptions = entriesOf(
     search.model,
@@ -103,7 +106,11 @@ function transitionsText(transitions: readonly AnyTransition[]): string {
 }
 
 /** @param unknown as for {@link deadEndVerdict} */
-export function unreachableVerdict(search: Search, { except = [] }: StateOptions, unknown: string | undefined): Judged {
+export function unreachableVerdict(
+  search: Search,
+  { except = [] }: StateOptions,
+  unknown: string | undefined,
+): StateVerdict {
   const { model } = search
   const gaps = model.nodes.flatMap(({ role, kind, stepper: { machine } }, node) => {
     if (kind.isGenerated || model.nodes.findIndex((each) => each.role === role) < node) return []
@@ -114,12 +121,12 @@ export function unreachableVerdict(search: Search, { except = [] }: StateOptions
   })
   const found = gaps.flatMap(({ node, role, all }) => {
     // Before the search has ended, only the structure of the machine rules a state out.
-    const certain = all.filter(({ doors }) => unknown === undefined || doors.length === 0)
+    const certain = all.filter(({ incoming }) => unknown === undefined || incoming.length === 0)
     if (certain.length === 0) return []
     const states = certain.map(({ state }) => state)
-    const doors = [...new Set(certain.flatMap((gap) => gap.doors))]
-    const inside = doors.length > 0 && isCut(search) ? ' inside the bound' : ''
-    const why = doors.length > 0 ? `No run takes ${transitionsText(doors)}.` : 'No transition leads there.'
+    const incoming = [...new Set(certain.flatMap((gap) => gap.incoming))]
+    const inside = incoming.length > 0 && isCut(search) ? ' inside the bound' : ''
+    const why = incoming.length > 0 ? `No run takes ${transitionsText(incoming)}.` : 'No transition leads there.'
     const text = `${role} never enters ${named(states.map(pathOf))}${inside}. ${why}`
     return {
       entries: entriesOf(
@@ -138,7 +145,7 @@ export function unreachableVerdict(search: Search, { except = [] }: StateOptions
   )
   const but = states.length > 0 ? `, except perhaps the initial ${named(states)}` : ''
   const own: Untested[] = states.length > 0 ? [{ kind: 'bypassedInitial', states }] : []
-  return holds(model, `Every state is entered${but}. ${allVisited(search)}.`, own)
+  return holds(model, `Every state is entered${but}. ${allVisitedText(search)}.`, own)
 }
 
 /** The initial states that were never seen, although a state beside them was. */
@@ -162,12 +169,12 @@ function unenteredIn({ coverage, localStates }: Model, root: AnyStateNode): stri
 }
 
 /** An outermost state that was never entered, and the transitions of entered states that might lead to it. */
-interface Gap {
+interface UnenteredState {
   readonly state: AnyStateNode
-  readonly doors: readonly AnyTransition[]
+  readonly incoming: readonly AnyTransition[]
 }
 
-function gapsIn(root: AnyStateNode, unentered: readonly string[]): Gap[] {
+function gapsIn(root: AnyStateNode, unentered: readonly string[]): UnenteredState[] {
   // XState demands an initial state even if every transition goes past it.
   const comesWithParent = ({ type, key, parent }: AnyStateNode) =>
     type === 'history' || parent!.type === 'parallel' || parent!.config.initial === key
@@ -181,15 +188,15 @@ function gapsIn(root: AnyStateNode, unentered: readonly string[]): Gap[] {
   const ways = all
     .filter(isEntered)
     .flatMap(transitionsOf)
-    .map((door) => {
-      const behind = new Set(opened(door))
+    .map((transition) => {
+      const behind = new Set(opened(transition))
       for (const state of behind)
         for (const next of stateNodes(state).flatMap(transitionsOf).flatMap(opened)) behind.add(next)
-      return { door, behind }
+      return { door: transition, behind }
     })
   return outermost.map((state) => ({
     state,
-    doors: ways.flatMap(({ door, behind }) => (behind.has(state) ? door : [])),
+    incoming: ways.flatMap(({ door: transition, behind }) => (behind.has(state) ? transition : [])),
   }))
 }
 
@@ -231,14 +238,15 @@ export function* findingVerdict(
   const { outside } = search.result.counts
   if (isGoal) {
     const timers = listed(timerAssumptions(search.model.protocol).map(assumptionText))
-    const unreached = facts === undefined ? noneSatisfies(search) : `No state satisfies it, ${provedFrom(facts)}`
+    const unreached =
+      facts === undefined ? noneSatisfiesText(search) : `No state satisfies it, ${provedFromText(facts)}`
     const none = `${unreached}${timers && `, as long as ${timers}`}`
     if (outside === 0) return { verdict: 'violated', text: `${none}.` }
     return {
       verdict: 'unknown',
-      text: `${none}, but ${stoppedAt(search)}, and a state outside of the bound may satisfy it.`,
+      text: `${none}, but ${stoppedAtText(search)}, and a state outside of the bound may satisfy it.`,
     }
   }
-  const covered = facts === undefined ? allVisited(search) : `It holds ${provedFrom(facts)}`
-  return { verdict: 'holds', text: `${covered}${outside > 0 ? `; ${stoppedAt(search)}` : ''}.` }
+  const covered = facts === undefined ? allVisitedText(search) : `It holds ${provedFromText(facts)}`
+  return { verdict: 'holds', text: `${covered}${outside > 0 ? `; ${stoppedAtText(search)}` : ''}.` }
 }

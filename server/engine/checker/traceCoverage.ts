@@ -7,14 +7,14 @@ import { messagesOf } from '../../common/report/trace/actions.js'
 import type { Trace, TransitionId } from '../../common/report/trace/trace.js'
 import { transitionText } from '../../common/wording/transitions.js'
 
-type Done = readonly [gap: keyof VacuityReport, name: string]
+type CoveredItem = readonly [gap: keyof VacuityReport, name: string]
 
 export function withCoverageOfTraces(report: CheckReport): CheckReport {
   const { properties, beyondBound = [], suspicions = [], vacuity, exercised } = report
   const own = Object.values(properties).flatMap(({ trace, otherTraces = [] }) => [trace ?? [], otherTraces].flat())
   const traces = [...own, ...beyondBound, ...suspicions]
   if (traces.length === 0) return report
-  const done = new Set(traces.flatMap(doneIn).map(String))
+  const done = new Set(traces.flatMap(coveredByTrace).map(String))
   const gaps = Object.entries<readonly string[] | undefined>({ ...vacuity }).map(([gap, names]) => [
     gap,
     names?.filter((name) => !done.has(String([gap, name]))),
@@ -39,29 +39,38 @@ const takenIn = (trace: Trace): { role: string; transition: TransitionId }[] =>
     'node' in action ? taken.map((transition) => ({ role: roleOf(trace, action.node), transition })) : [],
   )
 
-function doneIn(trace: Trace): Done[] {
+function coveredByTrace(trace: Trace): CoveredItem[] {
   const messages = messagesOf(trace)
-  const ofMessages = trace.steps.flatMap(({ action }): Done[] => {
+  const ofMessages = trace.steps.flatMap(({ action }): CoveredItem[] => {
     const message = 'handled' in action && 'message' in action ? messages.get(action.message) : undefined
     if (!message) return []
     const name = `${roleOf(trace, message.to)}: ${message.type}`
-    const handled: Done[] = 'handled' in action && action.handled ? [['unhandledMessages', message.type]] : []
+    const handled: CoveredItem[] = 'handled' in action && action.handled ? [['unhandledMessages', message.type]] : []
     return [['undeliveredMessages', name], ['unreceivedMessages', name], ...handled]
   })
-  const sent = Array.from(messages.values(), ({ type }): Done => ['unsentMessages', type])
-  return [...sent, ...ofMessages, ...takenIn(trace).flatMap(({ role, transition }) => doneBy(role, transition))]
+  const sent = Array.from(messages.values(), ({ type }): CoveredItem => ['unsentMessages', type])
+  return [
+    ...sent,
+    ...ofMessages,
+    ...takenIn(trace).flatMap(({ role, transition }) => coveredByTransition(role, transition)),
+  ]
 }
 
-function doneBy(role: string, { actor, state: source, on, guard, target = [] }: TransitionId): Done[] {
+function coveredByTransition(
+  role: string,
+  { actor, state: source, on, guard, target = [] }: TransitionId,
+): CoveredItem[] {
   const machine = actor ? `${role}.${actor}` : role
   const words = `${actor ? `${actor}: ` : ''}${transitionText({ source, on, guard, target })}`
   const entered = [source, ...target].flatMap((path) =>
-    path.split('.').map((_, depth, names): Done => ['states', `${machine}: ${names.slice(0, depth + 1).join('.')}`]),
+    path
+      .split('.')
+      .map((_, depth, names): CoveredItem => ['states', `${machine}: ${names.slice(0, depth + 1).join('.')}`]),
   )
   const guards = guard?.includes(' or ') ? [] : (guard?.split(' and ') ?? [])
   return [
     ['transitions', `${role}: ${words}`],
     ...entered,
-    ...guards.map((name): Done => ['guards', `${role}: ${name}`]),
+    ...guards.map((name): CoveredItem => ['guards', `${role}: ${name}`]),
   ]
 }

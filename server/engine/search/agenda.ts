@@ -16,7 +16,7 @@ import {
 import { envelopesIn } from './vectorPairs.js'
 
 /** The messages in flight, the oldest first. An entry is twice the id of its content, plus 1 if it is held back. */
-export type Queue = readonly number[]
+export type MessageQueue = readonly number[]
 
 export const contentOf = (entry: number): number => entry >> 1
 export const isHeld = (entry: number): boolean => (entry & 1) === 1
@@ -24,7 +24,7 @@ export const held = (entry: number): number => entry | 1
 export const released = (entry: number): number => entry & ~1
 
 /** For each node, the id of a list with the milliseconds that each of its timers has left. */
-export type Dues = readonly number[]
+export type RemainingTimes = readonly number[]
 
 /** Time left of a timer that is never due by itself. */
 export const never = 2 ** 31 - 1
@@ -40,13 +40,13 @@ export const waitLimits = {
 } as const
 
 /** A run is long once it has lasted this many times as long as any of its timers. */
-export const severalTimes = 3
+export const longRunTimerMultiple = 3
 
 /** Messages that answer each other for ever must not stop time. So a moment after this many steps counts as quiet. */
 export const maxBurst = ({ nodes }: Model): number => 50 + 4 * nodes.length ** 2
 
 /** Gives equal lists of integers one id. The empty list has 0. */
-export class Lists {
+export class ListInterner {
   readonly #table = new SequenceTable()
   #buffer = new Int32Array(64)
 
@@ -71,7 +71,7 @@ export class Lists {
 }
 
 export class Agenda {
-  readonly #lists = new Lists()
+  readonly #lists = new ListInterner()
   readonly #timesLeft: (readonly number[])[] = []
   /** Does a set forget which of its messages have arrived? Then only the queue knows that. */
   readonly #keepsArrived: boolean
@@ -84,28 +84,28 @@ export class Agenda {
     this.#keepsArrived = model.mailboxes.discipline === 'set' && !model.mailboxes.marksArrivals
   }
 
-  timesLeft(dues: Dues, node: number): readonly number[] {
+  timesLeft(dues: RemainingTimes, node: number): readonly number[] {
     return (this.#timesLeft[dues[node]] ??= this.#lists.listOf(dues[node]))
   }
 
   /** The timers of a state as if they had all just been set. */
-  duesIn({ configuration }: VectorPair): Dues {
+  duesIn({ configuration }: VectorPair): RemainingTimes {
     const { nodes, localStates } = this.model
     const timersOf = (node: number) => localStates.all[configuration[node]].timers
     return nodes.map((_, node) =>
-      this.#lists.idOf(timersOf(node).map(({ delay }) => (delay === anyTime ? 1 : this.#lasts(delay, node)))),
+      this.#lists.idOf(timersOf(node).map(({ delay }) => (delay === anyTime ? 1 : this.#durationOf(delay, node)))),
     )
   }
 
-  duesAfter(dues: Dues, node: number, { timers }: Step): Dues {
+  duesAfter(dues: RemainingTimes, node: number, { timers }: Step): RemainingTimes {
     if (timers === noChange) return dues
     const left = [...this.timesLeft(dues, node)]
-    changeTimers(left, timers, (delay) => this.#lasts(delay, node))
+    changeTimers(left, timers, (delay) => this.#durationOf(delay, node))
     return dues.with(node, this.#lists.idOf(left))
   }
 
   /** Milliseconds until the next timer becomes due; {@link never} if none does. */
-  soonest(dues: Dues): number {
+  soonest(dues: RemainingTimes): number {
     let soonest = never
     for (const node of dues.keys())
       for (const left of this.timesLeft(dues, node)) if (left > 0 && left < soonest) soonest = left
@@ -113,7 +113,7 @@ export class Agenda {
   }
 
   /** Milliseconds until the last timer becomes due. */
-  longest(dues: Dues): number {
+  longest(dues: RemainingTimes): number {
     let longest = 0
     for (const node of dues.keys())
       for (const left of this.timesLeft(dues, node)) if (left > longest && left < never) longest = left
@@ -121,17 +121,17 @@ export class Agenda {
   }
 
   /** Lets time pass for the timers and the clock of a moment. */
-  later<T extends { readonly dues: Dues; readonly now: number }>(moment: T, milliseconds: number): T {
+  later<T extends { readonly dues: RemainingTimes; readonly now: number }>(moment: T, milliseconds: number): T {
     return { ...moment, dues: this.#later(moment.dues, milliseconds), now: moment.now + milliseconds }
   }
 
-  #later(dues: Dues, milliseconds: number): Dues {
+  #later(dues: RemainingTimes, milliseconds: number): RemainingTimes {
     const less = (left: number) => (left === never ? left : Math.max(0, left - milliseconds))
     return dues.map((id, node) => id && this.#lists.idOf(this.timesLeft(dues, node).map(less)))
   }
 
   /** @param state the one after the step */
-  queueAfter(queue: Queue, { sent }: Step, state: VectorPair): Queue {
+  queueAfter(queue: MessageQueue, { sent }: Step, state: VectorPair): MessageQueue {
     if (sent.length === 0) return queue
     const longer = [...queue]
     for (const content of sent) {
@@ -147,7 +147,7 @@ export class Agenda {
    *
    * @param isStart are all messages new?
    */
-  reconciled(queue: Queue, state: VectorPair, isStart = false): Queue {
+  reconciled(queue: MessageQueue, state: VectorPair, isStart = false): MessageQueue {
     const { all } = this.model.envelopes
     const missing = [...state.network]
       .flatMap((mailbox) => envelopesIn(this.model, mailbox))
@@ -164,7 +164,7 @@ export class Agenda {
     return !order && isDownForGood(this.model, configuration[to])
   }
 
-  #lasts(delay: number, node: number): number {
+  #durationOf(delay: number, node: number): number {
     return delay === anyTime ? never : Math.min(never - 1, durationOf(this.model, delay, node, this.spread))
   }
 }

@@ -9,37 +9,37 @@ import { field, isOutOfMemory } from './core/coreMemory.js'
 import { CoreStore } from './core/coreStore.js'
 import { DirectExpander } from './directExpander.js'
 import type { Reduction, Schedule } from './parts.js'
-import type { Plan, SearchOptions } from './plan.js'
+import type { SearchOptions, SearchPlan } from './plan.js'
 import { Random } from './random.js'
 import { DepthFirst } from './schedules/depthFirst.js'
 import { Levels } from './schedules/levels.js'
 import { Walks } from './schedules/walks.js'
-import { type Parts, Search } from './search.js'
+import { Search, type SearchParts } from './search.js'
 import { TableStore } from './storage/tableStore.js'
 
 export type DirectSearch = Search<TableStore, DirectExpander>
 export type CoreSearch = Search<CoreStore, CoreExpander, Levels>
 
 /** How a strategy changes a search: it builds one of its own, or adds parts to the usual one. */
-export interface Extension {
-  replace?(model: Model, options: SearchOptions, plan: Plan & LoadedPlan): Search
-  extend?(successors: Successors, plan: Partial<Plan>, options: SearchOptions): Additions
+export interface SearchExtension {
+  replace?(model: Model, options: SearchOptions, plan: SearchPlan & LoadedPlan): Search
+  extend?(successors: Successors, plan: Partial<SearchPlan>, options: SearchOptions): ExtensionParts
 }
 
 /** An extension is most of a strategy's code, so it is loaded only for a plan that needs it. */
 export interface ExtensionLoader {
-  isNeeded(plan: Partial<Plan>, options: SearchOptions): boolean | undefined
-  load(): Promise<Extension>
+  isNeeded(plan: Partial<SearchPlan>, options: SearchOptions): boolean | undefined
+  load(): Promise<SearchExtension>
 }
 
 /** A plan with the extensions that it needs. */
-export type LoadedPlan = Partial<Plan> & { readonly extensions: readonly Extension[] }
-const plain: LoadedPlan = { extensions: [] }
+export type LoadedPlan = Partial<SearchPlan> & { readonly extensions: readonly SearchExtension[] }
+const plainPlan: LoadedPlan = { extensions: [] }
 
-type DirectParts = Parts<TableStore, DirectExpander, Schedule>
+type DirectParts = SearchParts<TableStore, DirectExpander, Schedule>
 
 /** All but `inCore` are for a search in TypeScript. `planOf` sees to it that no two strategies add the same part. */
-interface Additions extends Partial<Pick<DirectParts, 'schedule' | 'chooseRun'>> {
+interface ExtensionParts extends Partial<Pick<DirectParts, 'schedule' | 'chooseRun'>> {
   /** Makes the store merge states with equal normal forms. */
   readonly relative?: Model['relative']
   reductions?(expander: DirectExpander): readonly Reduction[]
@@ -53,7 +53,7 @@ interface Additions extends Partial<Pick<DirectParts, 'schedule' | 'chooseRun'>>
 const drawnStarts = { max: 10_000, share: 0.1 }
 
 /** Builds the search of a plan, at its initial states. */
-export function searchOf(model: Model, options: SearchOptions, plan: Plan & LoadedPlan): Search {
+export function searchOf(model: Model, options: SearchOptions, plan: SearchPlan & LoadedPlan): Search {
   model.jumps = plan.jumps
   if (plan.drawsStarts) {
     const { states = Number.POSITIVE_INFINITY, seed = 1 } = options
@@ -67,7 +67,7 @@ export function searchOf(model: Model, options: SearchOptions, plan: Plan & Load
   )
 }
 
-export function ifCoreFits(plan: Plan, build: () => CoreSearch): CoreSearch | undefined {
+export function ifCoreFits(plan: SearchPlan, build: () => CoreSearch): CoreSearch | undefined {
   try {
     return plan.engine === 'core' ? build() : undefined
   } catch (error) {
@@ -78,7 +78,7 @@ export function ifCoreFits(plan: Plan, build: () => CoreSearch): CoreSearch | un
 }
 
 /** Builds a search that expands states in TypeScript. By default it is breadth-first, without reductions. */
-export function directSearch(model: Model, options: SearchOptions, plan: LoadedPlan = plain): DirectSearch {
+export function directSearch(model: Model, options: SearchOptions, plan: LoadedPlan = plainPlan): DirectSearch {
   const { order = 'breadth-first' } = plan
   const { seed = 1, complete = false } = options
   const successors = new Successors(model)
@@ -98,7 +98,7 @@ export function directSearch(model: Model, options: SearchOptions, plan: LoadedP
 }
 
 /** Builds a search that expands states in the WebAssembly core. By default it has no reductions. */
-export function coreSearch(model: Model, options: SearchOptions, plan: LoadedPlan = plain): CoreSearch {
+export function coreSearch(model: Model, options: SearchOptions, plan: LoadedPlan = plainPlan): CoreSearch {
   const successors = new Successors(model)
   const added = additionsTo(successors, plan, options)
   const store = new CoreStore(successors)
@@ -120,5 +120,5 @@ export function coreSearch(model: Model, options: SearchOptions, plan: LoadedPla
   })
 }
 
-export const additionsTo = (successors: Successors, plan: LoadedPlan, options: SearchOptions): Additions =>
+export const additionsTo = (successors: Successors, plan: LoadedPlan, options: SearchOptions): ExtensionParts =>
   Object.assign({}, ...plan.extensions.map(({ extend }) => extend?.(successors, plan, options)))

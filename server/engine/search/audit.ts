@@ -5,7 +5,7 @@ import { assertPrepared } from './incidents.js'
 import type { Search } from './search.js'
 
 /** Number of stored states that are judged and expanded again. The first and the last are among them. */
-const samples = 5
+const auditedStates = 5
 
 export function auditSearch(search: Search): void {
   if (!search.done || search.stopped) return
@@ -25,7 +25,9 @@ export function auditSearch(search: Search): void {
   if (schedule.kind !== 'levels' && schedule.kind !== 'depth-first') return
   invariant((search.levelEnds.at(-1) ?? states.size) === states.size, 'every stored state is in a finished level')
   if (!store.isIndexed) return
-  const sampled = Array.from({ length: samples }, (_, at) => Math.floor((at * (states.size - 1)) / (samples - 1)))
+  const sampled = Array.from({ length: auditedStates }, (_, at) =>
+    Math.floor((at * (states.size - 1)) / (auditedStates - 1)),
+  )
   for (const state of new Set(sampled)) auditState(search, state)
 }
 

@@ -33,7 +33,7 @@ interface Prepared extends Observed, Fitted, Lossy {
 export function prepared(protocol: Protocol, declared: Protocol, incidents: readonly Incident[]): Protocol {
   const judged = incidents.includes('error') ? withImpliedProperty(protocol, declared) : protocol
   const bounded = incidents.includes('excess') ? withBoundOnChildren(judged) : judged
-  const preparedFor = united(incidents, impliedName(declared) === undefined ? ['error'] : [])
+  const preparedFor = unionOf(incidents, impliedName(declared) === undefined ? ['error'] : [])
   const ticks = incidents.filter((incident) => typeof incident === 'number')
   const fittedTick = ticks.length > 0 ? Math.min(...ticks) : undefined
   const reusesIds = incidents.includes('manyIds') && !incidents.includes('freshIds')
@@ -56,7 +56,7 @@ export const unprepared = (protocol: Prepared): Protocol => protocol.unprepared 
 /** @throws Restart if the protocol is not prepared for one of the `incidents` */
 export function assertPreparedFor({ preparedFor }: Prepared, incidents: readonly Incident[]): void {
   if (preparedFor && incidents.some((incident) => !preparedFor.includes(incident)))
-    throw new Restart({ kind: 'incident', incidents: united(preparedFor, incidents) })
+    throw new Restart({ kind: 'incident', incidents: unionOf(preparedFor, incidents) })
 }
 
 /** @throws Restart if a step has caused an incident that the search does not handle yet */
@@ -72,5 +72,5 @@ export function assertPrepared({ protocol, coverage, nodes, losses }: Model): vo
   }
 }
 
-const united = (some: readonly Incident[], others: readonly Incident[]): Incident[] =>
+const unionOf = (some: readonly Incident[], others: readonly Incident[]): Incident[] =>
   [...new Set([...some, ...others])].sort()

@@ -1,7 +1,7 @@
 /** Searches of a protocol's state space. */
 
 export type { Finding } from '../properties/index.js'
-export { Agenda, contentOf, type Dues, durationOf, never, released } from './agenda.js'
+export { Agenda, contentOf, durationOf, never, type RemainingTimes, released } from './agenda.js'
 export { type DirectSearch, directSearch, type ExtensionLoader } from './assemble.js'
 export { auditSearch } from './audit.js'
 export { alwaysCutting } from './bounds/alwaysCut.js'
@@ -17,8 +17,8 @@ export { runThrough } from './contentRuns/runs.js'
 export { judgesSuccessors } from './core/coreJudging.js'
 export { isOutOfMemory } from './core/coreMemory.js'
 export { CoreStore } from './core/coreStore.js'
-export { deliveryOf, goodStep, oldestMessage, wait } from './faultFree/schedule.js'
-export { type Schedule, type Stepper, scheduleAfter, take } from './faultFree/stepper.js'
+export { advanceTime, deliveryOf, faultFreeStep, oldestMessage } from './faultFree/schedule.js'
+export { type SchedulerState, type Stepper, schedulerStateAfter, takeActions } from './faultFree/stepper.js'
 export { recordsOfSearch } from './growth/growth.js'
 export { doValuesRise, type Rises, unknownRises, withoutCopies } from './growth/rises.js'
 export {
@@ -29,14 +29,14 @@ export {
   unprepared,
 } from './incidents.js'
 export {
+  actingNodeCount,
+  addPath,
+  type BestPaths,
+  type CandidatePath,
   type CodedStep,
   ContentOrder,
-  faultsOf,
-  type Label,
-  longerBy,
-  merge,
-  nodesOf,
-  type Path,
+  extendPath,
+  faultCost,
   stepsOf,
 } from './leastPaths.js'
 export type { Limits } from './limits.js'
@@ -49,6 +49,7 @@ export { type Forbidden, forbiddenBy, isOneValue } from './liveness/forbidden.js
 export { type FairViolation, Liveness } from './liveness/liveness.js'
 export { Obligations } from './liveness/obligations.js'
 export { drawsDelays } from './liveness/stateDraws.js'
+export { networkGrows, networksPerConfiguration, nodeWithDeadLetters } from './networkGrowth.js'
 export {
   type CheckOptions,
   type ClusterOptions,
@@ -71,7 +72,7 @@ export {
   optionNamesFor,
   optionsFor,
 } from './optionTable.js'
-export { type Counts, type RecordedEdges, type ShownRun, workOf } from './parts.js'
+export { type RecordedEdges, type SearchCounts, type ShownRun, workOf } from './parts.js'
 export { isOfPathsIn, mayPend, planOf, type SearchOptions } from './plan.js'
 export { type Advisor, estimateOf, Progress, progressIntervalMs, progressOf } from './progress.js'
 export { Random } from './random.js'
@@ -84,7 +85,6 @@ export { SearchRunner } from './runner.js'
 export type { GrowthFinder } from './runs/growthFinder.js'
 export type { Search, SearchResult } from './search.js'
 export { shorterLists } from './shorterLists.js'
-export { networkGrows, networksPerConfiguration, nodeWithDeadLetters } from './signs.js'
 export { stepFactsOf } from './stepFacts.js'
 export { collectGarbage, TableStore } from './storage/tableStore.js'
 export { markTemporary, tryToRemove, watchTemporaryFiles } from './storage/temporaryFiles.js'

@@ -21,33 +21,33 @@ export interface CodedStep {
 }
 
 /** Path to a state, as its last step and the path before that step. */
-export interface Path {
+export interface CandidatePath {
   /** Nodes that act on the path, one bit for each. */
   readonly acted: number
   readonly step?: CodedStep
-  readonly before?: Path
+  readonly before?: CandidatePath
 }
 
 /** The paths to a state that have the fewest faults. No path's set of acting nodes is a superset of another's. */
-export interface Label {
+export interface BestPaths {
   faults: number
-  paths: Path[]
+  paths: CandidatePath[]
 }
 
 const isAvoided = kindsWith((traits) => traits.isAvoided)
 
 /** What an action adds to the faults of a path: 1 or 0. Restarts and joins count, too. */
-export const faultsOf = (kind: number): number => (isAvoided(kind) ? 1 : 0)
+export const faultCost = (kind: number): number => (isAvoided(kind) ? 1 : 0)
 
 /** Returns the path with one more step. */
-export function longerBy(model: Model, path: Path, step: CodedStep): Path {
+export function extendPath(model: Model, path: CandidatePath, step: CodedStep): CandidatePath {
   const { kind, a } = step.action
   const node = kind === ActionKind.lose && !isRejection(step.action) ? -1 : actorOf(model, kind, a)
   return { acted: node < 0 ? path.acted : path.acted | (1 << node), step, before: path }
 }
 
 /** Adds a path to a state, unless a known path is at least as good. */
-export function merge(labels: Map<number, Label>, state: number, path: Path, faults: number): void {
+export function addPath(labels: Map<number, BestPaths>, state: number, path: CandidatePath, faults: number): void {
   const label = labels.get(state)
   if (label === undefined || faults < label.faults) labels.set(state, { faults, paths: [path] })
   else if (faults === label.faults && label.paths.every(({ acted }) => (acted & path.acted) !== acted)) {
@@ -56,10 +56,10 @@ export function merge(labels: Map<number, Label>, state: number, path: Path, fau
 }
 
 /** Steps of a path, from the initial state on. */
-export const stepsOf = (path: Path): CodedStep[] => chainTo(path).flatMap(({ step }) => step ?? [])
+export const stepsOf = (path: CandidatePath): CodedStep[] => chainTo(path).flatMap(({ step }) => step ?? [])
 
 /** Number of nodes that act on a path. */
-export function nodesOf({ acted }: Path): number {
+export function actingNodeCount({ acted }: CandidatePath): number {
   let count = 0
   for (let rest = acted; rest !== 0; rest &= rest - 1) count++
   return count

@@ -59,14 +59,14 @@ export interface Expander {
 }
 
 /** The states along the run to a finding. */
-export interface Run extends ReplayableStates {
+export interface StoredRun extends ReplayableStates {
   /** Is no other run to the finding shorter? */
   readonly shortest: boolean
 }
 
 /** A run that is shown for a property, and the finding at its end, whose state number refers to the run's store. */
 export interface ShownRun {
-  readonly run: Run
+  readonly run: StoredRun
   readonly finding: Finding
 }
 
@@ -80,7 +80,7 @@ export interface LoopStep {
 /** How the last state of a loop differs from its first. */
 export interface Recurrence {
   /** The nodes at which messages pile up that are never delivered. */
-  readonly piles: readonly number[]
+  readonly backlogs: readonly number[]
   /** Counters that rise in each round. That the loop goes on for ever has then only been probed. */
   readonly rising?: { readonly keys: readonly string[]; readonly numbers: MovableNumbers }
 }
@@ -95,7 +95,7 @@ export interface StuckPath extends Required<StoredPath> {
 export type ViolatingLoop = Pick<StuckPath, 'property' | 'instance' | 'loop'>
 
 /** What a search for stuck systems has found, by property. */
-export interface Stalls {
+export interface StallFindings {
   /** If so, its model also has local states that no run reaches. */
   readonly hasGoals: boolean
   readonly violations: ReadonlyMap<string, StuckPath>
@@ -114,7 +114,7 @@ export interface Suspicion {
 }
 
 /** What cuts the runs that owe a goal. */
-export interface DebtsAtCuts {
+export interface PendingGoalCuts {
   /** Does one leave `within`? */
   isOutside: boolean
   /** Keys in `timers` of the budgets that one would exceed. */
@@ -130,7 +130,7 @@ export interface StoredPath {
 
 /** A path whose numbers refer to the store of a run. */
 export interface RealPath extends Required<StoredPath> {
-  readonly run: Run
+  readonly run: StoredRun
 }
 
 /** Edges of one stored state at a time, in the order of `Successors`. */
@@ -210,7 +210,7 @@ export interface Schedule {
   /** Work done so far. If it is given, `Search.pauseAbove` refers to it, and not to the number of states. */
   readonly work?: number | undefined
   /** Counts at the start of the current level. */
-  readonly levelCounts?: Counts | undefined
+  readonly levelCounts?: SearchCounts | undefined
   /** Error of a machine or predicate that is thrown at the end of the level. */
   readonly deferredError?: ProtocolError | undefined
   /** What the schedule adds to the report. */
@@ -219,9 +219,9 @@ export interface Schedule {
   readonly takesTurns?: boolean
   /** The runs that it has covered so far. */
   readonly scope?: Omit<Established, 'properties'>
-  readonly stuck?: Stalls | undefined
+  readonly stuck?: StallFindings | undefined
   /** Present if it judges the liveness properties itself; see `Liveness.debts`. */
-  readonly debts?: ReadonlyMap<string, DebtsAtCuts>
+  readonly debts?: ReadonlyMap<string, PendingGoalCuts>
   /** Memory that it needs beside the store. */
   readonly ownBytes?: number
   /** Is the schedule shrinking or confirming a run? */
@@ -238,7 +238,7 @@ export interface Schedule {
   advance(isDue: () => boolean): void
 }
 
-export interface Counts {
+export interface SearchCounts {
   readonly distinct: number
   readonly generated: number
   readonly depth: number
@@ -250,5 +250,5 @@ export interface Counts {
 }
 
 /** Estimated cost of a search, in successors. Unlike its time, this is the same on every computer. */
-export const workOf = ({ generated, localSteps }: Pick<Counts, 'generated' | 'localSteps'>): number =>
+export const workOf = ({ generated, localSteps }: Pick<SearchCounts, 'generated' | 'localSteps'>): number =>
   generated + 100 * localSteps

@@ -11,9 +11,9 @@ import { incidentsOf } from './incidents.js'
 import type { SearchOrder } from './limits.js'
 import type { CheckOptions, Reductions } from './options.js'
 import { ReductionRefused, symmetricRoles } from './reductions/refusal.js'
-import type { Proposal } from './runs/runs.js'
+import type { ProposedRun } from './runs/runs.js'
 
-export interface Plan {
+export interface SearchPlan {
   /** The store and the expander: those of the WebAssembly core, or those in TypeScript. */
   readonly engine: 'core' | 'direct'
   readonly order: SearchOrder
@@ -55,7 +55,7 @@ export interface SearchOptions extends CheckOptions {
   /** Default: `novelty`. `deviations` covers all runs of a stated scope, so it needs all starts and real states. */
   readonly member?: 'randomRuns' | 'rounds' | 'novelty' | 'persuasion' | 'deviations'
   /** Runs that a hunt takes before its own: traces, or random runs of another model of the same protocol. */
-  readonly firstRuns?: readonly (Trace | Proposal)[] | undefined
+  readonly firstRuns?: readonly (Trace | ProposedRun)[] | undefined
   /** The part of `seconds` that earlier searches of the check have used up. */
   readonly spentSeconds?: number
   /** Ends soon after the first violation, and spends no time on a smaller counterexample or on advice. */
@@ -148,7 +148,7 @@ const maxComponents = 1024
 const maxSymmetric = 15
 
 /** @throws ProtocolError with the reason if no search can do what the options ask for */
-export function planOf(model: Model, options: SearchOptions): Plan {
+export function planOf(model: Model, options: SearchOptions): SearchPlan {
   const { order = 'breadth-first', storage, checkpoint, reductions, task } = options
   const { symmetry, partialOrder = false } = typeof reductions === 'object' ? reductions : {}
   const liveness = livenessIn(model)

@@ -94,15 +94,15 @@ export class Progress {
 }
 
 /** Number of the last levels whose growth is used. */
-const observed = 8
+const trendLevels = 8
 /** Smallest number of growth values that can show a trend. */
-const fewest = 4
+const minTrendPoints = 4
 /** Smallest size of a level that is used, in states. The growth of smaller levels is mostly chance. */
-const tooSmall = 20
+const minLevelStates = 20
 /** An estimate needs the growth to slow down this many times faster than polynomial growth would. */
-const clearly = 2
+const minSlowdownFactor = 2
 /** Largest estimate, in states. A larger one would help nobody. */
-const beyond = 1e12
+const maxEstimateStates = 1e12
 
 /**
  * Estimate of the remaining part of a breadth-first search, from the sizes of its levels. "Growth" is the size of a
@@ -125,17 +125,17 @@ export function estimateOf(
 ): Estimate | undefined {
   const sizes = levelStarts.slice(1).map((start, level) => start - levelStarts[level])
   const last = sizes.length
-  const known = sizes.slice(-observed - 1).filter((level) => level >= tooSmall)
+  const known = sizes.slice(-trendLevels - 1).filter((level) => level >= minLevelStates)
   if (known.length < 2) return undefined
   const logs = known.slice(1).map((level, index) => Math.log(level / known[index]))
   const now = logs[logs.length - 1]
   const growth = Math.exp(now)
-  if (logs.length < fewest) return { growth }
+  if (logs.length < minTrendPoints) return { growth }
   const { slope, error, mean } = lineThrough(logs)
   const depth = last - logs.length / 2
-  if (growth >= 1 && slope + 2 * error > (-clearly * mean) / depth) return { growth }
-  const steep = left(known[known.length - 1], now, slope - 2 * error)
-  const flat = left(
+  if (growth >= 1 && slope + 2 * error > (-minSlowdownFactor * mean) / depth) return { growth }
+  const steep = remainingStates(known[known.length - 1], now, slope - 2 * error)
+  const flat = remainingStates(
     known[known.length - 1],
     now,
     Math.min(slope + 2 * error, growth < 1 ? 0 : Number.POSITIVE_INFINITY),
@@ -155,7 +155,7 @@ export function estimateOf(
  * @param log logarithm of the growth to the last level
  * @param slope change of the logarithm from one level to the next
  */
-function left(level: number, log: number, slope: number): number | undefined {
+function remainingStates(level: number, log: number, slope: number): number | undefined {
   if (slope > 0 || (slope === 0 && log >= 0)) return undefined
   let sum = 0
   let size = level
@@ -164,7 +164,7 @@ function left(level: number, log: number, slope: number): number | undefined {
     growth += slope
     size *= Math.exp(growth)
     sum += size
-    if (sum > beyond) return undefined
+    if (sum > maxEstimateStates) return undefined
   }
   return sum
 }

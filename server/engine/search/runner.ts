@@ -28,7 +28,7 @@ import { Liveness } from './liveness/liveness.js'
 import { LongWaits } from './longWaits.js'
 import { defaultMemory, type Ended, endlessSeconds, graceAfter, secondsOf, worthThreads } from './options.js'
 import { isUnlimited } from './optionTable.js'
-import { type Plan, planOf, type SearchOptions } from './plan.js'
+import { planOf, type SearchOptions, type SearchPlan } from './plan.js'
 import { type Advisor, Progress } from './progress.js'
 import { ReductionRefused } from './reductions/refusal.js'
 import type { Search } from './search.js'
@@ -53,7 +53,7 @@ export class SearchRunner {
   /** Has the check run out of the time for an endless model, by what its other searches have seen? */
   isOverdue = (): boolean => false
   /** Work of the check that may run while this search rests between two slices. */
-  onRest: (() => Promise<void>) | undefined
+  onIdle: (() => Promise<void>) | undefined
   #isPaused = false
   /** Value of {@link seconds} when an interrupt ended the search. */
   #interruptedAt = Number.POSITIVE_INFINITY
@@ -72,7 +72,7 @@ export class SearchRunner {
   /** @param started moment at which the check began */
   private constructor(
     model: Model,
-    readonly plan: Plan & LoadedPlan,
+    readonly plan: SearchPlan & LoadedPlan,
     readonly options: SearchOptions,
     readonly started: number,
     readonly loadAdvisor: (() => Promise<Advisor>) | undefined,
@@ -377,7 +377,7 @@ export class SearchRunner {
     const isLate = this.seconds - this.#resumedAt >= endlessSeconds && isUnlimited(search, options)
     if (isConsistent && isLate && (await inTask(() => progress.advisor?.findGrowth(search)))) return 'endless'
     await pause()
-    if (isConsistent) await this.onRest?.()
+    if (isConsistent) await this.onIdle?.()
     // A checkpoint cannot hold a deferred error.
     const isDue = checkpoint && this.seconds >= this.#savedAt + checkpoint.intervalSeconds
     if (isDue && isConsistent && !search.error && !signal?.aborted) await this.save()

@@ -17,13 +17,13 @@ import {
 import { Border } from './bounds/border.js'
 import { runOf, runThroughOrbits } from './contentRuns/runs.js'
 import type { Limits } from './limits.js'
-import type { Counts, Expander, Reduction, Schedule, ShownRun, StateStore, StoredPath } from './parts.js'
+import type { Expander, Reduction, Schedule, SearchCounts, ShownRun, StateStore, StoredPath } from './parts.js'
 import { type StepFacts, stepFactsOf } from './stepFacts.js'
 import { fingerprintBits, missProbability } from './storage/fingerprints.js'
 import { pairOf, pathTo } from './vectorPairs.js'
 
 /** What a search is made of. Parts that work for the search are created by it, in this order. */
-export interface Parts<Store, E, S> {
+export interface SearchParts<Store, E, S> {
   readonly store: Store
   /** Makes the views of states that properties read. */
   readonly views?: Views
@@ -41,7 +41,7 @@ export interface Parts<Store, E, S> {
 /** How far a search has come. */
 export interface SearchResult {
   /** If the search has `endedInLevel`, only complete levels count. */
-  readonly counts: Counts
+  readonly counts: SearchCounts
   readonly levelEnds: readonly number[]
   /** Number of states that are not expanded. */
   readonly queue: number
@@ -86,7 +86,7 @@ export class Search<
   hasInstantStepsElsewhere = false
   /** Number of states when the store became compact; `asked` if the options demand fingerprints. */
   #exactUntil: number | 'asked' = 0
-  readonly #chooseRun: Parts<Store, E, S>['chooseRun']
+  readonly #chooseRun: SearchParts<Store, E, S>['chooseRun']
   readonly #before: VectorPair
 
   /** Stores and judges the initial states. @param complete `true` to continue after all properties are decided */
@@ -94,7 +94,7 @@ export class Search<
     successors: Successors,
     readonly limits: Limits,
     readonly complete: boolean,
-    parts: Parts<Store, E, S>,
+    parts: SearchParts<Store, E, S>,
   ) {
     super(successors.model, successors, parts.views)
     workDone.searches++
@@ -198,7 +198,7 @@ export class Search<
     return this.factsAtDepthLimit ?? stepFactsOf(this.model)
   }
 
-  countsNow(): Counts {
+  countsNow(): SearchCounts {
     const { states, generated, schedule, outside, cutByDepth, cutByInFlight, configurations, model } = this
     return {
       distinct: states.size,
@@ -366,7 +366,7 @@ export class Search<
     return real && { ...path, ...real }
   }
 
-  /** Chooses the run to show for a finding, after the search. See {@link Parts.chooseRun}. */
+  /** Chooses the run to show for a finding, after the search. See {@link SearchParts.chooseRun}. */
   *chooseRun(finding: Finding, onShorter?: (run: ShownRun) => void): Generator<void, ShownRun | undefined> {
     return this.#chooseRun && (yield* this.#chooseRun(this, finding, onShorter))
   }

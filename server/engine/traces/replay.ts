@@ -171,7 +171,7 @@ export function* lassoTraceOf(
   if (rest.length > 0) return { ...(yield* endOf(replay, trace, rest)), ...raised }
   const states = replay.states.slice(-loop.length - 1)
   const staysDown = (node: number) => states.every(({ locals }) => isDownForGood(search.model, locals[node]))
-  const mayPileUp = (node: number) => recurrence?.piles.includes(node) ?? staysDown(node)
+  const mayPileUp = (node: number) => recurrence?.backlogs.includes(node) ?? staysDown(node)
   const renewed = replay.messages.renewed(start, mayPileUp, rising?.numbers)
   // With dead letters, the loop ends in another state, whose messages have just been compared.
   const returns = loop.at(-1)?.to === stem.at(-1) || areEqual(states[0].locals, states[loop.length].locals)

@@ -18,7 +18,7 @@ import type { Trace } from '../../common/report/trace/trace.js'
 import { printable } from '../../common/text/index.js'
 import { plural } from '../../common/util/amounts.js'
 import { assuming } from '../../common/wording/assumptions.js'
-import { assumptionsOf, overall, refuseConnections } from '../../engine/checker/index.js'
+import { assumptionsOf, overallVerdict, refuseConnections } from '../../engine/checker/index.js'
 import { holdingPatches, inTask } from '../../engine/confinement/index.js'
 import type { Tool } from '../../runtime/execution/kernel/call.js'
 import { Covering, type Found } from './covering.js'
@@ -199,7 +199,7 @@ function coverReport(
     version: 1,
     protocol: protocol.name,
     ...assuming([...assumptionsOf(protocol), ...covering.substitutions]),
-    verdict: overall(verdicts, true),
+    verdict: overallVerdict(verdicts, true),
     asExpected: verdicts.every((verdict) => verdict === 'holds'),
     properties: Object.fromEntries(properties),
     statistics: { ...statistics, seconds },

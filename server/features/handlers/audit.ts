@@ -3,7 +3,7 @@
 import { nodesOf, type Protocol } from '../../../protocols/model/index.js'
 import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import type { Untested } from '../../common/report/untested.js'
-import { forReader, type SearchingAudit } from '../../engine/checker/attempts/attempt.js'
+import { type SearchingAudit, unlessReportUnread } from '../../engine/checker/attempts/attempt.js'
 import { type Audit, type FinishedSearch, hasProbedSteps, type SearchNotes } from '../../engine/checker/audit.js'
 import type { Search } from '../../engine/search/index.js'
 import { placeIn } from '../../engine/traces/index.js'
@@ -31,7 +31,7 @@ export function handlerAudit(protocol: Protocol): SearchingAudit | undefined {
       if (hasOnlyRealSteps(search)) runs.add(search.model, statistics.complete)
       return []
     },
-    followUp: forReader(async (report, attempt) =>
+    followUp: unlessReportUnread(async (report, attempt) =>
       tryWithoutSleeps(await judgeFailedCalls(attempt, report, rejected, coverage), attempt),
     ),
     conclude: (report) => runs.noteIn(report, protocol),

@@ -7,9 +7,9 @@ import { asyncTraitsOf } from '../../../protocols/model/roles/asyncRoles.js'
 import { traitsOf } from '../../common/report/propertyKinds.js'
 import type { CheckReport } from '../../common/report/report.js'
 import type { Untested } from '../../common/report/untested.js'
-import { type Attempt, only } from '../../engine/checker/attempts/attempt.js'
+import { type Attempt, withOnlyProperties } from '../../engine/checker/attempts/attempt.js'
 import { checkVariant } from '../../engine/checker/attempts/extraSearches.js'
-import { exhaustive, noteUntested } from '../../engine/checker/attempts/merge.js'
+import { exhaustivelyDecided, noteUntested } from '../../engine/checker/attempts/merge.js'
 import type { Audit } from '../../engine/checker/audit.js'
 import { codeReachedBy } from '../../engine/confinement/outside/realClients.js'
 import { baselineOf, type KnownProperty, propertyOf } from '../../engine/properties/index.js'
@@ -32,7 +32,7 @@ export async function judgeFailedCalls(
   coverage: (role: string) => Audit,
 ): Promise<CheckReport> {
   const protocol = unprepared(attempt.protocol)
-  const holding = exhaustive(report).filter((name) => report.properties[name].verdict === 'holds')
+  const holding = exhaustivelyDecided(report).filter((name) => report.properties[name].verdict === 'holds')
   const states = Math.max(minStates, growth * report.statistics.distinct)
   const found: [string, Untested[]][] = []
   for (const role of Object.keys(protocol.nodes)) {
@@ -40,7 +40,7 @@ export async function judgeFailedCalls(
     if (names.length === 0) continue
     // What happens in another protocol must not count for this one.
     const audits = [...attempt.audits.map(({ read }) => ({ read })), coverage(role)]
-    const variant = only(withFailure(protocol, role), names)
+    const variant = withOnlyProperties(withFailure(protocol, role), names)
     const { properties = {} } = (await checkVariant({ ...attempt, audits }, variant, states)) ?? {}
     for (const name of names)
       if (properties[name]?.verdict !== 'holds') found.push([name, [{ kind: 'reliableCalls', role }]])

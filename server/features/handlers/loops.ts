@@ -28,7 +28,7 @@ export async function tryWithoutSleeps(report: CheckReport, attempt: Attempt): P
   const names = declaredNames(declared).filter((name) => report.properties[name]?.verdict === 'unknown')
   const seconds = options.seconds && graceAfter(options.seconds)
   const turns = trialOf(attempt, declared.with(noSleeps.fields), names, { seconds })
-  while (!turns.hasEnded && turns.work < maxPortions * thresholds.portion) await turns.give()
+  while (!turns.hasEnded && turns.work < maxPortions * thresholds.portion) await turns.runTurn()
   const trial = turns.report
   await turns.stop()
   return trial ? withHints(report, (name) => [triedHint(trial, name, noSleeps.code) ?? []].flat()) : report

@@ -9,7 +9,12 @@ import type { CheckReport } from '../../common/report/report.js'
 import { withHints } from '../../common/report/withHints.js'
 import { unlessThrown } from '../../common/util/errors.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
-import { type Known, type LastTurns, type Status, Strategy } from '../../engine/checker/attempts/portfolio/strategy.js'
+import {
+  type CheckStatus,
+  type KnownResults,
+  type LastTurns,
+  Strategy,
+} from '../../engine/checker/attempts/portfolio/strategy.js'
 import { portionsOf } from '../../engine/checker/attempts/thresholds.js'
 import { acceptsRuns, trialOf, triedHint, withRunsOf } from '../../engine/checker/attempts/trialRuns.js'
 import type { Turns } from '../../engine/checker/attempts/turns.js'
@@ -78,7 +83,7 @@ export abstract class Deepening extends Strategy {
   }
 
   /** Whoever asks for all states gets these checks only after a limit, unless that limit leaves no time. */
-  appliesTo({ awaits, hintsOn, hasRun }: Status): boolean {
+  appliesTo({ awaits, hintsOn, hasRun }: CheckStatus): boolean {
     const { complete, order, seconds } = this.attempt.options
     const mayTakeTurns = seconds !== undefined || !(complete || order === 'depth-first')
     this.#hasRun = hasRun
@@ -98,7 +103,7 @@ export abstract class Deepening extends Strategy {
     return [hint.verdict === 'holds' ? { ...hint, rung } : hint]
   }
 
-  async step({ isOpen }: Known): Promise<void> {
+  async step({ isOpen }: KnownResults): Promise<void> {
     const isOutdated = await this.update?.()
     const isShown = await inTask(() => this.#replaysOldBug())
     if (isOutdated || isShown) await this.#running?.turns.stop()
@@ -180,7 +185,7 @@ export abstract class Deepening extends Strategy {
   }
 
   /** An earlier version comes first, because a bound under which it holds too is of no use. */
-  #begin(isOpen: Known['isOpen']): Trial | undefined {
+  #begin(isOpen: KnownResults['isOpen']): Trial | undefined {
     const { declared, thresholds, options } = this.attempt
     const level = this.#level
     const bound = this.boundAt(level)
@@ -219,7 +224,7 @@ export abstract class Deepening extends Strategy {
 
   async #give(trial: Trial): Promise<void> {
     const { turns, names, bound, level, isOfOldBug } = trial
-    await turns.give()
+    await turns.runTurn()
     if (await this.#isEndless(turns)) {
       this.#isOver = true
       return await turns.stop()

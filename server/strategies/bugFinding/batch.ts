@@ -5,7 +5,7 @@
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { Established } from '../../common/report/established.js'
 import type { RandomSearchReport } from '../../common/report/randomSearch.js'
-import { type Attempt, derive, ofProtocol, only } from '../../engine/checker/attempts/attempt.js'
+import { type Attempt, deriveAttempt, forProtocol, withOnlyProperties } from '../../engine/checker/attempts/attempt.js'
 import { Turns } from '../../engine/checker/attempts/turns.js'
 import { establishedBy } from '../../engine/checker/stalls.js'
 import { defaultMemory, type SearchOptions } from '../../engine/search/index.js'
@@ -38,16 +38,16 @@ export class Batch extends Turns {
     isHarmless: (error: unknown) => boolean,
   ) {
     const { seed, member, firstRuns } = plan
-    const protocol = only(plan.protocol, plan.names)
+    const protocol = withOnlyProperties(plan.protocol, plan.names)
     const memory = Math.min(
       maxMemory[member === 'deviations' ? member : 'others'],
       (attempt.options.memory ?? defaultMemory) / 4,
     )
     // A leg is limited by its turns. The default limit of a hunt would also count the time in which it waits.
     const own = { order: 'hunt', takesTurns: true, memory, seed, seconds: Number.POSITIVE_INFINITY } as const
-    const changes = { ...ofProtocol(protocol), options: { ...own, member, firstRuns }, earlier: undefined }
+    const changes = { ...forProtocol(protocol), options: { ...own, member, firstRuns }, earlier: undefined }
     const isSpeculative = attempt.isSpeculative || attempt.options.order !== 'hunt'
-    super(derive(attempt, { ...changes, isSpeculative }, inheritedOptions), isHarmless)
+    super(deriveAttempt(attempt, { ...changes, isSpeculative }, inheritedOptions), isHarmless)
   }
 
   get established(): Established | undefined {
@@ -63,7 +63,7 @@ export class Batch extends Turns {
   }
 
   async takeTurn(): Promise<void> {
-    await this.give()
+    await this.runTurn()
     const { search, report, work, plan } = this
     if (plan.member === 'deviations') return
     const hasWarning = [...(search?.schedule.stuck?.suspicions.keys() ?? [])].some(

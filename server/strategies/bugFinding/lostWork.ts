@@ -9,7 +9,7 @@ import { unlessThrown } from '../../common/util/errors.js'
 import { toJson } from '../../common/util/json.js'
 import { enoughMeetings } from '../../common/wording/unknown/evidence.js'
 import { stateNodes } from '../../engine/confinement/index.js'
-import type { Runs } from '../../engine/search/runs/runs.js'
+import type { RunGenerator } from '../../engine/search/runs/runs.js'
 
 /** Copying contexts slows a run down, so only the first runs are watched. */
 const maxRuns = { faulty: 200, fixed: 2000 }
@@ -41,7 +41,10 @@ export class LostWork {
   }
 
   /** @param take takes one run of the faulty version, and returns its violations */
-  *inFaulty<Claims extends readonly unknown[]>(runs: Runs, take: Generator<void, Claims>): Generator<void, Claims> {
+  *inFaulty<Claims extends readonly unknown[]>(
+    runs: RunGenerator,
+    take: Generator<void, Claims>,
+  ): Generator<void, Claims> {
     if (this.#runs.faulty >= maxRuns.faulty) return yield* take
     const done = new Set<string>()
     const claims = yield* watching(runs, take, done, new Set())
@@ -51,7 +54,7 @@ export class LostWork {
   }
 
   /** Takes one run of the fix. Yields often. */
-  *inFixed(runs: Runs): Generator<void, void> {
+  *inFixed(runs: RunGenerator): Generator<void, void> {
     yield* watching(runs, runs.next(), this.#after, this.#kept)
     this.#runs.fixed++
   }
@@ -65,7 +68,7 @@ export class LostWork {
 
 /** @param done gets what the run does @param seen gets all keys of its contexts */
 function* watching<T>(
-  { world, watch, model }: Runs,
+  { world, watch, model }: RunGenerator,
   run: Generator<void, T>,
   done: Set<string>,
   seen: Set<string>,
@@ -87,7 +90,7 @@ function* watching<T>(
       seen.add(work)
     }
   }
-  world.onlooker = {
+  world.observer = {
     begin(setting) {
       for (const node of model.nodes.keys()) look(node)
       watch.begin(setting)
@@ -100,7 +103,7 @@ function* watching<T>(
   try {
     return yield* run
   } finally {
-    world.onlooker = watch
+    world.observer = watch
   }
 }
 

@@ -9,15 +9,20 @@ import type { CheckReport } from '../../common/report/report.js'
 import type { Trace } from '../../common/report/trace/trace.js'
 import { withHints } from '../../common/report/withHints.js'
 import { sumOf } from '../../common/util/collections.js'
-import { type Attempt, only } from '../../engine/checker/attempts/attempt.js'
+import { type Attempt, withOnlyProperties } from '../../engine/checker/attempts/attempt.js'
 import type { EarlierBugs } from '../../engine/checker/attempts/earlierBugs.js'
-import { isHarmless } from '../../engine/checker/attempts/harmless.js'
-import { type Known, type LastTurns, type Status, Strategy } from '../../engine/checker/attempts/portfolio/strategy.js'
+import { isIgnorableError } from '../../engine/checker/attempts/ignorableErrors.js'
+import {
+  type CheckStatus,
+  type KnownResults,
+  type LastTurns,
+  Strategy,
+} from '../../engine/checker/attempts/portfolio/strategy.js'
 import { inTask, restartFor } from '../../engine/confinement/index.js'
 import { declaredNames } from '../../engine/properties/index.js'
 import { assertPrepared } from '../../engine/search/incidents.js'
 import { incidentsOf, prepared } from '../../engine/search/index.js'
-import { type Proposal, type Runs, stepWork } from '../../engine/search/runs/runs.js'
+import { type ProposedRun, type RunGenerator, stepWork } from '../../engine/search/runs/runs.js'
 import { Batch } from './batch.js'
 import { LostWork } from './lostWork.js'
 import { runsWith } from './random/randomRuns.js'
@@ -49,13 +54,13 @@ export class Sample extends Strategy {
   #protocol: Protocol
   /** The runs of each leg. Like those of the hunt, they begin anew with the next seed. */
   readonly #batches: { work: number }[] = []
-  #runs: Runs | undefined
+  #runs: RunGenerator | undefined
   readonly #lostWork: LostWork
   /** The runs of the fix in which {@link LostWork} looks. The hunt's own may be taken by other threads. */
-  #runsOfFix: Runs | undefined
+  #runsOfFix: RunGenerator | undefined
   #fixed: Protocol
   /** The first runs that seem to violate properties. */
-  readonly #claims: Proposal[] = []
+  readonly #claims: ProposedRun[] = []
   #hasFailed = false
 
   static override isRuledOut(attempt: Attempt): boolean {
@@ -69,8 +74,8 @@ export class Sample extends Strategy {
     this.#faulty = earlier.versionOf(names[0])!
     const own = names.filter((name) => earlier.versionOf(name) === this.#faulty)
     for (const name of own) this.#tallies.set(name, { runs: 0, violating: 0, isConfirmed: false, unconfirmed: 0 })
-    this.#protocol = prepared(only(this.#faulty, own), this.#faulty, incidentsOf(attempt.protocol))
-    this.#fixed = prepared(only(attempt.declared, own), attempt.declared, incidentsOf(attempt.protocol))
+    this.#protocol = prepared(withOnlyProperties(this.#faulty, own), this.#faulty, incidentsOf(attempt.protocol))
+    this.#fixed = prepared(withOnlyProperties(attempt.declared, own), attempt.declared, incidentsOf(attempt.protocol))
     this.#lostWork = new LostWork(attempt.declared)
   }
 
@@ -87,7 +92,7 @@ export class Sample extends Strategy {
     return this.#claims.length > 0
   }
 
-  appliesTo({ awaits }: Status): boolean {
+  appliesTo({ awaits }: CheckStatus): boolean {
     return !asksForBrevity(this.attempt) && awaits(this.#scope)
   }
 
@@ -116,18 +121,18 @@ export class Sample extends Strategy {
     return [{ kind: 'sampled', runs: tally.runs, violating: tally.violating, ...of, ...(lost.length > 0 && { lost }) }]
   }
 
-  async step({ isOpen }: Known): Promise<void> {
+  async step({ isOpen }: KnownResults): Promise<void> {
     if (this.#claims.length > 0) return this.#confirm(this.#claims[0])
     try {
       const run = () => this.#take(this.#uncounted.filter(isOpen))
       await this.attempt.clock.runProbe({ bytes: 0, isSpeculative: true, run })
     } catch (error) {
       const incidents = restartFor(error, 'incident')?.incidents
-      if (!incidents && !isHarmless(error)) throw error
+      if (!incidents && !isIgnorableError(error)) throw error
       this.#hasFailed = !incidents
       // These runs need not be finite.
       const preparedFor = (version: Protocol) =>
-        prepared(only(version, [...this.#tallies.keys()]), version, [...(incidents ?? []), 'freshIds'])
+        prepared(withOnlyProperties(version, [...this.#tallies.keys()]), version, [...(incidents ?? []), 'freshIds'])
       this.#protocol = preparedFor(this.#faulty)
       this.#fixed = preparedFor(this.attempt.declared)
       this.#runs = this.#runsOfFix = undefined
@@ -163,7 +168,7 @@ export class Sample extends Strategy {
   }
 
   /** Takes one run of the faulty version. Yields often. @returns its work */
-  *#count(runs: Runs, names: readonly string[]): Generator<void, number> {
+  *#count(runs: RunGenerator, names: readonly string[]): Generator<void, number> {
     const { work } = runs.world
     const claims = yield* this.#lostWork.inFaulty(runs, runs.nextForAll())
     assertPrepared(runs.model)
@@ -187,17 +192,17 @@ export class Sample extends Strategy {
   }
 
   /** A hunt that begins with the run lets the semantics take it, and writes its trace. */
-  async #confirm(claim: Proposal): Promise<void> {
+  async #confirm(claim: ProposedRun): Promise<void> {
     const name = claim.property!
     if (shiftsStates(this.#protocol)) return this.#settle(name, undefined)
     if (this.turns.every(({ hasEnded }) => hasEnded)) {
       const plan = { protocol: this.#protocol, names: [name], suspected: [], seed: 1, member: 'randomRuns' } as const
       this.turns.push(
-        new Batch({ ...this.attempt, declared: this.#faulty }, { ...plan, firstRuns: [claim] }, isHarmless),
+        new Batch({ ...this.attempt, declared: this.#faulty }, { ...plan, firstRuns: [claim] }, isIgnorableError),
       )
     }
     const batch = this.turns.at(-1)!
-    await batch.give()
+    await batch.runTurn()
     if (batch.isConcluding) return
     await batch.stop()
     await this.#settle(name, batch.report?.properties[name].trace)

@@ -1,9 +1,9 @@
-import type { Extension } from '../../engine/search/assemble.js'
+import type { SearchExtension } from '../../engine/search/assemble.js'
 import { shorterRun } from '../../engine/search/contentRuns/shorterRun.js'
 import { DeviationSearch } from './deviations/deviationSearch.js'
 import { RandomSearch } from './random/randomSearch.js'
 
-export const bugFinding: Extension = {
+export const bugFinding: SearchExtension = {
   extend: (_successors, _plan, options) => ({
     schedule: (search, expander) =>
       options.member === 'deviations'

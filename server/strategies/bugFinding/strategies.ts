@@ -9,16 +9,16 @@ import type { Trace } from '../../common/report/trace/trace.js'
 import { foundAssumptions, withAssumptions } from '../../common/wording/assumptions.js'
 import { coveredText } from '../../common/wording/randomSearch.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
-import { mergeVerdicts, shownByRun, withCoverageOf } from '../../engine/checker/attempts/merge.js'
+import { mergeVerdicts, verdictsWithTrace, withCoverageOf } from '../../engine/checker/attempts/merge.js'
 import { isDistributed } from '../../engine/checker/attempts/portfolio/profile.js'
 import {
-  type Coverage,
-  type Known,
+  type CheckStatus,
+  type KnownResults,
   type LastTurns,
-  type Status,
   Strategy,
+  type StrategyCoverage,
 } from '../../engine/checker/attempts/portfolio/strategy.js'
-import { waitingIn } from '../../engine/checker/attempts/turns.js'
+import { currentOrNew } from '../../engine/checker/attempts/turns.js'
 import { type Incident, restartFor } from '../../engine/confinement/index.js'
 import { awaitedNames, propertiesOf } from '../../engine/properties/index.js'
 import { mayHaveLimit } from '../../engine/search/growth/limits.js'
@@ -62,23 +62,23 @@ abstract class BugSearch extends Strategy {
     return this.turns.at(-1)?.isConcluding || this.#suspects.length > 0
   }
 
-  protected get runsCovered(): Coverage {
+  protected get runsCovered(): StrategyCoverage {
     return { established: this.turns.flatMap(({ established }) => established ?? []), suspicions: this.#suspicions }
   }
 
-  get #suspicions(): Coverage['suspicions'] {
+  get #suspicions(): StrategyCoverage['suspicions'] {
     return this.turns.flatMap(({ report }) => report?.suspicions ?? [])
   }
 
   get verdicts(): CheckReport['properties'] {
-    return Object.assign({}, ...this.turns.map(({ report }) => report && shownByRun(report)))
+    return Object.assign({}, ...this.turns.map(({ report }) => report && verdictsWithTrace(report)))
   }
 
   override isGuess({ trace }: PropertyReport): boolean {
     return trace?.raised !== undefined && mayHaveLimit(this.attempt.protocol, trace.raised)
   }
 
-  appliesTo({ profile: { levels, states, isSample }, awaits }: Status): boolean {
+  appliesTo({ profile: { levels, states, isSample }, awaits }: CheckStatus): boolean {
     const { protocol, thresholds } = this.attempt
     // A search that hardly branches is itself one long run, but it finds no loop in which a counter rises.
     const isOneRun = states < 2 * levels && propertiesOf(protocol).every(([, { decidedBy }]) => decidedBy !== 'path')
@@ -97,7 +97,7 @@ abstract class BugSearch extends Strategy {
     )
   }
 
-  async step({ isOpen, profile }: Known): Promise<void> {
+  async step({ isOpen, profile }: KnownResults): Promise<void> {
     const firstRuns = this.#suspects.filter(({ property }) => isOpen(property))
     for (const run of this.#suspects) this.#given.add(run)
     const last = this.turns.at(-1)
@@ -106,7 +106,7 @@ abstract class BugSearch extends Strategy {
       last.isSpent = true
     }
     const begin = () => this.#begin({ ...this.#nextPlan(isOpen), ...(firstRuns.length > 0 && { firstRuns }) })
-    const batch = waitingIn(this.turns, begin)
+    const batch = currentOrNew(this.turns, begin)
     await batch.takeTurn()
     // A leg may end at its first counterexample or at an incident, before it has taken all the old ones.
     if (batch.hasEnded && !batch.isSpent) for (const run of batch.plan.firstRuns ?? []) this.#given.delete(run)
@@ -175,7 +175,7 @@ abstract class BugSearch extends Strategy {
     return all.filter((run) => !this.#given.has(run) && !this.verdicts[run.property])
   }
 
-  #nextPlan(isOpen: Known['isOpen']): BatchPlan {
+  #nextPlan(isOpen: KnownResults['isOpen']): BatchPlan {
     const { protocol, options } = this.attempt
     return {
       protocol: this.#protocol ?? protocol,
@@ -209,7 +209,7 @@ abstract class BugSearch extends Strategy {
   }
 }
 
-const hasRun = (report: CheckReport): boolean => Object.keys(shownByRun(report)).length > 0
+const hasRun = (report: CheckReport): boolean => Object.keys(verdictsWithTrace(report)).length > 0
 
 /** Finds the deep bug to which a search that multiplies never gets. */
 export class RandomRuns extends BugSearch {
@@ -219,7 +219,7 @@ export class RandomRuns extends BugSearch {
     return areRunsRuledOut(attempt) || shiftsStates(attempt.protocol)
   }
 
-  override coverage(): Coverage {
+  override coverage(): StrategyCoverage {
     return this.runsCovered
   }
 }
@@ -234,11 +234,11 @@ export class Deviations extends BugSearch {
     return areRunsRuledOut(attempt) || isBounded
   }
 
-  override appliesTo(status: Status): boolean {
+  override appliesTo(status: CheckStatus): boolean {
     return status.profile.isDistributed && super.appliesTo(status)
   }
 
-  override coverage(): Coverage {
+  override coverage(): StrategyCoverage {
     const covered = this.runsCovered
     return covered.established.some(({ mishaps }) => mishaps !== undefined) ? { ...covered, notes } : covered
   }
@@ -259,7 +259,7 @@ export class Persuasion extends BugSearch {
     return areRunsRuledOut(attempt) || shiftsStates(attempt.protocol)
   }
 
-  override appliesTo(status: Status): boolean {
+  override appliesTo(status: CheckStatus): boolean {
     return status.search.model.lies.length > 0 && super.appliesTo(status)
   }
 

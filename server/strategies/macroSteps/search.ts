@@ -3,16 +3,16 @@ import {
   additionsTo,
   type CoreSearch,
   type DirectSearch,
-  type Extension,
   ifCoreFits,
   type LoadedPlan,
+  type SearchExtension,
 } from '../../engine/search/assemble.js'
 import { shorterRun } from '../../engine/search/contentRuns/shorterRun.js'
 import { CoreExpander } from '../../engine/search/core/coreExpander.js'
 import { CoreJudging } from '../../engine/search/core/coreJudging.js'
 import { CoreStore } from '../../engine/search/core/coreStore.js'
 import { DirectExpander } from '../../engine/search/directExpander.js'
-import { livenessIn, type Plan, type SearchOptions } from '../../engine/search/plan.js'
+import { livenessIn, type SearchOptions, type SearchPlan } from '../../engine/search/plan.js'
 import { Levels } from '../../engine/search/schedules/levels.js'
 import { Search } from '../../engine/search/search.js'
 import { TableStore } from '../../engine/search/storage/tableStore.js'
@@ -27,7 +27,7 @@ import { dropsOnlyDeadLetters } from './scope.js'
 import { DeadLetters, SingleSteps, WatchedViews } from './singleSteps.js'
 import { MacroStepsRefused, type MacroTask } from './task.js'
 
-export const macroSteps: Extension = {
+export const macroSteps: SearchExtension = {
   replace(model, options, plan) {
     const task = options.task as MacroTask
     if (livenessIn(model) !== undefined || dropsOnlyDeadLetters(model.protocol))
@@ -41,7 +41,7 @@ export const macroSteps: Extension = {
 /** Each round of a search in macro steps has a new store, and the same model. */
 const knowledgeByModel = new WeakMap<Model, Knowledge>()
 
-function macroSearch(model: Model, options: SearchOptions, plan: Plan, task: MacroTask): CoreSearch {
+function macroSearch(model: Model, options: SearchOptions, plan: SearchPlan, task: MacroTask): CoreSearch {
   const knowledge = getOrMake(
     knowledgeByModel,
     model,
@@ -66,7 +66,7 @@ function macroSearch(model: Model, options: SearchOptions, plan: Plan, task: Mac
 function singleStepSearch(
   model: Model,
   options: SearchOptions,
-  plan: Plan & LoadedPlan,
+  plan: SearchPlan & LoadedPlan,
   task: MacroTask,
 ): DirectSearch {
   const reductionOf = (search: Search) => {

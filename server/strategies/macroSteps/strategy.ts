@@ -2,20 +2,25 @@
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../common/report/report.js'
 import { foundAssumptions, withAssumptions } from '../../common/wording/assumptions.js'
-import { type Attempt, derive, ofRunning, only } from '../../engine/checker/attempts/attempt.js'
-import { noEvidence, unfinished } from '../../engine/checker/attempts/evidence.js'
+import {
+  type Attempt,
+  deriveAttempt,
+  executionOptions,
+  withOnlyProperties,
+} from '../../engine/checker/attempts/attempt.js'
+import { emptyEvidence, unfinished } from '../../engine/checker/attempts/evidence.js'
 import { lookBeyondBound } from '../../engine/checker/attempts/followUps/beyondBound.js'
-import { isOwnFailure } from '../../engine/checker/attempts/harmless.js'
-import { mergeVerdicts, noteReductions, shownByRun } from '../../engine/checker/attempts/merge.js'
+import { isStrategyLocalError } from '../../engine/checker/attempts/ignorableErrors.js'
+import { mergeVerdicts, noteReductions, verdictsWithTrace } from '../../engine/checker/attempts/merge.js'
 import { withVerdictsOf } from '../../engine/checker/attempts/otherChecks.js'
 import {
   areNodesFinite,
   doMessagesGrow,
-  multiplies,
-  type Profile,
+  growsExponentially,
+  type ModelProfile,
 } from '../../engine/checker/attempts/portfolio/profile.js'
-import { type Known, type Status, Strategy } from '../../engine/checker/attempts/portfolio/strategy.js'
-import { Turns, waitingIn } from '../../engine/checker/attempts/turns.js'
+import { type CheckStatus, type KnownResults, Strategy } from '../../engine/checker/attempts/portfolio/strategy.js'
+import { currentOrNew, Turns } from '../../engine/checker/attempts/turns.js'
 import { inTask } from '../../engine/confinement/index.js'
 import { isImplied, type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
 import {
@@ -67,7 +72,7 @@ const obstacles = {
   deadLetters: obstacleToDeadLetters,
 }
 
-const inherited = [...ofRunning, 'states', 'only', 'expect', 'untilViolation'] as const
+const inherited = [...executionOptions, 'states', 'only', 'expect', 'untilViolation'] as const
 
 /** Which run such a search finds depends on its threads. So it is repeated in one, as far as its last finding. */
 async function searchInMacroSteps(attempt: Attempt): Promise<CheckReport> {
@@ -77,11 +82,11 @@ async function searchInMacroSteps(attempt: Attempt): Promise<CheckReport> {
   const searched = await checker.search(attempt).catch((error) => Promise.reject(task.refusal ?? error))
   if (task.refusal) throw task.refusal
   const report = await inTask(() => lookBeyondBound(searched, attempt))
-  const sought = Object.keys(shownByRun(report))
+  const sought = Object.keys(verdictsWithTrace(report))
   if (sought.length === 0 || options.threads === 1 || clock.secondsLeft === 0) return report
   const again = { options: { task: new MacroTask(false, sought), threads: 1 }, turns: undefined }
-  const repeated = derive(attempt, { ...again, evidence: noEvidence(protocol), shownAs: 'macroSteps' })
-  return mergeVerdicts(report, shownByRun(await searchInMacroSteps(repeated)))
+  const repeated = deriveAttempt(attempt, { ...again, evidence: emptyEvidence(protocol), shownAs: 'macroSteps' })
+  return mergeVerdicts(report, verdictsWithTrace(await searchInMacroSteps(repeated)))
 }
 
 /** Decides safety with far fewer states, but cannot show the shortest run, nor count the states. */
@@ -111,10 +116,10 @@ export class MacroSteps extends Strategy {
   get verdicts(): CheckReport['properties'] {
     if (!this.#report) return {}
     const { statistics, limits, properties } = this.#report
-    return statistics.complete && limits.length === 0 ? properties : shownByRun(this.#report)
+    return statistics.complete && limits.length === 0 ? properties : verdictsWithTrace(this.#report)
   }
 
-  appliesTo({ search: { model }, profile, awaits }: Status): boolean {
+  appliesTo({ search: { model }, profile, awaits }: CheckStatus): boolean {
     this.#scope ??= propertiesOf(model.protocol).flatMap(([name, property]) =>
       this.#admits(model, name, property) ? name : [],
     )
@@ -125,17 +130,18 @@ export class MacroSteps extends Strategy {
   }
 
   /** Macro steps seldom make a growing network finite. @param from the number of states from which they pay */
-  protected isNeededFor(profile: Profile, from = this.attempt.thresholds.many): boolean {
+  protected isNeededFor(profile: ModelProfile, from = this.attempt.thresholds.many): boolean {
     const { thresholds } = this.attempt
-    const isLarge = profile.states > thresholds.large || (profile.states > from && multiplies(profile, thresholds))
-    const { leftToSets = [], leftToLinks = [] } = this.attempt.evidence
-    const isLeftToOthers = doMessagesGrow(profile) && leftToSets.length + leftToLinks.length > 0
+    const isLarge =
+      profile.states > thresholds.large || (profile.states > from && growsExponentially(profile, thresholds))
+    const { pendingInMessageSets = [], pendingInLinks = [] } = this.attempt.evidence
+    const isLeftToOthers = doMessagesGrow(profile) && pendingInMessageSets.length + pendingInLinks.length > 0
     const isWished = profile.states > (wishedFrom(this.attempt) ?? Number.POSITIVE_INFINITY)
     return isWished || ((isLarge || this.turns.length > 0) && !isLeftToOthers && areNodesFinite(profile, this.attempt))
   }
 
-  async step({ isOpen }: Known): Promise<void> {
-    await waitingIn(this.turns, () => this.#begin(this.#scope!.filter(isOpen))).give()
+  async step({ isOpen }: KnownResults): Promise<void> {
+    await currentOrNew(this.turns, () => this.#begin(this.#scope!.filter(isOpen))).runTurn()
   }
 
   override merge(full: CheckReport, isReplaced: boolean): CheckReport {
@@ -143,7 +149,7 @@ export class MacroSteps extends Strategy {
     const isOpen = (name: string) => full.properties[name].verdict === 'unknown'
     const found = Object.fromEntries(Object.entries(this.verdicts).filter(([name]) => isOpen(name)))
     const { evidence } = this.attempt
-    evidence.probedBeyond = [...(evidence.probedBeyond ?? []), ...Object.keys(found)]
+    evidence.checkedBeyondBound = [...(evidence.checkedBeyondBound ?? []), ...Object.keys(found)]
     if (Object.keys(found).length === 0) return full
     const reduced = this.#report!
     // Only this search has seen whether its verdicts need finer ticks.
@@ -185,9 +191,9 @@ export class MacroSteps extends Strategy {
       ...(symmetry.length > 0 && { reductions: { symmetry } }),
       ...(this.concern !== 'safety' && { threads: 1 }),
     }
-    const protocol = only(this.attempt.protocol, names)
-    const evidence = { ...noEvidence(protocol), grain: this.attempt.evidence.grain }
-    const own = derive(
+    const protocol = withOnlyProperties(this.attempt.protocol, names)
+    const evidence = { ...emptyEvidence(protocol), grain: this.attempt.evidence.grain }
+    const own = deriveAttempt(
       this.attempt,
       { protocol, options, evidence, isSpeculative: true, shownAs: 'macroSteps' },
       inherited,
@@ -197,7 +203,7 @@ export class MacroSteps extends Strategy {
 
   /** Tries again without the symmetry or the property at fault. @returns `false` if the error ends the check */
   #goOnAfter(error: unknown): boolean {
-    if (!(error instanceof MacroStepsRefused || isOwnFailure(error))) return false
+    if (!(error instanceof MacroStepsRefused || isStrategyLocalError(error))) return false
     if (error instanceof ReductionRefused && this.#symmetries.length > 1) {
       this.attempt.evidence.obstacles.note('symmetry', error.why)
       this.#symmetries.shift()
@@ -231,7 +237,7 @@ export class DeadMessages extends MacroSteps {
   }
 
   /** Its first phase costs as much as a million states, in which an early pass over paths may well end the check. */
-  protected override isNeededFor(profile: Profile): boolean {
+  protected override isNeededFor(profile: ModelProfile): boolean {
     if (profile.hasDeadLetters) return !doValuesRise(profile)
     return this.concern === 'liveness' && super.isNeededFor(profile, 6 * this.attempt.thresholds.many)
   }

@@ -2,7 +2,7 @@
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../common/report/report.js'
 import { foundAssumptions, withAssumptions } from '../../common/wording/assumptions.js'
-import { type Attempt, derive, only } from '../../engine/checker/attempts/attempt.js'
+import { type Attempt, deriveAttempt, withOnlyProperties } from '../../engine/checker/attempts/attempt.js'
 import { mergeVerdicts } from '../../engine/checker/attempts/merge.js'
 import type { LastTurns } from '../../engine/checker/attempts/portfolio/strategy.js'
 import { Turns } from '../../engine/checker/attempts/turns.js'
@@ -29,11 +29,14 @@ export class CoveringAttempt {
     const bound = within && attempt.evidence.borders.read === 'count' ? new MessageBound(within) : undefined
     this.#lifted = bound
     const protocol: Protocol = {
-      ...only(attempt.protocol, names),
+      ...withOnlyProperties(attempt.protocol, names),
       ...(bound && { within: (state) => bound.admitsAnyNumber(state) }),
     }
     const inherited = ['states', 'signal', 'progress', 'expect', 'untilViolation'] as const
-    this.turns = new Turns(derive(attempt, { protocol, options, isSpeculative: true, shownAs }, inherited), isHarmless)
+    this.turns = new Turns(
+      deriveAttempt(attempt, { protocol, options, isSpeculative: true, shownAs }, inherited),
+      isHarmless,
+    )
   }
 
   get verdicts(): CheckReport['properties'] {

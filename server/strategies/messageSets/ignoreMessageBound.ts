@@ -6,7 +6,7 @@
 import type { BoundReport } from '../../common/report/bounds.js'
 import type { CheckReport, PropertyReport } from '../../common/report/report.js'
 import { foundAssumptions, withAssumptions } from '../../common/wording/assumptions.js'
-import { type Attempt, type FollowUp, only, restartWith } from '../../engine/checker/attempts/attempt.js'
+import { type Attempt, type FollowUp, restartWith, withOnlyProperties } from '../../engine/checker/attempts/attempt.js'
 import { mergeVerdicts } from '../../engine/checker/attempts/merge.js'
 import { hasManyNodes } from '../../engine/checker/attempts/portfolio/profile.js'
 import { alwaysCutsText } from '../../engine/checker/bounds.js'
@@ -49,8 +49,9 @@ async function searchWithout(attempt: Attempt, { properties }: CheckReport): Pro
   const asked = unprepared(protocol)
   const open = Object.keys(asked.properties).filter((name) => !properties[name].trace)
   const bound = new MessageBound(asked.within!)
-  const lifted = prepared(withoutCount(only(asked, open), bound), declared, incidentsOf(protocol))
-  const mayProve = hasManyNodes(lifted) && !obstacleToSets(lifted, options) && !obstacleToProofs(only(asked, open))
+  const lifted = prepared(withoutCount(withOnlyProperties(asked, open), bound), declared, incidentsOf(protocol))
+  const mayProve =
+    hasManyNodes(lifted) && !obstacleToSets(lifted, options) && !obstacleToProofs(withOnlyProperties(asked, open))
   const { states = mayProve && open.length > 0 ? maxStates.withProofs : maxStates.withoutProofs } = options
   // A checkpoint and the workers of a cluster know only the declared protocol.
   const own = { states, checkpoint: undefined, cluster: undefined }

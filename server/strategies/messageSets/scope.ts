@@ -2,7 +2,7 @@
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { AnyMessagesObstacle } from '../../common/report/assumptions.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
-import { areNodesFinite, doMessagesGrow, type Profile } from '../../engine/checker/attempts/portfolio/profile.js'
+import { areNodesFinite, doMessagesGrow, type ModelProfile } from '../../engine/checker/attempts/portfolio/profile.js'
 import { kindOf } from '../../engine/code/nodeKind.js'
 import { baselineOf, propertiesOf } from '../../engine/properties/index.js'
 import { type CheckOptions, mayPend, optionForAllStates } from '../../engine/search/index.js'
@@ -52,14 +52,14 @@ export const scopeOfBoth = (protocol: Protocol): string[] => [
  * Is a search for any number of messages of use while the full search runs? A bound on messages often leaves few states,
  * so it waits unless the full search takes a noticeable time, or has used a part of its limit on states.
  */
-export function needsAnyMessages(attempt: Attempt, profile: Profile): boolean {
+export function needsAnyMessages(attempt: Attempt, profile: ModelProfile): boolean {
   const { options, thresholds } = attempt
   if (optionForAllStates(options) || !areNodesFinite(profile, attempt)) return false
   const isLong = profile.states > Math.min(thresholds.some / 2, (options.states ?? Number.POSITIVE_INFINITY) / 8)
   return doMessagesGrow(profile) || (!options.complete && isLong && profile.network === 'cut')
 }
 
-export const needsSets = (attempt: Attempt, profile: Profile): boolean =>
+export const needsSets = (attempt: Attempt, profile: ModelProfile): boolean =>
   needsAnyMessages(attempt, profile) ||
   (profile.differsMostlyInMessages &&
     areNodesFinite(profile, attempt) &&

@@ -1,4 +1,4 @@
-import type { Extension } from '../../engine/search/assemble.js'
+import type { SearchExtension } from '../../engine/search/assemble.js'
 import { shorterRun } from '../../engine/search/contentRuns/shorterRun.js'
 import { type Schedule, workOf } from '../../engine/search/parts.js'
 import { Search } from '../../engine/search/search.js'
@@ -8,7 +8,7 @@ import { SetExpander } from './setExpander.js'
 import { SetStore } from './setStore.js'
 import type { SetTask } from './task.js'
 
-export const messageSets: Extension = {
+export const messageSets: SearchExtension = {
   replace(model, options, plan) {
     const task = options.task as SetTask
     const successors = new Successors(model)

@@ -4,7 +4,12 @@ import { obstacleText } from '../../common/wording/caveats/phrases.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
 import { unfinished } from '../../engine/checker/attempts/evidence.js'
 import { isFound } from '../../engine/checker/attempts/portfolio/profile.js'
-import { type Known, type LastTurns, type Status, Strategy } from '../../engine/checker/attempts/portfolio/strategy.js'
+import {
+  type CheckStatus,
+  type KnownResults,
+  type LastTurns,
+  Strategy,
+} from '../../engine/checker/attempts/portfolio/strategy.js'
 import { pure } from '../../engine/confinement/index.js'
 import { awaitedNames } from '../../engine/properties/index.js'
 import { defaultMemory, doValuesRise, optionForAllStates } from '../../engine/search/index.js'
@@ -35,22 +40,22 @@ export class MessageSets extends Strategy {
     return search ? isFound(search, name) : super.hasRun(name)
   }
 
-  appliesTo({ profile, awaits }: Status): boolean {
+  appliesTo({ profile, awaits }: CheckStatus): boolean {
     const isNeeded = needsSets(this.attempt, profile) || (this.#sets !== undefined && !doValuesRise(profile))
     const { turns, options } = this.#sets ?? {}
     const names = isNeeded && !turns?.hasEnded ? this.#scope : []
-    this.attempt.evidence.leftToSets = names.filter((name) => !options?.task.abandoned.has(name))
+    this.attempt.evidence.pendingInMessageSets = names.filter((name) => !options?.task.abandoned.has(name))
     return awaits(names)
   }
 
   /** Message sets also take the properties that hold, since these may hold with any number of messages. */
-  async step({ isOpen, hasRun }: Known): Promise<void> {
+  async step({ isOpen, hasRun }: KnownResults): Promise<void> {
     const { turns, names, options } = (this.#sets ??= this.#begin(this.#scope.filter((name) => !hasRun!(name))))
     const awaited = awaitedNames(turns.attempt.protocol).filter((name) => !options.task.abandoned.has(name))
     // Its runs count only once it has ended, and it would go on for properties that others have decided.
     const hasOnlyRuns =
       names.some((name) => this.hasRun(name)) && awaited.every((name) => !isOpen(name) || this.hasRun(name))
-    await (hasOnlyRuns ? turns.stop() : turns.give())
+    await (hasOnlyRuns ? turns.stop() : turns.runTurn())
   }
 
   override lastTurns(report: CheckReport): LastTurns | undefined {

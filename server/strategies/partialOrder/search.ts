@@ -1,4 +1,4 @@
-import type { Extension } from '../../engine/search/assemble.js'
+import type { SearchExtension } from '../../engine/search/assemble.js'
 import { reducedRunTo } from '../../engine/search/contentRuns/runChooser.js'
 import type { DirectExpander } from '../../engine/search/directExpander.js'
 import type { Reduction } from '../../engine/search/parts.js'
@@ -12,7 +12,7 @@ import { Catalogue } from './inCore/catalogue.js'
 import { CorePartialOrder } from './inCore/corePartialOrder.js'
 
 /** Includes the plan's symmetry, on which its assumptions depend. */
-export const partialOrder: Extension = {
+export const partialOrder: SearchExtension = {
   extend(successors, plan) {
     const symmetry = symmetryOf(successors, plan)
     const assumptions = new Assumptions(successors, symmetry)

@@ -2,12 +2,12 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../common/report/report.js'
 import { foundAssumptions, withAssumptions } from '../../common/wording/assumptions.js'
-import { type Attempt, derive } from '../../engine/checker/attempts/attempt.js'
+import { type Attempt, deriveAttempt } from '../../engine/checker/attempts/attempt.js'
 import { unfinished } from '../../engine/checker/attempts/evidence.js'
-import { mergeVerdicts, noteReductions, shownByRun } from '../../engine/checker/attempts/merge.js'
+import { mergeVerdicts, noteReductions, verdictsWithTrace } from '../../engine/checker/attempts/merge.js'
 import { doMessagesGrow } from '../../engine/checker/attempts/portfolio/profile.js'
-import { type LastTurns, type Status, Strategy } from '../../engine/checker/attempts/portfolio/strategy.js'
-import { Turns, waitingIn } from '../../engine/checker/attempts/turns.js'
+import { type CheckStatus, type LastTurns, Strategy } from '../../engine/checker/attempts/portfolio/strategy.js'
+import { currentOrNew, Turns } from '../../engine/checker/attempts/turns.js'
 import { restartFor } from '../../engine/confinement/index.js'
 import { defaultMemory, doValuesRise, ReductionRefused, type Reductions, workOf } from '../../engine/search/index.js'
 import { renamingsOf, symmetryCandidates } from '../../engine/search/symmetry/candidates.js'
@@ -41,7 +41,7 @@ abstract class ReducedSearch extends Strategy {
   }
 
   /** A small full search is fast, finds the shortest runs, and reports what was never exercised. */
-  appliesTo({ profile }: Status): boolean {
+  appliesTo({ profile }: CheckStatus): boolean {
     const { thresholds, options, clock } = this.attempt
     const isLate = options.seconds !== undefined && clock.secondsLeft! < options.seconds / 2
     const isLarge = profile.states > (isLate || options.reductions === 'auto' ? thresholds.some : thresholds.large)
@@ -50,7 +50,7 @@ abstract class ReducedSearch extends Strategy {
   }
 
   async step(): Promise<void> {
-    await waitingIn(this.turns, () => this.#begin()).give()
+    await currentOrNew(this.turns, () => this.#begin()).runTurn()
   }
 
   override lastTurns({ statistics, limits, estimate }: CheckReport): LastTurns | undefined {
@@ -68,7 +68,7 @@ abstract class ReducedSearch extends Strategy {
     if (reduced?.limits.length) this.attempt.evidence.obstacles.note(this.reduction, unfinished)
     if (!reduced || full.limits.length === 0) return full
     // The runs of the full search are at least as short.
-    const runs = { ...shownByRun(reduced), ...shownByRun(full) }
+    const runs = { ...verdictsWithTrace(reduced), ...verdictsWithTrace(full) }
     if (reduced.limits.length > 0) return mergeVerdicts(withAssumptions(full, foundAssumptions(reduced)), runs)
     return noteReductions(mergeVerdicts(reduced, runs), { fullAbove: full.statistics.distinct, refused })
   }
@@ -91,7 +91,7 @@ abstract class ReducedSearch extends Strategy {
       // The full search may decide all properties before it gets to the same fault.
       return error instanceof ProtocolError || restartFor(error, 'savesTooLittle') !== undefined
     }
-    return new Turns(derive(this.attempt, { options, isSpeculative: true }), isHarmless, searchReduced)
+    return new Turns(deriveAttempt(this.attempt, { options, isSpeculative: true }), isHarmless, searchReduced)
   }
 }
 

@@ -2,8 +2,13 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../common/report/report.js'
 import { listed } from '../../common/util/amounts.js'
-import { type Attempt, catchProtocolError, derive, only } from '../../engine/checker/attempts/attempt.js'
-import { mergeVerdicts, noteReductions, shownByRun } from '../../engine/checker/attempts/merge.js'
+import {
+  type Attempt,
+  catchProtocolError,
+  deriveAttempt,
+  withOnlyProperties,
+} from '../../engine/checker/attempts/attempt.js'
+import { mergeVerdicts, noteReductions, verdictsWithTrace } from '../../engine/checker/attempts/merge.js'
 import { restartFor, TimedOut } from '../../engine/confinement/index.js'
 import { mayReorderSends, ReductionRefused, type Reductions, type SearchOptions } from '../../engine/search/index.js'
 import { SendOrderMatters } from '../../engine/search/symmetry/refusal.js'
@@ -65,15 +70,15 @@ async function withFallbacks(attempt: Attempt, search: Search): Promise<CheckRep
  */
 async function inAnySendOrder(attempt: Attempt, reductions: Reductions): Promise<CheckReport> {
   const { protocol, checker } = attempt
-  const search = (changes: Partial<Attempt>) => withFallbacks(derive(attempt, changes), checker.search)
+  const search = (changes: Partial<Attempt>) => withFallbacks(deriveAttempt(attempt, changes), checker.search)
   const inAnyOrder = withMidStep(protocol, { ...midStepOf(protocol), inAnyOrder: true })
   const larger = await catchProtocolError(search({ protocol: inAnyOrder, isSpeculative: true }))
   if (larger instanceof ReductionRefused) throw larger
   const hasFailed = larger instanceof ProtocolError
-  const names = Object.keys(hasFailed ? protocol.properties : shownByRun(larger))
+  const names = Object.keys(hasFailed ? protocol.properties : verdictsWithTrace(larger))
   if (!hasFailed && names.length === 0) return larger
   const asymmetric = { reductions: { ...reductions, symmetry: false } }
-  let report = await search({ protocol: only(protocol, names), options: asymmetric })
+  let report = await search({ protocol: withOnlyProperties(protocol, names), options: asymmetric })
   if (!hasFailed && names.length < Object.keys(larger.properties).length) {
     const limits = larger.limits.length > 0 ? larger.limits : report.limits
     report = mergeVerdicts({ ...larger, limits }, report.properties)

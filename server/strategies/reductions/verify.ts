@@ -1,8 +1,8 @@
 /** `reductions: 'verify'`: compares the verdicts of a small instance with and without reductions. */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../common/report/report.js'
-import { type Attempt, derive } from '../../engine/checker/attempts/attempt.js'
-import { mergeVerdicts, noteReductions, shownByRun } from '../../engine/checker/attempts/merge.js'
+import { type Attempt, deriveAttempt } from '../../engine/checker/attempts/attempt.js'
+import { mergeVerdicts, noteReductions, verdictsWithTrace } from '../../engine/checker/attempts/merge.js'
 import { type Reductions, severalOf } from '../../engine/search/index.js'
 import { refusalText, searchReduced } from './refusals.js'
 
@@ -16,11 +16,13 @@ export async function verify(attempt: Attempt, full: CheckReport): Promise<Check
   const { protocol } = attempt
   const refused = new Set<string>()
   async function reduceBy(reductions: Reductions): Promise<CheckReport | undefined> {
-    const reduced = await searchReduced(derive(attempt, { options: { reductions, complete: true } })).catch((error) => {
-      const why = refusalText(error)
-      if (!why) throw error
-      return void refused.add(why)
-    })
+    const reduced = await searchReduced(deriveAttempt(attempt, { options: { reductions, complete: true } })).catch(
+      (error) => {
+        const why = refusalText(error)
+        if (!why) throw error
+        return void refused.add(why)
+      },
+    )
     if (reduced) compare(protocol, full, reduced)
     return reduced
   }
@@ -33,7 +35,7 @@ export async function verify(attempt: Attempt, full: CheckReport): Promise<Check
   if (roles && ordered) await reduceBy({ symmetry: roles, partialOrder: true })
   const { distinct, generated } = full.statistics
   // Counterexamples come from the check without reductions, because it also looks for the fewest faults.
-  return noteReductions(mergeVerdicts(symmetric ?? ordered ?? full, shownByRun(full)), {
+  return noteReductions(mergeVerdicts(symmetric ?? ordered ?? full, verdictsWithTrace(full)), {
     ...(ordered && { partialOrder: partialOrderOf(ordered) }),
     full: { distinct, generated },
     ...(refused.size > 0 && { refused: [...refused] }),

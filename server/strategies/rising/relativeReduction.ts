@@ -1,4 +1,4 @@
-import type { Extension } from '../../engine/search/assemble.js'
+import type { SearchExtension } from '../../engine/search/assemble.js'
 import type { Reduction, ViolatingLoop } from '../../engine/search/parts.js'
 import type { Search } from '../../engine/search/search.js'
 import type { NormalForms } from '../../engine/search/storage/normalForms.js'
@@ -17,7 +17,7 @@ import { GrowingRefused, Invariance } from './invariance.js'
 import { inBatches } from './occasions.js'
 import { lastRoundOf } from './realLoop.js'
 
-export const relativeNumbers: Extension = {
+export const relativeNumbers: SearchExtension = {
   extend: ({ model }) => ({
     relative: model.relative,
     reductions: ({ search, store }) => (store.normal ? [new RelativeReduction(search, store.normal)] : []),

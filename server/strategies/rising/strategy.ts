@@ -5,15 +5,24 @@
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport, PropertyReport } from '../../common/report/report.js'
 import { listed } from '../../common/util/amounts.js'
-import { type Attempt, only } from '../../engine/checker/attempts/attempt.js'
+import { type Attempt, withOnlyProperties } from '../../engine/checker/attempts/attempt.js'
 import { unfinished } from '../../engine/checker/attempts/evidence.js'
 import { variantOf } from '../../engine/checker/attempts/extraSearches.js'
 import { GrowthProbe } from '../../engine/checker/attempts/growthProbe.js'
 import { isUnknownIn, mergeVerdicts } from '../../engine/checker/attempts/merge.js'
-import { type Checked, inPlaceOfSearch, withVerdictsOf } from '../../engine/checker/attempts/otherChecks.js'
+import {
+  type CheckedVariant,
+  withVariantStatistics,
+  withVerdictsOf,
+} from '../../engine/checker/attempts/otherChecks.js'
 import { growthOf, isFound, statesAfter } from '../../engine/checker/attempts/portfolio/profile.js'
-import { type Known, type LastTurns, type Status, Strategy } from '../../engine/checker/attempts/portfolio/strategy.js'
-import { Turns, waitingIn } from '../../engine/checker/attempts/turns.js'
+import {
+  type CheckStatus,
+  type KnownResults,
+  type LastTurns,
+  Strategy,
+} from '../../engine/checker/attempts/portfolio/strategy.js'
+import { currentOrNew, Turns } from '../../engine/checker/attempts/turns.js'
 import { probedText, violatedWithoutBoundText, withoutBoundText } from '../../engine/checker/sentences.js'
 import { pure } from '../../engine/confinement/index.js'
 import { awaitedNames, propertiesOf } from '../../engine/properties/index.js'
@@ -57,7 +66,7 @@ export class Rising extends Strategy {
   #isBeyondBound = false
   /** Properties that depend on the size of the counters. */
   readonly #refused = new Set<string>()
-  readonly #checked: Checked[] = []
+  readonly #checked: CheckedVariant[] = []
 
   static override isRuledOut({ protocol, options, turns, evidence }: Attempt): boolean {
     if (turns || obstacleInOptions(options) || !propertiesOf(protocol).some(([, { demand }]) => demand)) return true
@@ -88,7 +97,7 @@ export class Rising extends Strategy {
     return Boolean(trace?.raised ?? trace?.trap) && mayHaveLimit(this.attempt.protocol, keys)
   }
 
-  appliesTo({ search, awaits }: Status): boolean {
+  appliesTo({ search, awaits }: CheckStatus): boolean {
     const awaitsPaths = (name: string) => isOfPathsIn(search.model, name) && !isFound(search, name)
     const names = this.#scope
     if (!names.some(awaitsPaths)) return false
@@ -96,12 +105,12 @@ export class Rising extends Strategy {
     return this.#hasSign && this.#counters !== undefined && awaits(names)
   }
 
-  async step({ isOpen }: Known): Promise<void> {
+  async step({ isOpen }: KnownResults): Promise<void> {
     const counters = this.#counters
     if (!counters) return await this.#probe.step(this.attempt.clock, this.attempt.thresholds.portion)
     this.#guesses ??= new Guesses(this.attempt.protocol, counters)
-    const turns = waitingIn(this.turns, () => this.#begin(this.#scope.filter(isOpen)))
-    await turns.give()
+    const turns = currentOrNew(this.turns, () => this.#begin(this.#scope.filter(isOpen)))
+    await turns.runTurn()
     if (!turns.report) return
     this.#take(turns)
     const mayWiden = turns.report.statistics.complete && countersOf(turns).gaps!.hasCut
@@ -137,7 +146,7 @@ export class Rising extends Strategy {
     if (this.#isBeyondBound) return withVerdictsBeyondBound(report, this.#checked, isUnknown)
     const merged = withVerdictsOf(report, this.#checked, isUnknown)
     const isDecided = !awaitedNames(this.attempt.protocol).some((name) => isUnknownIn(merged, name))
-    return merged !== report && isDecided ? inPlaceOfSearch(merged, this.#checked) : merged
+    return merged !== report && isDecided ? withVariantStatistics(merged, this.#checked) : merged
   }
 
   get #scope(): string[] {
@@ -152,7 +161,7 @@ export class Rising extends Strategy {
   }
 
   #protocolFor(names: readonly string[]): Protocol {
-    const protocol = only(unprepared(this.attempt.protocol), names)
+    const protocol = withOnlyProperties(unprepared(this.attempt.protocol), names)
     return this.#isBeyondBound ? { ...protocol, within: undefined } : protocol
   }
 
@@ -222,7 +231,7 @@ function hasSign(search: Search): boolean {
 /** What holds without `within` holds with it. But a counterexample has to stay inside, and none there exists. */
 function withVerdictsBeyondBound(
   report: CheckReport,
-  all: readonly Checked[],
+  all: readonly CheckedVariant[],
   isUnknown: (name: string) => boolean,
 ): CheckReport {
   const found = all.flatMap(({ names, report: own }) => names.map((name) => [name, own.properties[name]] as const))

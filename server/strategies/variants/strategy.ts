@@ -2,20 +2,25 @@
 import { subjectOf } from '../../../protocols/model/errorSubject.js'
 import { ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../common/report/report.js'
-import { type Attempt, only } from '../../engine/checker/attempts/attempt.js'
+import { type Attempt, withOnlyProperties } from '../../engine/checker/attempts/attempt.js'
 import { unfinished } from '../../engine/checker/attempts/evidence.js'
 import { variantOf } from '../../engine/checker/attempts/extraSearches.js'
 import { isUnknownIn } from '../../engine/checker/attempts/merge.js'
 import {
-  type Checked,
-  inPlaceOfSearch,
+  type CheckedVariant,
   isFinal,
-  type Variant,
+  type ProtocolVariant,
   verdictsOf,
+  withVariantStatistics,
   withVerdictsOf,
 } from '../../engine/checker/attempts/otherChecks.js'
 import { doMessagesGrow } from '../../engine/checker/attempts/portfolio/profile.js'
-import { type Known, type LastTurns, type Status, Strategy } from '../../engine/checker/attempts/portfolio/strategy.js'
+import {
+  type CheckStatus,
+  type KnownResults,
+  type LastTurns,
+  Strategy,
+} from '../../engine/checker/attempts/portfolio/strategy.js'
 import { Turns } from '../../engine/checker/attempts/turns.js'
 import { withoutText } from '../../engine/checker/sentences.js'
 import { TimedOut } from '../../engine/confinement/index.js'
@@ -36,7 +41,7 @@ import { loosened, mayHaveVariants, variantsOf } from './variants.js'
 const shortSearchPortions = 100
 
 /** The check of a variant, once it has begun. */
-interface Begun extends Variant {
+interface Begun extends ProtocolVariant {
   readonly turns: Turns
 }
 
@@ -44,7 +49,7 @@ export class Variants extends Strategy {
   override readonly proves = true
   override readonly rulesOutErrors = true
   /** Variants that have not begun; `undefined` before the search has paused. */
-  #planned: Variant[] | undefined
+  #planned: ProtocolVariant[] | undefined
   readonly #begun: Begun[] = []
 
   static override isRuledOut({ protocol, options, turns }: Attempt): boolean {
@@ -59,11 +64,12 @@ export class Variants extends Strategy {
   }
 
   get verdicts(): CheckReport['properties'] {
-    const finalOf = (checked: Checked) => Object.entries(verdictsOf(checked)).filter(([name]) => isFinal(checked, name))
+    const finalOf = (checked: CheckedVariant) =>
+      Object.entries(verdictsOf(checked)).filter(([name]) => isFinal(checked, name))
     return Object.fromEntries(this.#checked.flatMap(finalOf))
   }
 
-  appliesTo({ search, profile, awaits }: Status): boolean {
+  appliesTo({ search, profile, awaits }: CheckStatus): boolean {
     const { few, portion } = this.attempt.thresholds
     const isLong = workOf(search.countsNow()) > shortSearchPortions * portion
     const isNeeded = isLong || (doMessagesGrow(profile) && !doValuesRise(profile))
@@ -71,10 +77,10 @@ export class Variants extends Strategy {
   }
 
   /** The variant that has done the least work is next, because any of them may be endless where another is not. */
-  async step({ isOpen }: Known): Promise<void> {
+  async step({ isOpen }: KnownResults): Promise<void> {
     for (const { names, turns } of this.#running) if (!names.some(isOpen)) await turns.stop()
     const [least] = this.#running.sort((one, other) => one.turns.work - other.turns.work)
-    await (this.#begin(isOpen) ?? least).turns.give()
+    await (this.#begin(isOpen) ?? least).turns.runTurn()
   }
 
   override lastTurns(report: CheckReport): LastTurns | undefined {
@@ -94,7 +100,7 @@ export class Variants extends Strategy {
       for (const name of checked.names) this.#note(checked, whyUndecided(checked, name), [name])
     const merged = withVerdictsOf(report, all, (name) => this.#isUnknown(report, name))
     const isDecided = awaitedNames(this.attempt.protocol).every((name) => merged.properties[name].verdict !== 'unknown')
-    return merged !== report && isDecided ? inPlaceOfSearch(merged, all) : merged
+    return merged !== report && isDecided ? withVariantStatistics(merged, all) : merged
   }
 
   /** A complete search is in doubt about a violation that it has met just beyond the bound. */
@@ -103,7 +109,7 @@ export class Variants extends Strategy {
     return isUnknownIn(report, name) && !isInDoubt
   }
 
-  get #checked(): Checked[] {
+  get #checked(): CheckedVariant[] {
     return this.#begun.flatMap(({ without, names, turns: { report } }) => (report ? { without, names, report } : []))
   }
 
@@ -124,7 +130,11 @@ export class Variants extends Strategy {
     const { without } = planned
     const names = planned.names.filter(isOpen)
     if (names.length === 0) return this.#begin(isOpen)
-    const protocol = prepared(loosened(only(unprepared(attempt.protocol), names), without), attempt.declared, [])
+    const protocol = prepared(
+      loosened(withOnlyProperties(unprepared(attempt.protocol), names), without),
+      attempt.declared,
+      [],
+    )
     const { memory = defaultMemory } = attempt.options
     const options = { memory: memory / 2 / count, storage: 'exact' } as const
     const isHarmless = (error: unknown) => {
@@ -139,7 +149,7 @@ export class Variants extends Strategy {
   }
 
   /** If one property has failed, the others get another check. */
-  #goOnAfter(error: ProtocolError, variant: Variant): void {
+  #goOnAfter(error: ProtocolError, variant: ProtocolVariant): void {
     const { property } = subjectOf(error)
     const { without, names } = variant
     const others = names.filter((name) => name !== property)
@@ -153,12 +163,12 @@ export class Variants extends Strategy {
     if (isOwn) this.#planned!.push({ without, names: others })
   }
 
-  #note({ without }: Variant, reason: string, names: readonly string[]): void {
+  #note({ without }: ProtocolVariant, reason: string, names: readonly string[]): void {
     if (without.length > 0) this.attempt.evidence.obstacles.note('looserModel', reason, names)
   }
 }
 
-function whyUndecided({ without, report }: Checked, name: string): string {
+function whyUndecided({ without, report }: CheckedVariant, name: string): string {
   if (report.properties[name].verdict === 'violated') return `it is violated ${withoutText(without)}`
   const hasError = Object.values(report.properties).some(({ kind, trace }) => kind === 'noUnhandledError' && trace)
   return hasError ? `a node may fail ${withoutText(without)}` : unfinished

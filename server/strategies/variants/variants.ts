@@ -1,7 +1,7 @@
 /** Variants of a protocol in which a safety property may be easier to decide, and whose `holds` is true of it, too. */
 import { asynchronous, type Protocol } from '../../../protocols/model/index.js'
 import type { Restriction } from '../../common/report/report.js'
-import type { Variant } from '../../engine/checker/attempts/otherChecks.js'
+import type { ProtocolVariant } from '../../engine/checker/attempts/otherChecks.js'
 import { type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
 import { mayPend, unprepared } from '../../engine/search/index.js'
 import { type Loosened, type Model, type Prefixed, prefixOf } from '../../engine/semantics/index.js'
@@ -10,7 +10,7 @@ import { type Loosened, type Model, type Prefixed, prefixOf } from '../../engine
 const isPlain = ({ decidedBy, judges }: KnownProperty): boolean => decidedBy === 'state' || judges === 'steps'
 
 /** The loosest first. @param model of the protocol */
-export function variantsOf(model: Model): Variant[] {
+export function variantsOf(model: Model): ProtocolVariant[] {
   const protocol = unprepared(model.protocol)
   const all = propertiesOf(protocol)
   const ofSafety = all.filter(

@@ -3,7 +3,7 @@ import { type Protocol, ProtocolError, type RunStep, type RunStepKind } from '..
 import { traitsOf } from '../../common/report/propertyKinds.js'
 import type { CheckReport, PropertyReport } from '../../common/report/report.js'
 import { plural } from '../../common/util/amounts.js'
-import { check, overall } from '../../engine/checker/index.js'
+import { check, overallVerdict } from '../../engine/checker/index.js'
 import { withImpliedProperty } from '../../engine/properties/index.js'
 import { isOfPathsIn } from '../../engine/search/index.js'
 import { Model, withNumbersOf, withTick } from '../../engine/semantics/index.js'
@@ -124,7 +124,12 @@ function withVerdicts(report: CheckReport, property: string, own: Record<string,
   }
   const all = Object.values(properties)
   const verdicts = all.map(({ verdict }) => verdict)
-  return { ...report, properties, verdict: overall(verdicts, true), asExpected: all.every((each) => each.asExpected) }
+  return {
+    ...report,
+    properties,
+    verdict: overallVerdict(verdicts, true),
+    asExpected: all.every((each) => each.asExpected),
+  }
 }
 
 function mayBeLiveness({ declared, property, simulated }: Regression): boolean {

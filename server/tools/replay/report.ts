@@ -4,7 +4,7 @@ import { type Property, type Protocol, ProtocolError } from '../../../protocols/
 import { traitsOf } from '../../common/report/propertyKinds.js'
 import { type CheckReport, type PropertyReport, unknownVacuity, type Verdict } from '../../common/report/report.js'
 import { assuming } from '../../common/wording/assumptions.js'
-import { assumptionsOf, overall, sentenceOf } from '../../engine/checker/index.js'
+import { assumptionsOf, overallVerdict, sentenceOf } from '../../engine/checker/index.js'
 import { now, substitutionsOf } from '../../engine/confinement/index.js'
 import type { Followed, FollowedRun, TakenStep } from '../../engine/following/index.js'
 import type { StateSpace } from '../../engine/properties/index.js'
@@ -40,7 +40,7 @@ export function reportOf(run: JudgedRun): CheckReport {
     version: 1,
     protocol: protocol.name,
     ...assuming([...assumptionsOf(protocol), ...substitutionsOf(states.model)]),
-    verdict: overall(verdicts, true),
+    verdict: overallVerdict(verdicts, true),
     asExpected: Object.values(properties).every(({ asExpected }) => asExpected),
     properties,
     statistics: {

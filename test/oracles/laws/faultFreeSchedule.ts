@@ -7,7 +7,7 @@ import * as fc from 'fast-check'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../../server/common/report/report.js'
 import type { Trace } from '../../../server/common/report/trace/trace.js'
-import { only } from '../../../server/engine/checker/attempts/attempt.js'
+import { withOnlyProperties } from '../../../server/engine/checker/attempts/attempt.js'
 import { inTask, pure } from '../../../server/engine/confinement/index.js'
 import { startingFrom } from '../../../server/engine/following/index.js'
 import { fairnessFor, propertiesOf, propertyOf } from '../../../server/engine/properties/index.js'
@@ -60,7 +60,10 @@ const kindsOfReference = [
 
 async function judgeInReference(trace: Trace, spec: ProtocolSpec, searched: Protocol): Promise<void> {
   const tick = await inTask(() => pure(() => new Model(searched).clock?.tick))
-  const protocol = only(protocolOf(withTickOf({ ...trace, tick }, spec)), Object.keys(searched.properties))
+  const protocol = withOnlyProperties(
+    protocolOf(withTickOf({ ...trace, tick }, spec)),
+    Object.keys(searched.properties),
+  )
   const mayDiffer = trace.raised || trace.deadLetters || spec.data.holds === 'lease'
   try {
     if (!kindsOfReference.includes(protocol.properties[trace.property]?.kind)) followed(protocol, trace)
@@ -142,7 +145,7 @@ export const goodWeather: Law = {
     const traces: Trace[] = []
     // A search ends at its first violation. Then the next one looks for the other properties.
     for (let count = 0; count < maxSearches && names.length > 0; count++) {
-      const open = only(protocol, names)
+      const open = withOnlyProperties(protocol, names)
       const started = from ? await unlessRefused(() => inTask(() => startingFrom(open, { from }))) : open
       if (!started) return undefined
       const report = await searchAlone(started, options, allowed).catch((error) =>

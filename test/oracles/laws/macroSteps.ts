@@ -1,7 +1,7 @@
 /** Laws 2 and 4 for macro steps: they reach all that properties read, keep all verdicts on liveness, and find real runs. */
 import * as fc from 'fast-check'
 import type { Protocol } from '../../../protocols/model/index.js'
-import { only } from '../../../server/engine/checker/attempts/attempt.js'
+import { withOnlyProperties } from '../../../server/engine/checker/attempts/attempt.js'
 import { inTask, pure, restartFor } from '../../../server/engine/confinement/index.js'
 import { fairnessFor, propertiesOf, propertyOf } from '../../../server/engine/properties/index.js'
 import {
@@ -29,7 +29,7 @@ function compare(declared: Protocol, isSymmetric: boolean, choice: number): stri
   const names = propertiesOf(declared).flatMap(([name, property]) =>
     choice % 2 && fitsMacroSteps(property) ? name : [],
   )
-  const { properties } = only(declared, names)
+  const { properties } = withOnlyProperties(declared, names)
   const reads = { kind: 'always', predicate: (view: View) => valuesIn(view) !== '' }
   const protocol = { ...declared, properties: { ...properties, reads } } as Protocol
   const symmetry = isSymmetric ? roles.slice(0, 1) : []

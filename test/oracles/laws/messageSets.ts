@@ -1,7 +1,7 @@
 /** Laws 1, 2 and 4 for message sets and for proofs: they miss no configuration, and what they find is real. */
 import assert from 'node:assert/strict'
 import type { Protocol } from '../../../protocols/model/index.js'
-import { only } from '../../../server/engine/checker/attempts/attempt.js'
+import { withOnlyProperties } from '../../../server/engine/checker/attempts/attempt.js'
 import { inTask, pure, restartFor } from '../../../server/engine/confinement/index.js'
 import { directSearch } from '../../../server/engine/search/assemble.js'
 import type { Search } from '../../../server/engine/search/index.js'
@@ -24,7 +24,11 @@ function compareConfigurations(declared: Protocol, spec: ProtocolSpec, choice: n
   const isSet = spec.network.duplication === 'unbounded'
   const counted = isSet ? [] : ['a', 'b'].filter((_, index) => (choice >> index) & 1)
   const symmetry = spec.symmetric && spec.roles[0]!.count > 1
-  const sets = searchedSets(only(declared, scopeOf(declared)), { states, reductions: { symmetry } }, counted)
+  const sets = searchedSets(
+    withOnlyProperties(declared, scopeOf(declared)),
+    { states, reductions: { symmetry } },
+    counted,
+  )
   if (!sets.done) return undefined
   const { model, expander } = sets
   const all = directSearch(model, { states, complete: true })

@@ -1,7 +1,7 @@
 /** Law 2: neutral options are neutral. A search may end as `unknown`, or refuse, but no verdict changes, and none gains a tick. */
 import * as fc from 'fast-check'
 import type { CheckReport } from '../../../server/common/report/report.js'
-import { only as withOnly } from '../../../server/engine/checker/attempts/attempt.js'
+import { withOnlyProperties as withOnly } from '../../../server/engine/checker/attempts/attempt.js'
 import type { CheckOptions } from '../../../server/engine/checker/index.js'
 import { worthThreads } from '../../../server/engine/search/options.js'
 import { NearMachines } from '../../server/features/cluster/nearMachines.js'

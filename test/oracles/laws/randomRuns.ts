@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
 import type { Protocol } from '../../../protocols/model/index.js'
-import { only } from '../../../server/engine/checker/attempts/attempt.js'
+import { withOnlyProperties } from '../../../server/engine/checker/attempts/attempt.js'
 import { inTask, pure } from '../../../server/engine/confinement/index.js'
 import { startingFrom } from '../../../server/engine/following/index.js'
 import { pairOf, Random } from '../../../server/engine/search/index.js'
-import { type Proposal, Runs } from '../../../server/engine/search/runs/runs.js'
+import { type ProposedRun, RunGenerator } from '../../../server/engine/search/runs/runs.js'
 import { Model, Views } from '../../../server/engine/semantics/index.js'
 import { Follower } from '../../../server/strategies/bugFinding/random/confirm.js'
 import type { RandomSearch } from '../../../server/strategies/bugFinding/random/randomSearch.js'
@@ -37,7 +37,7 @@ function messagesIn({ messages }: AnyView, isSet: boolean): string[] {
 /** @returns the number of moves that were compared */
 function assertFollowed(protocol: Protocol, spec: ProtocolSpec, seed: number): number {
   const summaryOf = summarizer(traitsOf(spec))
-  const runs = new Runs(new Model(protocol), new Random(seed), { depth })
+  const runs = new RunGenerator(new Model(protocol), new Random(seed), { depth })
   const { world } = runs
   const { isSet } = world.network
   const search = directSearch(new Model(protocol), { complete: true, member: 'randomRuns' }, { order: 'hunt' })
@@ -62,8 +62,8 @@ function assertFollowed(protocol: Protocol, spec: ProtocolSpec, seed: number): n
   return compared
 }
 
-function claimsOf(protocol: Protocol, seed: number): Proposal[] {
-  const runs = new Runs(new Model(protocol), new Random(seed), { depth })
+function claimsOf(protocol: Protocol, seed: number): ProposedRun[] {
+  const runs = new RunGenerator(new Model(protocol), new Random(seed), { depth })
   const found = Array.from({ length: runsPerTrial }, () => resultOf(runs.next()))
   return found.filter(({ claim }) => claim === 'decides').map((each) => resultOf(runs.shrink(each)))
 }
@@ -81,7 +81,7 @@ export const randomRuns: Law = {
     if (!plain) return undefined
     const within = <T>(names: readonly string[], work: (protocol: Protocol) => T) =>
       unlessRefused(async () => {
-        const part = only(declared, names)
+        const part = withOnlyProperties(declared, names)
         const started = from ? await inTask(() => startingFrom(part, { from })) : part
         return withIncidents(started, (protocol) => inTask(() => pure(() => work(protocol))))
       })

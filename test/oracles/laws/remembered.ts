@@ -4,7 +4,7 @@
  */
 import { type AnyStateMachine, assign, createMachine } from 'xstate'
 import { type PropertyKinds, type Protocol, protocol } from '../../../protocols/model/index.js'
-import { only } from '../../../server/engine/checker/attempts/attempt.js'
+import { withOnlyProperties } from '../../../server/engine/checker/attempts/attempt.js'
 import type { AnyView } from '../reference/view.js'
 import { resumable, searchOptions } from './neutralOptions.js'
 import { protocolSpec } from './random/drawProtocols.js'
@@ -65,7 +65,7 @@ export const remembered: Law = {
     // Half of the trials use other options, without the properties that these refuse or that make them expand all again.
     const options = searchOptions[resumable[(choice >> 8) % (2 * resumable.length)] ?? '']
     const protocolWith = (made: Change | undefined) =>
-      options ? only(changedBy(made, spec), ['invariant', 'goal']) : changedBy(made, spec)
+      options ? withOnlyProperties(changedBy(made, spec), ['invariant', 'goal']) : changedBy(made, spec)
     const report = await resumed(protocolWith(earlier), 12, () => protocolWith(later), options)
     const fresh = report && (await checked(protocolWith(later)))
     return fresh && assertSameVerdicts(fresh, report, 'a checkpoint') > 0 ? change.of : undefined

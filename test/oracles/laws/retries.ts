@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
 import type { Protocol } from '../../../protocols/model/index.js'
-import { only } from '../../../server/engine/checker/attempts/attempt.js'
+import { withOnlyProperties } from '../../../server/engine/checker/attempts/attempt.js'
 import { inTask, pure } from '../../../server/engine/confinement/index.js'
 import { obstacleToLinks, scopeOfLinks } from '../../../server/strategies/messageSets/scope.js'
 import { precisions } from '../../../server/strategies/messageSets/task.js'
@@ -63,7 +63,11 @@ export async function compareRetrying(
   // Whatever holds because a pair of states is never entered would only cost time.
   const claims = links.ruledOut.filter((name) => name.startsWith('never') || isEntered(name))
   try {
-    const { answer } = searchLevels(only(declared, claims), { inFlight: 2 + (seed % 2) }, maxStates.reference)
+    const { answer } = searchLevels(
+      withOnlyProperties(declared, claims),
+      { inFlight: 2 + (seed % 2) },
+      maxStates.reference,
+    )
     const isWhole = Object.values(answer.cut).every((count) => count === 0)
     for (const [name, { verdict }] of Object.entries(answer.properties))
       assert.ok(verdict === 'holds' || (verdict === 'unknown' && !isWhole), `"${name}" is ${verdict} in the reference`)
@@ -79,7 +83,7 @@ export async function compareRetrying(
 
 async function compareFeatures(declared: Protocol, choice: number): Promise<string | undefined> {
   const scope = obstacleToLinks(declared, {}) ? [] : scopeOfLinks(declared)
-  const links = scope.length > 0 ? await searched(only(declared, scope), choice) : undefined
+  const links = scope.length > 0 ? await searched(withOnlyProperties(declared, scope), choice) : undefined
   if (!links) return undefined
   if (links.found.length > 0) {
     const plain = await checked(declared, { only: links.found, states: maxStates.plain, reductions: 'none' })

@@ -1,30 +1,41 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Attempt } from '../../../server/engine/checker/attempts/attempt.js'
-import type { Profile } from '../../../server/engine/checker/attempts/portfolio/profile.js'
-import { type Entry, isShort, nextTurn } from '../../../server/engine/checker/attempts/portfolio/schedule.js'
+import type { ModelProfile } from '../../../server/engine/checker/attempts/portfolio/profile.js'
+import {
+  isWithinHeadStart,
+  nextTurn,
+  type PortfolioEntry,
+} from '../../../server/engine/checker/attempts/portfolio/schedule.js'
 import { thresholds } from '../../../server/engine/checker/attempts/thresholds.js'
 import { strategies } from '../../../server/strategies/index.js'
 
 const { portion } = thresholds
 const attempt = { thresholds, options: {} } as Attempt
 
-const profileOf = (portions: number, more: Partial<Profile> = {}) =>
-  ({ values: 'bounded', network: 'bounded', states: 2000, growth: 1.1, work: portions * portion, ...more }) as Profile
+const profileOf = (portions: number, more: Partial<ModelProfile> = {}) =>
+  ({
+    values: 'bounded',
+    network: 'bounded',
+    states: 2000,
+    growth: 1.1,
+    work: portions * portion,
+    ...more,
+  }) as ModelProfile
 
 /** @param portions the work of the strategies that apply */
-function next(profile: Profile, portions: Record<string, number>, own = attempt): string {
+function next(profile: ModelProfile, portions: Record<string, number>, own = attempt): string {
   const rows = strategies.filter(({ name }) => name in portions)
-  const entries = rows.map((row) => ({ row, strategy: { work: portions[row.name] * portion } }) as Entry)
+  const entries = rows.map((row) => ({ row, strategy: { work: portions[row.name] * portion } }) as PortfolioEntry)
   return nextTurn(entries, profile, own)?.row.name ?? 'full'
 }
 
 test('the full search goes alone at first, unless that can show nothing new or would use up a limit', () => {
-  assert.ok(isShort(profileOf(3), attempt))
-  assert.ok(!isShort(profileOf(5), attempt))
-  assert.ok(!isShort(profileOf(2, { values: 'endless' }), attempt))
-  assert.ok(!isShort(profileOf(0.1, { network: 'piling', states: 20_000 }), attempt))
-  assert.ok(!isShort(profileOf(0.1), { ...attempt, options: { states: 10_000 } }))
+  assert.ok(isWithinHeadStart(profileOf(3), attempt))
+  assert.ok(!isWithinHeadStart(profileOf(5), attempt))
+  assert.ok(!isWithinHeadStart(profileOf(2, { values: 'endless' }), attempt))
+  assert.ok(!isWithinHeadStart(profileOf(0.1, { network: 'piling', states: 20_000 }), attempt))
+  assert.ok(!isWithinHeadStart(profileOf(0.1), { ...attempt, options: { states: 10_000 } }))
 })
 
 test('random runs go alone for their head start, which is longer in a growing model', () => {
@@ -38,7 +49,7 @@ test('random runs go alone for their head start, which is longer in a growing mo
 test('near its limit on states, the full search waits for a prover, and the longer the higher that limit is', () => {
   const nextWith = (states: number) => {
     const row = strategies.find(({ name }) => name === 'links')!
-    const entry = { row, strategy: { work: 100 * portion, proves: true } } as Entry
+    const entry = { row, strategy: { work: 100 * portion, proves: true } } as PortfolioEntry
     return nextTurn([entry], profileOf(1, { states: states / 2 }), { ...attempt, options: { states } })?.row.name
   }
   assert.equal(nextWith(20_000), 'links')

@@ -5,10 +5,10 @@ import type { Pool } from '../../../common/threads/pool.js'
 import { type OrderRead, type ShortHorizon, TimedOut } from '../../confinement/index.js'
 import type { Search, SearchOptions } from '../../search/index.js'
 import type { Audit } from '../audit.js'
-import { Clock } from './clock.js'
+import { AttemptClock } from './clock.js'
 import type { EarlierBugs } from './earlierBugs.js'
-import { type Evidence, noEvidence } from './evidence.js'
-import type { Orders } from './orders.js'
+import { emptyEvidence, type SearchEvidence } from './evidence.js'
+import type { IgnoredOrders } from './orders.js'
 import type { Thresholds } from './thresholds.js'
 
 export interface Attempt {
@@ -18,9 +18,9 @@ export interface Attempt {
   readonly options: SearchOptions
   readonly premises: Premises
   /** The search adds to it. */
-  readonly evidence: Evidence
+  readonly evidence: SearchEvidence
   readonly thresholds: Thresholds
-  readonly clock: Clock
+  readonly clock: AttemptClock
   readonly checker: Checker
   readonly audits: readonly SearchingAudit[]
   readonly earlier?: EarlierBugs | undefined
@@ -29,7 +29,7 @@ export interface Attempt {
   /** Is this the first attempt, or one with which the check has restarted? */
   readonly isMain?: boolean | undefined
   /** Set if it belongs to a strategy. Derived attempts share these turns. */
-  readonly turns?: Allowance
+  readonly turns?: WorkAllowance
   /** May it run the user's code in states that no run reaches? Then it is dropped if that code does not end. */
   readonly isSpeculative?: boolean
   /** Its name in progress reports. Default: by its options and protocol. */
@@ -59,7 +59,7 @@ declare module '../../code/hooks.js' {
 }
 
 /** The work that an attempt may do before it has to wait; see `turns.ts`. */
-export interface Allowance {
+export interface WorkAllowance {
   readonly isStopped: boolean
   readonly workLeft: number
   /** `false` once the attempt is known to have infinitely many states. */
@@ -70,7 +70,7 @@ export interface Allowance {
 
 /** What a search takes for granted in order to merge states, until a step disproves it. */
 export interface Premises {
-  readonly ignoredOrders: Orders
+  readonly ignoredOrders: IgnoredOrders
   /** Why no order is ignored. */
   readonly orderRead?: OrderRead
   readonly datesMatter: boolean
@@ -79,14 +79,14 @@ export interface Premises {
 }
 
 /** The options that say how a search runs, and not what it covers. */
-export const ofRunning = ['seconds', 'threads', 'signal', 'progress'] as const
+export const executionOptions = ['seconds', 'threads', 'signal', 'progress'] as const
 
 /**
  * An attempt that differs from its parent by `changes`. It shares the parent's time, unless it gets `seconds` of its own.
  *
  * @param inherits the options that it keeps. Default: all.
  */
-export function derive(
+export function deriveAttempt(
   parent: Attempt,
   changes: Partial<Attempt>,
   inherits?: readonly (keyof SearchOptions)[],
@@ -96,22 +96,22 @@ export function derive(
     : parent.options
   const sharesTime = kept.seconds !== undefined && changes.options?.seconds === undefined
   const options = { ...kept, spentSeconds: sharesTime ? parent.clock.spentSeconds : 0, ...changes.options }
-  const clock = new Clock(options, parent.clock, changes.isMain)
+  const clock = new AttemptClock(options, parent.clock, changes.isMain)
   return { ...parent, isMain: false, shownAs: undefined, ...changes, options, clock }
 }
 
 /** The changes for another variant of the protocol, of which nothing is known yet. */
-export const ofProtocol = (protocol: Protocol): Pick<Attempt, 'protocol' | 'evidence'> => ({
+export const forProtocol = (protocol: Protocol): Pick<Attempt, 'protocol' | 'evidence'> => ({
   protocol,
-  evidence: noEvidence(protocol),
+  evidence: emptyEvidence(protocol),
 })
 
 /** Checks another variant of the protocol in place of this one. */
 export const restartWith = (attempt: Attempt, protocol: Protocol, options: SearchOptions = {}): Promise<CheckReport> =>
-  attempt.checker.check(derive(attempt, { ...ofProtocol(protocol), options, isMain: attempt.isMain }))
+  attempt.checker.check(deriveAttempt(attempt, { ...forProtocol(protocol), options, isMain: attempt.isMain }))
 
 /** For a follow-up that only explains verdicts: nobody reads the report of a check that looks for any violation. */
-export const forReader =
+export const unlessReportUnread =
   (followUp: FollowUp): FollowUp =>
   (report, attempt) =>
     attempt.options.untilViolation ? report : followUp(report, attempt)
@@ -125,7 +125,7 @@ export const unlessTimedOut = <Result>(work: Promise<Result>): Promise<Result | 
   work.catch((error) => (error instanceof TimedOut ? undefined : Promise.reject(error)))
 
 /** The protocol with only the named properties. */
-export const only = (protocol: Protocol, names: readonly string[] | undefined): Protocol =>
+export const withOnlyProperties = (protocol: Protocol, names: readonly string[] | undefined): Protocol =>
   names
     ? { ...protocol, properties: Object.fromEntries(names.map((name) => [name, protocol.properties[name]])) }
     : protocol

@@ -10,7 +10,7 @@ export interface Probe {
 }
 
 /** The time of one attempt. */
-export class Clock {
+export class AttemptClock {
   readonly started = now()
   /** Time spent on verifying a checkpoint, which does not count towards the limit. */
   resumingSeconds = 0
@@ -22,7 +22,7 @@ export class Clock {
   /** @param timeoutMs of speculative work, if no plain search comes first to show how long the steps take */
   constructor(
     readonly options: SearchOptions,
-    readonly parent?: Clock,
+    readonly parent?: AttemptClock,
     readonly isMain = !parent,
     timeoutMs?: number,
   ) {

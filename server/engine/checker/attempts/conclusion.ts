@@ -8,15 +8,15 @@ import { type Advisor, auditSearch, blindSpotsOf, type Ended, Liveness, type Sea
 import { clockOf, isLoosened } from '../../semantics/index.js'
 import { loadTraceWriter, placeOf } from '../../traces/index.js'
 import { examineWith } from '../audit.js'
-import { hasMetAllBounds, withBounds } from '../bounds.js'
+import { hasSeenAllBounds, withBounds } from '../bounds.js'
 import { limitsMet } from '../limits.js'
 import { reportOf } from '../report.js'
 import { shownRuns } from '../shownRuns.js'
 import { withStalls } from '../stalls.js'
 import type { Attempt } from './attempt.js'
 import { gatherEvidence } from './evidence.js'
-import { exhaustive, mergeVerdicts, noteUntested } from './merge.js'
-import type { PathJudging } from './pathJudging.js'
+import type { LivenessPasses } from './livenessPasses.js'
+import { exhaustivelyDecided, mergeVerdicts, noteUntested } from './merge.js'
 import { shortHorizonText, withHorizonAdvice } from './shortHorizon.js'
 
 /**
@@ -25,7 +25,7 @@ import { shortHorizonText, withHorizonAdvice } from './shortHorizon.js'
  */
 export async function concludeSearch(
   runner: SearchRunner,
-  paths: PathJudging,
+  paths: LivenessPasses,
   ended: Ended | undefined,
   attempt: Attempt,
   speculate: SliceRunner,
@@ -56,8 +56,8 @@ export async function concludeSearch(
   await gatherEvidence(attempt.evidence, runner, found, speculate)
   if (!isUnseen && !options.task?.overapproximates && !isLoosened(attempt.protocol))
     await unlessInterrupted(options.signal, examineWith(attempt.audits, search, found))
-  const bounded = hasMetAllBounds(search)
-    ? await surveyed(found, runner)
+  const bounded = hasSeenAllBounds(search)
+    ? await withScannedBounds(found, runner)
     : await hurriedBy(options.signal, withStalls(found, search))
   const blindSpots = isUnseen ? undefined : await unlessInterrupted(options.signal, blindSpotsOf(search, found))
   const report = withPremises(noteUntested(bounded, blindSpots ?? []), attempt, search.isRelative)
@@ -73,12 +73,12 @@ async function adviceOn(runner: SearchRunner): Promise<Advisor['latest'] | undef
 }
 
 /** The survey heeds no limit, because it is short beside the search. Within a bound, no `holds` stands without it. */
-async function surveyed(report: CheckReport, { search, options }: SearchRunner): Promise<CheckReport> {
+async function withScannedBounds(report: CheckReport, { search, options }: SearchRunner): Promise<CheckReport> {
   const mayCut = search.outside > 0
-  const facts = await unlessInterrupted(options.signal, search.border.survey(search, mayCut))
+  const facts = await unlessInterrupted(options.signal, search.border.scanCuts(search, mayCut))
   if (facts || !mayCut) return withBounds(report, search, options, [search.border.cutFacts])
   const text = 'The check ended before it knew whether the bound cuts some transition every time.'
-  const open = exhaustive(report).map((name) => [
+  const open = exhaustivelyDecided(report).map((name) => [
     name,
     { kind: report.properties[name].kind, verdict: 'unknown', text },
   ])

@@ -24,7 +24,7 @@ export interface EarlierBug {
 }
 
 /** A longer run would delay the search. */
-const maxSteps = 1000
+const maxReplayedSteps = 1000
 
 /**
  * A variant that the author has named counts more than an edit.
@@ -88,7 +88,7 @@ export class EarlierBugs {
   /** The edited code may fail in the old run, or never end. The check need not get there, so that is no error. */
   replay(before: Trace): void {
     const { property, steps, part, loop, trap } = before
-    if (steps.length > maxSteps || part) return
+    if (steps.length > maxReplayedSteps || part) return
     // A bound is no fix.
     const edited = { ...this.declared, prematureTimeouts: undefined }
     const tried = <T>(follow: (edited: Protocol, before: Trace) => T) =>
@@ -116,12 +116,12 @@ export class EarlierBugs {
       if (verdict === 'holds') return report.properties[fix.property].bounds ? fix : { ...fix, isGone: true }
       return verdict === 'unknown' || (verdict && fix.isGone) ? fix : []
     })
-    const judged = this.isNamed ? this.#needingEvidence(report) : report
+    const judged = this.isNamed ? this.#requireFixEvidence(report) : report
     return fixes.length > 0 ? { ...judged, fixes } : judged
   }
 
   /** Voids each expectation of an `unknown` that the faulty version might have met too. */
-  #needingEvidence(report: CheckReport): CheckReport {
+  #requireFixEvidence(report: CheckReport): CheckReport {
     const properties = mapValues(report.properties, (property, name): PropertyReport => {
       const { expected, hints = [], ...rest } = property
       if (property.verdict !== 'unknown' || !this.bugs.has(name)) return property

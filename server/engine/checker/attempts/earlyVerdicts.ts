@@ -9,16 +9,16 @@ import type { CheckProgress, CheckReport, PropertyReport } from '../../../common
 import { now } from '../../confinement/index.js'
 import { awaitedNames, declaredNames } from '../../properties/index.js'
 import { defaultMemory, type Search, type SearchRunner, unprepared, workOf } from '../../search/index.js'
-import { type Attempt, ofProtocol, only } from './attempt.js'
+import { type Attempt, forProtocol, withOnlyProperties } from './attempt.js'
 import { areRunsFinal, isAbsenceFinal } from './finality.js'
-import { isHarmless } from './harmless.js'
+import { isIgnorableError } from './ignorableErrors.js'
+import type { LivenessPasses } from './livenessPasses.js'
 import { isUnknownIn, mergeVerdicts } from './merge.js'
-import type { PathJudging } from './pathJudging.js'
 import type { Portfolio } from './portfolio/portfolio.js'
 import { isFound } from './portfolio/profile.js'
 
 /** A search is repeated once the check has done this many times its work, so that repeating adds little. */
-const repeatFactor = 3
+const workFactorBeforeRepeat = 3
 /** A check with less work than this many portions is only slow because the computer is busy. */
 const minPortions = 5
 /** A longer trace waits for the report: writing it twice, and sending it with all progress, would cost seconds. */
@@ -28,12 +28,12 @@ const maxEarlySteps = 2000
 export interface MainSearch {
   readonly attempt: Attempt
   readonly runner: SearchRunner
-  readonly paths: PathJudging
+  readonly paths: LivenessPasses
   readonly portfolio: Portfolio
 }
 
 /** How far the main search was when it had found a run. */
-interface Sighting {
+interface SearchPosition {
   readonly work: number
   readonly levels: number
   isRepeated?: true
@@ -43,7 +43,7 @@ export class EarlyVerdicts {
   readonly #started = now()
   readonly #verdicts: Record<string, PropertyReport> = {}
   #suspicions: Portfolio['suspicions'] = []
-  #sightings = new Map<string, Sighting>()
+  #foundAt = new Map<string, SearchPosition>()
   #main: MainSearch | undefined
   #hasWorked = false
   /** The properties that a main search has decided, if only for the time being. */
@@ -109,7 +109,7 @@ export class EarlyVerdicts {
     const isDeclared = main && unprepared(main.attempt.protocol).within === unprepared(this.first.protocol).within
     this.#main = isDeclared ? main : undefined
     this.#portfolio = main?.portfolio ?? this.#portfolio
-    this.#sightings = new Map()
+    this.#foundAt = new Map()
     if (main) this.#decided.clear()
   }
 
@@ -125,9 +125,9 @@ export class EarlyVerdicts {
     this.#suspicions = portfolio.suspicions.filter(({ steps }) => steps.length <= maxEarlySteps)
     this.#add({ ...portfolio.finalVerdicts, ...paths.violations })
     for (const { property } of search.findings) {
-      const sighting = this.#sightings.get(property) ?? { work, levels: search.levelEnds.length }
-      this.#sightings.set(property, sighting)
-      if (this.#isLong) await this.#addFinding(main, property, sighting, work + portfolio.work)
+      const position = this.#foundAt.get(property) ?? { work, levels: search.levelEnds.length }
+      this.#foundAt.set(property, position)
+      if (this.#isLong) await this.#addFinding(main, property, position, work + portfolio.work)
     }
   }
 
@@ -153,18 +153,23 @@ export class EarlyVerdicts {
       : report
   }
 
-  async #addFinding({ attempt, runner }: MainSearch, name: string, sighting: Sighting, work: number): Promise<void> {
+  async #addFinding(
+    { attempt, runner }: MainSearch,
+    name: string,
+    position: SearchPosition,
+    work: number,
+  ): Promise<void> {
     const { search } = runner
     // A search that ends in this level does not report a property that it does not wait for.
-    const isInDoubt = !awaitedNames(attempt.protocol).includes(name) && search.levelEnds.length === sighting.levels
+    const isInDoubt = !awaitedNames(attempt.protocol).includes(name) && search.levelEnds.length === position.levels
     if (isInDoubt || this.#verdicts[name]?.trace) return
     const { kind } = attempt.protocol.properties[name]
     const { isGoal } = traitsOf(kind)
     // Only a replay shows that a run through merged states is real.
     const isReal = !search.reductions && !search.isRelative
-    const isDue = !sighting.isRepeated && work >= repeatFactor * sighting.work && !search.sampled
-    if (isDue && !(isReal && (isGoal || sighting.levels > maxEarlySteps))) {
-      sighting.isRepeated = true
+    const isDue = !position.isRepeated && work >= workFactorBeforeRepeat * position.work && !search.sampled
+    if (isDue && !(isReal && (isGoal || position.levels > maxEarlySteps))) {
+      position.isRepeated = true
       this.#add(await this.#findAgain(attempt, search, name))
     }
     if (isReal) this.#add({ [name]: { kind, verdict: isGoal ? 'holds' : 'violated', text: '' } })
@@ -173,12 +178,12 @@ export class EarlyVerdicts {
   /** @returns no verdict if the second search fails, which is no concern of the check */
   async #findAgain(attempt: Attempt, search: Search, name: string): Promise<CheckReport['properties']> {
     const { signal, threads, order, depth, inFlight, reductions, isDirect, memory = defaultMemory } = attempt.options
-    const protocol = only(attempt.protocol, [name])
+    const protocol = withOnlyProperties(attempt.protocol, [name])
     const options = { signal, threads, order, depth, inFlight, isDirect, memory: memory / 2, storage: 'exact' } as const
     const reduced = typeof reductions === 'object' && { reductions }
     const again: Attempt = {
       ...attempt,
-      ...ofProtocol(protocol),
+      ...forProtocol(protocol),
       options: { ...options, ...reduced, states: 2 * search.states.size, seconds: attempt.clock.secondsLeft },
       audits: [],
       isSpeculative: true,
@@ -187,7 +192,7 @@ export class EarlyVerdicts {
       const { [name]: found } = (await this.repeat(again)).properties
       return found.trace ? { [name]: found } : {}
     } catch (error) {
-      if (!isHarmless(error)) throw error
+      if (!isIgnorableError(error)) throw error
       return {}
     }
   }

@@ -5,7 +5,7 @@ import { getOrMake } from '../../../common/util/collections.js'
 import { invariant } from '../../../common/util/invariant.js'
 
 /** A `holds` with a trace has its witness. */
-const claimsOf = ({ properties }: CheckReport) =>
+const holdsWithoutWitness = ({ properties }: CheckReport) =>
   Object.entries(properties).filter(([, { verdict, trace }]) => verdict === 'holds' && !trace)
 
 export class EarnedVerdicts {
@@ -17,7 +17,7 @@ export class EarnedVerdicts {
     const { statistics, limits } = report
     const isWhole = statistics.complete && !statistics.storage && !limits.some(({ cut }) => cut)
     invariant(isWhole || !statistics.complete, 'no limit has cut a complete search')
-    for (const [name, { proof }] of claimsOf(report)) {
+    for (const [name, { proof }] of holdsWithoutWitness(report)) {
       // The report of a hunt has the verdicts of all its threads, and their own loops have checked them.
       invariant(proof || isWhole || statistics.hunt, `"${name}" holds only after a complete search or a proof`)
       getOrMake(this.#names, declared, () => new Set()).add(name)
@@ -25,7 +25,7 @@ export class EarnedVerdicts {
   }
 
   assertCovers(report: CheckReport, declared: Protocol): void {
-    for (const [name] of claimsOf(report))
+    for (const [name] of holdsWithoutWitness(report))
       invariant(this.#names.get(declared)?.has(name), `some search of this check has shown that "${name}" holds`)
     const verdicts = Object.values(report.properties).map(({ verdict }) => verdict)
     invariant(

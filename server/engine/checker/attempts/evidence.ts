@@ -5,11 +5,11 @@ import { unlimited } from '../../confinement/index.js'
 import type { BorderFacts, SearchRunner } from '../../search/index.js'
 import type { Model } from '../../semantics/index.js'
 import { GrowthProbe } from './growthProbe.js'
-import { exhaustive } from './merge.js'
+import { exhaustivelyDecided } from './merge.js'
 
 /** What the searches of one variant of a protocol have found out, besides their reports. */
-export interface Evidence {
-  readonly borders: Borders
+export interface SearchEvidence {
+  readonly borders: BorderHistory
   readonly obstacles: Obstacles
   readonly probe: GrowthProbe
   /** Did a search merge states that differ only in absolute time, or in the size of growing numbers? */
@@ -25,24 +25,24 @@ export interface Evidence {
   /** Estimated greatest common divisor of the time constants, in ms; `undefined` if no clock is read between two ticks. */
   grain?: number
   /** Has a search with more runs than the endless one met what may be a violation? */
-  hasSuspects?: boolean
+  hasSuspectedViolation?: boolean
   /** The properties that the searches for any number of messages are still trying to decide. */
-  leftToSets?: readonly string[]
-  leftToLinks?: readonly string[]
+  pendingInMessageSets?: readonly string[]
+  pendingInLinks?: readonly string[]
   /** The properties that an even finer tick has decided, because of random delays. */
-  drawnFiner?: readonly string[]
+  decidedByFinerTick?: readonly string[]
   /** The properties that a strategy has decided, whose attempt has looked beyond the bound itself. */
-  probedBeyond?: readonly string[]
+  checkedBeyondBound?: readonly string[]
 }
 
-export const noEvidence = (protocol: Protocol): Evidence => ({
-  borders: new Borders(protocol),
+export const emptyEvidence = (protocol: Protocol): SearchEvidence => ({
+  borders: new BorderHistory(protocol),
   obstacles: new Obstacles(),
   probe: new GrowthProbe(protocol),
 })
 
 /** What the searches of one protocol have seen at its bound. */
-export class Borders {
+export class BorderHistory {
   readonly facts: BorderFacts[] = []
   /** The model of the latest search, which has most steps cached. */
   model: Model | undefined
@@ -72,7 +72,7 @@ export const hasTies = (model: Model): boolean =>
 
 /** Records what a search has shown: above all, the assumptions about time on which its verdicts rest. */
 export async function gatherEvidence(
-  evidence: Evidence,
+  evidence: SearchEvidence,
   runner: SearchRunner,
   report: Pick<CheckReport, 'properties'>,
   speculate = unlimited,
@@ -81,7 +81,7 @@ export async function gatherEvidence(
   const { model } = search
   evidence.borders.learn(model, [search.border.facts], search.isRelative)
   evidence.isRounded ||= search.stepFacts.rounding !== undefined
-  const open = exhaustive(report)
+  const open = exhaustivelyDecided(report)
   if (open.length === 0) return
   evidence.isRelative ||= search.isRelative
   evidence.hasTies ||= hasTies(model)

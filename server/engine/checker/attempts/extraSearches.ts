@@ -1,15 +1,15 @@
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import type { CheckReport } from '../../../common/report/report.js'
 import { prepared, type SearchOptions } from '../../search/index.js'
-import { type Attempt, catchProtocolError, derive, ofProtocol, unlessTimedOut } from './attempt.js'
-import { isHarmless } from './harmless.js'
+import { type Attempt, catchProtocolError, deriveAttempt, forProtocol, unlessTimedOut } from './attempt.js'
+import { isIgnorableError } from './ignorableErrors.js'
 import { Turns } from './turns.js'
 
-const ofVariant = { only: undefined, reductions: undefined, storage: 'exact' } as const
+const variantOptions = { only: undefined, reductions: undefined, storage: 'exact' } as const
 
 /** An attempt for a whole check of another protocol, without which the check can do. */
 export const variantOf = (attempt: Attempt, protocol: Protocol, changes: Partial<Attempt>): Attempt =>
-  derive(attempt, { ...ofProtocol(protocol), isSpeculative: true, ...changes }, [
+  deriveAttempt(attempt, { ...forProtocol(protocol), isSpeculative: true, ...changes }, [
     'states',
     'only',
     'seconds',
@@ -31,7 +31,7 @@ export async function checkVariant(
   states: number,
   more: Pick<SearchOptions, 'reductions'> = {},
 ): Promise<CheckReport | undefined> {
-  const options = { ...ofVariant, states, ...more }
+  const options = { ...variantOptions, states, ...more }
   const own = variantOf(attempt, prepared(variant, attempt.declared, []), { options })
   const found = await catchProtocolError(unlessTimedOut(attempt.checker.check(own)))
   return found instanceof ProtocolError ? undefined : found
@@ -43,9 +43,9 @@ export async function searchVariantAtRandom(
   variant: Protocol,
   { portions, ...limits }: Pick<SearchOptions, 'member' | 'states'> & { readonly portions: number },
 ): Promise<void> {
-  const options = { ...ofVariant, ...limits, order: 'hunt', takesTurns: true, threads: 1 } as const
+  const options = { ...variantOptions, ...limits, order: 'hunt', takesTurns: true, threads: 1 } as const
   const own = variantOf(attempt, prepared(variant, attempt.declared, []), { options })
-  const turns = new Turns(own, isHarmless)
-  while (!turns.hasEnded && turns.work < portions * attempt.thresholds.portion) await turns.give()
+  const turns = new Turns(own, isIgnorableError)
+  while (!turns.hasEnded && turns.work < portions * attempt.thresholds.portion) await turns.runTurn()
   await turns.stop()
 }

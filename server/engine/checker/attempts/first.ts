@@ -5,9 +5,9 @@ import { inTask } from '../../confinement/index.js'
 import { baselineOf } from '../../properties/index.js'
 import { incidentsOf, prepared, type SearchOptions, unprepared } from '../../search/index.js'
 import { refuseUnknownOrder } from '../../semantics/index.js'
-import { ofProtocol, only } from './attempt.js'
-import { checkAsked, checkInPhases } from './phases.js'
-import { type FirstAttempt, type Helpers, Searches } from './searches.js'
+import { forProtocol, withOnlyProperties } from './attempt.js'
+import { checkInPhases, checkTopLevel } from './phases.js'
+import { type CheckHelpers, type FirstAttempt, Searches } from './searches.js'
 import type { Thresholds } from './thresholds.js'
 
 export function firstAttempt(given: Protocol, options: SearchOptions, thresholds: Thresholds): FirstAttempt {
@@ -15,7 +15,7 @@ export function firstAttempt(given: Protocol, options: SearchOptions, thresholds
   const declared = baselineOf(given.properties)?.renewed(given) ?? given
   // A hunt need not be finite.
   const protocol = prepared(
-    only(declared, options.only),
+    withOnlyProperties(declared, options.only),
     declared,
     options.order === 'hunt' ? ['manyIds', 'freshIds'] : [],
   )
@@ -26,7 +26,7 @@ export function firstAttempt(given: Protocol, options: SearchOptions, thresholds
     )
   return {
     declared,
-    ...ofProtocol(protocol),
+    ...forProtocol(protocol),
     options: {
       ...options,
       ...(options.everyFailure && { complete: true }),
@@ -39,11 +39,11 @@ export function firstAttempt(given: Protocol, options: SearchOptions, thresholds
 }
 
 /** Checks the attempt after what it builds on: the baseline of its properties, and the steps of `from`. */
-export function checkFirst(asked: FirstAttempt, helpers: Helpers): Promise<CheckReport> {
+export function checkFirst(asked: FirstAttempt, helpers: CheckHelpers): Promise<CheckReport> {
   const searches = new Searches(helpers, checkInPhases)
   const search = async (changes?: SearchOptions) => {
     const first = { ...asked, options: { ...asked.options, ...changes } }
-    return searches.begin(asked.options.from ? await withFrom(first) : first, helpers.errand ?? checkAsked)
+    return searches.begin(asked.options.from ? await withFrom(first) : first, helpers.errand ?? checkTopLevel)
   }
   const baseline = baselineOf(asked.protocol.properties)
   return baseline ? baseline.check(asked.protocol, asked.options, search) : search()
@@ -55,6 +55,6 @@ async function withFrom(attempt: FirstAttempt): Promise<FirstAttempt> {
   const { startingFrom } = await import('../../following/index.js')
   return inTask(() => {
     const prefixed = prepared(startingFrom(unprepared(protocol), options), declared, incidentsOf(protocol))
-    return { ...attempt, ...ofProtocol(prefixed) }
+    return { ...attempt, ...forProtocol(prefixed) }
   })
 }

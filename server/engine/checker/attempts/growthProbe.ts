@@ -2,11 +2,11 @@
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { type GrowthFinder, loadGrowthFinder, type Rises, unknownRises } from '../../search/index.js'
 import type { Model } from '../../semantics/index.js'
-import type { Clock } from './clock.js'
-import { isHarmless } from './harmless.js'
+import type { AttemptClock } from './clock.js'
+import { isIgnorableError } from './ignorableErrors.js'
 
 /** The probe after a limit ends once a value has risen so often. While it only climbs, it may do so many portions. */
-const afterLimit = { records: 100, climbing: 100 }
+const catchUpLimits = { records: 100, climbing: 100 }
 
 /** After so many portions of work, more runs would show nothing new. */
 export const maxProbePortions = 250
@@ -28,21 +28,24 @@ export class GrowthProbe {
     return this.#hasFailed || this.finder?.isDone === true
   }
 
-  step(clock: Clock, work: number): Promise<void> {
+  step(clock: AttemptClock, work: number): Promise<void> {
     return this.run(clock, (finder) => finder.run(work))
   }
 
   /** Catches up after a search that was too short for it. */
-  async complete(clock: Clock, maxWork: number, portion: number): Promise<void> {
-    const isOwed = () => this.work < Math.max(maxWork, this.rises.isClimbing ? afterLimit.climbing * portion : 0)
-    for (let before = -1; isOwed() && !this.isDone && this.work > before && this.rises.records <= afterLimit.records;) {
+  async complete(clock: AttemptClock, maxWork: number, portion: number): Promise<void> {
+    const needsMore = () => this.work < Math.max(maxWork, this.rises.isClimbing ? catchUpLimits.climbing * portion : 0)
+    for (
+      let before = -1;
+      needsMore() && !this.isDone && this.work > before && this.rises.records <= catchUpLimits.records;
+    ) {
       before = this.work
       await this.step(clock, portion)
     }
   }
 
   /** See `GrowthFinder.tables`. @returns `undefined` if the probe has failed */
-  async tables(clock: Clock): Promise<Model | undefined> {
+  async tables(clock: AttemptClock): Promise<Model | undefined> {
     let model: Model | undefined
     await this.run(clock, function* (finder) {
       model = finder.tables()
@@ -52,12 +55,12 @@ export class GrowthProbe {
   }
 
   /** The runs may meet code that never ends. Their model is then lost, and what they have shown stays. */
-  async run(clock: Clock, work: (finder: GrowthFinder) => Iterable<void>): Promise<void> {
+  async run(clock: AttemptClock, work: (finder: GrowthFinder) => Iterable<void>): Promise<void> {
     if (this.#hasFailed) return
     const loaded = await loadGrowthFinder()
     const run = () => this.#run((this.finder ??= new loaded.GrowthFinder(this.protocol)), work)
     await clock.runProbe({ bytes: 0, isSpeculative: true, run }, true).catch((error) => {
-      if (!isHarmless(error)) throw error
+      if (!isIgnorableError(error)) throw error
       this.#hasFailed = true
     })
   }

@@ -2,7 +2,7 @@
 import { isAsExpected } from '../../../common/report/outcome.js'
 import type { CheckReport, PropertyReport, ReductionReport } from '../../../common/report/report.js'
 import type { Untested } from '../../../common/report/untested.js'
-import { overall } from '../report.js'
+import { overallVerdict } from '../report.js'
 
 /**
  * The report with verdicts from other attempts, and all that follows from them. Expected verdicts stay as they are.
@@ -24,7 +24,7 @@ export function mergeVerdicts(
   const all = Object.values(properties)
   const verdicts = all.map(({ verdict }) => verdict)
   const asExpected = all.length > 0 ? all.every((each) => each.asExpected) : complete
-  return { ...report, properties, verdict: overall(verdicts, complete), asExpected }
+  return { ...report, properties, verdict: overallVerdict(verdicts, complete), asExpected }
 }
 
 /** What another search has done must not be listed as never done, right above its counterexample. */
@@ -37,11 +37,11 @@ export function withCoverageOf(report: CheckReport, { vacuity: other }: CheckRep
 }
 
 /** The verdicts that a run shows, by property. */
-export const shownByRun = ({ properties }: CheckReport): CheckReport['properties'] =>
+export const verdictsWithTrace = ({ properties }: CheckReport): CheckReport['properties'] =>
   Object.fromEntries(Object.entries(properties).filter(([, { trace }]) => trace))
 
 /** Names of the properties whose verdict says that some run does not exist. One more run could overturn it. */
-export const exhaustive = ({ properties }: Pick<CheckReport, 'properties'>): string[] =>
+export const exhaustivelyDecided = ({ properties }: Pick<CheckReport, 'properties'>): string[] =>
   Object.keys(properties).filter((name) => properties[name].verdict !== 'unknown' && !properties[name].trace)
 
 export const noteReductions = (report: CheckReport, notes: ReductionReport): CheckReport => ({
@@ -66,7 +66,7 @@ export function noteUntested(
 export function noteInterruption(report: CheckReport): CheckReport {
   const isNew = ({ verdict, untested = [] }: PropertyReport) =>
     verdict === 'holds' && !untested.some(({ kind }) => kind === 'interrupted')
-  const names = exhaustive(report).filter((name) => isNew(report.properties[name]))
+  const names = exhaustivelyDecided(report).filter((name) => isNew(report.properties[name]))
   return noteUntested(
     report,
     names.map((name) => [name, [{ kind: 'interrupted' }]]),

@@ -3,20 +3,20 @@ import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
 import { ForgottenOrders, Restart } from '../../confinement/index.js'
 
 /** Orders of Sets, Maps and keys that a search ignores; see `ForgottenOrders`. `undefined` if it ignores none. */
-export type Orders = { readonly collections: boolean; readonly keys: readonly string[] } | undefined
+export type IgnoredOrders = { readonly collections: boolean; readonly keys: readonly string[] } | undefined
 
-export const ordersOf = (forgotten: ForgottenOrders | undefined): Orders =>
+export const ordersOf = (forgotten: ForgottenOrders | undefined): IgnoredOrders =>
   forgotten && { collections: forgotten.areCollectionsMoving, keys: [...forgotten.moving].sort() }
 
-export function forgottenOf(protocol: Protocol, orders: Orders): ForgottenOrders | undefined {
+export function forgottenOf(protocol: Protocol, orders: IgnoredOrders): ForgottenOrders | undefined {
   if (!orders) return undefined
   const forgotten = new ForgottenOrders(nodesOf(protocol).map(({ id }) => id))
-  adopt(orders, forgotten)
+  adoptOrders(orders, forgotten)
   return forgotten
 }
 
 /** Applies what an earlier search has learnt about the order of Sets, Maps and keys to this check. */
-export function adopt(orders: Orders, forgotten: ForgottenOrders | undefined): void {
+export function adoptOrders(orders: IgnoredOrders, forgotten: ForgottenOrders | undefined): void {
   if (!forgotten) return
   if (!orders) throw new Restart({ kind: 'order' })
   if (orders.collections) forgotten.learn('collections')

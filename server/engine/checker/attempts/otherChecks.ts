@@ -7,20 +7,20 @@ import { withWarnings } from '../report.js'
 import { looserModelText } from '../sentences.js'
 import { mergeVerdicts } from './merge.js'
 
-export interface Variant {
+export interface ProtocolVariant {
   /** What the protocol declares, and the variant does not. */
   readonly without: readonly Restriction[]
   /** Properties that the same searches can decide. */
   readonly names: readonly string[]
 }
 
-export interface Checked extends Variant {
+export interface CheckedVariant extends ProtocolVariant {
   /** The report has a property beyond the variant's only if a node fails. */
   readonly report: CheckReport
 }
 
 /** The verdicts that are true of the protocol. A run of a looser model may be none of its runs. */
-export function verdictsOf({ without, report, names }: Checked): Record<string, PropertyReport> {
+export function verdictsOf({ without, report, names }: CheckedVariant): Record<string, PropertyReport> {
   const decided = Object.entries(report.properties).filter(([, { verdict }]) => verdict !== 'unknown')
   if (without.length === 0) return Object.fromEntries(decided)
   // Reports omit an implied property that is unknown, so `holds` would pass the check although a node may fail.
@@ -32,7 +32,7 @@ export function verdictsOf({ without, report, names }: Checked): Record<string, 
 }
 
 /** Has the search of the protocol nothing to add? It may have a shorter run, or one that leaves the bound. */
-export function isFinal(checked: Checked, name: string): boolean {
+export function isFinal(checked: CheckedVariant, name: string): boolean {
   const { assumed = [] } = checked.report
   const isBounded = assumed.some((each) => each.kind === 'messageBound' && each.properties.includes(name))
   return verdictsOf(checked)[name]?.verdict === 'holds' && !isBounded
@@ -41,7 +41,7 @@ export function isFinal(checked: Checked, name: string): boolean {
 /** @param isUnknown may a variant decide a property of the report? */
 export function withVerdictsOf(
   report: CheckReport,
-  all: readonly Checked[],
+  all: readonly CheckedVariant[],
   isUnknown: (name: string) => boolean,
 ): CheckReport {
   const taken: string[] = []
@@ -56,7 +56,7 @@ export function withVerdictsOf(
 }
 
 /** For a report in which nothing is left open: its numbers become those of the search that has decided it. */
-export function inPlaceOfSearch(report: CheckReport, all: readonly Checked[]): CheckReport {
+export function withVariantStatistics(report: CheckReport, all: readonly CheckedVariant[]): CheckReport {
   const { estimate: _, large: __, growing: ___, ...rest } = report
   const deciding = all.filter((each) => Object.keys(verdictsOf(each)).length > 0)
   const last = deciding.findLast((each) => each.report.statistics.complete) ?? deciding.at(-1)
@@ -67,12 +67,16 @@ export function inPlaceOfSearch(report: CheckReport, all: readonly Checked[]): C
   return { ...rest, limits: [], statistics, vacuity, exercised: last.without.length === 0 ? exercised : undefined }
 }
 
-function withWarningsOf(report: CheckReport, { without, report: { warnings = [] } }: Checked): CheckReport {
+function withWarningsOf(report: CheckReport, { without, report: { warnings = [] } }: CheckedVariant): CheckReport {
   const added = without.length > 0 ? [] : warnings.filter((text) => !report.warnings?.includes(text))
   return withWarnings(report, new Set(added))
 }
 
-function assumedBy({ report: own }: Checked, names: readonly string[], { assumed = [] }: CheckReport): Assumption[] {
+function assumedBy(
+  { report: own }: CheckedVariant,
+  names: readonly string[],
+  { assumed = [] }: CheckReport,
+): Assumption[] {
   const ofBounds = (own.assumed ?? []).flatMap((each): Assumption[] => {
     if (each.kind !== 'messageBound') return each.kind === 'childBound' ? [each] : []
     const properties = each.properties.filter((name) => names.includes(name))

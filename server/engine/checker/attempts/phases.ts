@@ -6,15 +6,15 @@ import { noteMessageBound } from '../../../strategies/messageSets/noteMessageBou
 import { withNamedReductions } from '../../../strategies/reductions/named.js'
 import { sayWhy } from '../../../strategies/sayWhy.js'
 import { inTask } from '../../confinement/index.js'
-import { type Attempt, type FollowUp, forReader } from './attempt.js'
+import { type Attempt, type FollowUp, unlessReportUnread } from './attempt.js'
 import { lookBeyondBound } from './followUps/beyondBound.js'
 import { seekErrorsBeyondGoals } from './followUps/beyondGoals.js'
 import { attachRunToError, showEveryFailure } from './followUps/failureRuns.js'
 import { refineTick } from './followUps/finerTicks.js'
-import { drawFiner, roundLess } from './followUps/lessRounding.js'
+import { recheckRandomDelays, recheckRounding } from './followUps/lessRounding.js'
 import { reuseIds } from './followUps/reuseIds.js'
 import { Portfolio } from './portfolio/portfolio.js'
-import { drawStarts, hideImplied, restartCheck } from './restarts.js'
+import { hideImplied, restartCheck, restartWithSampledStarts } from './restarts.js'
 import type { Searches } from './searches.js'
 
 /**
@@ -33,11 +33,11 @@ export async function checkInPhases(searches: Searches, attempt: Attempt, before
     lookBeyondBound, // A step out of the bound may violate a property: look for its run.
     noteMessageBound, // Say which verdicts still depend on a bound on messages.
     refineTick, // A run may hide between two ticks: search with loose ties, then with finer ticks.
-    drawFiner, // A loop may need random delays to be whole ticks: search with a finer tick.
-    roundLess, // A run may exist only because drift was rounded: search with finer ticks.
+    recheckRandomDelays, // A loop may need random delays to be whole ticks: search with a finer tick.
+    recheckRounding, // A run may exist only because drift was rounded: search with finer ticks.
     (report) => portfolio.addVariants(report), // These are whole checks, which have had their own follow-ups.
-    forReader(sayWhy), // Say what has ruled out each stronger search.
-    forReader(showEveryFailure), // `everyFailure`: look for the other places that throw, hang or break an invariant.
+    unlessReportUnread(sayWhy), // Say what has ruled out each stronger search.
+    unlessReportUnread(showEveryFailure), // `everyFailure`: look for the other places that throw, hang or break an invariant.
     reuseIds, // A node makes ids without end: search with ids that come again.
     hideImplied,
   ]
@@ -54,7 +54,7 @@ export async function checkInPhases(searches: Searches, attempt: Attempt, before
 }
 
 /** The check that the author has asked for has more follow-ups than those that it derives. */
-export async function checkAsked(attempt: Attempt): Promise<CheckReport> {
+export async function checkTopLevel(attempt: Attempt): Promise<CheckReport> {
   const followUps: FollowUp[] = [
     ignoreMessageBound, // A bound on the number of messages cuts a transition every time: restart without it.
     seekErrorsBeyondGoals(ignoreMessageBound), // The check has ended at its last goal: look further for errors.
@@ -63,7 +63,7 @@ export async function checkAsked(attempt: Attempt): Promise<CheckReport> {
   return attempt.checker
     .check(attempt)
     .then((report) => followUp(report, attempt, followUps))
-    .catch((error) => drawStarts(error, attempt))
+    .catch((error) => restartWithSampledStarts(error, attempt))
     .catch((error) => attachRunToError(error, attempt))
 }
 

@@ -11,9 +11,9 @@ import { runningReport } from './runningReport.js'
 /** The originals, because a check patches the timers. */
 const timers = { setInterval, clearInterval }
 /** Longer than the interval at which a search reports by itself. */
-const pulseMs = 400
+const heartbeatMs = 400
 
-const strongestFirst: readonly SearchKind[] = [
+const searchKindsByStrength: readonly SearchKind[] = [
   'proofs',
   'messageSets',
   'macroSteps',
@@ -27,7 +27,7 @@ const strongestFirst: readonly SearchKind[] = [
   'allStates',
 ]
 
-export class JointProgress {
+export class CombinedProgress {
   /** What the check knows apart from the counts. */
   answer: Pick<CheckProgress, 'established' | 'growing'> = {}
   early: Pick<EarlyVerdicts, 'progress' | 'open'> | undefined
@@ -46,17 +46,18 @@ export class JointProgress {
     this.#first = first
     this.#startedAt = now()
     if (!progress) return work()
-    const pulse = timers.setInterval(() => {
+    const heartbeat = timers.setInterval(() => {
       try {
         // A task's own search may get no turn in which it could report its stage.
         const [stage] = [...this.#open.keys()].flatMap(({ options }) => options.task?.stage ?? [])
-        if (this.#isSilent && this.#largest) progress({ ...this.#joint(), statesPerSecond: 0, ...(stage && { stage }) })
+        if (this.#isSilent && this.#largest)
+          progress({ ...this.#combined(), statesPerSecond: 0, ...(stage && { stage }) })
       } catch (error) {
         this.#failure ??= { error }
       }
       this.#isSilent = true
-    }, pulseMs)
-    const result = await work().finally(() => timers.clearInterval(pulse))
+    }, heartbeatMs)
+    const result = await work().finally(() => timers.clearInterval(heartbeat))
     this.#rethrow()
     return result
   }
@@ -69,12 +70,12 @@ export class JointProgress {
     return ({ stage, ...latest }) => {
       this.#note(attempt, latest)
       this.#isSilent = false
-      progress({ ...this.#joint(), ...(stage && { stage }) })
+      progress({ ...this.#combined(), ...(stage && { stage }) })
     }
   }
 
   /** A search may pause or end before its first report, and leave the time to others. */
-  noteRest(attempt: Attempt, search: Search): void {
+  noteIdle(attempt: Attempt, search: Search): void {
     this.#rethrow()
     if (attempt.options.progress) this.#note(attempt, { ...this.#open.get(attempt), ...progressOf(search) })
   }
@@ -92,10 +93,10 @@ export class JointProgress {
     )
   }
 
-  #joint(): CheckProgress {
+  #combined(): CheckProgress {
     const { established, growing } = this.answer
     const open = [...this.#open.keys()].map((attempt) => attempt.shownAs ?? kindOf(attempt))
-    const searches = strongestFirst.filter((kind) => open.includes(kind))
+    const searches = searchKindsByStrength.filter((kind) => open.includes(kind))
     const isPlain = searches.every((kind) => kind === 'allStates')
     const endsBy = this.#first && this.#endsBy(this.#first, Boolean(this.#largest!.growing ?? growing))
     const joint = {

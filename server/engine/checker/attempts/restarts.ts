@@ -46,10 +46,10 @@ export function withoutPremise(error: unknown, searched: Attempt): Attempt | und
 }
 
 /** A slice may also overrun its limit because a table grows or the computer is busy. That must not decide any verdict. */
-export const wasOnlySlow = (error: unknown): boolean => error instanceof TimedOut && !error.isStuck
+export const isSpuriousTimeout = (error: unknown): boolean => error instanceof TimedOut && !error.isStuck
 
 /** No full search can begin if the initial states are too many to list. A random search draws some of them. */
-export function drawStarts(error: unknown, attempt: Attempt): Promise<CheckReport> {
+export function restartWithSampledStarts(error: unknown, attempt: Attempt): Promise<CheckReport> {
   if (!(error instanceof TooManyStarts) || !mayRunAtRandom(attempt.options) || attempt.options.order === 'hunt')
     throw error
   const protocol = prepared(unprepared(attempt.protocol), attempt.declared, ['manyIds', 'freshIds'])

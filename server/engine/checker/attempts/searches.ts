@@ -6,17 +6,17 @@ import { type ForgottenOrders, pure } from '../../confinement/index.js'
 import { planOf, type SearchOptions, SearchRunner } from '../../search/index.js'
 import { Model } from '../../semantics/index.js'
 import type { Attempt, Checker, FollowUp } from './attempt.js'
-import { Clock } from './clock.js'
+import { AttemptClock } from './clock.js'
 import { concludeSearch, withPremises } from './conclusion.js'
 import { EarlyVerdicts } from './earlyVerdicts.js'
 import { EarnedVerdicts } from './earned.js'
+import { LivenessPasses } from './livenessPasses.js'
 import { forgottenOf } from './orders.js'
-import { PathJudging } from './pathJudging.js'
 import type { Portfolio } from './portfolio/portfolio.js'
-import { JointProgress } from './progress.js'
-import { wasOnlySlow, withoutPremise } from './restarts.js'
+import { CombinedProgress } from './progress.js'
+import { isSpuriousTimeout, withoutPremise } from './restarts.js'
 import { growthOfTime } from './shortHorizon.js'
-import { type Pauses, pausesFor } from './turns.js'
+import { type PauseHandler, pauseHandlerFor } from './turns.js'
 
 /** Searches on other computers. */
 export interface RemoteSearch {
@@ -35,7 +35,7 @@ export interface RemoteSearch {
 }
 
 /** Threads and computers that help with a check. */
-export interface Helpers {
+export interface CheckHelpers {
   /** Receives a sentence for each piece of housekeeping that fails in any search of the check. */
   readonly warnings: Set<string>
   /** In a thread that helps with the check of another one: what it does in place of that check. */
@@ -47,7 +47,7 @@ export interface Helpers {
 export type FirstAttempt = Omit<Attempt, 'checker' | 'clock'>
 
 /** Limits that the next check may get past with the same checkpoint. */
-const resumable: readonly LimitReport['limit'][] = ['seconds', 'cancelled', 'memory']
+const resumableLimits: readonly LimitReport['limit'][] = ['seconds', 'cancelled', 'memory']
 
 /** Without a plain search before it, nothing tells how long the first steps take, which analyse the user's code. */
 const uncalibratedTimeoutMs = 5000
@@ -59,12 +59,12 @@ export class Searches {
   /** The checkpoint of a finished search, which is kept until the searches with finer ticks have ended. */
   #keptCheckpoint: SearchRunner['checkpoint']
   readonly #earned = new EarnedVerdicts()
-  readonly #progress = new JointProgress()
+  readonly #progress = new CombinedProgress()
   /** Only if somebody follows the progress. */
   #early: EarlyVerdicts | undefined
 
   constructor(
-    readonly helpers: Helpers,
+    readonly helpers: CheckHelpers,
     readonly check: (searches: Searches, attempt: Attempt, before?: FollowUp) => Promise<CheckReport>,
   ) {}
 
@@ -72,7 +72,7 @@ export class Searches {
   async begin(given: FirstAttempt, work?: (first: Attempt) => Promise<CheckReport>): Promise<CheckReport> {
     const { options, declared } = given
     const checker: Checker = { search: (own) => this.run(own), check: (own, before) => this.check(this, own, before) }
-    const clock = new Clock(options, undefined, true, needsTimeout(given) ? uncalibratedTimeoutMs : undefined)
+    const clock = new AttemptClock(options, undefined, true, needsTimeout(given) ? uncalibratedTimeoutMs : undefined)
     const first = { ...given, checker, clock, isMain: true }
     if (work && options.progress && !options.untilViolation)
       this.#early ??= new EarlyVerdicts(first, (again) =>
@@ -81,7 +81,7 @@ export class Searches {
     this.#progress.early = this.#early
     const report = await this.#progress.during(first, () => (work ?? checker.search)(first))
     this.#earned.assertCovers(report, declared)
-    if (!report.limits.some(({ limit }) => resumable.includes(limit))) await this.#keptCheckpoint?.remove()
+    if (!report.limits.some(({ limit }) => resumableLimits.includes(limit))) await this.#keptCheckpoint?.remove()
     this.#warn(this.#keptCheckpoint?.warnings ?? [])
     return this.#early?.restore(report) ?? report
   }
@@ -97,7 +97,7 @@ export class Searches {
         this.#earned.add(report, searched.declared)
         return report
       } catch (error) {
-        const again = wasOnlySlow(error) && timeouts++ < maxTimeouts ? searched : withoutPremise(error, searched)
+        const again = isSpuriousTimeout(error) && timeouts++ < maxTimeouts ? searched : withoutPremise(error, searched)
         if (!again) throw error
         searched = again
       } finally {
@@ -131,19 +131,19 @@ export class Searches {
     const early = attempt.isMain ? this.#early : undefined
     try {
       runner.isOverdue = () => clock.isOverdue
-      runner.onRest = this.#early && (() => this.#early!.update())
+      runner.onIdle = this.#early && (() => this.#early!.update())
       if (runner.checkpoint) {
         runner.checkpoint.orderRead = premises.orderRead
         runner.checkpoint.shortHorizon = premises.shortHorizon
       }
-      const paths = new PathJudging(runner, attempt)
+      const paths = new LivenessPasses(runner, attempt)
       if (portfolio) {
         clock.isEndless = () => portfolio.isEndless
-        portfolio.afterTurn = runner.onRest
+        portfolio.afterTurn = runner.onIdle
         early?.follow({ attempt, runner, paths, portfolio })
       }
       const ended = await this.#explore(runner, paths, attempt, portfolio)
-      this.#progress.noteRest(attempt, runner.search)
+      this.#progress.noteIdle(attempt, runner.search)
       clock.resumingSeconds = runner.resumingSeconds
       const { report, isFinished } = await concludeSearch(runner, paths, ended, attempt, clock.runnerFor(true))
       early?.conclude(report)
@@ -158,8 +158,8 @@ export class Searches {
   }
 
   /** @returns the limit that has ended the search, if any */
-  async #explore(runner: SearchRunner, paths: PathJudging, attempt: Attempt, portfolio: Portfolio | undefined) {
-    const pauses: Pauses[] = [attempt.turns && pausesFor(attempt.turns, attempt), portfolio].flatMap(
+  async #explore(runner: SearchRunner, paths: LivenessPasses, attempt: Attempt, portfolio: Portfolio | undefined) {
+    const pauses: PauseHandler[] = [attempt.turns && pauseHandlerFor(attempt.turns, attempt), portfolio].flatMap(
       (each) => each ?? [],
     )
     for (;;) {
@@ -167,7 +167,7 @@ export class Searches {
         Math.min(paths.pauseAbove, ...pauses.map((each) => each.pauseAbove(runner.search))),
       )
       if (ended !== 'paused') return ended
-      this.#progress.noteRest(attempt, runner.search)
+      this.#progress.noteIdle(attempt, runner.search)
       if ((await paths.judgeFirstLevels()) === 'memory') return 'memory'
       for (const each of runner.search.stopped ? [] : pauses)
         if (await each.onPause(runner.search, attempt))

@@ -8,13 +8,13 @@ import { clockOf } from '../../semantics/index.js'
 import { placeOf } from '../../traces/index.js'
 import { coarseClocksText } from '../sentences.js'
 
-const maxPlaces = 3
+const maxListedLocations = 3
 /** A search with half the tick has ten to a hundred times as many states. From this size on, it seldom ends. */
-const manyStates = 100_000
+const largeSearchStates = 100_000
 
 /** Says why the horizon is too short, as a clause. */
 export function shortHorizonText(protocol: Protocol, { subject, age, isCompared, stacks }: ShortHorizon): string {
-  const places = [...new Set(stacks.flatMap((stack) => placeOf(stack)?.text ?? []))].slice(0, maxPlaces)
+  const places = [...new Set(stacks.flatMap((stack) => placeOf(stack)?.text ?? []))].slice(0, maxListedLocations)
   const use = isCompared ? `compares an age of ${number(age)} ms` : `computes with a time that is ${number(age)} ms old`
   const horizon = clockOf(protocol)!.timing.horizon!
   return `the horizon of ${number(horizon)} ms is too short: ${subject} ${use}${places.length > 0 ? ` (${places.join(', ')})` : ''}`
@@ -39,7 +39,7 @@ export function withHorizonAdvice(report: CheckReport, protocol: Protocol, short
     short.isCompared
       ? `Set \`horizon: ${horizon}\` in the timing.`
       : 'A longer horizon helps only if the code drops such times before they are that old.',
-    ...(short.states >= manyStates && tick > 1
+    ...(short.states >= largeSearchStates && tick > 1
       ? ['A `holds` then needs searches with finer ticks, which may be too large.', coarseClocksText(tick)]
       : []),
   ].join(' ')

@@ -7,9 +7,9 @@ import { foundAssumptions, withAssumptions } from '../../../common/wording/assum
 import { distanceText } from '../../../common/wording/trace/reason.js'
 import { neverTaken } from '../../../common/wording/transitions.js'
 import { optionForAllStates, prepared, type SearchOptions } from '../../search/index.js'
-import { type Attempt, only } from './attempt.js'
+import { type Attempt, withOnlyProperties } from './attempt.js'
 import { variantOf } from './extraSearches.js'
-import { isHarmless } from './harmless.js'
+import { isIgnorableError } from './ignorableErrors.js'
 import { mergeVerdicts, withCoverageOf } from './merge.js'
 import { Turns } from './turns.js'
 
@@ -21,12 +21,12 @@ export function trialOf(
   limits: SearchOptions,
   thresholds = attempt.thresholds,
 ): Turns {
-  const protocol = prepared(only(declared, names), declared, [])
+  const protocol = prepared(withOnlyProperties(declared, names), declared, [])
   const own = { only: names, threads: 1, storage: 'exact', progress: undefined } as const
   // What happens in another protocol must not count for this one.
   const audits = attempt.audits.map(({ read }) => ({ read }))
   const changes = { declared, options: { ...own, ...limits }, thresholds, audits, earlier: undefined }
-  return new Turns(variantOf(attempt, protocol, changes), isHarmless, attempt.checker.check)
+  return new Turns(variantOf(attempt, protocol, changes), isIgnorableError, attempt.checker.check)
 }
 
 /** @param code the change that has made the smaller model @returns `undefined` if the trial has no answer */

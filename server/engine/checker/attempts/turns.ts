@@ -1,13 +1,13 @@
 /** Both sides of an attempt that runs only when it is given a turn. */
 import type { CheckReport } from '../../../common/report/report.js'
 import { type Search, workOf } from '../../search/index.js'
-import type { Allowance, Attempt } from './attempt.js'
+import type { Attempt, WorkAllowance } from './attempt.js'
 
 /** A search that pauses by its size does so again when it has grown by this factor. */
 export const pauseFactor = 1.25
 
 /** What runs while a search pauses. */
-export interface Pauses {
+export interface PauseHandler {
   /** See {@link Search.pauseAbove}. */
   pauseAbove(search: Search): number
   /** The search has paused, perhaps for somebody else. @returns `true` if it need not go on */
@@ -15,7 +15,7 @@ export interface Pauses {
 }
 
 /** An attempt that takes turns, with all that it derives. Only the giver or the attempt runs at any time. */
-export class Turns implements Allowance {
+export class Turns implements WorkAllowance {
   work = 0
   /** Present if it has ended without an error. */
   report: CheckReport | undefined
@@ -25,11 +25,11 @@ export class Turns implements Allowance {
   mayFinish = true
   readonly attempt: Attempt
   /** The turns of the giver, which count this work too. */
-  readonly #outer: Allowance | undefined
+  readonly #outer: WorkAllowance | undefined
   #allowedWork = 0
   #isStopped = false
   #resume: (() => void) | undefined
-  #giver!: { resolve(): void; reject(error: unknown): void }
+  #caller!: { resolve(): void; reject(error: unknown): void }
 
   /**
    * @param isHarmless does an error end only this attempt, and not the check?
@@ -53,15 +53,15 @@ export class Turns implements Allowance {
   }
 
   /** Begins or continues the attempt, for about one portion of work. */
-  give(): Promise<void> {
+  runTurn(): Promise<void> {
     this.#allowedWork = this.work + this.attempt.thresholds.portion
     return new Promise((resolve, reject) => {
-      this.#giver = { resolve, reject }
+      this.#caller = { resolve, reject }
       if (this.#resume) this.#resume()
       else
         this.#runToEnd().then(
-          () => this.#giver.resolve(),
-          (error) => this.#giver.reject(error),
+          () => this.#caller.resolve(),
+          (error) => this.#caller.reject(error),
         )
     })
   }
@@ -70,7 +70,7 @@ export class Turns implements Allowance {
   async stop(): Promise<void> {
     if (this.hasEnded) return
     this.#isStopped = true
-    await this.give()
+    await this.runTurn()
   }
 
   async spend(work: number, search = this.search): Promise<void> {
@@ -80,7 +80,7 @@ export class Turns implements Allowance {
     if (this.isStopped || this.work < this.#allowedWork) return
     await new Promise<void>((resume) => {
       this.#resume = resume
-      this.#giver.resolve()
+      this.#caller.resolve()
     })
   }
 
@@ -97,13 +97,13 @@ export class Turns implements Allowance {
 }
 
 /** The attempt that waits. If there is none, a new one is added. */
-export function waitingIn<T extends Turns>(all: T[], begin: () => T): T {
+export function currentOrNew<T extends Turns>(all: T[], begin: () => T): T {
   if (all.every(({ hasEnded }) => hasEnded)) all.push(begin())
   return all.at(-1)!
 }
 
 /** The pauses in which one search of an attempt pays for its work, and waits for its next turn. */
-export function pausesFor(turns: Allowance, { options, thresholds }: Attempt): Pauses {
+export function pauseHandlerFor(turns: WorkAllowance, { options, thresholds }: Attempt): PauseHandler {
   // Other searches can only pause between two levels.
   const countsWork = Boolean(options.task || options.takesTurns)
   let nextSize = thresholds.first / 2

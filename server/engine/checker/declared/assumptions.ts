@@ -30,7 +30,7 @@ import { fairnessAssumptions } from '../fairnessText.js'
 import { impossibleFaults } from './impossibleFaults.js'
 
 /** Can a fault happen? True unless it is known to be impossible. */
-type Can = (fault: ImpossibleFault['fault']) => boolean
+type IsFaultPossible = (fault: ImpossibleFault['fault']) => boolean
 
 /**
  * @param impossible faults that can never happen. They are named as such, and not among those that were assumed.
@@ -42,25 +42,25 @@ export function assumptionsOf(
   started?: Model['nodes'],
 ): Assumption[] {
   const { network, within } = protocol
-  const can: Can = (fault) => !impossible.some((each) => each.fault === fault)
+  const can: IsFaultPossible = (fault) => !impossible.some((each) => each.fault === fault)
   function* all(): Iterable<Assumption> {
-    yield* ofNodes(protocol)
+    yield* nodeAssumptions(protocol)
     yield { kind: 'order', fifo: network.order === 'fifo' }
     if (network.links) yield { kind: 'links', links: network.links.map(({ from, to, both }) => ({ from, to, both })) }
-    yield ofMessageFault('loss', can('loss') ? network.loss : undefined)
-    yield ofMessageFault('duplicate', can('duplication') ? network.duplication : undefined)
+    yield messageFaultAssumption('loss', can('loss') ? network.loss : undefined)
+    yield messageFaultAssumption('duplicate', can('duplication') ? network.duplication : undefined)
     if (network.duplication === 'unbounded' && network.order !== 'fifo' && can('duplication'))
       yield { kind: 'messagesStay' }
-    yield* ofConnections(protocol, can)
-    yield* ofFailedCalls(protocol)
-    yield ofTiming(protocol, can)
-    yield* ofCrashes(protocol, can)
-    yield ofPartitions(protocol, impossible)
-    yield* ofLosses(protocol, impossible)
-    yield* ofMembership(protocol, can)
-    yield* ofOtherFaults(protocol, can)
+    yield* connectionAssumptions(protocol, can)
+    yield* failedCallAssumptions(protocol)
+    yield timingAssumption(protocol, can)
+    yield* crashAssumptions(protocol, can)
+    yield partitionAssumption(protocol, impossible)
+    yield* lossAssumptions(protocol, impossible)
+    yield* membershipAssumptions(protocol, can)
+    yield* otherFaultAssumptions(protocol, can)
     for (const fault of impossible) yield { kind: 'impossibleFault', ...fault }
-    yield* ofInputs(protocol)
+    yield* inputAssumptions(protocol)
     yield* timerAssumptions(protocol)
     if (network.unhandled === 'keep') yield { kind: 'unhandledKept' }
     yield* actorAssumptions(protocol, started)
@@ -81,7 +81,7 @@ export function timerAssumptions(protocol: Protocol): Assumption[] {
   ]
 }
 
-function* ofNodes(protocol: Protocol): Iterable<Assumption> {
+function* nodeAssumptions(protocol: Protocol): Iterable<Assumption> {
   const roles = rolesWithNodes(protocol)
   yield { kind: 'nodes', counts: Object.fromEntries(roles.map(([role, { count = 1 }]) => [role, count])) }
   const byRole = idsByRole(protocol)
@@ -95,19 +95,19 @@ function* ofNodes(protocol: Protocol): Iterable<Assumption> {
   if (prefix) yield { kind: 'from', steps: prefix.steps }
 }
 
-function ofMessageFault(fault: 'loss' | 'duplicate', budget: Budget | undefined): Assumption {
+function messageFaultAssumption(fault: 'loss' | 'duplicate', budget: Budget | undefined): Assumption {
   const max = budget === 'unbounded' ? budget : budget?.max
   return max ? { kind: 'messageFault', fault, max } : { kind: 'noFault', fault }
 }
 
-function* ofFailedCalls({ nodes, timing }: Protocol): Iterable<Assumption> {
+function* failedCallAssumptions({ nodes, timing }: Protocol): Iterable<Assumption> {
   for (const [role, declared] of Object.entries(nodes)) {
     const max = maxFailuresOf(declared)
     if (max) yield { kind: 'failedCalls', role, max, ...(timing.kind !== 'asynchronous' && { isSlow: true }) }
   }
 }
 
-function* ofConnections(protocol: Protocol, can: Can): Iterable<Assumption> {
+function* connectionAssumptions(protocol: Protocol, can: IsFaultPossible): Iterable<Assumption> {
   const { connections } = protocol.network
   if (!connections) return
   const { between, breaks } = connections
@@ -134,7 +134,7 @@ function isAllConnected(protocol: Protocol): boolean {
   return peers.some(({ size }) => size > 0) && nodes.every((_, a) => nodes.every((_, b) => isCovered(a, b)))
 }
 
-function ofTiming(protocol: Protocol, can: Can): Assumption {
+function timingAssumption(protocol: Protocol, can: IsFaultPossible): Assumption {
   const { timing, faults } = protocol
   const clock = clockOf(protocol)
   if (timing.kind === 'asynchronous' || !clock) return { kind: 'asynchronous' }
@@ -146,7 +146,7 @@ function ofTiming(protocol: Protocol, can: Can): Assumption {
   return { kind: 'timing', partial: timing.kind !== 'synchronous', delta, tick: clock.tick, ...clocks, skew, horizon }
 }
 
-function* ofCrashes({ faults: { crash }, nodes }: Protocol, can: Can): Iterable<Assumption> {
+function* crashAssumptions({ faults: { crash }, nodes }: Protocol, can: IsFaultPossible): Iterable<Assumption> {
   if (!crash?.max || !can('crash')) {
     yield { kind: 'noFault', fault: 'crash' }
     return
@@ -165,7 +165,7 @@ function* ofCrashes({ faults: { crash }, nodes }: Protocol, can: Can): Iterable<
   }
 }
 
-function ofPartitions({ faults: { partition } }: Protocol, impossible: readonly ImpossibleFault[]): Assumption {
+function partitionAssumption({ faults: { partition } }: Protocol, impossible: readonly ImpossibleFault[]): Assumption {
   const shapes = [partition?.shape ?? 'halves'].flat().filter((one) => !impossible.some(({ shape }) => shape === one))
   return partition?.max && shapes.length > 0
     ? { kind: 'partition', max: partition.max, nodes: partition.nodes, shapes }
@@ -173,16 +173,16 @@ function ofPartitions({ faults: { partition } }: Protocol, impossible: readonly 
 }
 
 /** What crashes and partitions do to messages. Connections have their own record. */
-function* ofLosses(protocol: Protocol, impossible: readonly ImpossibleFault[]): Iterable<Assumption> {
+function* lossAssumptions(protocol: Protocol, impossible: readonly ImpossibleFault[]): Iterable<Assumption> {
   if (nodesOf(protocol).length < 2 || isAllConnected(protocol)) return
   const { byCrash, byPartition } = declaredLosses(protocol)
   if (protocol.faults.crash?.max && !impossible.some(({ fault }) => fault === 'crash'))
     yield byCrash ? { kind: 'losesMessages', fault: 'crash' } : { kind: 'heldMessages', until: 'restart' }
-  if (ofPartitions(protocol, impossible).kind === 'partition')
+  if (partitionAssumption(protocol, impossible).kind === 'partition')
     yield byPartition ? { kind: 'losesMessages', fault: 'partition' } : { kind: 'heldMessages', until: 'heal' }
 }
 
-function* ofMembership({ membership }: Protocol, can: Can): Iterable<Assumption> {
+function* membershipAssumptions({ membership }: Protocol, can: IsFaultPossible): Iterable<Assumption> {
   if (!membership) return
   if (membership.absent?.length) yield { kind: 'absent', nodes: membership.absent }
   for (const change of ['join', 'leave'] as const) {
@@ -192,7 +192,10 @@ function* ofMembership({ membership }: Protocol, can: Can): Iterable<Assumption>
   if (membership.storage === 'new') yield { kind: 'newStorage' }
 }
 
-function* ofOtherFaults({ faults: { storage, byzantine } }: Protocol, can: Can): Iterable<Assumption> {
+function* otherFaultAssumptions(
+  { faults: { storage, byzantine } }: Protocol,
+  can: IsFaultPossible,
+): Iterable<Assumption> {
   if (storage?.sync === 'explicit' && can('storage')) {
     yield { kind: 'explicitSync', nodes: storage.nodes, torn: storage.torn === true && can('torn') }
   }
@@ -203,7 +206,7 @@ function* ofOtherFaults({ faults: { storage, byzantine } }: Protocol, can: Can):
 }
 
 /** One record for the inputs of a role that differ only in their payloads. */
-function* ofInputs({ inputs }: Protocol): Iterable<Assumption> {
+function* inputAssumptions({ inputs }: Protocol): Iterable<Assumption> {
   for (const [role, entries] of Object.entries(inputs)) {
     const alike = new Map<string, AssumptionOf<'inputs'>>()
     for (const { event, max, when } of entries) {

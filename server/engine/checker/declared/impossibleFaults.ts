@@ -15,14 +15,14 @@ import { connectedPairs, mayHit, maySplitSteps, Topology } from '../../semantics
 type Fault = Exclude<ImpossibleFault['fault'], 'losesMessages'> | keyof Faults
 
 /** Reasons why faults cannot happen. `false` and `undefined` stand for no reason. */
-export type Reasons = { readonly [F in Exclude<Fault, 'partition'>]?: string | false | undefined }
+export type ImpossibilityReasons = { readonly [F in Exclude<Fault, 'partition'>]?: string | false | undefined }
 
 /**
  * Declared faults that can never happen. A budget of 0 declares no fault.
  *
  * @param searched further reasons, which a complete search has found
  */
-export function impossibleFaults(protocol: Protocol, searched: Reasons = {}): ImpossibleFault[] {
+export function impossibleFaults(protocol: Protocol, searched: ImpossibilityReasons = {}): ImpossibleFault[] {
   const declared = declaredFaults(protocol)
   const reasons = reasonsIn(protocol)
   return (Object.keys(declared) as Fault[]).flatMap((fault): ImpossibleFault[] => {
@@ -50,22 +50,22 @@ function declaredFaults(protocol: Protocol): Record<Fault, boolean> {
     clockSkew: (faults.clockSkew?.drift ?? 0) > 0,
     join: allows(membership?.join),
     leave: allows(membership?.leave),
-    capacity: nodesOf(protocol).some((node) => Number.isFinite(placesAt(protocol, node))),
+    capacity: nodesOf(protocol).some((node) => Number.isFinite(capacityOf(protocol, node))),
   }
 }
 
 /** Number of messages that a node can process and queue at once. It rejects any more. */
-function placesAt({ capacity }: Protocol, { id, role }: NodeOfRole): number {
+function capacityOf({ capacity }: Protocol, { id, role }: NodeOfRole): number {
   const { concurrency = 1, queue = Number.POSITIVE_INFINITY } = { ...capacity?.[role], ...capacity?.[id] }
   return concurrency + queue
 }
 
-function reasonsIn(protocol: Protocol): Reasons {
+function reasonsIn(protocol: Protocol): ImpossibilityReasons {
   const { faults, membership, timing } = protocol
   const { crash, storage, byzantine, clockSkew } = faults
   const all = nodesOf(protocol)
-  const liars = all.filter((node) => mayHit(byzantine?.nodes ?? [], node))
-  const correct = all.filter((node) => !liars.includes(node))
+  const byzantineNodes = all.filter((node) => mayHit(byzantine?.nodes ?? [], node))
+  const correct = all.filter((node) => !byzantineNodes.includes(node))
   const among = (targets: readonly string[] | undefined, nodes = correct) => nodes.filter((n) => mayHit(targets, n))
   const nobody = (targets: readonly string[] | undefined) =>
     among(targets).length === 0 &&
@@ -98,9 +98,9 @@ function reasonsIn(protocol: Protocol): Reasons {
       noLostWrite ||
       (durableKeys.every((count) => count < 2) && 'a write is torn between keys, and only one key is durable'),
     byzantine:
-      (liars.length === 0 && '`nodes` is empty') ||
+      (byzantineNodes.length === 0 && '`nodes` is empty') ||
       (byzantine?.messages.length === 0 && '`messages` is empty') ||
-      (!isLinked(liars, correct) && 'no link leads from a byzantine node to a correct one'),
+      (!isLinked(byzantineNodes, correct) && 'no link leads from a byzantine node to a correct one'),
     clockSkew:
       timing.kind === 'asynchronous'
         ? 'an asynchronous model has no clocks'
@@ -112,7 +112,7 @@ function reasonsIn(protocol: Protocol): Reasons {
     join: nobody(membership?.join?.nodes),
     leave: nobody(membership?.leave?.nodes),
     capacity:
-      noLink || (!correct.some((node) => Number.isFinite(placesAt(protocol, node))) && 'all its nodes are byzantine'),
+      noLink || (!correct.some((node) => Number.isFinite(capacityOf(protocol, node))) && 'all its nodes are byzantine'),
   }
 }
 

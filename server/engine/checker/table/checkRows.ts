@@ -5,7 +5,7 @@ import type { CheckProgress, CheckReport } from '../../../common/report/report.j
 import { earlyKey } from '../../../common/wording/blocks/early.js'
 import { realTimers } from '../../confinement/index.js'
 import { nameDifferingRules } from './differingRule.js'
-import type { Row, RowReports } from './rows.js'
+import type { RowCheck, RowReports } from './rows.js'
 
 /**
  * The next row begins when the one before it has ended, or has run for this long. So quick rows end one by one, as in a
@@ -24,8 +24,8 @@ export const tableBehind = (value: unknown): CheckTable | undefined => tables.ge
  * @throws the error of the first row that has one, once all rows have ended
  */
 export async function checkRows(
-  rows: readonly Row[],
-  checkRow: (row: Row, index: number) => Promise<CheckReport>,
+  rows: readonly RowCheck[],
+  checkRow: (row: RowCheck, index: number) => Promise<CheckReport>,
   onChange?: (table: CheckTable) => void,
 ): Promise<RowReports> {
   const empty = rows.map(emptyRow)
@@ -35,10 +35,11 @@ export async function checkRows(
     if (!table.rows.every(hasEnded)) onChange?.(table)
   }
   const errors = new Map<number, unknown>()
-  const run = async ({ protocol, options }: Row, index: number) => {
+  const run = async ({ protocol, options }: RowCheck, index: number) => {
     const progress = (now: CheckProgress) => {
       const known = table.rows[index]
-      if (!hasEnded(known) && now.verdicts && keysOf(now) !== keysOf(known)) fill(index, { verdicts: now.verdicts })
+      if (!hasEnded(known) && now.verdicts && verdictsKey(now) !== verdictsKey(known))
+        fill(index, { verdicts: now.verdicts })
       options.progress?.(now)
     }
     try {
@@ -65,13 +66,13 @@ export async function checkRows(
   return reports
 }
 
-const emptyRow = ({ protocol, options: { only } }: Row): CheckRow => ({
+const emptyRow = ({ protocol, options: { only } }: RowCheck): CheckRow => ({
   protocol: protocol.name,
   properties: Object.keys(protocol.properties).filter((name) => !only || only.includes(name)),
 })
 
 /** Changes whenever there is more to show of a running row. */
-const keysOf = ({ protocol, verdicts = {} }: Pick<CheckRow, 'protocol' | 'verdicts'>): string =>
+const verdictsKey = ({ protocol, verdicts = {} }: Pick<CheckRow, 'protocol' | 'verdicts'>): string =>
   Object.entries(verdicts)
     .map(([name, found]) => earlyKey(protocol, name, found))
     .join()

@@ -7,13 +7,13 @@ import type { Trace, TraceRule } from '../../../common/report/trace/trace.js'
 import { isFunction } from '../../code/functions.js'
 import { placeOfFunction } from '../../traces/index.js'
 
-interface Checked {
+interface CheckedRow {
   readonly protocol: Protocol
   readonly report: CheckReport | undefined
 }
 
 /** Changes the traces in place, because a report keeps its identity and its way to print itself. */
-export function nameDifferingRules(rows: readonly Checked[]): void {
+export function nameDifferingRules(rows: readonly CheckedRow[]): void {
   for (const { protocol, report } of rows)
     for (const [property, { trace }] of Object.entries(report?.properties ?? {})) {
       if (trace?.purpose !== 'violation' || trace.steps.length === 0) continue

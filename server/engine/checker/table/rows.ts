@@ -32,7 +32,7 @@ export interface RowReports {
 }
 
 /** The arguments of a single check. */
-export interface Row {
+export interface RowCheck {
   readonly protocol: Protocol
   readonly options: CheckOptions
 }
@@ -40,7 +40,7 @@ export interface Row {
 const subject = 'The check of several protocols'
 
 /** @throws ProtocolError for the first fault in the list or in the options, before any row has begun */
-export function rowsOf(list: readonly unknown[], given: object): Row[] {
+export function rowsOf(list: readonly unknown[], given: object): RowCheck[] {
   const protocols = protocolsIn(list)
   if (typeof given !== 'object' || given === null || Array.isArray(given))
     throw new ProtocolError(`${subject}: its options must be one object, as in { only: [...] }.`)

@@ -20,16 +20,16 @@ import {
   type VectorPair,
 } from '../../semantics/index.js'
 import { pairOf } from '../vectorPairs.js'
-import { type Cuts, timerBound } from './cuts.js'
+import { type CuttingBounds, timerBound } from './cuts.js'
 
 /** What a survey reads of a search. */
-export interface SurveyedSearch extends Pick<ReplayableStates, 'model' | 'load' | 'successors'> {
+export interface ScannedSearch extends Pick<ReplayableStates, 'model' | 'load' | 'successors'> {
   readonly states: States
   readonly reductions: ReductionReport | undefined
 }
 
 /** Plain JSON, because the workers of a cluster send it. */
-export interface SurveyFacts {
+export interface CutScanFacts {
   /** What some step inside the bound does: its transitions, and its kinds of messages. */
   readonly passed: string[]
   /** What a step out of the bound does, as `name`. Its `transitions` say it better, if one of them is always cut. */
@@ -38,7 +38,7 @@ export interface SurveyFacts {
 }
 
 /** What a step does. */
-interface Names {
+interface StepNames {
   readonly transitions: readonly string[]
   /** With its messages, because one transition may send them in only some of its steps. */
   readonly all: readonly string[]
@@ -47,23 +47,23 @@ interface Names {
 /** Above this many states, a step to a local state that is outside by itself is not tried in each of them. */
 const maxPlainStates = 20_000
 /** Most states are deep. So after the first ones, the survey takes every n-th, and meets all levels soon. */
-const order = { first: 1024, stride: 61 }
+const scanOrder = { first: 1024, stride: 61 }
 /** In place of an envelope: a step that no delivery causes. */
 const noEnvelope = -1
 
-export class Survey {
-  readonly facts: SurveyFacts = { passed: [], cut: [], timers: [] }
+export class CutScan {
+  readonly facts: CutScanFacts = { passed: [], cut: [], timers: [] }
   readonly #passed = new Set<string>()
   readonly #cut = new Set<string>()
-  readonly #names = new Map<string, Map<Step['effects'], Names>>()
+  readonly #names = new Map<string, Map<Step['effects'], StepNames>>()
   /** By local state and envelope: the steps that may still show something to pass. */
   readonly #open = new Map<number, Map<number, Step[]>>()
   /** The states before this one are surveyed. */
   #next = 0
 
   constructor(
-    readonly search: SurveyedSearch,
-    readonly cuts: () => Cuts,
+    readonly search: ScannedSearch,
+    readonly cuts: () => CuttingBounds,
   ) {}
 
   /** Surveys the states that are new since the last call. All must be expanded. Yields often. */
@@ -77,7 +77,7 @@ export class Survey {
     if (['none', 'sparse'].includes(guaranteesOf(this.search).states))
       this.facts.timers.push(...timers.splice(0).map(({ bound }) => bound))
     let count = 0
-    for (const state of spread(from, to)) {
+    for (const state of interleavedStates(from, to)) {
       if (this.#open.size === 0 && timers.length === 0) return
       this.search.load(state)
       for (const { timer } of timers.length > 0 ? model.timerBudgets.overdrawn(successors.configuration) : []) {
@@ -184,10 +184,10 @@ export class Survey {
     }
   }
 
-  #namesOf(step: Step): Names {
+  #namesOf(step: Step): StepNames {
     const { nodes, localStates, envelopes } = this.search.model
     const { role, kind } = nodes[localStates.all[step.next].node]
-    const known = getOrMake(this.#names, role, () => new Map<Step['effects'], Names>())
+    const known = getOrMake(this.#names, role, () => new Map<Step['effects'], StepNames>())
     return getOrMake(known, step.effects, () => {
       // The transitions of an async function are ours. Its steps differ in their calls, and in how many they make.
       const transitions = (kind.hidden ? [] : step.transitions).map(
@@ -201,17 +201,17 @@ export class Survey {
   }
 }
 
-function* spread(from: number, to: number): Iterable<number> {
-  const first = Math.min(to, from + order.first)
+function* interleavedStates(from: number, to: number): Iterable<number> {
+  const first = Math.min(to, from + scanOrder.first)
   for (let state = from; state < first; state++) yield state
-  for (let offset = 0; offset < order.stride; offset++)
-    for (let state = first + offset; state < to; state += order.stride) yield state
+  for (let offset = 0; offset < scanOrder.stride; offset++)
+    for (let state = first + offset; state < to; state += scanOrder.stride) yield state
 }
 
 /** The bounds that cut something every time, from the surveys of all parts of a complete search. */
-export function alwaysCutting(surveys: readonly SurveyFacts[]): BoundReport[] {
-  const passed = new Set(surveys.flatMap((each) => each.passed))
-  return surveys
+export function alwaysCutting(scans: readonly CutScanFacts[]): BoundReport[] {
+  const passed = new Set(scans.flatMap((each) => each.passed))
+  return scans
     .flatMap((each) => each.cut)
     .filter(({ name, transitions }) => !passed.has(name) && transitions.every((each) => passed.has(each)))
     .map(({ name, bound }) => ({ ...bound, alwaysCuts: [name] }))

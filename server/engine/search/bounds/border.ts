@@ -11,24 +11,24 @@ import {
   Views,
 } from '../../semantics/index.js'
 import { PropertyTest } from '../contentRuns/propertyTest.js'
-import { Survey, type SurveyedSearch, type SurveyFacts } from './alwaysCut.js'
-import { apartBound, Cuts } from './cuts.js'
+import { CutScan, type CutScanFacts, type ScannedSearch } from './alwaysCut.js'
+import { apartBound, CuttingBounds } from './cuts.js'
 import { MessageBound } from './messageBound.js'
 
 /** A state beyond the bound, and the number of its configuration. */
-interface StateOut {
+interface OutsideState {
   readonly state: VectorPair
   readonly number: number
 }
 
-interface StepOut {
+interface ExitingStep {
   readonly before: VectorPair
   readonly action: CodedAction
   readonly after: VectorPair
 }
 
 /** Judges one property. `undefined`: the value depends on the messages in flight, and is no violation with these. */
-interface Test<Out> {
+interface BorderTest<Out> {
   readonly name: string
   isViolatedBy(out: Out): boolean | undefined
   /** Is the value for this configuration cached? */
@@ -52,11 +52,11 @@ export interface BorderFacts {
 export interface CutFacts {
   /** The parts of `within`, and `growing.apart`, that have excluded a state. */
   readonly met: readonly BoundReport[]
-  readonly survey: SurveyFacts
+  readonly survey: CutScanFacts
 }
 
 /** Each time limit costs as much as many predicates, so states and steps are judged in batches. */
-class Batches<Out> {
+class BatchedTests<Out> {
   readonly #speculation = new Speculation()
   /** `isEvery`: is this one shown for every network, so that it need not stand for others? */
   #batch: { readonly out: Out; readonly isEvery: boolean }[] = []
@@ -65,7 +65,7 @@ class Batches<Out> {
 
   /** @param tests of the properties that nothing beyond the bound has violated yet */
   constructor(
-    public tests: readonly Test<Out>[],
+    public tests: readonly BorderTest<Out>[],
     { protocol }: Model,
     readonly facts: BorderFacts,
   ) {
@@ -86,7 +86,7 @@ class Batches<Out> {
   }
 
   /** @returns `false` if more states can tell nothing about the property */
-  #holdsInBatch({ name, isViolatedBy }: Test<Out>): boolean {
+  #holdsInBatch({ name, isViolatedBy }: BorderTest<Out>): boolean {
     try {
       const violating = this.#speculation.find(this.#batch, ({ out, isEvery }) => {
         // A predicate may rely on the bound, so its failure beyond it is no fault.
@@ -115,12 +115,12 @@ function addOnce(names: string[], name: string): void {
 export class Border {
   readonly #facts: BorderFacts = { violated: [], unjudged: [] }
   /** Made on demand, because most searches meet no bound. */
-  #ofStates: Batches<StateOut> | undefined
-  #ofSteps: Batches<StepOut> | undefined
+  #ofStates: BatchedTests<OutsideState> | undefined
+  #ofSteps: BatchedTests<ExitingStep> | undefined
   #views: Views | undefined
 
-  #knownCuts: Cuts | undefined
-  #survey: Survey | undefined
+  #knownCuts: CuttingBounds | undefined
+  #cutScan: CutScan | undefined
   /** Has `growing.apart` excluded a state? */
   isCutByApart = false
 
@@ -137,29 +137,29 @@ export class Border {
     return this.#states.readsMessages
   }
 
-  get #states(): Batches<StateOut> {
-    return (this.#ofStates ??= new Batches(invariantsOf(this.model), this.model, this.#facts))
+  get #states(): BatchedTests<OutsideState> {
+    return (this.#ofStates ??= new BatchedTests(invariantsOf(this.model), this.model, this.#facts))
   }
 
-  get #cuts(): Cuts {
-    this.#knownCuts ??= new Cuts(this.model)
+  get #cuts(): CuttingBounds {
+    this.#knownCuts ??= new CuttingBounds(this.model)
     return this.#knownCuts
   }
 
   get cutFacts(): CutFacts {
     const ofApart = this.isCutByApart ? [apartBound(this.model.protocol)] : []
-    const survey = this.#survey?.facts ?? { passed: [], cut: [], timers: [] }
-    return { met: [...(this.#knownCuts?.parts ?? []), ...ofApart], survey }
+    const scan = this.#cutScan?.facts ?? { passed: [], cut: [], timers: [] }
+    return { met: [...(this.#knownCuts?.parts ?? []), ...ofApart], survey: scan }
   }
 
   /**
-   * See {@link Survey.run}.
+   * See {@link CutScan.run}.
    * @param mayCut may a bound have cut a step? A partition does not know what the others have met.
    */
-  *survey(search: SurveyedSearch, mayCut: boolean): Generator<void, SurveyFacts> {
-    this.#survey ??= new Survey(search, () => this.#cuts)
-    yield* this.#survey.run(mayCut)
-    return this.#survey.facts
+  *scanCuts(search: ScannedSearch, mayCut: boolean): Generator<void, CutScanFacts> {
+    this.#cutScan ??= new CutScan(search, () => this.#cuts)
+    yield* this.#cutScan.run(mayCut)
+    return this.#cutScan.facts
   }
 
   /** Records that `within` has read the messages of a state. @param isByCount has it surely read only their number? */
@@ -197,7 +197,7 @@ export class Border {
    * @returns `true` if the same action in the same configuration need not be judged again
    */
   judgeStep(before: VectorPair, action: CodedAction, after: VectorPair, hasNetworks = true): boolean {
-    const steps = (this.#ofSteps ??= new Batches(stepRulesOf(this.model), this.model, this.#facts))
+    const steps = (this.#ofSteps ??= new BatchedTests(stepRulesOf(this.model), this.model, this.#facts))
     if (steps.tests.length === 0) return true
     steps.add({ before: copyOf(before), action, after: copyOf(after) }, hasNetworks && steps.readsMessages)
     return !steps.readsMessages
@@ -210,9 +210,9 @@ export class Border {
   }
 }
 
-function invariantsOf(model: Model): Test<StateOut>[] {
+function invariantsOf(model: Model): BorderTest<OutsideState>[] {
   const views = new RoleViews(model)
-  return propertiesOf(model.protocol).flatMap(([name, property]): Test<StateOut> | [] => {
+  return propertiesOf(model.protocol).flatMap(([name, property]): BorderTest<OutsideState> | [] => {
     if (property.decidedBy !== 'state' || property.isGoal) return []
     const predicate = new StatePredicate(name, views, property.predicate)
     const knows = (number: number) => predicate.knownValue(number) !== undefined
@@ -227,10 +227,10 @@ function invariantsOf(model: Model): Test<StateOut>[] {
   })
 }
 
-function stepRulesOf(model: Model): Test<StepOut>[] {
+function stepRulesOf(model: Model): BorderTest<ExitingStep>[] {
   const views = new Views(model)
   const judge = new Judge(model, views)
-  return propertiesOf(model.protocol).flatMap(([name, { decidedBy }]): Test<StepOut> | [] => {
+  return propertiesOf(model.protocol).flatMap(([name, { decidedBy }]): BorderTest<ExitingStep> | [] => {
     if (decidedBy !== 'step') return []
     const test = new PropertyTest(name, judge, views)
     return {

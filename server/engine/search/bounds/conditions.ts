@@ -11,7 +11,7 @@ import {
 } from '../../code/syntax.js'
 import type { Condition } from './partTexts.js'
 
-export class Conditions {
+export class WithinConditions {
   readonly all: Condition[] = []
   /** Uses of local constants as conditions, each with the expression that it stands for. */
   readonly inlined = new Map<AnyNode, AnyNode>()

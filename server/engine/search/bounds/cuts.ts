@@ -20,9 +20,9 @@ import { WithinParts } from './withinParts.js'
 /** A helper may get a limit that depends on the state. With more values than this, `within` is shown as a whole. */
 const maxParts = 12
 
-export class Cuts {
+export class CuttingBounds {
   readonly #views: Views
-  readonly #quiet: Int32Array
+  readonly #emptyNetwork: Int32Array
   readonly #within: Protocol['within']
   readonly #parts: WithinParts | undefined
   readonly #seen = new Set<BoundReport>()
@@ -30,7 +30,7 @@ export class Cuts {
 
   constructor(readonly model: Model) {
     this.#views = new Views(model)
-    this.#quiet = new Int32Array(model.nodes.length).fill(emptyMailbox)
+    this.#emptyNetwork = new Int32Array(model.nodes.length).fill(emptyMailbox)
     this.#within = unprepared(model.protocol).within
     const declared = declaredWithin(model.protocol)
     this.#parts = declared && new WithinParts(declared, Object.keys(model.protocol.nodes))
@@ -67,7 +67,7 @@ export class Cuts {
   }
 
   withoutMessages(configuration: Int32Array): VectorPair {
-    return { configuration, network: this.#quiet }
+    return { configuration, network: this.#emptyNetwork }
   }
 
   #partExcluding(state: VectorPair): BoundReport {

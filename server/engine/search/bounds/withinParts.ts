@@ -10,7 +10,7 @@ import { type AnyFunction, isFunction, syntaxOf } from '../../code/functions.js'
 import { closureOf, urlOf } from '../../code/inspector.js'
 import { parsedTextOf, recompile } from '../../code/recompile.js'
 import { type AnyNode, rewritten } from '../../code/syntax.js'
-import { Conditions, isQuantifier } from './conditions.js'
+import { isQuantifier, WithinConditions } from './conditions.js'
 import { boundOf, type Condition, sourceBound } from './partTexts.js'
 
 /** A `within` may make new closures in every call, and copying one takes about a millisecond. */
@@ -18,7 +18,7 @@ const maxCopies = 32
 
 type Predicate = (state: object) => unknown
 
-interface Part extends Condition {
+interface WithinPart extends Condition {
   readonly source: string
   /** The part's wordings, by the values of its constants. */
   readonly bounds: Map<string, BoundReport>
@@ -27,7 +27,7 @@ interface Part extends Condition {
 }
 
 export class WithinParts {
-  readonly #parts: Part[] = []
+  readonly #parts: WithinPart[] = []
   readonly #copies = new Map<unknown, unknown>()
   readonly #copy: Predicate | undefined
   /** The innermost condition that has failed last. */
@@ -85,7 +85,7 @@ export class WithinParts {
     const closure = closureOf(value)
     if (isHelper && closure.script && urlOf(closure.script).includes('/node_modules/')) return undefined
     const source = parsedTextOf(value)
-    const conditions = new Conditions(value, root, isHelper, this.roles)
+    const conditions = new WithinConditions(value, root, isHelper, this.roles)
     const indexes = new Map<AnyNode, number>()
     const helpers = new Set<AnyNode>()
     for (const condition of conditions.all) {
@@ -111,13 +111,13 @@ export class WithinParts {
 }
 
 /** The expression for the function that decides a condition, as in `helper(state)` and `server.every(helper)`. */
-function helperOf({ node, wanted }: Condition, conditions: Conditions): AnyNode | undefined {
+function helperOf({ node, wanted }: Condition, conditions: WithinConditions): AnyNode | undefined {
   if (node.type !== 'CallExpression' || !wanted) return undefined
   const called = isQuantifier(node, wanted) ? node.arguments[0] : node.callee
   return called.type === 'Identifier' || conditions.isCaptured(called) ? called : undefined
 }
 
-function wordingOf(part: Part, values: readonly unknown[]): BoundReport {
+function wordingOf(part: WithinPart, values: readonly unknown[]): BoundReport {
   const key = values.filter((value) => typeof value === 'number').join()
   return getOrMake(part.bounds, key, () => boundOf(part.source, part, values))
 }

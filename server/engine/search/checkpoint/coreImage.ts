@@ -4,7 +4,7 @@ import type { CoreSearch } from '../assemble.js'
 import { judgesSuccessors } from '../core/coreJudging.js'
 import { type CoreMemory, field, isOutOfMemory } from '../core/coreMemory.js'
 import { OtherSteps } from '../core/journal.js'
-import type { Counts } from '../parts.js'
+import type { SearchCounts } from '../parts.js'
 import { isOneOf, pairOf } from '../vectorPairs.js'
 import { arrayOf, OtherCheck, type Resumable, type SavedSearch, wordsOf } from './fileFormat.js'
 
@@ -38,7 +38,7 @@ interface Scalars {
   readonly cursor: number
   readonly level: number
   readonly levelEnds: number[]
-  readonly whole: Counts | undefined
+  readonly whole: SearchCounts | undefined
   readonly findings: readonly Finding[]
   /** Successors: all, those outside `within`, and those with too many messages. Initial states do not count. */
   readonly counts: readonly number[]
@@ -48,7 +48,7 @@ interface Scalars {
 
 /** Saves a search in the core as an image of its memory, with the journal that explains the numbers in it. */
 export class CoreImage implements Resumable {
-  readonly #initial: Counts
+  readonly #initial: SearchCounts
   #savedFindings: readonly Finding[] = []
   /** May the saved search have passed over deadlocks or successors, because it had other properties? */
   #mayHaveGaps = false

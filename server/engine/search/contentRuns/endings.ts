@@ -13,7 +13,7 @@ import {
   stepsFrom,
   type VectorPair,
 } from '../../semantics/index.js'
-import { ContentOrder, faultsOf } from '../leastPaths.js'
+import { ContentOrder, faultCost } from '../leastPaths.js'
 import { exceedsInFlight, type Limits } from '../limits.js'
 import { PropertyTest } from './propertyTest.js'
 
@@ -88,5 +88,5 @@ export const unlessFailing = <T>(work: () => T): T | undefined => unlessThrown(w
 /** The first step out of a state that passes a test, in {@link ContentOrder}. Faults come last. */
 export function firstStep(successors: Successors, state: VectorPair, isWanted: StepTest): Successor | undefined {
   const sorted = new ContentOrder(successors.model).sorted(stepsFrom(successors, state, isWanted))
-  return sorted.find(({ action }) => faultsOf(action.kind) === 0) ?? sorted[0]
+  return sorted.find(({ action }) => faultCost(action.kind) === 0) ?? sorted[0]
 }

@@ -6,7 +6,7 @@
 
 import type { Finding } from '../../properties/index.js'
 import type { VectorPair } from '../../semantics/index.js'
-import { faultsOf } from '../leastPaths.js'
+import { faultCost } from '../leastPaths.js'
 import type { ShownRun } from '../parts.js'
 import type { Search } from '../search.js'
 import { pairOf } from '../vectorPairs.js'
@@ -158,7 +158,7 @@ function* statesBefore(
     const fraction = contents.fractionOf(state)
     if (fraction > least.rank) break
     const step = firstStep(successors, pairOf(search, state), () => isTarget(successors))
-    if (step) least.offer(faultsOf(step.action.kind) + fraction, state)
+    if (step) least.offer(faultCost(step.action.kind) + fraction, state)
     yield
   }
   return least.choice

@@ -4,17 +4,17 @@ import { ProtocolError } from '../../../../protocols/model/index.js'
 import { type Finding, Judge } from '../../properties/index.js'
 import { anyStep, copyOf, type Model, Successors, type VectorPair } from '../../semantics/index.js'
 import type { Limits } from '../limits.js'
-import type { Run, ShownRun } from '../parts.js'
+import type { ShownRun, StoredRun } from '../parts.js'
 import { TableStore } from '../storage/tableStore.js'
 import type { StateTest } from '../vectorPairs.js'
 import { Endings, firstStep } from './endings.js'
 
-interface Searched extends Pick<Run, 'model' | 'shortest'> {
+interface Searched extends Pick<StoredRun, 'model' | 'shortest'> {
   readonly limits: Limits
 }
 
 /** A run with a store of its own, which has no states yet. */
-export function emptyRun({ model, shortest }: Searched): { readonly run: Run; readonly store: TableStore } {
+export function emptyRun({ model, shortest }: Searched): { readonly run: StoredRun; readonly store: TableStore } {
   const states = new TableStore(new Successors(model))
   const { configurations, successors } = states
   const load = (state: number) => states.load(state)

@@ -13,20 +13,20 @@ import {
   type VectorPair,
 } from '../../semantics/index.js'
 import { contentOf, isHeld, maxBurst, never } from '../agenda.js'
-import { type Scheduled, type Stepper, take, type Wanted } from './stepper.js'
+import { type ActionPattern, type ScheduledState, type Stepper, takeActions } from './stepper.js'
 
 /** The step that good weather takes in a moment. */
-export interface GoodStep<M> {
+export interface FaultFreeStep<M> {
   /** The node that acts; -1 if a message is lost. */
   readonly node: number
   /** Name of the timer that runs out. */
   readonly timer?: string
-  readonly delivery?: Required<Wanted>
+  readonly delivery?: Required<ActionPattern>
   /** One for each outcome that stays inside the bound. */
   readonly next: readonly M[]
 }
 
-/** See {@link Scheduled.cut}. */
+/** See {@link ScheduledState.cut}. */
 export const separates = (cut: number, from: number, to: number): boolean =>
   cut < 0 ? (from === -1 - cut) !== (to === -1 - cut) : (((cut >> from) ^ (cut >> to)) & 1) === 1
 
@@ -39,13 +39,13 @@ export function isStranded(model: Model, envelope: number, { configuration }: Ve
 }
 
 /** Loads the moment. @returns `undefined` if it is quiet */
-export function goodStep<M extends Scheduled>(stepper: Stepper<M>, moment: M): GoodStep<M> | undefined {
+export function faultFreeStep<M extends ScheduledState>(stepper: Stepper<M>, moment: M): FaultFreeStep<M> | undefined {
   stepper.load(moment)
   if (moment.burst >= maxBurst(stepper.model)) return undefined
   return dueTimer(stepper, moment) ?? oldestMessage(stepper, moment)
 }
 
-function dueTimer<M extends Scheduled>(stepper: Stepper<M>, moment: M): GoodStep<M> | undefined {
+function dueTimer<M extends ScheduledState>(stepper: Stepper<M>, moment: M): FaultFreeStep<M> | undefined {
   const { model, agenda, successors } = stepper
   const { configuration } = successors
   for (let node = 0; node < model.nodes.length; node++) {
@@ -58,7 +58,7 @@ function dueTimer<M extends Scheduled>(stepper: Stepper<M>, moment: M): GoodStep
       // The ways in which an actor may end are the outcomes of one step.
       const taken = timers.map((each, b) =>
         (b === place || areRivals(timer, each)) && !isFailure(each)
-          ? take(stepper, moment, { kind: ActionKind.timer, a: node, b })
+          ? takeActions(stepper, moment, { kind: ActionKind.timer, a: node, b })
           : undefined,
       )
       if (taken.some(Boolean)) return { node, timer: timer.name, next: taken.flatMap((next) => next ?? []) }
@@ -68,7 +68,7 @@ function dueTimer<M extends Scheduled>(stepper: Stepper<M>, moment: M): GoodStep
 }
 
 /** Delivers the oldest message of the loaded moment that can arrive, or loses it if it never can. */
-export function oldestMessage<M extends Scheduled>(stepper: Stepper<M>, moment: M): GoodStep<M> | undefined {
+export function oldestMessage<M extends ScheduledState>(stepper: Stepper<M>, moment: M): FaultFreeStep<M> | undefined {
   const { model, successors } = stepper
   const { queue, cut } = moment
   for (let entry = 0; entry < queue.length; entry++) {
@@ -81,18 +81,18 @@ export function oldestMessage<M extends Scheduled>(stepper: Stepper<M>, moment: 
       isKeptOut(model.losses.causeOf(model.envelopes.all[content], successors.configuration[model.nodes.length], true))
     if (!isLost && (isCut || isStranded(model, content, successors))) continue
     const delivery = deliveryOf(stepper, moment, entry)
-    const next = take(stepper, moment, isLost ? { ...delivery, kind: ActionKind.lose } : delivery)
+    const next = takeActions(stepper, moment, isLost ? { ...delivery, kind: ActionKind.lose } : delivery)
     if (next) return isLost ? { node: -1, next } : { node: to, delivery, next }
   }
   return undefined
 }
 
 /** Finds an entry of the loaded moment's queue in its mailbox. */
-export function deliveryOf<M extends Scheduled>(
+export function deliveryOf<M extends ScheduledState>(
   { model, successors }: Stepper<M>,
   { queue }: M,
   entry: number,
-): Required<Wanted> {
+): Required<ActionPattern> {
   const { mailboxes, envelopes } = model
   const content = contentOf(queue[entry])
   const mailbox = successors.network[envelopes.all[content].to]
@@ -110,7 +110,7 @@ export function deliveryOf<M extends Scheduled>(
   return { kind: ActionKind.deliver, a: mailboxes.at(mailbox, b), b, entry }
 }
 
-const isTimed = <M extends Scheduled>({ model, successors }: Stepper<M>): boolean =>
+const isTimed = <M extends ScheduledState>({ model, successors }: Stepper<M>): boolean =>
   model.clock !== undefined && model.environment.at(successors.configuration[model.nodes.length], slot.stabilise) === 0
 
 /**
@@ -118,7 +118,7 @@ const isTimed = <M extends Scheduled>({ model, successors }: Stepper<M>): boolea
  *
  * @returns `undefined` if nothing can follow
  */
-export function wait<M extends Scheduled>(stepper: Stepper<M>, quiet: M): M | undefined {
+export function advanceTime<M extends ScheduledState>(stepper: Stepper<M>, quiet: M): M | undefined {
   const { model, agenda, successors } = stepper
   const soonest = agenda.soonest(quiet.dues)
   let moment = quiet
@@ -126,7 +126,7 @@ export function wait<M extends Scheduled>(stepper: Stepper<M>, quiet: M): M | un
   let left = soonest === never ? 1 : soonest
   let ticks: M[] | undefined
   while (left > 0 && (isTimed(stepper) || model.times)) {
-    ticks = take(stepper, moment, { kind: ActionKind.tick })
+    ticks = takeActions(stepper, moment, { kind: ActionKind.tick })
     if (!ticks?.length) break
     moment = ticks[0]
     left -= model.clock!.ways.all[moment.trail.a].length / 1000

@@ -10,12 +10,12 @@ import {
   type SuccessorSink,
   type Successors,
 } from '../../semantics/index.js'
-import { type Agenda, contentOf, type Dues, held, type Queue } from '../agenda.js'
+import { type Agenda, contentOf, held, type MessageQueue, type RemainingTimes } from '../agenda.js'
 
 /** What the scheduler remembers beside a state. */
-export interface Schedule {
-  readonly queue: Queue
-  readonly dues: Dues
+export interface SchedulerState {
+  readonly queue: MessageQueue
+  readonly dues: RemainingTimes
   /** Milliseconds since the start of the run. */
   readonly now: number
   /** The cut that holds messages back: 0 for none, the nodes of one side as bits, or -1 minus an isolated node. */
@@ -25,13 +25,13 @@ export interface Schedule {
 }
 
 /** A moment of a run. */
-export interface Scheduled extends Schedule {
+export interface ScheduledState extends SchedulerState {
   /** The last step. */
   readonly trail: CodedAction
 }
 
 /** Some actions of one kind. `a` and `b` are as for `SuccessorSink.wants`, so `b` has no outcome. */
-export interface Wanted {
+export interface ActionPattern {
   readonly kind: number
   readonly a?: number
   readonly b?: number
@@ -40,7 +40,7 @@ export interface Wanted {
 }
 
 /** A search stores its moments, and an experiment with a counterexample copies them. */
-export interface Stepper<M extends Scheduled> {
+export interface Stepper<M extends ScheduledState> {
   readonly model: Model
   readonly agenda: Agenda
   readonly successors: Successors
@@ -49,7 +49,7 @@ export interface Stepper<M extends Scheduled> {
   /**
    * The moment of the successor that the vectors hold.
    *
-   * @param entry see {@link Wanted}
+   * @param entry see {@link ActionPattern}
    * @returns `undefined` if a bound or a limit excludes it
    */
   after(from: M, action: CodedAction, step: Step | undefined, entry?: number): M | undefined
@@ -60,7 +60,11 @@ export interface Stepper<M extends Scheduled> {
  *
  * @returns `undefined` if none is possible; an empty list if the bound excludes them
  */
-export function take<M extends Scheduled>(stepper: Stepper<M>, from: M, wanted: Wanted): M[] | undefined {
+export function takeActions<M extends ScheduledState>(
+  stepper: Stepper<M>,
+  from: M,
+  wanted: ActionPattern,
+): M[] | undefined {
   const { kind, a, b, entry } = wanted
   const { model, successors } = stepper
   const asked = kind === ActionKind.duplicate ? ActionKind.deliver : kind
@@ -87,20 +91,21 @@ export function take<M extends Scheduled>(stepper: Stepper<M>, from: M, wanted: 
   return found
 }
 
-type Vectors = Pick<Stepper<Scheduled>, 'model' | 'agenda' | 'successors'>
+type StepperContext = Pick<Stepper<ScheduledState>, 'model' | 'agenda' | 'successors'>
 
 /** The schedule of the successor that the vectors hold. The copy that a duplicate leaves is held back. */
-export function scheduleAfter(
-  vectors: Vectors,
-  from: Schedule,
+export function schedulerStateAfter(
+  vectors: StepperContext,
+  from: SchedulerState,
   { kind, a }: CodedAction,
   step: Step | undefined,
   entry?: number,
-): Schedule {
+): SchedulerState {
   const { model, agenda, successors } = vectors
   const node = actorOf(model, kind, a)
   let { queue, dues } = from
-  let isPlain = !isAboutNode(kind) && !model.mailboxes.marksArrivals && !meetsBreak(vectors, queue, kind, step)
+  let isPlain =
+    !isAboutNode(kind) && !model.mailboxes.marksArrivals && !touchesBrokenConnection(vectors, queue, kind, step)
   if (isAboutMessage(kind)) {
     const { content, order } = model.envelopes.all[a]
     const at = entry ?? queue.findIndex((each) => contentOf(each) === content)
@@ -118,7 +123,12 @@ export function scheduleAfter(
 }
 
 /** May the step to the successor that the vectors hold have broken a connection, or used a broken one? */
-function meetsBreak({ model, successors }: Vectors, before: Queue, kind: number, step: Step | undefined): boolean {
+function touchesBrokenConnection(
+  { model, successors }: StepperContext,
+  before: MessageQueue,
+  kind: number,
+  step: Step | undefined,
+): boolean {
   const { connections, envelopes, localStates } = model
   if (!connections || kind === ActionKind.tick) return false
   const { configuration } = successors

@@ -3,7 +3,7 @@
 import { unlessThrown } from '../../../common/util/errors.js'
 import { Views } from '../../semantics/index.js'
 import { MessageBound } from '../bounds/messageBound.js'
-import type { DebtsAtCuts } from '../parts.js'
+import type { PendingGoalCuts } from '../parts.js'
 import type { Forbidden } from './forbidden.js'
 import type { StateGraph } from './stateGraph.js'
 
@@ -16,10 +16,13 @@ const stride = 512
  *
  * @param graph of a complete search, with all its steps
  */
-export function* debtsAtCuts(graph: StateGraph, { among, entered = among }: Forbidden): Generator<void, DebtsAtCuts> {
+export function* debtsAtCuts(
+  graph: StateGraph,
+  { among, entered = among }: Forbidden,
+): Generator<void, PendingGoalCuts> {
   const { search, size } = graph
   const { timerBudgets } = search.model
-  const debts: DebtsAtCuts = { isOutside: false, timers: new Set() }
+  const debts: PendingGoalCuts = { isOutside: false, timers: new Set() }
   const owes = new Uint8Array(size)
   const open: number[] = []
   let visits = 0

@@ -8,14 +8,14 @@
 
 import { type CodedAction, mapSteps } from '../../semantics/index.js'
 import {
+  actingNodeCount,
+  addPath,
+  type BestPaths,
+  type CandidatePath,
   type CodedStep,
   ContentOrder,
-  faultsOf,
-  type Label,
-  longerBy,
-  merge,
-  nodesOf,
-  type Path,
+  extendPath,
+  faultCost,
   stepsOf,
 } from '../leastPaths.js'
 import type { Search } from '../search.js'
@@ -61,19 +61,19 @@ export class LeastStems {
    */
   *of({ among, entered }: Forbidden, isEnd: StateTest, length: number): Generator<void, LeastStem | undefined> {
     const known = new Set<number>()
-    const reach = (labels: Map<number, Label>, place: number, path: Path, faults: number) => {
-      if (!known.has(place)) merge(labels, place, path, faults)
+    const reach = (labels: Map<number, BestPaths>, place: number, path: CandidatePath, faults: number) => {
+      if (!known.has(place)) addPath(labels, place, path, faults)
     }
-    const outside = (labels: Map<number, Label>, state: number, path: Path, faults: number) => {
+    const outside = (labels: Map<number, BestPaths>, state: number, path: CandidatePath, faults: number) => {
       reach(labels, before(state), path, faults)
       if (entered?.(state) && among(state)) reach(labels, within(state), path, faults)
     }
-    let level = new Map<number, Label>()
+    let level = new Map<number, BestPaths>()
     for (let state = 0; state < this.#initialStates; state++) outside(level, state, { acted: 0 }, 0)
     let visits = 0
     for (let steps = 0; steps < length; steps++) {
       for (const place of level.keys()) known.add(place)
-      const next = new Map<number, Label>()
+      const next = new Map<number, BestPaths>()
       for (const [place, { faults, paths }] of level) {
         if (++visits > maxStates) return undefined
         if (visits % stride === 0) yield
@@ -81,9 +81,9 @@ export class LeastStems {
         for (const { action, to } of this.#stepsFrom(from)) {
           const isWithin = place === within(from)
           if (isWithin && !among(to)) continue
-          const count = faults + faultsOf(action.kind)
+          const count = faults + faultCost(action.kind)
           for (const path of paths) {
-            const longer = longerBy(this.search.model, path, { from, action })
+            const longer = extendPath(this.search.model, path, { from, action })
             if (isWithin) reach(next, within(to), longer, count)
             else outside(next, to, longer, count)
           }
@@ -107,12 +107,14 @@ export class LeastStems {
 const before = (state: number) => 2 * state
 const within = (state: number) => 2 * state + 1
 
-function leastOf(level: ReadonlyMap<number, Label>, isEnd: (place: number) => boolean): LeastStem | undefined {
-  let least: { readonly path: Path; readonly end: number; readonly faults: number; readonly nodes: number } | undefined
+function leastOf(level: ReadonlyMap<number, BestPaths>, isEnd: (place: number) => boolean): LeastStem | undefined {
+  let least:
+    | { readonly path: CandidatePath; readonly end: number; readonly faults: number; readonly nodes: number }
+    | undefined
   for (const [place, { faults, paths }] of level) {
     if (!isEnd(place) || (least && faults > least.faults)) continue
     for (const path of paths) {
-      const nodes = nodesOf(path)
+      const nodes = actingNodeCount(path)
       if (!least || faults < least.faults || nodes < least.nodes) least = { path, end: place >>> 1, faults, nodes }
     }
   }

@@ -14,7 +14,7 @@ import {
   type StateValue,
 } from '../../properties/index.js'
 import { ActionKind, copyOf, isRejection, type PrefixRun } from '../../semantics/index.js'
-import type { DebtsAtCuts, LoopStep, Recurrence, Run } from '../parts.js'
+import type { LoopStep, PendingGoalCuts, Recurrence, StoredRun } from '../parts.js'
 import { mayPend } from '../plan.js'
 import type { Search } from '../search.js'
 import { type DeadEnds, findDeadEnds } from './deadEnds.js'
@@ -38,7 +38,7 @@ export interface FairViolation {
   readonly stem: readonly number[]
   readonly loop: readonly LoopStep[]
   /** Has the states, if they are not those of the search. */
-  readonly run?: Run
+  readonly run?: StoredRun
   /**
    * Steps of the stem. `undefined` if it is not known that no other stem of its length has fewer faults, or the same
    * number of faults and fewer nodes.
@@ -69,7 +69,7 @@ export class Liveness {
   /** Properties that fail with a positive probability if random delays are whole ticks, but perhaps not otherwise. */
   readonly drawnInTicks: string[] = []
   /** By property, for those that a bound may leave true: `eventually` and `leadsTo`. Only in a complete search. */
-  readonly debts: Map<string, DebtsAtCuts>
+  readonly debts: Map<string, PendingGoalCuts>
   /** Are all liveness properties judged? */
   finished = false
 

@@ -5,14 +5,14 @@ import type { Random } from '../random.js'
  * Links on which a run delivers nothing for a while. This is no fault of the model: messages only wait, or are lost
  * where the model allows that.
  */
-export interface Cut {
+export interface NetworkCut {
   isOff(node: number): boolean
   blocks(from: number, to: number): boolean
 }
 
-export const noCut: Cut = { isOff: () => false, blocks: () => false }
+export const noCut: NetworkCut = { isOff: () => false, blocks: () => false }
 
-export function cutLink({ nodes }: Model, random: Random, node: number): Cut {
+export function cutLink({ nodes }: Model, random: Random, node: number): NetworkCut {
   const other = random.below(nodes.length)
   return {
     isOff: () => false,
@@ -24,7 +24,7 @@ export function cutLink({ nodes }: Model, random: Random, node: number): Cut {
  * Cuts off a node, mostly with so many others of its role that a bare majority is left. Quorums fail where they overlap
  * least, so it often spares those that the last cut has hit.
  */
-export function cutOff({ nodes }: Model, random: Random, node: number, last: Cut): Cut {
+export function isolateMinority({ nodes }: Model, random: Random, node: number, last: NetworkCut): NetworkCut {
   const peers = [...nodes.keys()].filter((other) => nodes[other].role === nodes[node].role)
   const size = random.below(5) === 0 ? 1 : (peers.length - 1) >> 1
   const candidates = random.below(3) === 0 ? peers : peers.filter((other) => !last.isOff(other))

@@ -6,17 +6,17 @@ import { minBy } from 'es-toolkit'
 import { getOrMake } from '../../../common/util/collections.js'
 import { ActionKind, isDelivery, isKeptOut, slot } from '../../semantics/index.js'
 import type { Random } from '../random.js'
-import type { Cause } from './causes.js'
-import { type Cut, cutLink, cutOff, noCut } from './cuts.js'
-import { Plan } from './plan.js'
+import { cutLink, isolateMinority, type NetworkCut, noCut } from './cuts.js'
+import type { ExternalEventSource } from './eventSources.js'
+import { FaultPlan } from './faultPlan.js'
 import { type Rates, weights } from './rates.js'
-import type { Flight } from './world/network.js'
-import type { Pick } from './world/nodes.js'
+import type { InFlightMessage } from './world/network.js'
+import type { ChoicePicker } from './world/nodes.js'
 import { awaitTimer, fireDue, takeOverdue } from './world/time.js'
 import type { World } from './world/world.js'
 
 /** Probabilities that all runs share. */
-const always = {
+const fixedRates = {
   /** A node goes on with a step that a crash could break off. */
   sending: 0.9,
   /** A timer fires again if it has only counted, as one does that waits for some ticks. */
@@ -35,35 +35,35 @@ export class FaultPhase {
   #cut = noCut
   #lastNode = -1
   /** The cause, or the name of the timer, that came last. */
-  #lastKind: Cause | string | undefined
+  #lastKind: ExternalEventSource | string | undefined
   /** What is tried first in the next step. */
-  #sequel: (() => boolean) | undefined
-  readonly #weights = new Map<Cause | string, number>()
-  readonly #slow = new Map<string, boolean>()
-  readonly #plan: Plan
+  #followUp: (() => boolean) | undefined
+  readonly #weights = new Map<ExternalEventSource | string, number>()
+  readonly #isSlowType = new Map<string, boolean>()
+  readonly #plan: FaultPlan
   /** Does only the plan spend the budget of losses? */
   readonly #savesLosses: boolean
   /** The node that the latest input or fault has hit, and when. */
   #focus = { node: -1, at: 0 }
   /** The causes that may come at any moment. */
-  readonly #unplanned: readonly Cause[]
+  readonly #unplanned: readonly ExternalEventSource[]
   readonly #timeWeight: number
-  readonly #pick: Pick
+  readonly #pick: ChoicePicker
 
   /** @param length the number of steps over which it spreads its events */
   constructor(
     readonly world: World,
     readonly random: Random,
-    causes: readonly Cause[],
+    sources: readonly ExternalEventSource[],
     readonly rates: Rates,
     readonly length: number,
   ) {
     this.#timeWeight = random.oneOf(weights.time)
     this.#pick = (options) => random.below(options)
-    const isPlanned = ({ budget }: Cause) => budget !== undefined && rates.moments !== 'any'
-    this.#unplanned = causes.filter((cause) => !isPlanned(cause))
-    this.#plan = new Plan(world, random, causes.filter(isPlanned), rates, length)
-    this.#savesLosses = rates.moments !== 'any' && Number.isFinite(world.leftOf(slot.loss))
+    const isPlanned = ({ budget }: ExternalEventSource) => budget !== undefined && rates.eventTiming !== 'any'
+    this.#unplanned = sources.filter((source) => !isPlanned(source))
+    this.#plan = new FaultPlan(world, random, sources.filter(isPlanned), rates, length)
+    this.#savesLosses = rates.eventTiming !== 'any' && Number.isFinite(world.budgetLeft(slot.loss))
     if (rates.cuts === 'often') this.#changeCut()
   }
 
@@ -72,24 +72,24 @@ export class FaultPhase {
   /** Called after each step of a machine. */
   onStep: ((node: number) => void) | undefined
 
-  get cut(): Cut {
+  get cut(): NetworkCut {
     return this.#cut
   }
 
   /** Goes on from the latest move of the world, which an earlier storm has taken under a cut. */
-  resume(cut: Cut): void {
+  resume(cut: NetworkCut): void {
     const { world, random } = this
     const last = world.moves.at(-1)
     this.#lastNode = last?.node ?? -1
     this.#focus = { node: this.#lastNode, at: 0 }
-    if (random.draw(always.keeping)) this.#cut = cut
+    if (random.draw(fixedRates.keeping)) this.#cut = cut
     else this.#changeCut()
     for (const flight of world.network.inboxes.flat())
-      if (flight.origin !== last?.id && random.draw(always.keeping)) flight.dueAt = this.#later()
+      if (flight.origin !== last?.id && random.draw(fixedRates.keeping)) flight.dueAt = this.#later()
   }
 
   /** Takes some steps of machines. @returns `false` if the run cannot go on */
-  blow(steps: number): boolean {
+  run(steps: number): boolean {
     const { world } = this
     // Waiting and losing are no steps of machines, and may be all that is left.
     for (let [end, left] = [this.#now + steps, 4 * steps]; this.#now < end && left > 0; left--) {
@@ -110,24 +110,26 @@ export class FaultPhase {
   #loseKeptOut(): boolean {
     const { world } = this
     if (!world.mayLoseToFault) return false
-    const loses = (flight: Flight) => isKeptOut(world.lossCauseOf(flight)) && world.lose(flight)
+    const loses = (flight: InFlightMessage) => isKeptOut(world.lossCauseOf(flight)) && world.lose(flight)
     // A crash treats a whole inbox alike, and the backlog of a node that never restarts may be long.
-    return world.network.inboxes.some((inbox) => (world.has(slot.partition) ? inbox : inbox.slice(0, 1)).some(loses))
+    return world.network.inboxes.some((inbox) =>
+      (world.hasBudget(slot.partition) ? inbox : inbox.slice(0, 1)).some(loses),
+    )
   }
 
   #step(): boolean {
     const { random, rates, world } = this
-    const sequel = this.#sequel
-    this.#sequel = undefined
-    if (sequel?.() || this.#goOnSending() || this.#takePlanned(false)) return true
-    if (random.draw(rates.surprises / this.length) && this.#cause(false)) return true
-    const isHurried = random.draw(rates.hurry)
-    if (!isHurried && this.#deliver()) return true
-    if (!isHurried && rates.cuts === 'often' && random.draw(rates.cutAtRest)) this.#changeCut(-1)
-    return this.#cause(true) || this.#deliver() || takeOverdue(world, this.#pick) || this.#unstick()
+    const followUp = this.#followUp
+    this.#followUp = undefined
+    if (followUp?.() || this.#continueSending() || this.#takePlanned(false)) return true
+    if (random.draw(rates.spontaneousEvents / this.length) && this.#takeExternalEvent(false)) return true
+    const isPreempted = random.draw(rates.preemption)
+    if (!isPreempted && this.#deliver()) return true
+    if (!isPreempted && rates.cuts === 'often' && random.draw(rates.cutAtRest)) this.#changeCut(-1)
+    return this.#takeExternalEvent(true) || this.#deliver() || takeOverdue(world, this.#pick) || this.#forceProgress()
   }
 
-  #unstick(): boolean {
+  #forceProgress(): boolean {
     return this.#takePlanned(true) || this.#deliver(true)
   }
 
@@ -135,10 +137,10 @@ export class FaultPhase {
     return this.#plan.takeNext(this.#now, isIdle, this.#take)
   }
 
-  #goOnSending(): boolean {
+  #continueSending(): boolean {
     const node = this.#lastNode
     const place = node < 0 ? -1 : this.world.localOf(node).timerList.nextHeld
-    return place >= 0 && this.random.draw(always.sending) && this.world.fire(node, place)
+    return place >= 0 && this.random.draw(fixedRates.sending) && this.world.fire(node, place)
   }
 
   /** Delivers or loses a message. @param isIdle has it found nothing else to do, so that it holds no message back? */
@@ -149,13 +151,13 @@ export class FaultPhase {
     for (const flight of due) {
       if (flight.dueAt < 0 && this.#decideFate(flight)) return true
       const isHeld = flight.dueAt > this.#now || this.#cut.blocks(flight.from, flight.to)
-      if (isHeld && flight.dueAt === 0 && this.#meetCut(flight)) return true
+      if (isHeld && flight.dueAt === 0 && this.#hitCut(flight)) return true
       if (!isHeld || isIdle) due[count++] = flight
     }
     due.length = count
     while (due.length > 0) {
       const [flight] = due.splice(this.#nextOf(due), 1)
-      const mayWait = !isIdle && flight.dueAt <= 1 && random.draw(rates.patience)
+      const mayWait = !isIdle && flight.dueAt <= 1 && random.draw(rates.deferIgnored)
       const how = mayWait ? 'unlessIgnored' : random.draw(rates.duplication) ? 'duplicate' : 'once'
       const isTaken = world.deliver(flight, how)
       if (how !== 'once') flight.dueAt = this.#later()
@@ -165,22 +167,22 @@ export class FaultPhase {
   }
 
   /** Decides the fate of a new message. @returns whether that was to lose it */
-  #decideFate(flight: Flight): boolean {
+  #decideFate(flight: InFlightMessage): boolean {
     const { random, rates } = this
     const isSlow =
-      rates.slowTypes > 0 && getOrMake(this.#slow, flight.envelope.type, () => random.draw(rates.slowTypes))
+      rates.slowTypes > 0 && getOrMake(this.#isSlowType, flight.envelope.type, () => random.draw(rates.slowTypes))
     flight.dueAt = isSlow ? this.#later(1 / 2) : random.draw(rates.lateness) ? this.#later() : 0
     if (flight.envelope.type === this.starved) flight.dueAt = never
     return random.draw(rates.loss) && this.#lose(flight)
   }
 
   /** @returns whether the message is lost */
-  #meetCut(flight: Flight): boolean {
+  #hitCut(flight: InFlightMessage): boolean {
     flight.dueAt = 1
     return this.random.draw(this.rates.lossAtCut) && this.#lose(flight)
   }
 
-  #lose(flight: Flight): boolean {
+  #lose(flight: InFlightMessage): boolean {
     const isSaved = this.#savesLosses && !this.world.lossCauseOf(flight)
     if (!isSaved && this.world.lose(flight)) return true
     // Unless others wait behind it, a message that never arrives is as good as lost.
@@ -194,7 +196,7 @@ export class FaultPhase {
   }
 
   /** Index of the message whose turn it is. */
-  #nextOf(due: readonly Flight[]): number {
+  #nextOf(due: readonly InFlightMessage[]): number {
     const { order } = this.rates
     if (order === 'sent') return due.indexOf(minBy(due, ({ age }) => age)!)
     let best = due.length > 1 ? this.random.below(due.length) : 0
@@ -206,31 +208,36 @@ export class FaultPhase {
   }
 
   /** Takes an event that no message causes. @param withTimers may that be a timer, or the passing of time? */
-  #cause(withTimers: boolean, onlyFaults = false): boolean {
+  #takeExternalEvent(withTimers: boolean, onlyFaults = false): boolean {
     const { random } = this
-    const causes = this.#unplanned.filter((cause) => (cause.isFault || !onlyFaults) && cause.isPossible())
-    const all = causes.map((cause) => this.#weightOf(cause, cause.weights))
-    if (withTimers) all.push(this.rates.isInTime || this.world.isTimed ? this.#timeWeight : 2)
+    const sources = this.#unplanned.filter((source) => (source.isFault || !onlyFaults) && source.isPossible())
+    const all = sources.map((source) => this.#weightOf(source, source.weights))
+    if (withTimers) all.push(this.rates.timersInOrder || this.world.isTimed ? this.#timeWeight : 2)
     while (all.some((weight) => weight > 0)) {
       const at = random.weighted(all)
       all[at] = 0
-      if (at === causes.length ? this.#timer() : this.#take(causes[at])) return true
+      if (at === sources.length ? this.#timer() : this.#take(sources[at])) return true
     }
     return false
   }
 
-  readonly #take = (cause: Cause): boolean => {
+  readonly #take = (source: ExternalEventSource): boolean => {
     const { random, rates, world } = this
     this.#loseToFaults()
-    const isSequel = this.#focus.node >= 0 && this.#now - this.#focus.at <= world.model.nodes.length
-    const aim = isSequel && random.draw(rates.aim) ? this.#focus.node : random.draw(rates.aim / 2) ? this.#lastNode : -1
-    if (!cause.take(aim)) return false
-    this.#lastKind = cause
+    const isFollowUp = this.#focus.node >= 0 && this.#now - this.#focus.at <= world.model.nodes.length
+    const aim =
+      isFollowUp && random.draw(rates.targeting)
+        ? this.#focus.node
+        : random.draw(rates.targeting / 2)
+          ? this.#lastNode
+          : -1
+    if (!source.take(aim)) return false
+    this.#lastKind = source
     const { kind, node, flight } = world.moves.at(-1)!
     this.#focus = { node: flight?.from ?? node, at: this.#now }
     // The messages of a node that has just crashed would arrive before the next cause.
     if (kind === ActionKind.crash) this.#loseToFaults()
-    if (kind === ActionKind.crash && random.draw(rates.reboot)) this.#sequel = () => world.restart(node)
+    if (kind === ActionKind.crash && random.draw(rates.instantRestart)) this.#followUp = () => world.restart(node)
     return true
   }
 
@@ -248,11 +255,11 @@ export class FaultPhase {
 
   #timer(): boolean {
     const { world, random } = this
-    const mayWait = world.hasTicks && random.draw(always.anyWait)
+    const mayWait = world.hasTicks && random.draw(fixedRates.anyWait)
     if (mayWait && this.#waitAnyTime()) return true
     const fireInTime = () => fireDue(world, this.#pick, random.below(world.model.nodes.length))
-    const isInTime = world.isTimed || this.rates.isInTime
-    if (isInTime && !random.draw(0.02)) {
+    const timersInOrder = world.isTimed || this.rates.timersInOrder
+    if (timersInOrder && !random.draw(0.02)) {
       if (fireInTime()) return true
       // Without ticks, waiting is no move, and so nothing can come between it and the timer.
       if (awaitTimer(world) && (world.hasTicks || fireInTime())) return true
@@ -294,15 +301,15 @@ export class FaultPhase {
     const { name } = world.localOf(node).timers[place]
     if (!world.fire(node, place)) return false
     this.#lastKind = name
-    if (world.step!.sent.length === 0 && this.random.draw(always.counting))
-      this.#sequel = () => {
+    if (world.step!.sent.length === 0 && this.random.draw(fixedRates.counting))
+      this.#followUp = () => {
         const again = world.localOf(node).timers.findIndex((timer) => timer.name === name)
         return again >= 0 && this.#fire(node, again)
       }
     return true
   }
 
-  #weightOf(kind: Cause | string, among: readonly number[]): number {
+  #weightOf(kind: ExternalEventSource | string, among: readonly number[]): number {
     const weight = getOrMake(this.#weights, kind, () => this.random.oneOf(among))
     return kind === this.#lastKind ? weight * this.rates.repetition : weight
   }
@@ -327,11 +334,13 @@ export class FaultPhase {
   #changeCut(target = this.#lastNode): void {
     const { random, rates } = this
     const { model } = this.world
-    const isAimed = target >= 0 && random.draw(rates.aim)
+    const isAimed = target >= 0 && random.draw(rates.targeting)
     const node = isAimed ? target : random.below(model.nodes.length)
-    if (!isAimed && random.draw(rates.whole)) this.#cut = noCut
+    if (!isAimed && random.draw(rates.healing)) this.#cut = noCut
     else
-      this.#cut = random.draw(rates.singleLink) ? cutLink(model, random, node) : cutOff(model, random, node, this.#cut)
-    if (this.#now > 0 && random.draw(rates.faultAtCut)) this.#sequel = () => this.#cause(false, true)
+      this.#cut = random.draw(rates.singleLink)
+        ? cutLink(model, random, node)
+        : isolateMinority(model, random, node, this.#cut)
+    if (this.#now > 0 && random.draw(rates.faultAtCut)) this.#followUp = () => this.#takeExternalEvent(false, true)
   }
 }

@@ -6,7 +6,7 @@ import type { Random } from '../random.js'
 import type { World } from './world/world.js'
 
 /** Largest numbers of fields that are compared, and of items in each. */
-const most = { fields: 24, items: 16 }
+const comparisonLimits = { fields: 24, items: 16 }
 /** A field with at most this many texts is taken for a name of a mode, and not for data. */
 const maxModes = 8
 
@@ -14,9 +14,9 @@ const maxModes = 8
 const [less, more, different] = [1, 2, 4]
 
 /** What is kept of a value, which its node may change in place. A list is the hashes of its items. */
-type Sketch = number | string | boolean | undefined | readonly number[]
+type ValueSummary = number | string | boolean | undefined | readonly number[]
 
-interface Trait<Place> {
+interface StepFeature<Place> {
   /** How often a step has had it, and a run has begun there. */
   count: number
   depth: number
@@ -32,12 +32,12 @@ interface Trait<Place> {
  * shorter, at a node whose number is the highest".
  */
 export class RareSteps<Place> {
-  readonly #traits = new Map<number, Trait<Place>>()
+  readonly #features = new Map<number, StepFeature<Place>>()
   /** The fields of all contexts at the start. The machine's state comes before them. */
   #paths: readonly (readonly string[])[] | undefined
   /** By node and field. */
-  #sketches: Sketch[][] = []
-  readonly #modes: Sketch[][] = []
+  #summaries: ValueSummary[][] = []
+  readonly #modes: ValueSummary[][] = []
   readonly #states = new Map<number, string>()
   readonly #hashes = new Map<string, number>()
 
@@ -48,9 +48,9 @@ export class RareSteps<Place> {
     const { nodes, envelopes } = this.world.model
     if (!this.#paths) {
       const paths = nodes.flatMap((_, node) => pathsIn(this.world.localOf(node).context, envelopes.ids))
-      this.#paths = [...new Map(paths.map((path) => [path.join('.'), path])).values()].slice(0, most.fields)
+      this.#paths = [...new Map(paths.map((path) => [path.join('.'), path])).values()].slice(0, comparisonLimits.fields)
     }
-    this.#sketches = nodes.map((_, node) => this.#sketchesOf(node))
+    this.#summaries = nodes.map((_, node) => this.#summariesOf(node))
   }
 
   /**
@@ -58,23 +58,23 @@ export class RareSteps<Place> {
    *
    * @param placeOf asked if no run has got to one of the traits in as few moves
    */
-  meet(node: number, placeOf: () => Place): void {
-    const [before, after] = [this.#sketches[node], this.#sketchesOf(node)]
+  recordStep(node: number, placeOf: () => Place): void {
+    const [before, after] = [this.#summaries[node], this.#summariesOf(node)]
     const depth = this.world.moves.length
-    let standings: number[] | undefined
+    let comparisons: number[] | undefined
     let place: Place | undefined
-    this.#sketches[node] = after
+    this.#summaries[node] = after
     for (let changed = 0; changed < after.length; changed++) {
       const change = relation(after[changed], before[changed])
       if (change === 0) continue
-      standings ??= after.map((_, field) => this.#standing(node, field))
+      comparisons ??= after.map((_, field) => this.#comparisonWithPeers(node, field))
       for (let field = 0; field < after.length; field++) {
-        const key = mixPair((changed * 8 + change) * 32 + field, standings[field]) >> 2
-        const trait = this.#traits.get(key)
-        if (trait) trait.count++
-        if (trait && trait.depth <= depth) continue
+        const key = mixPair((changed * 8 + change) * 32 + field, comparisons[field]) >> 2
+        const feature = this.#features.get(key)
+        if (feature) feature.count++
+        if (feature && feature.depth <= depth) continue
         place ??= placeOf()
-        this.#traits.set(key, { count: trait?.count ?? 1, depth, place })
+        this.#features.set(key, { count: feature?.count ?? 1, depth, place })
       }
     }
   }
@@ -82,24 +82,24 @@ export class RareSteps<Place> {
   /** Draws the place of a trait, the rarer the likelier. */
   draw(random: Random): Place | undefined {
     let sum = 0
-    for (const { count } of this.#traits.values()) sum += 1 / (count * count)
+    for (const { count } of this.#features.values()) sum += 1 / (count * count)
     let left = random.unit() * sum
-    for (const trait of this.#traits.values()) {
-      left -= 1 / (trait.count * trait.count)
+    for (const feature of this.#features.values()) {
+      left -= 1 / (feature.count * feature.count)
       if (left > 0) continue
-      trait.count += 2
-      return trait.place
+      feature.count += 2
+      return feature.place
     }
     return undefined
   }
 
   /** The relations of a node's value to those of the others, as bits, and its mode. */
-  #standing(node: number, field: number): number {
-    const sketches = this.#sketches
-    const value = sketches[node][field]
+  #comparisonWithPeers(node: number, field: number): number {
+    const summaries = this.#summaries
+    const value = summaries[node][field]
     let bits = 0
-    for (let other = 0; other < sketches.length; other++)
-      if (other !== node) bits |= 1 << relation(value, sketches[other][field])
+    for (let other = 0; other < summaries.length; other++)
+      if (other !== node) bits |= 1 << relation(value, summaries[other][field])
     const isMode =
       typeof value === 'boolean' || (typeof value === 'string' && !this.world.model.envelopes.ids.includes(value))
     if (!isMode) return bits
@@ -108,20 +108,22 @@ export class RareSteps<Place> {
     return bits | ((modes.indexOf(value) + 1) << 8)
   }
 
-  #sketchesOf(node: number): Sketch[] {
+  #summariesOf(node: number): ValueSummary[] {
     const { context, shape, chart } = this.world.localOf(node)
-    const sketches: Sketch[] = [getOrMake(this.#states, shape.timeless, () => JSON.stringify(chart?.value ?? null))]
-    for (const path of this.#paths!) sketches.push(this.#sketchOf(valueAt(context, path)))
-    return sketches
+    const summaries: ValueSummary[] = [
+      getOrMake(this.#states, shape.timeless, () => JSON.stringify(chart?.value ?? null)),
+    ]
+    for (const path of this.#paths!) summaries.push(this.#summaryOf(valueAt(context, path)))
+    return summaries
   }
 
-  #sketchOf(value: unknown): Sketch {
+  #summaryOf(value: unknown): ValueSummary {
     if (typeof value === 'number' || typeof value === 'string' || typeof value === 'boolean') return value
     if (typeof value !== 'object' || value === null) return undefined
     if (value instanceof Set || value instanceof Map) return value.size
     if (!Array.isArray(value)) return [this.#hashOf(value, 1)]
     const hashes: number[] = []
-    for (let at = 0; at < value.length && at < most.items; at++) hashes.push(this.#hashOf(value[at], 1))
+    for (let at = 0; at < value.length && at < comparisonLimits.items; at++) hashes.push(this.#hashOf(value[at], 1))
     return hashes
   }
 
@@ -157,7 +159,7 @@ function valueAt(context: object, path: readonly string[]): unknown {
 const order = (one: number, other: number): number => (one < other ? less : one > other ? more : 0)
 
 /** A list that only extends another is not `different`. */
-function relation(one: Sketch, other: Sketch): number {
+function relation(one: ValueSummary, other: ValueSummary): number {
   if (one === other) return 0
   if (typeof one === 'number' && typeof other === 'number') return order(one, other)
   if (typeof one !== 'object' || typeof other !== 'object') return different

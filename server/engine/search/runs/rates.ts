@@ -5,15 +5,15 @@
 import type { Random } from '../random.js'
 
 /** The values from which a run draws each rate. Most are probabilities. */
-export const choices = {
+export const rateChoices = {
   /** Timers fire in the order of their delays. Otherwise each name has a weight. */
-  isInTime: [true, false],
+  timersInOrder: [true, false],
   /** Something else happens although a message could be delivered. */
-  hurry: [0, 0, 0, 0.05, 0.05, 0.05, 0.15, 0.15],
+  preemption: [0, 0, 0, 0.05, 0.05, 0.05, 0.15, 0.15],
   /** How often in a run an input or a fault comes between any two steps. */
-  surprises: [0, 2, 6],
+  spontaneousEvents: [0, 2, 6],
   /** When inputs and faults come: at any moment, each kind in one of the {@link windows}, or all in a few steps. */
-  moments: ['any', 'any', 'windows', 'windows', 'windows', 'together'],
+  eventTiming: ['any', 'any', 'windows', 'windows', 'windows', 'together'],
   /** Which message is delivered next. */
   order: ['newest', 'newest', 'any', 'any', 'oldest'],
   loss: [0, 0, 0, 0.1, 0.25],
@@ -24,7 +24,7 @@ export const choices = {
   slowTypes: [0, 0.15],
   duplication: [0, 0.05, 0.3],
   /** A message that its receiver would ignore now comes later, when it may do harm. */
-  patience: [0, 0.5, 0.9],
+  deferIgnored: [0, 0.5, 0.9],
   /** How often in a run the cut changes; `often` leaves that to the three rates below. */
   cuts: [0, 2, 5, 'often', 'often', 'often'],
   /** The cut changes after a step that gets somewhere, such as an election or a commit, so that it stays half done. */
@@ -34,11 +34,11 @@ export const choices = {
   /** A fault comes with a new cut. Its budget is small, and is best spent between two phases. */
   faultAtCut: [0, 0.15, 0.5],
   /** A crashed node starts again at once. */
-  reboot: [0, 0, 0.7, 1],
+  instantRestart: [0, 0, 0.7, 1],
   /** A cut or a crash hits the node that has just acted. */
-  aim: [0.5, 0.9, 1],
+  targeting: [0.5, 0.9, 1],
   /** A cut that is not aimed leaves the network whole. */
-  whole: [0, 0.3, 0.3, 0.8],
+  healing: [0, 0.3, 0.3, 0.8],
   /** A cut hits one link, and not all links of some nodes. */
   singleLink: [0, 0.3],
   /** A message that meets a cut or a crashed node is lost. Otherwise it waits. */
@@ -79,13 +79,13 @@ export const windows = {
   ],
 } as const
 
-export type Rates = { readonly [Name in keyof typeof choices]: Widened<(typeof choices)[Name][number]> }
+export type Rates = { readonly [Name in keyof typeof rateChoices]: Widened<(typeof rateChoices)[Name][number]> }
 type Widened<Value> = Value extends number ? number : Value extends 'oldest' ? Value | 'sent' : Value
 
 /** Every message arrives once, in the order in which it was sent. */
 export const faultFree = {
   order: 'sent',
-  moments: 'any',
+  eventTiming: 'any',
   loss: 0,
   lateness: 0,
   slowTypes: 0,
@@ -94,7 +94,7 @@ export const faultFree = {
 } as const
 
 export function drawRates(random: Random): Rates {
-  const rates: Record<string, unknown> = { ...choices }
-  for (const name in choices) rates[name] = random.oneOf<unknown>(choices[name as keyof Rates])
+  const rates: Record<string, unknown> = { ...rateChoices }
+  for (const name in rateChoices) rates[name] = random.oneOf<unknown>(rateChoices[name as keyof Rates])
   return rates as Rates
 }

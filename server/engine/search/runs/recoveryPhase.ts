@@ -1,13 +1,13 @@
 /** The good weather after a storm, in which a system that is stuck shows. */
 import { ActionKind } from '../../semantics/index.js'
-import { maxBurst, severalTimes, waitLimits } from '../agenda.js'
+import { longRunTimerMultiple, maxBurst, waitLimits } from '../agenda.js'
 import { fairActionsOf, mustLast } from '../liveness/goals.js'
 import type { FaultPhase } from './faultPhase.js'
-import type { Watch } from './watch.js'
+import type { RunWatcher } from './runWatcher.js'
 import { awaitTimer } from './world/time.js'
 
 /** A goal that a calm has not met. */
-export interface Miss {
+export interface MissedGoal {
   /** Its index in `Watch.goals`. */
   readonly goal: number
   /** The number of moves after which only good weather has followed, while it was pending. */
@@ -15,7 +15,7 @@ export interface Miss {
 }
 
 /** The least that a calm lasts, even if no goal is pending. */
-export interface Duration {
+export interface MinRecovery {
   readonly waits: number
   /** How many times the longest timer. */
   readonly times: number
@@ -24,7 +24,7 @@ export interface Duration {
 }
 
 /** A goal since it became pending. One that has to last is in trouble until it has been right for some time. */
-interface Trouble {
+interface PendingSpell {
   readonly stem: number
   readonly waits: number
   readonly now: number
@@ -37,7 +37,7 @@ export class RecoveryPhase {
 
   /** @param scheduler one with the rates `faultFree` */
   constructor(
-    readonly watch: Watch,
+    readonly watch: RunWatcher,
     readonly scheduler: FaultPhase,
   ) {
     this.#fairActions = watch.goals.map((goal) => fairActionsOf(watch.world.model, goal))
@@ -48,11 +48,11 @@ export class RecoveryPhase {
    *
    * @param maxMoves it gives up if no goal has been pending since the run had so many moves
    */
-  *run(least: Duration, maxMoves = Number.POSITIVE_INFINITY): Generator<void, Miss | undefined> {
-    const { world, goals, since } = this.watch
+  *run(least: MinRecovery, maxMoves = Number.POSITIVE_INFINITY): Generator<void, MissedGoal | undefined> {
+    const { world, goals, pendingSince } = this.watch
     const { alarms } = world
     const [first, start] = [world.moves.length, alarms.now]
-    const troubles: (Trouble | undefined)[] = goals.map(() => undefined)
+    const spells: (PendingSpell | undefined)[] = goals.map(() => undefined)
     let longest = 0
     world.nodes.pick = world.setting.luck.pick
     for (let [waits, isAtRest] = [0, false]; waits < waitLimits.most; waits++) {
@@ -60,30 +60,30 @@ export class RecoveryPhase {
       if (world.isEnded) return undefined
       longest = Math.max(longest, alarms.longest)
       for (let goal = 0; goal < goals.length; goal++) {
-        let trouble = troubles[goal]
-        if (since[goal] >= 0) {
-          const stem = Math.max(first, since[goal])
-          const isNew = !trouble || (stem > trouble.stem && !mustLast(goals[goal]))
-          if (isNew) trouble = troubles[goal] = { stem, waits, now: alarms.now, lastWait: 0, lastTime: 0 }
-          trouble!.lastWait = waits
-          trouble!.lastTime = alarms.now
-          const hasOutlasted = alarms.now - trouble!.now >= severalTimes * longest
+        let spell = spells[goal]
+        if (pendingSince[goal] >= 0) {
+          const stem = Math.max(first, pendingSince[goal])
+          const isNew = !spell || (stem > spell.stem && !mustLast(goals[goal]))
+          if (isNew) spell = spells[goal] = { stem, waits, now: alarms.now, lastWait: 0, lastTime: 0 }
+          spell!.lastWait = waits
+          spell!.lastTime = alarms.now
+          const hasOutlasted = alarms.now - spell!.now >= longRunTimerMultiple * longest
           const leastWaits = world.isOvergrown ? waitLimits.few : waitLimits.many
-          if (isAtRest || (hasOutlasted && waits - trouble!.waits >= leastWaits)) return { goal, stem: trouble!.stem }
-        } else if (trouble) {
+          if (isAtRest || (hasOutlasted && waits - spell!.waits >= leastWaits)) return { goal, stem: spell!.stem }
+        } else if (spell) {
           const staysRight =
-            waits - trouble.lastWait >= waitLimits.few &&
-            alarms.now - trouble.lastTime >= Math.min(1, least.times) * longest
-          if (staysRight || !mustLast(goals[goal])) troubles[goal] = undefined
+            waits - spell.lastWait >= waitLimits.few &&
+            alarms.now - spell.lastTime >= Math.min(1, least.times) * longest
+          if (staysRight || !mustLast(goals[goal])) spells[goal] = undefined
         }
       }
       const isLong = (waits >= least.waits && alarms.now - start >= least.times * longest) || world.work > least.work
-      const isWatched = troubles.some((trouble) => trouble && trouble.stem < maxMoves)
+      const isWatched = spells.some((spell) => spell && spell.stem < maxMoves)
       if (isAtRest || world.isOvergrown || (!isWatched && (isLong || world.moves.length >= maxMoves))) return undefined
       const { length } = world.moves
       this.watch.afterWaiting()
       const hasWaited = this.#wait()
-      this.#takeFairActions(troubles.findIndex(Boolean))
+      this.#takeFairActions(spells.findIndex(Boolean))
       isAtRest = !hasWaited && world.moves.length === length && world.network.ready().length === 0
       // A timer that is left has no budget, or would leave the bound. Such a run is cut, and not stuck.
       if (isAtRest && alarms.all.some((all, node) => all.some(({ due }) => due <= alarms.times[node]))) return undefined
@@ -119,7 +119,7 @@ export class RecoveryPhase {
       else if (kind === ActionKind.heal) world.partition(0)
       else if (kind === ActionKind.restart) world.restart(a!)
       else if (kind === ActionKind.join) world.join(a!)
-      else world.give(a!, b!)
+      else world.sendInput(a!, b!)
     }
   }
 }

@@ -1,8 +1,8 @@
 /** Takes the moves of an earlier run again, of which some may have been left out. */
 import { ActionKind } from '../../semantics/index.js'
-import type { Move } from './world/moves.js'
-import type { Flight } from './world/network.js'
-import { repeating } from './world/nodes.js'
+import type { RunMove } from './world/moves.js'
+import type { InFlightMessage } from './world/network.js'
+import { repeatChoices } from './world/nodes.js'
 import { takeOverdue } from './world/time.js'
 import type { World } from './world/world.js'
 
@@ -12,22 +12,22 @@ import type { World } from './world/world.js'
  *
  * @param maxMoves the length of the run at which it gives up waiting
  */
-export function repeat(world: World, move: Move, maxMoves: number): boolean {
-  if (move.kind === ActionKind.tick) return pass(world, move.operand, maxMoves, () => false)
+export function repeatMove(world: World, move: RunMove, maxMoves: number): boolean {
+  if (move.kind === ActionKind.tick) return passTime(world, move.operand, maxMoves, () => false)
   const place = move.timer === undefined ? -1 : awaitTimer(world, move, maxMoves)
   world.repeatedId = move.id
-  world.nodes.pick = repeating(move.choices ?? [])
+  world.nodes.pick = repeatChoices(move.choices ?? [])
   const isTaken =
     !world.isOver && (move.timer === undefined ? take(world, move) : place >= 0 && world.fire(move.node, place))
   world.repeatedId = undefined
   return isTaken
 }
 
-function take(world: World, move: Move): boolean {
+function take(world: World, move: RunMove): boolean {
   const { kind, node, operand } = move
   switch (kind) {
     case ActionKind.input:
-      return world.give(node, operand)
+      return world.sendInput(node, operand)
     case ActionKind.crash:
       return world.crash(node, (versions) => Math.min(operand, versions - 1))
     case ActionKind.restart:
@@ -37,7 +37,7 @@ function take(world: World, move: Move): boolean {
     case ActionKind.leave:
       return world.leave(node)
     case ActionKind.byzantine:
-      return world.lie(operand)
+      return world.sendByzantine(operand)
     case ActionKind.partition:
     case ActionKind.heal:
       return world.partition(operand)
@@ -50,9 +50,9 @@ function take(world: World, move: Move): boolean {
   }
 }
 
-function takeMessage(world: World, { kind, node, operand, flight, hasArrived }: Move): boolean {
+function takeMessage(world: World, { kind, node, operand, flight, hasArrived }: RunMove): boolean {
   const { network } = world
-  const among = (all: readonly Flight[]) => counterpartOf(flight!, all)
+  const among = (all: readonly InFlightMessage[]) => counterpartOf(flight!, all)
   if (kind === ActionKind.lose) {
     const lost = among(operand < 0 ? world.rejectable(node) : network.inboxes[node])
     return lost !== undefined && (operand < 0 ? world.reject(lost) : world.lose(lost))
@@ -62,8 +62,11 @@ function takeMessage(world: World, { kind, node, operand, flight, hasArrived }: 
   return found !== undefined && world.deliver(found, kind === ActionKind.duplicate ? 'duplicate' : 'once')
 }
 
-function counterpartOf({ origin, from, to, ordinal, envelope }: Flight, all: readonly Flight[]): Flight | undefined {
-  let found: Flight | undefined
+function counterpartOf(
+  { origin, from, to, ordinal, envelope }: InFlightMessage,
+  all: readonly InFlightMessage[],
+): InFlightMessage | undefined {
+  let found: InFlightMessage | undefined
   for (const each of all) {
     const isLike =
       each.origin === origin && each.to === to && each.from === from && each.envelope.type === envelope.type
@@ -73,7 +76,7 @@ function counterpartOf({ origin, from, to, ordinal, envelope }: Flight, all: rea
 }
 
 /** @returns the index of the timer, once it may fire; -1 if there is none of that name */
-function awaitTimer(world: World, { node, timer, operand, isEarly }: Move, maxMoves: number): number {
+function awaitTimer(world: World, { node, timer, operand, isEarly }: RunMove, maxMoves: number): number {
   const { alarms } = world
   const find = () => {
     const { timers } = world.localOf(node)
@@ -84,7 +87,7 @@ function awaitTimer(world: World, { node, timer, operand, isEarly }: Move, maxMo
   const alarm = alarms.all[node][place]
   if (world.isTimed) {
     const isGone = () => !alarms.all[node].includes(alarm)
-    pass(world, alarm.earliest - alarms.times[node], maxMoves, isGone)
+    passTime(world, alarm.earliest - alarms.times[node], maxMoves, isGone)
     return alarms.all[node].indexOf(alarm)
   }
   const left = alarm.due - alarms.times[node]
@@ -92,7 +95,7 @@ function awaitTimer(world: World, { node, timer, operand, isEarly }: Move, maxMo
   return place
 }
 
-function pass(world: World, microseconds: number, maxMoves: number, isDone: () => boolean): boolean {
+function passTime(world: World, microseconds: number, maxMoves: number, isDone: () => boolean): boolean {
   const { alarms, setting } = world
   const [end, { length }] = [alarms.now + microseconds, world.moves]
   world.nodes.pick = setting.luck.pick

@@ -5,28 +5,28 @@
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { sumOf } from '../../../common/util/collections.js'
 import { ActionKind, type Model } from '../../semantics/index.js'
-import { severalTimes, waitLimits } from '../agenda.js'
+import { longRunTimerMultiple, waitLimits } from '../agenda.js'
 import { evenLuck, type Luck, randomLuck, tiedLuck } from '../luck.js'
 import type { Random } from '../random.js'
 import { shorterLists } from '../shorterLists.js'
-import { type Cause, causesIn } from './causes.js'
-import type { Cut } from './cuts.js'
+import type { NetworkCut } from './cuts.js'
+import { type ExternalEventSource, eventSourcesIn } from './eventSources.js'
 import { FaultPhase } from './faultPhase.js'
 import { RareSteps } from './rareSteps.js'
 import { drawRates, faultFree, type Rates } from './rates.js'
-import { type Duration, RecoveryPhase } from './recoveryPhase.js'
-import { repeat } from './replay.js'
-import { Watch } from './watch.js'
-import type { Move } from './world/moves.js'
-import { type Setting, World } from './world/world.js'
+import { type MinRecovery, RecoveryPhase } from './recoveryPhase.js'
+import { repeatMove } from './replay.js'
+import { RunWatcher } from './runWatcher.js'
+import type { RunMove } from './world/moves.js'
+import { type RunSetting, World } from './world/world.js'
 
 /** A run, as data. */
-export interface Script {
-  readonly setting: Setting
-  readonly moves: readonly Move[]
+export interface RunScript {
+  readonly setting: RunSetting
+  readonly moves: readonly RunMove[]
 }
 
-export interface Proposal extends Script {
+export interface ProposedRun extends RunScript {
   /**
    * - `decides`: its last move decides the property, or ends in a deadlock that does.
    * - `stuck`: good weather after it does not meet the property's goal.
@@ -37,7 +37,7 @@ export interface Proposal extends Script {
   readonly claim: 'decides' | 'stuck' | 'milestone' | 'throws' | 'nothing'
   readonly property?: string | undefined
   /** Of a stuck run: the first moves of that good weather. */
-  readonly calm?: readonly Move[]
+  readonly recovery?: readonly RunMove[]
 }
 
 export interface RunOptions {
@@ -47,12 +47,12 @@ export interface RunOptions {
 }
 
 /** Where a storm has been, so that another can go on from there. */
-interface Place extends Script {
-  readonly cut: Cut
+interface ResumePoint extends RunScript {
+  readonly cut: NetworkCut
 }
 
 /** Steps of machines in a storm, for each node. Most bugs need few. One of so many storms is a long one. */
-const lengths = {
+const faultPhaseSteps = {
   fromStart: [4, 6, 6, 10, 10, 10, 20, 20, 20, 40],
   fromRareStep: [4, 7, 7, 14, 28],
   long: 100,
@@ -60,38 +60,38 @@ const lengths = {
 }
 
 /** The share of the runs that go on from a rare step. */
-const fromRareSteps = 0.5
+const rareStepShare = 0.5
 
 /** The share of the storms in which nothing recovers, if a liveness property has to hold without a restart or a heal. */
-const withoutRecovery = 0.25
+const noRecoveryShare = 0.25
 
 /** The work of a step on an owned context. See `workOf`. */
 export const stepWork = 8
 
 /** The steps of a storm between two yields. */
-const gust = 50
+const stepsPerYield = 50
 
 /** The share of the work that goes into calms which outlast the timers, and the work that each of them gets at least. */
-const longCalms = { share: 1 / 5, work: 2000 }
+const longRecoveries = { share: 1 / 5, work: 2000 }
 
-/** See {@link Proposal.calm}. */
-const keptOfCalm = 200
+/** See {@link ProposedRun.recovery}. */
+const keptRecoveryMoves = 200
 
 /** Shrinking may do this much work, and this much more for each move of the run. */
-const shrinking = { work: 20_000, perMove: 10 }
+const shrinkBudget = { work: 20_000, perMove: 10 }
 
-export class Runs {
+export class RunGenerator {
   readonly world: World
-  readonly watch: Watch
-  readonly #calm: RecoveryPhase
-  readonly #rareSteps: RareSteps<Place>
-  readonly #causes: readonly Cause[]
+  readonly watch: RunWatcher
+  readonly #recovery: RecoveryPhase
+  readonly #rareSteps: RareSteps<ResumePoint>
+  readonly #sources: readonly ExternalEventSource[]
   readonly #lucks: readonly Luck[]
   /** May a node stay down, or a partition last, in a fair run? */
   readonly #mayNotRecover: boolean
   /** For each milestone that has been passed, a short run that ends there. */
-  readonly #stages: Script[] = []
-  #workOfLongCalms = 0
+  readonly #milestoneRuns: RunScript[] = []
+  #longRecoveryWork = 0
 
   /** @param model one that nobody else uses */
   constructor(
@@ -100,14 +100,14 @@ export class Runs {
     readonly options: RunOptions = {},
   ) {
     this.world = new World(model, options.inFlight)
-    this.watch = new Watch(this.world, options.milestones)
-    this.world.onlooker = this.watch
+    this.watch = new RunWatcher(this.world, options.milestones)
+    this.world.observer = this.watch
     this.#rareSteps = new RareSteps(this.world)
-    this.#calm = new RecoveryPhase(
+    this.#recovery = new RecoveryPhase(
       this.watch,
       new FaultPhase(this.world, random, [], { ...drawRates(random), ...faultFree }, 1),
     )
-    this.#causes = causesIn(this.world, random)
+    this.#sources = eventSourcesIn(this.world, random)
     const { goals } = this.watch
     const isFair = goals.length > 0 && goals.every(({ fairness }) => fairness.chance === 'fair')
     const { crash, partition } = model.protocol.faults
@@ -121,31 +121,35 @@ export class Runs {
   }
 
   /** Takes one run. Yields often. */
-  *next(): Generator<void, Proposal> {
+  *next(): Generator<void, ProposedRun> {
     const { world, watch, random } = this
-    const place = random.draw(fromRareSteps) ? this.#rareSteps.draw(random) : undefined
-    const from = place ?? this.#drawStage() ?? { setting: this.drawSetting(), moves: [] }
-    const isLong = random.below(lengths.longEvery) === 0
+    const place = random.draw(rareStepShare) ? this.#rareSteps.draw(random) : undefined
+    const from = place ?? this.#drawMilestoneRun() ?? { setting: this.drawSetting(), moves: [] }
+    const isLong = random.below(faultPhaseSteps.longEvery) === 0
     const length = Math.min(
       (this.options.depth ?? Number.POSITIVE_INFINITY) - from.moves.length,
       this.model.nodes.length *
-        (isLong ? lengths.long : random.oneOf(place ? lengths.fromRareStep : lengths.fromStart)),
+        (isLong
+          ? faultPhaseSteps.long
+          : random.oneOf(place ? faultPhaseSteps.fromRareStep : faultPhaseSteps.fromStart)),
     )
     try {
       yield* this.replay(from)
-      const storm =
-        this.#mayNotRecover && random.draw(withoutRecovery) ? this.#lastingStorm(length) : this.stormOf(length)
-      const placeNow = () => ({ setting: world.setting, moves: world.moves.slice(), cut: storm.cut })
-      if (place) storm.resume(place.cut)
+      const faults =
+        this.#mayNotRecover && random.draw(noRecoveryShare)
+          ? this.#faultPhaseWithoutRecovery(length)
+          : this.faultPhaseOf(length)
+      const placeNow = () => ({ setting: world.setting, moves: world.moves.slice(), cut: faults.cut })
+      if (place) faults.resume(place.cut)
       this.#rareSteps.begin()
-      storm.onStep = (node) => this.#rareSteps.meet(node, placeNow)
-      for (let left = length; left > 0 && storm.blow(Math.min(left, gust)); left -= gust) yield
-      const { length: stormEnd } = world.moves
-      const stuck = yield* this.#calmDown()
+      faults.onStep = (node) => this.#rareSteps.recordStep(node, placeNow)
+      for (let left = length; left > 0 && faults.run(Math.min(left, stepsPerYield)); left -= stepsPerYield) yield
+      const { length: faultsEnd } = world.moves
+      const stuck = yield* this.#recover()
       const proposal = this.#proposalOf(stuck)
       if (proposal) return proposal
-      const isFurther = watch.passed.count > this.#stages.length
-      const moves = world.moves.slice(0, isFurther ? watch.passed.moves : stormEnd)
+      const isFurther = watch.passed.count > this.#milestoneRuns.length
+      const moves = world.moves.slice(0, isFurther ? watch.passed.moves : faultsEnd)
       return { setting: world.setting, moves, claim: isFurther ? 'milestone' : 'nothing' }
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error
@@ -154,13 +158,13 @@ export class Runs {
   }
 
   /** Takes one run, which counts for every property that it violates. Yields often. */
-  *nextForAll(): Generator<void, Proposal[]> {
+  *nextForAll(): Generator<void, ProposedRun[]> {
     const { world, watch } = this
     const found = (watch.allFound = new Map<string, number>())
     const run = yield* this.next()
     watch.allFound = undefined
     const decided = [...found].map(
-      ([property, length]): Proposal => ({
+      ([property, length]): ProposedRun => ({
         setting: run.setting,
         moves: world.moves.slice(0, length),
         claim: 'decides',
@@ -169,7 +173,7 @@ export class Runs {
     )
     // The calm names only the first goal that it has missed.
     const isMissed = (goal: number) =>
-      run.claim === 'stuck' && watch.since[goal] >= 0 && watch.since[goal] <= run.moves.length
+      run.claim === 'stuck' && watch.pendingSince[goal] >= 0 && watch.pendingSince[goal] <= run.moves.length
     const missed = watch.goals.flatMap(({ property }, goal) => (isMissed(goal) ? property : []))
     const stuck = new Set(run.claim === 'stuck' ? [run.property!, ...missed] : [])
     return [
@@ -178,39 +182,39 @@ export class Runs {
     ]
   }
 
-  drawSetting(): Setting {
+  drawSetting(): RunSetting {
     const { random, model, world } = this
     const drifts = model.clock?.drifts && random.draw(0.5) ? model.nodes.map(() => random.oneOf([-1, 0, 1])) : []
     return { start: random.oneOf(world.starts), luck: random.oneOf(this.#lucks), drifts }
   }
 
   /** A storm that goes on from where the world is. */
-  stormOf(length: number, rates?: Partial<Rates>, hasFaults = true): FaultPhase {
-    const causes = hasFaults ? this.#causes : this.#causes.filter(({ isFault }) => !isFault)
-    return new FaultPhase(this.world, this.random, causes, { ...drawRates(this.random), ...rates }, length)
+  faultPhaseOf(length: number, rates?: Partial<Rates>, hasFaults = true): FaultPhase {
+    const sources = hasFaults ? this.#sources : this.#sources.filter(({ isFault }) => !isFault)
+    return new FaultPhase(this.world, this.random, sources, { ...drawRates(this.random), ...rates }, length)
   }
 
   /** A usual storm ends nearly every outage, because it has many chances to. */
-  #lastingStorm(length: number): FaultPhase {
-    const causes = this.#causes.filter(({ isRecovery }) => !isRecovery)
-    return new FaultPhase(this.world, this.random, causes, { ...drawRates(this.random), reboot: 0 }, length)
+  #faultPhaseWithoutRecovery(length: number): FaultPhase {
+    const sources = this.#sources.filter(({ isRecovery }) => !isRecovery)
+    return new FaultPhase(this.world, this.random, sources, { ...drawRates(this.random), instantRestart: 0 }, length)
   }
 
   /** Begins a run, and takes those moves of a script that are possible. Yields often. */
-  *replay({ setting, moves }: Script, maxMoves = Number.POSITIVE_INFINITY): Generator<void, void> {
+  *replay({ setting, moves }: RunScript, maxMoves = Number.POSITIVE_INFINITY): Generator<void, void> {
     const { world } = this
     world.begin(setting)
     for (let at = 0; at < moves.length && !world.isOver && world.moves.length < maxMoves; at++) {
-      repeat(world, moves[at], maxMoves)
-      if (at % gust === gust - 1) yield
+      repeatMove(world, moves[at], maxMoves)
+      if (at % stepsPerYield === stepsPerYield - 1) yield
     }
   }
 
   /** Leaves out moves and shortens waits, as long as the run claims the same. Yields often. */
-  *shrink(found: Proposal): Generator<void, Proposal> {
+  *shrink(found: ProposedRun): Generator<void, ProposedRun> {
     if (found.claim === 'throws' || found.claim === 'nothing') return found
     const { world, watch } = this
-    const [{ ignored }, maxWork] = [watch, world.work + shrinking.work + shrinking.perMove * found.moves.length]
+    const [{ ignored }, maxWork] = [watch, world.work + shrinkBudget.work + shrinkBudget.perMove * found.moves.length]
     const sought = watch.passed.count
     let best = found
     watch.ignored = Object.keys(this.model.protocol.properties).filter((name) => name !== found.property)
@@ -220,11 +224,11 @@ export class Runs {
       if (other && this.#lengthOf(other) < this.#lengthOf(best)) best = other
     }
     watch.ignored = ignored
-    if (found.claim === 'milestone') while (this.#stages.length < sought) this.#stages.push(best)
+    if (found.claim === 'milestone') while (this.#milestoneRuns.length < sought) this.#milestoneRuns.push(best)
     return best
   }
 
-  *#variantsOf(best: () => readonly Move[]): Generator<readonly Move[], void> {
+  *#variantsOf(best: () => readonly RunMove[]): Generator<readonly RunMove[], void> {
     const tick = this.model.clock?.ways.tick ?? 0
     yield* shorterLists(best, 'thorough')
     for (let at = 0; at < best().length; at++) {
@@ -236,7 +240,7 @@ export class Runs {
   }
 
   /** @param milestones the number that it has to pass, if that is its claim */
-  *#attempt(wanted: Proposal, maxMoves: number, milestones: number): Generator<void, Proposal | undefined> {
+  *#attempt(wanted: ProposedRun, maxMoves: number, milestones: number): Generator<void, ProposedRun | undefined> {
     const { world, watch } = this
     const { crashes, timeouts } = world.events
     try {
@@ -247,7 +251,7 @@ export class Runs {
           ? { ...wanted, moves: world.moves.slice(0, watch.passed.moves) }
           : undefined
       const least = { waits: wanted.claim === 'stuck' ? waitLimits.few : waitLimits.most, times: 0, work: Infinity }
-      const proposal = this.#proposalOf(yield* this.#calmOf(least, maxMoves + 1))
+      const proposal = this.#proposalOf(yield* this.#runRecovery(least, maxMoves + 1))
       return proposal?.claim === wanted.claim ? proposal : undefined
     } catch (error) {
       if (!(error instanceof ProtocolError)) throw error
@@ -259,48 +263,48 @@ export class Runs {
   }
 
   /** Each tick is a step of a counterexample. */
-  #lengthOf({ moves }: Script): number {
+  #lengthOf({ moves }: RunScript): number {
     const tick = this.model.clock?.ways.tick
     return sumOf(moves, ({ kind, operand }) => (kind === ActionKind.tick ? Math.ceil(operand / tick!) : 1))
   }
 
   /** The furthest milestone gets most runs, but never all, because it may be a dead end. */
-  #drawStage(): Script | undefined {
-    const { length } = this.#stages
-    return this.#stages[length > 0 && this.random.draw(0.5) ? this.random.below(length + 1) - 1 : length - 1]
+  #drawMilestoneRun(): RunScript | undefined {
+    const { length } = this.#milestoneRuns
+    return this.#milestoneRuns[length > 0 && this.random.draw(0.5) ? this.random.below(length + 1) - 1 : length - 1]
   }
 
-  *#calmDown(): Generator<void, Proposal | undefined> {
+  *#recover(): Generator<void, ProposedRun | undefined> {
     const { world, watch } = this
     const { work } = world
-    const isLong = this.#workOfLongCalms <= longCalms.share * work
+    const isLong = this.#longRecoveryWork <= longRecoveries.share * work
     const least = isLong
-      ? { waits: waitLimits.many, times: severalTimes, work: work + Math.max(longCalms.work, work / 2) }
+      ? { waits: waitLimits.many, times: longRunTimerMultiple, work: work + Math.max(longRecoveries.work, work / 2) }
       : { waits: watch.goals.length > 0 ? waitLimits.few : 0, times: 0, work: Number.POSITIVE_INFINITY }
-    const stuck = yield* this.#calmOf(least, this.options.depth)
-    if (isLong) this.#workOfLongCalms += world.work - work
+    const stuck = yield* this.#runRecovery(least, this.options.depth)
+    if (isLong) this.#longRecoveryWork += world.work - work
     return stuck
   }
 
-  *#calmOf(least: Duration, maxMoves: number | undefined): Generator<void, Proposal | undefined> {
+  *#runRecovery(least: MinRecovery, maxMoves: number | undefined): Generator<void, ProposedRun | undefined> {
     const { world, watch } = this
     if (watch.judgesDeadlocks) this.#judgeDeadlock()
-    const miss = world.isEnded ? undefined : yield* this.#calm.run(least, maxMoves)
+    const miss = world.isEnded ? undefined : yield* this.#recovery.run(least, maxMoves)
     if (watch.judgesDeadlocks && !miss) this.#judgeDeadlock()
     if (!miss) return undefined
-    const [moves, calm] = [world.moves.slice(0, miss.stem), world.moves.slice(miss.stem, miss.stem + keptOfCalm)]
-    return { setting: world.setting, moves, calm, claim: 'stuck', property: watch.goals[miss.goal].property }
+    const [moves, calm] = [world.moves.slice(0, miss.stem), world.moves.slice(miss.stem, miss.stem + keptRecoveryMoves)]
+    return { setting: world.setting, moves, recovery: calm, claim: 'stuck', property: watch.goals[miss.goal].property }
   }
 
   /** An input that is possible shows that the state is no deadlock, and is taken. */
   #judgeDeadlock(): void {
     const { world, watch, model } = this
     const takesInput = ({ role }: { role: string }, node: number) =>
-      model.inputs.some((each, input) => each.role === role && world.give(node, input))
+      model.inputs.some((each, input) => each.role === role && world.sendInput(node, input))
     if (!world.isOver && world.isAtRest && !model.nodes.some(takesInput)) watch.judgeDeadlock()
   }
 
-  #proposalOf(stuck: Proposal | undefined): Proposal | undefined {
+  #proposalOf(stuck: ProposedRun | undefined): ProposedRun | undefined {
     const { setting, moves } = this.world
     const property = this.watch.found
     return property === undefined ? stuck : { setting, moves, claim: 'decides', property }

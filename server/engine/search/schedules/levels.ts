@@ -1,6 +1,6 @@
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { now, TimedOut } from '../../confinement/index.js'
-import type { Counts, Schedule } from '../parts.js'
+import type { Schedule, SearchCounts } from '../parts.js'
 import type { Search } from '../search.js'
 import { workPerSlice } from './slices.js'
 
@@ -17,7 +17,7 @@ export class Levels implements Schedule {
   /** The current level; the initial states are level 1. */
   level = 0
   levelEnds: number[] = []
-  levelCounts: Counts | undefined
+  levelCounts: SearchCounts | undefined
   deferredError: ProtocolError | undefined
   readonly #maxStride: number
   #stride: number

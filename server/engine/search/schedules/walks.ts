@@ -17,7 +17,7 @@ export class Walks implements Schedule {
   readonly kind = 'sample'
   readonly queue = 0
   depth = 1
-  #choose: Choice = (candidates) => uniformly(this.random, candidates)
+  #choose: ActionChooser = (candidates) => uniformly(this.random, candidates)
   readonly #initialStates: number
   #state = -1
   #steps = 0
@@ -81,7 +81,7 @@ export interface Candidate extends CodedAction {
 }
 
 /** Chooses the next action of one walk. @returns `undefined` to end the walk */
-type Choice = (candidates: readonly Candidate[]) => Candidate | undefined
+type ActionChooser = (candidates: readonly Candidate[]) => Candidate | undefined
 
 /** Chooses each action with the same probability. */
 export function uniformly<C>(random: Random, candidates: readonly C[]): C | undefined {
@@ -94,18 +94,18 @@ export function uniformly<C>(random: Random, candidates: readonly C[]): C | unde
  * Number of steps at which the priorities of a walk change. Walks find a bug that needs at most `changes + 1`
  * constraints on the order of steps with a known probability.
  */
-const changes = 3
+const priorityChangePoints = 3
 
 /**
  * Chooses an action of the node with the highest random priority. At a few random steps of the walk, the node that acts
  * gets the lowest priority (Burckhardt, Kothari, Musuvathi, Nagarakatte, "A Randomized Scheduler with Probabilistic
  * Guarantees of Finding Bugs", ASPLOS 2010). The network has a priority like a node.
  */
-function byPriority(random: Random, model: Model, length: number): Choice {
+function byPriority(random: Random, model: Model, length: number): ActionChooser {
   const partyOf = ({ node }: Candidate) => (node < 0 ? model.nodes.length : node)
   const priorities: number[] = []
   for (const [rank, party] of random.shuffled(model.nodes.length + 1).entries()) priorities[party] = rank + 1
-  const drops = Array.from({ length: changes }, () => random.below(Math.max(1, length)))
+  const drops = Array.from({ length: priorityChangePoints }, () => random.below(Math.max(1, length)))
   let step = 0
   return (candidates) => {
     let chosen: Candidate | undefined

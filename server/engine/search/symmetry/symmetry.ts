@@ -10,7 +10,7 @@ import { ProtocolError } from '../../../../protocols/model/index.js'
 import type { ReductionReport } from '../../../common/report/report.js'
 import { areEqual } from '../../interning/index.js'
 import type { Model, Successors, VectorPair } from '../../semantics/index.js'
-import type { Plan } from '../plan.js'
+import type { SearchPlan } from '../plan.js'
 import { ReductionRefused } from '../reductions/refusal.js'
 import { Canonical } from './canonical.js'
 import { Equivariance } from './equivariance.js'
@@ -115,5 +115,5 @@ export class Symmetry {
 }
 
 /** @throws ReductionRefused if the symmetry is clearly unsound */
-export const symmetryOf = (successors: Successors, plan: Partial<Plan>): Symmetry | undefined =>
+export const symmetryOf = (successors: Successors, plan: Partial<SearchPlan>): Symmetry | undefined =>
   plan.symmetry && new Symmetry(new SymmetricNodes(successors.model, plan.symmetry), successors)

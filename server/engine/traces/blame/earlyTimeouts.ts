@@ -1,7 +1,7 @@
 /** The ways in which a timer may run out too early: before a message, or before a shorter timer. */
 import type { AnyStateNode } from 'xstate'
 import { memoize } from '../../code/syntax.js'
-import { type Dues, durationOf, never } from '../../search/index.js'
+import { durationOf, never, type RemainingTimes } from '../../search/index.js'
 import { actorOf, anyTime, changeTimers, indexIn, type Timer } from '../../semantics/index.js'
 import type { Run, Suspect } from './run.js'
 import type { Moment } from './sideSteps.js'
@@ -129,7 +129,7 @@ function* beaten(run: Run, step: number): Generator<Suspect> {
  * The times left before each step, given that a timer which runs out shows how much time has passed. A model with ticks
  * knows that.
  */
-const duesByStep = memoize((run: Run): readonly Dues[] => {
+const duesByStep = memoize((run: Run): readonly RemainingTimes[] => {
   const { moments, replayed, sideSteps } = run.experiments
   const { agenda } = sideSteps
   if (replayed.model.clock) return moments.map(({ dues }) => dues)

@@ -1,7 +1,7 @@
 /** Changes a counterexample at one step, continues without faults, and judges whether the violation remains. */
 import { briefTimeoutMs, withTimeout } from '../../confinement/index.js'
 import { isAlmostSure } from '../../properties/index.js'
-import { goodStep } from '../../search/index.js'
+import { faultFreeStep } from '../../search/index.js'
 import { ActionKind, type CodedAction, copyInto, kindsWith } from '../../semantics/index.js'
 import { isFairLoop } from '../explain/fairLoop.js'
 import { isAboutPaths, violatesFrom } from '../explain/forbiddenAmong.js'
@@ -94,7 +94,7 @@ export class Experiments {
     let [since, longest, withoutWaiting] = [moment.now, 0, 0]
     for (let count = 0; count < maxSteps.ofOne && withoutWaiting++ < maxStepsWithoutWaiting; count++) {
       this.#steps++
-      const good = goodStep(sideSteps, moment)
+      const good = faultFreeStep(sideSteps, moment)
       if (good?.next.length === 0) return undefined
       let next = good?.next[0]
       if (!next) {

@@ -1,15 +1,15 @@
 /** Takes steps beside a counterexample. Where a step has several outcomes, an experiment follows the first. */
 import {
   Agenda,
+  advanceTime,
   contentOf,
   deliveryOf,
   oldestMessage,
   released,
-  type Schedule,
+  type SchedulerState,
   type Stepper,
-  scheduleAfter,
-  take,
-  wait,
+  schedulerStateAfter,
+  takeActions,
 } from '../../search/index.js'
 import {
   ActionKind,
@@ -24,7 +24,7 @@ import {
 } from '../../semantics/index.js'
 
 /** A state of a run, with the step that has led to it, and what the scheduler remembers. */
-export interface Moment extends VectorPair, Schedule {
+export interface Moment extends VectorPair, SchedulerState {
   readonly trail: CodedAction & { readonly step?: Step | undefined; readonly before?: Moment }
 }
 
@@ -54,7 +54,7 @@ export class SideSteps implements Stepper<Moment> {
   after(before: Moment, action: CodedAction, step: Step | undefined, entry?: number): Moment | undefined {
     const state = copyOf(this.successors)
     if (!this.isInside(state)) return undefined
-    return { ...state, ...scheduleAfter(this, before, action, step, entry), trail: { ...action, step, before } }
+    return { ...state, ...schedulerStateAfter(this, before, action, step, entry), trail: { ...action, step, before } }
   }
 
   /** Takes an action of another run. The copy that a duplicate leaves is in flight like any other message. */
@@ -77,7 +77,7 @@ export class SideSteps implements Stepper<Moment> {
   deliver(from: Moment, isAmong: (content: number) => boolean): Moment | undefined {
     this.load(from)
     for (const [entry, each] of from.queue.entries()) {
-      const next = isAmong(contentOf(each)) && take(this, from, deliveryOf(this, from, entry))?.[0]
+      const next = isAmong(contentOf(each)) && takeActions(this, from, deliveryOf(this, from, entry))?.[0]
       if (next) return next
     }
     return undefined
@@ -91,12 +91,12 @@ export class SideSteps implements Stepper<Moment> {
 
   fire(from: Moment, node: number, place: number): Moment | undefined {
     this.load(from)
-    return take(this, from, { kind: ActionKind.timer, a: node, b: place })?.[0]
+    return takeActions(this, from, { kind: ActionKind.timer, a: node, b: place })?.[0]
   }
 
   /** Lets time pass after a quiet moment. @returns the ticks, and the moment after them; `undefined` at rest */
   wait(quiet: Moment): { readonly ticks: readonly Moment[]; readonly later: Moment } | undefined {
-    const later = wait(this, quiet)
+    const later = advanceTime(this, quiet)
     const ticks: Moment[] = []
     for (let each = later; each && each.trail !== quiet.trail; each = each.trail.before) ticks.unshift(each)
     return later && { ticks, later }

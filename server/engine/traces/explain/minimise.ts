@@ -13,15 +13,15 @@
 
 import { Judge } from '../../properties/index.js'
 import {
+  actingNodeCount,
+  addPath,
+  type BestPaths,
+  type CandidatePath,
   type CodedStep,
   ContentOrder,
+  extendPath,
   type Finding,
-  faultsOf,
-  type Label,
-  longerBy,
-  merge,
-  nodesOf,
-  type Path,
+  faultCost,
   PropertyTest,
   type RecordedEdges,
   type Search,
@@ -50,7 +50,7 @@ interface Target {
   readonly finding: Finding
   readonly level: number
   readonly test: PropertyTest
-  best: (Pick<MinimalRun, 'faults' | 'nodes' | 'configuration'> & { readonly path: Path }) | undefined
+  best: (Pick<MinimalRun, 'faults' | 'nodes' | 'configuration'> & { readonly path: CandidatePath }) | undefined
 }
 
 /** A successor of the state that is being expanded. */
@@ -66,7 +66,7 @@ interface Next {
 interface NextLevel {
   readonly from: number
   readonly to: number
-  readonly labels: Map<number, Label> | undefined
+  readonly labels: Map<number, BestPaths> | undefined
 }
 
 /** The minimiser yields this often, so that its caller can stop it. */
@@ -111,11 +111,11 @@ export class Minimiser {
     const deepest = Math.max(-1, ...this.#targets.map(({ level }) => level))
     const { levelEnds, states } = this.search
     const initial = Array.from({ length: levelEnds[0] ?? 0 }, (_, state) => state)
-    let labels = new Map<number, Label>(initial.map((state) => [state, { faults: 0, paths: [{ acted: 0 }] }]))
+    let labels = new Map<number, BestPaths>(initial.map((state) => [state, { faults: 0, paths: [{ acted: 0 }] }]))
     let count = 0
     for (let level = 0; level <= deepest && level < levelEnds.length; level++) {
       const end = levelEnds[level]
-      const ahead = level < deepest ? new Map<number, Label>() : undefined
+      const ahead = level < deepest ? new Map<number, BestPaths>() : undefined
       const after = { from: end, to: levelEnds[level + 1] ?? states.size, labels: ahead }
       const targets = this.#targets.filter((target) => target.level === level)
       for (const [state, label] of labels) {
@@ -143,15 +143,15 @@ export class Minimiser {
     return { run: this.search, finding, steps: stepsOf(path), ...rest }
   }
 
-  #expand(state: number, label: Label, targets: readonly Target[], after: NextLevel): void {
+  #expand(state: number, label: BestPaths, targets: readonly Target[], after: NextLevel): void {
     const { model, successors, states } = this.search
     const found = this.#recorded(state, targets, after) ?? this.#computed(state, targets, after)
     for (const { action, ahead, decided } of this.#order.sorted(found)) {
-      const count = label.faults + faultsOf(action.kind)
+      const count = label.faults + faultCost(action.kind)
       for (const path of label.paths) {
-        const longer = longerBy(model, path, { from: state, action })
+        const longer = extendPath(model, path, { from: state, action })
         if (decided) for (const target of decided.targets) offer(target, longer, count, decided.configuration)
-        if (ahead !== undefined) merge(after.labels!, ahead, longer, count)
+        if (ahead !== undefined) addPath(after.labels!, ahead, longer, count)
       }
     }
     for (const target of targets) {
@@ -228,9 +228,9 @@ export class Minimiser {
   }
 }
 
-const improves = ({ best }: Target, path: Path, faults: number): boolean =>
-  !best || faults < best.faults || (faults === best.faults && nodesOf(path) < best.nodes)
+const improves = ({ best }: Target, path: CandidatePath, faults: number): boolean =>
+  !best || faults < best.faults || (faults === best.faults && actingNodeCount(path) < best.nodes)
 
-function offer(target: Target, path: Path, faults: number, configuration: number): void {
-  if (improves(target, path, faults)) target.best = { path, faults, nodes: nodesOf(path), configuration }
+function offer(target: Target, path: CandidatePath, faults: number, configuration: number): void {
+  if (improves(target, path, faults)) target.best = { path, faults, nodes: actingNodeCount(path), configuration }
 }

@@ -1,7 +1,7 @@
 /** The checkpoint of a check on many computers: the results that it has accepted. */
 
 import type { Protocol } from '../../../../protocols/model/index.js'
-import type { Orders } from '../../../engine/checker/attempts/orders.js'
+import type { IgnoredOrders } from '../../../engine/checker/attempts/orders.js'
 import { digestOf, portableDigestOf } from '../../../engine/code/digest.js'
 import type { Incident } from '../../../engine/confinement/index.js'
 import { type CheckOptions, type ClusterOptions, decidingParts, optionsFor } from '../../../engine/search/index.js'
@@ -14,7 +14,7 @@ export interface Checkpoint {
   readonly identity: string
   readonly version: number
   readonly partitions: number
-  readonly orders: Orders
+  readonly orders: IgnoredOrders
   readonly incidents: readonly Incident[]
   /** Hash of the initial states and of the properties that they decide; `undefined` before the first level. */
   readonly start?: string

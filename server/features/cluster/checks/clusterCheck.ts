@@ -14,9 +14,9 @@ import type { CheckProgress, CheckReport, LimitReport } from '../../../common/re
 import { sumOf } from '../../../common/util/collections.js'
 import { hasTies } from '../../../engine/checker/attempts/evidence.js'
 import { noteUntested } from '../../../engine/checker/attempts/merge.js'
-import { adopt, ordersOf } from '../../../engine/checker/attempts/orders.js'
+import { adoptOrders, ordersOf } from '../../../engine/checker/attempts/orders.js'
 import { type Audit, examineWith } from '../../../engine/checker/audit.js'
-import { hasMetAllBounds, withBounds } from '../../../engine/checker/bounds.js'
+import { hasSeenAllBounds, withBounds } from '../../../engine/checker/bounds.js'
 import type { RemoteSearch } from '../../../engine/checker/index.js'
 import { reportOf } from '../../../engine/checker/report.js'
 import { minimiseFirstLevels, secondsForChoosing } from '../../../engine/checker/shownRuns.js'
@@ -96,7 +96,7 @@ async function checkOnCluster(
     new ProtocolError(`"${folder.path}" in the store ${why}. Choose another \`folder\`, or delete that one.`)
   if (other) throw refusal(other)
   if (saved) assertPreparedFor(protocol, saved.incidents)
-  if (saved) adopt(saved.orders, forgotten)
+  if (saved) adoptOrders(saved.orders, forgotten)
   const orders = ordersOf(forgotten)
   const incidents = incidentsOf(protocol)
   const { byCrash, byPartition } = modelledLosses(
@@ -428,7 +428,7 @@ class ClusterCheck {
     const states = report.vacuity.states.filter((state) => !levels.isEntered(state))
     const advised = { ...report, limits: report.limits.map(withAdvice), vacuity: { ...report.vacuity, states } }
     const cuts = [search.border.cutFacts, ...levels.results.flat().flatMap((each) => each.cuts ?? [])]
-    return hasMetAllBounds(search) ? withBounds(advised, search, options, cuts) : advised
+    return hasSeenAllBounds(search) ? withBounds(advised, search, options, cuts) : advised
   }
 
   /** Adds the findings to the local search, and builds a run for each one that has none yet. */

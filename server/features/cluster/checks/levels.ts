@@ -5,7 +5,7 @@
  */
 import { sumOf } from '../../../common/util/collections.js'
 import { Restart } from '../../../engine/confinement/index.js'
-import type { Counts, SearchResult } from '../../../engine/search/index.js'
+import type { SearchCounts, SearchResult } from '../../../engine/search/index.js'
 import { errorOf } from './partitionWorker.js'
 import type { LevelFinding, LevelResult, Parcel, SavedLevel, Stage } from './tasks.js'
 
@@ -18,7 +18,7 @@ export interface PlacedFinding extends LevelFinding {
 
 /** What is known before the first level is expanded. */
 export interface Start {
-  readonly counts: Counts
+  readonly counts: SearchCounts
   readonly decided: readonly string[]
 }
 

@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import { gapsOf } from '../../../audits/vacuity/exercised.js'
-import { only } from '../../../engine/checker/attempts/attempt.js'
+import { withOnlyProperties } from '../../../engine/checker/attempts/attempt.js'
 import { forgottenOf } from '../../../engine/checker/attempts/orders.js'
 import { NotPlainError, now, pure, restartFor, Slices } from '../../../engine/confinement/index.js'
 import {
@@ -160,7 +160,7 @@ class LevelWork {
     const isFull = this.#isFull
     if (!isFull && part.search.isConsistent) await new Slices().run(part.noteSpent())
     if (goesOn && !isFull && part.search.isConsistent && !part.search.stopped && !expanding.fault)
-      await new Slices().run(part.search.border.survey(part.search, part.model.protocol.within !== undefined))
+      await new Slices().run(part.search.border.scanCuts(part.search, part.model.protocol.within !== undefined))
     return {
       receiving,
       expanding,
@@ -344,7 +344,7 @@ export function serveLevels(
   options: CheckOptions,
   store: Store,
 ): <T extends Task>(task: T, progress: (now: TaskProgress) => void) => Promise<ResultOf<T>> {
-  const protocol = only(whole, options.only)
+  const protocol = withOnlyProperties(whole, options.only)
   const identity = identityOf(protocol, options)
   let worker: PartitionWorker | undefined
   return async (task, progress) => {

@@ -1,14 +1,14 @@
 /** What the computer with the notebook and the workers of a check tell each other. */
 
-import type { Orders } from '../../../engine/checker/attempts/orders.js'
+import type { IgnoredOrders } from '../../../engine/checker/attempts/orders.js'
 import type { Incident, OrderMatters } from '../../../engine/confinement/index.js'
 import {
   type BorderFacts,
   type Choice,
-  type Counts,
   type CutFacts,
   hasInstantSteps,
   type Search,
+  type SearchCounts,
 } from '../../../engine/search/index.js'
 import type { SharedAction } from '../search/dictionary.js'
 
@@ -63,7 +63,7 @@ export interface PartitionTask {
   readonly folder: string
   readonly partition: number
   readonly partitions: number
-  readonly orders: Orders
+  readonly orders: IgnoredOrders
   /** Whether the search handles node errors (`error`) and too many live children (`excess`). */
   readonly incidents: readonly Incident[]
   /** The batches of states sent to this partition, by earlier level and by sending partition. */
@@ -120,7 +120,7 @@ export interface Stage {
 }
 
 /** Its counts are those of this level. */
-export interface LevelResult extends Omit<Counts, 'depth' | 'configurations' | 'localSteps'> {
+export interface LevelResult extends Omit<SearchCounts, 'depth' | 'configurations' | 'localSteps'> {
   readonly receiving: Stage
   readonly expanding: Stage
   /** True if the partition's memory is full. The level is incomplete then. */

@@ -11,7 +11,7 @@ import { ContentIndex } from '../../../engine/search/contentRuns/contentIndex.js
 import { type Range, RunChooser } from '../../../engine/search/contentRuns/runChooser.js'
 import { type CoreMemory, field } from '../../../engine/search/core/coreMemory.js'
 import type { CheckOptions } from '../../../engine/search/options.js'
-import type { Counts } from '../../../engine/search/parts.js'
+import type { SearchCounts } from '../../../engine/search/parts.js'
 import { type Model, slot } from '../../../engine/semantics/index.js'
 import { Dictionary, type PagePlace } from './dictionary.js'
 import { Outbox } from './outbox.js'
@@ -62,7 +62,7 @@ export class Partition {
   }
 
   /** Counts of the successors in the current level. */
-  get levelCounts(): Pick<Counts, 'generated' | 'outside' | 'cutByInFlight' | 'cutByDepth'> {
+  get levelCounts(): Pick<SearchCounts, 'generated' | 'outside' | 'cutByInFlight' | 'cutByDepth'> {
     const { generated, outside, cutByInFlight } = this.memory.core
     const { cutByDepth } = this.search
     return { generated: generated.value, outside: outside.value, cutByInFlight: cutByInFlight.value, cutByDepth }

@@ -2,8 +2,8 @@
 import { getOrMake } from '../../../common/util/collections.js'
 import { memoize } from '../../../engine/code/syntax.js'
 import { contentOf, held, isHeld, released } from '../../../engine/search/agenda.js'
-import { deliveryOf, type GoodStep, separates } from '../../../engine/search/faultFree/schedule.js'
-import type { Wanted } from '../../../engine/search/faultFree/stepper.js'
+import { deliveryOf, type FaultFreeStep, separates } from '../../../engine/search/faultFree/schedule.js'
+import type { ActionPattern } from '../../../engine/search/faultFree/stepper.js'
 import { ActionKind, isFailure, type Model, slot } from '../../../engine/semantics/index.js'
 import type { Moment, Moments } from './moments.js'
 
@@ -35,7 +35,7 @@ export function disturbancesOf(
   kind: DisturbanceKind,
   moments: Moments,
   moment: Moment,
-  good: GoodStep<Moment> | undefined,
+  good: FaultFreeStep<Moment> | undefined,
 ): Disturbance[] {
   const list = new DisturbanceList(moments, good ? moment : { ...moment, burst: 0 }, good)
   list[kind]()
@@ -49,7 +49,7 @@ class DisturbanceList {
   constructor(
     readonly moments: Moments,
     readonly moment: Moment,
-    readonly good: GoodStep<Moment> | undefined,
+    readonly good: FaultFreeStep<Moment> | undefined,
   ) {
     this.#model = moments.model
   }
@@ -156,7 +156,7 @@ class DisturbanceList {
   /** Each of the lies is sent and delivered at once, as far as the model allows. */
   #tell(lies: readonly number[]): Moment[] {
     const { moments } = this
-    const after = (moment: Moment, wanted: () => Wanted) => {
+    const after = (moment: Moment, wanted: () => ActionPattern) => {
       moments.load(moment)
       return moments.take(moment, wanted())
     }
@@ -193,7 +193,7 @@ class DisturbanceList {
     }
   }
 
-  #action(node: number, wanted: Wanted): void {
+  #action(node: number, wanted: ActionPattern): void {
     this.all.push({ sort: wanted.kind, node, take: () => this.moments.take(this.moment, wanted) ?? [] })
   }
 

@@ -1,7 +1,7 @@
 /** Searches all runs with 0, 1, 2 ... mishaps of some kinds, each up to a horizon. */
 import type { DeviationCounts, Horizon } from '../../../common/report/established.js'
-import { isHeld, Lists, never, waitLimits } from '../../../engine/search/agenda.js'
-import { goodStep } from '../../../engine/search/faultFree/schedule.js'
+import { isHeld, ListInterner, never, waitLimits } from '../../../engine/search/agenda.js'
+import { faultFreeStep } from '../../../engine/search/faultFree/schedule.js'
 import { pairOf } from '../../../engine/search/vectorPairs.js'
 import { type Disturbance, type DisturbanceKind, disturbancesOf } from './disturbances.js'
 import type { Moment, Moments, Trail } from './moments.js'
@@ -33,7 +33,7 @@ export class IterativeDeepening {
   /** The same for the deadlines alone, which nodes compare with their clocks. */
   longestDeadline = 0
   readonly moments: Moments
-  readonly #keys = new Lists()
+  readonly #keys = new ListInterner()
   /** By the number of a moment, from 1: its first run, and the least age with which it was met, in waits and in time. */
   readonly #trails: (Trail | undefined)[] = [undefined]
   readonly #waits: number[] = [0]
@@ -108,7 +108,7 @@ export class IterativeDeepening {
     for (let index = 0; index < level.length; index++) {
       const at = (index * stride) % level.length
       const moment = this.#momentOf(level[at])
-      const good = goodStep(moments, moment)
+      const good = faultFreeStep(moments, moment)
       const all = kindsByCount[this.counted].flatMap((kind) => disturbancesOf(kind, moments, moment, good))
       for (const { take } of all.filter(isWanted)) {
         moments.load(moment)
@@ -149,7 +149,7 @@ export class IterativeDeepening {
       this.#unexpanded = []
       for (const { moment, id } of visits) {
         this.#isWaiting[id] = false
-        const [good, age] = [goodStep(moments, moment), this.#ageOf(id)]
+        const [good, age] = [faultFreeStep(moments, moment), this.#ageOf(id)]
         if (good?.timer) this.#timers[good.node].expired.add(good.timer)
         if (good) for (const next of good.next) this.#visit(next, age)
         else yield* this.#expandQuiet(moment, id)

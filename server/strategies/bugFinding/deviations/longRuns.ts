@@ -1,6 +1,6 @@
 /** A few single runs that outlast all timers. They cost little beside the search of all runs, and get much further. */
 import { waitLimits } from '../../../engine/search/agenda.js'
-import { goodStep } from '../../../engine/search/faultFree/schedule.js'
+import { faultFreeStep } from '../../../engine/search/faultFree/schedule.js'
 import { Random } from '../../../engine/search/random.js'
 import { disturbancesOf } from './disturbances.js'
 import type { Moment } from './moments.js'
@@ -48,7 +48,7 @@ export class LongRuns {
     const stretch = new Stretch(moments.agenda)
     let quiet: Moment | undefined
     for (let moment: Moment | undefined = from; moment; yield) {
-      const good = goodStep(moments, moment)
+      const good = faultFreeStep(moments, moment)
       if (good) {
         moment = this.#oneOf(good.next)
         continue

@@ -89,7 +89,7 @@ export class Loops {
       const second = this.#repeating(goal, round, piles)(last)
       if (!second || !(yield* this.#isFair(goal, second, []))) return undefined
     }
-    return { piles: piled, ...(rising && { rising: { keys: rising.keys, numbers: this.#parts.numbers } }) }
+    return { backlogs: piled, ...(rising && { rising: { keys: rising.keys, numbers: this.#parts.numbers } }) }
   }
 
   /** Really takes a proved loop for long, since probes miss a limit that the code computes. Yields often. */

@@ -1,14 +1,14 @@
 /** Takes the steps of a search for mishaps: stores their states, and keeps the pending goals up to date. */
 
-import { Agenda, type Dues, type Queue, released } from '../../../engine/search/agenda.js'
+import { Agenda, type MessageQueue, type RemainingTimes, released } from '../../../engine/search/agenda.js'
 import type { DirectExpander } from '../../../engine/search/directExpander.js'
-import { wait } from '../../../engine/search/faultFree/schedule.js'
+import { advanceTime } from '../../../engine/search/faultFree/schedule.js'
 import {
-  type Schedule,
+  type ActionPattern,
+  type SchedulerState,
   type Stepper,
-  scheduleAfter,
-  take,
-  type Wanted,
+  schedulerStateAfter,
+  takeActions,
 } from '../../../engine/search/faultFree/stepper.js'
 import { owedAt } from '../../../engine/search/liveness/goals.js'
 import { Goals, type Pending } from '../../../engine/search/liveness/pendingGoals.js'
@@ -33,7 +33,7 @@ export interface Trail extends CodedAction {
 }
 
 /** A run, and what its scheduler remembers. */
-export interface Moment extends Schedule {
+export interface Moment extends SchedulerState {
   readonly trail: Trail
   readonly pending: Pending
   /** How many inputs with an ample budget have come at no cost. */
@@ -76,8 +76,8 @@ export class Moments implements Stepper<Moment> {
     const steps = successors.initialise(start)
     const state = search.numberOf(successors)
     if (state < 0) return undefined
-    const sent = steps.reduce<Queue>((queue, step) => agenda.queueAfter(queue, step, successors), [])
-    const none: Dues = steps.map(() => 0)
+    const sent = steps.reduce<MessageQueue>((queue, step) => agenda.queueAfter(queue, step, successors), [])
+    const none: RemainingTimes = steps.map(() => 0)
     const dues = this.model.prefixRuns
       ? agenda.duesIn(successors)
       : steps.reduce((all, step, node) => agenda.duesAfter(all, node, step), none)
@@ -111,16 +111,16 @@ export class Moments implements Stepper<Moment> {
     this.host.load(trail.state)
   }
 
-  /** See {@link take}. */
-  take(from: Moment, wanted: Wanted): Moment[] | undefined {
-    return take(this, from, wanted)
+  /** See {@link takeActions}. */
+  take(from: Moment, wanted: ActionPattern): Moment[] | undefined {
+    return takeActions(this, from, wanted)
   }
 
-  /** See {@link wait}. */
+  /** See {@link advanceTime}. */
   wait(quiet: Moment): Moment | undefined {
     const { pending, trail } = quiet
-    if (pending.length === 0) return wait(this, quiet)
-    return wait(this, { ...quiet, pending: this.goals.afterWaiting(pending, pairOf(this.search, trail.state)) })
+    if (pending.length === 0) return advanceTime(this, quiet)
+    return advanceTime(this, { ...quiet, pending: this.goals.afterWaiting(pending, pairOf(this.search, trail.state)) })
   }
 
   /** Leaves the vectors of the search alone, because they hold a successor. */
@@ -138,7 +138,7 @@ export class Moments implements Stepper<Moment> {
     if (model.protocol.growing?.apart !== undefined && !model.relative!.isInside(successors)) return undefined
     if (!this.host.admit(kind, a, b, step)) return undefined
     const state = store.size > size ? size : store.selectedNumber
-    const { queue, dues, now, cut, burst } = scheduleAfter(this, from, action, step, entry)
+    const { queue, dues, now, cut, burst } = schedulerStateAfter(this, from, action, step, entry)
     let { pending } = from
     if (this.goals.all.length > 0)
       pending = this.goals.after(pending, successors, store.configuration(state), () => this.#stateOf(from))

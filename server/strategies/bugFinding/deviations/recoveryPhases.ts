@@ -4,9 +4,9 @@
  * moment, and a node that has to restart crashes again at once.
  */
 import { chainTo, getOrMake } from '../../../common/util/collections.js'
-import { contentOf, held, Lists, waitLimits } from '../../../engine/search/agenda.js'
-import { goodStep } from '../../../engine/search/faultFree/schedule.js'
-import type { Wanted } from '../../../engine/search/faultFree/stepper.js'
+import { contentOf, held, ListInterner, waitLimits } from '../../../engine/search/agenda.js'
+import { faultFreeStep } from '../../../engine/search/faultFree/schedule.js'
+import type { ActionPattern } from '../../../engine/search/faultFree/stepper.js'
 import { isOvergrown, sizeOf } from '../../../engine/search/growth/sites.js'
 import { fairActionsOf, type Goal, mustLast } from '../../../engine/search/liveness/goals.js'
 import type { Luck } from '../../../engine/search/luck.js'
@@ -61,8 +61,8 @@ const measuredEvery = 2
 
 export class RecoveryPhases {
   readonly loops: Loops
-  readonly #keys = new Lists()
-  readonly #owed = new Map<object, readonly Wanted[]>()
+  readonly #keys = new ListInterner()
+  readonly #owed = new Map<object, readonly ActionPattern[]>()
 
   constructor(readonly moments: Moments) {
     this.loops = new Loops(moments)
@@ -194,7 +194,7 @@ export class RecoveryPhases {
   }
 
   /** As `Moments.take`, but with one outcome at most. */
-  #take(from: Moment, wanted: Wanted, { luck }: Weather): Moment[] | undefined {
+  #take(from: Moment, wanted: ActionPattern, { luck }: Weather): Moment[] | undefined {
     const { moments } = this
     moments.load(from)
     const all = moments.withLuck(luck, () => moments.take({ ...from, burst: 0 }, wanted))
@@ -207,7 +207,7 @@ export class RecoveryPhases {
     for (let moment = from; ; yield* moments.breakOff()) {
       if (starved)
         moment = { ...moment, queue: moment.queue.map((each) => (starved.has(contentOf(each)) ? held(each) : each)) }
-      const next = moments.withLuck(luck, () => goodStep(moments, moment))?.next
+      const next = moments.withLuck(luck, () => faultFreeStep(moments, moment))?.next
       if (!next || next.length === 0) return next ? undefined : moment
       moment = next[luck.pick(next.length)]
     }

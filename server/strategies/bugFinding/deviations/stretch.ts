@@ -1,5 +1,5 @@
 /** How long good weather has to last. The model's timers decide that: heartbeats would use up any fixed number of waits. */
-import { type Agenda, severalTimes, waitLimits } from '../../../engine/search/agenda.js'
+import { type Agenda, longRunTimerMultiple, waitLimits } from '../../../engine/search/agenda.js'
 import type { Moment } from './moments.js'
 
 /** Measures a stretch of good weather against the timers that are pending in it. */
@@ -26,12 +26,12 @@ export class Stretch {
   }
 
   /** Has it had so many waits, and outlasted its timers? */
-  isLong(waits: number, times = severalTimes): boolean {
+  isLong(waits: number, times = longRunTimerMultiple): boolean {
     return this.waits >= waits && this.milliseconds >= times * this.#longest
   }
 
   /** Does it repeat itself, or is it long, or as long as it may get? */
-  isOver(waits: number, times = severalTimes): boolean {
+  isOver(waits: number, times = longRunTimerMultiple): boolean {
     return this.repeats || this.isLong(waits, times) || this.waits >= waitLimits.most
   }
 }

@@ -4,7 +4,7 @@ import { never } from '../../../engine/search/agenda.js'
 import { Counterparts } from '../../../engine/search/contentRuns/counterparts.js'
 import type { Goal } from '../../../engine/search/liveness/goals.js'
 import { type Luck, randomLuck } from '../../../engine/search/luck.js'
-import type { Stalls, StuckPath, Suspicion } from '../../../engine/search/parts.js'
+import type { StallFindings, StuckPath, Suspicion } from '../../../engine/search/parts.js'
 import { Random } from '../../../engine/search/random.js'
 import { shorterLists } from '../../../engine/search/shorterLists.js'
 import { envelopesIn, pairOf } from '../../../engine/search/vectorPairs.js'
@@ -23,7 +23,7 @@ const stubbornWaits = 16
 /** Shrinking ends after so many steps, or once its new steps have looked at so many values. */
 const shrinkingLimits = { steps: 300_000, values: 100_000 }
 
-export class StuckRuns implements Stalls {
+export class StuckRuns implements StallFindings {
   readonly violations = new Map<string, StuckPath>()
   readonly suspicions = new Map<string, Suspicion>()
   /** The properties that are under suspicion, or whose goal waits for a timer that no calm can outlast. */

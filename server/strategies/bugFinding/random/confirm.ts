@@ -4,9 +4,9 @@ import type { Trace } from '../../../common/report/trace/trace.js'
 import { firstResult } from '../../../common/util/collections.js'
 import { unlessThrown } from '../../../common/util/errors.js'
 import { runsLike } from '../../../engine/following/alongTrace.js'
-import type { Wanted } from '../../../engine/search/faultFree/stepper.js'
-import type { Script } from '../../../engine/search/runs/runs.js'
-import type { Move } from '../../../engine/search/runs/world/moves.js'
+import type { ActionPattern } from '../../../engine/search/faultFree/stepper.js'
+import type { RunScript } from '../../../engine/search/runs/runs.js'
+import type { RunMove } from '../../../engine/search/runs/world/moves.js'
 import { envelopesIn } from '../../../engine/search/vectorPairs.js'
 import { ActionKind, type Choice, slot } from '../../../engine/semantics/index.js'
 import type { Moment, Moments } from '../deviations/moments.js'
@@ -29,7 +29,7 @@ export class Follower {
   constructor(readonly moments: Moments) {}
 
   /** Yields often. */
-  *follow({ setting: { start, luck }, moves }: Script): Generator<void, Followed> {
+  *follow({ setting: { start, luck }, moves }: RunScript): Generator<void, Followed> {
     const { moments } = this
     let moment = moments.withLuck(luck, () => moments.first(start))
     this.#sent.clear()
@@ -48,7 +48,7 @@ export class Follower {
     return { moment, isWhole: moment !== undefined }
   }
 
-  #take(before: Moment, move: Move): Moment | undefined {
+  #take(before: Moment, move: RunMove): Moment | undefined {
     const { moments } = this
     const from = { ...(move.waited > 0 ? moments.agenda.later(before, move.waited / 1000) : before), burst: 0 }
     moments.load(from)
@@ -57,7 +57,7 @@ export class Follower {
   }
 
   /** The actions of the loaded state that may be the move, the most likely one first. */
-  #candidatesFor(move: Move): Wanted[] {
+  #candidatesFor(move: RunMove): ActionPattern[] {
     const { kind, node, operand, flight, timer } = move
     const { model, search } = this.moments
     if (flight) return this.#messagesFor(move)
@@ -75,7 +75,7 @@ export class Follower {
     return [hasOperand ? { kind, a: node, b: operand } : { kind, a: node }]
   }
 
-  #messagesFor({ kind, node, operand, flight, hasArrived, left }: Move): Wanted[] {
+  #messagesFor({ kind, node, operand, flight, hasArrived, left }: RunMove): ActionPattern[] {
     const { model, search } = this.moments
     const { envelopes, mailboxes, clock } = model
     const mailbox = search.successors.network[node]
@@ -100,7 +100,7 @@ export class Follower {
   }
 
   /** A message is known by the step that has sent it, because the two models may number calls differently. */
-  #contentOf({ origin, ordinal, from, to, envelope }: NonNullable<Move['flight']>): number {
+  #contentOf({ origin, ordinal, from, to, envelope }: NonNullable<RunMove['flight']>): number {
     const { envelopes, values } = this.moments.model
     const sent = envelopes.all[this.#sent.get(origin)?.[ordinal] ?? -1]
     if (sent?.to === to && sent.type === envelope.type) return sent.content
@@ -108,7 +108,7 @@ export class Follower {
   }
 
   /** A model has no tick that changes nothing. Time passes all the same. */
-  *#wait(before: Moment, { operand, way }: Move): Generator<void, Moment | undefined> {
+  *#wait(before: Moment, { operand, way }: RunMove): Generator<void, Moment | undefined> {
     const { moments } = this
     const { model, agenda, search } = moments
     const { ways } = model.clock!

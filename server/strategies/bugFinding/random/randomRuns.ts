@@ -7,7 +7,7 @@ import { assertPrepared } from '../../../engine/search/incidents.js'
 import type { Luck } from '../../../engine/search/luck.js'
 import type { CheckOptions } from '../../../engine/search/options.js'
 import { Random } from '../../../engine/search/random.js'
-import { type Proposal, type RunOptions, Runs, stepWork } from '../../../engine/search/runs/runs.js'
+import { type ProposedRun, RunGenerator, type RunOptions, stepWork } from '../../../engine/search/runs/runs.js'
 import { doubleRunSteps } from '../../../engine/search/schedules/slices.js'
 import { Model } from '../../../engine/semantics/index.js'
 import { type Moment, withoutDelays } from '../deviations/moments.js'
@@ -30,20 +30,20 @@ export function runsWith(
   seed: number,
   { depth, inFlight, milestones }: RunOptions,
   sampling?: Model['starts']['sampling'],
-): Runs {
+): RunGenerator {
   const model = new Model(protocol)
   model.localStates.runs.twice = doubleRunSteps
   model.starts.sampling = sampling && { ...sampling, random: new Random(seed, 'starts') }
-  return new Runs(model, new Random(seed, 'runs'), { depth, inFlight, milestones })
+  return new RunGenerator(model, new Random(seed, 'runs'), { depth, inFlight, milestones })
 }
 
 export class RandomRuns implements Member {
   readonly name = 'random runs'
   /** Is it shrinking or confirming a run? */
   isConcluding: boolean
-  readonly #runs: Runs
+  readonly #runs: RunGenerator
   /** See `SearchOptions.firstRuns`. */
-  readonly #first: (Trace | Proposal)[]
+  readonly #first: (Trace | ProposedRun)[]
   readonly #follower: Follower
   /** By property: how many runs have claimed to decide it. */
   readonly #claims = new Map<string | undefined, number>()
@@ -58,7 +58,7 @@ export class RandomRuns implements Member {
     readonly stuck: StuckRuns,
     seed: number,
     milestones: CheckOptions['milestones'],
-    firstRuns: readonly (Trace | Proposal)[],
+    firstRuns: readonly (Trace | ProposedRun)[],
   ) {
     const { model, limits } = hunt.expander.search
     this.#runs = runsWith(model.protocol, seed, { ...limits, milestones }, model.starts.sampling)
@@ -68,7 +68,7 @@ export class RandomRuns implements Member {
   }
 
   /** What has happened in the runs. */
-  get events(): Runs['world']['events'] {
+  get events(): RunGenerator['world']['events'] {
     return this.#runs.world.events
   }
 
@@ -125,7 +125,7 @@ export class RandomRuns implements Member {
     this.isConcluding = this.#first.length > 0
   }
 
-  *#sampleIfDue(run: Proposal): Generator<void, void> {
+  *#sampleIfDue(run: ProposedRun): Generator<void, void> {
     const { world } = this.#runs
     if (world.work < samples.after + samples.stepsPerStep * this.#sampled || run.moves.length > samples.maxMoves) return
     const { search } = this.hunt.expander
@@ -135,16 +135,16 @@ export class RandomRuns implements Member {
   }
 
   /** Where chance decides, good weather may only be sure to fail once the trouble has spread. */
-  *#confirmWhole(proposal: Proposal): Generator<void, void> {
-    const { calm = [] } = proposal
+  *#confirmWhole(proposal: ProposedRun): Generator<void, void> {
+    const { recovery = [] } = proposal
     yield* this.#confirm(proposal)
     const { violations, inDoubt } = this.stuck
     const isSettled = () => violations.has(proposal.property!) || inDoubt.has(proposal.property!)
-    for (let count = firstOfCalm; count < 2 * calm.length && !isSettled(); count *= 2)
-      yield* this.#confirm({ ...proposal, moves: [...proposal.moves, ...calm.slice(0, count)] })
+    for (let count = firstOfCalm; count < 2 * recovery.length && !isSettled(); count *= 2)
+      yield* this.#confirm({ ...proposal, moves: [...proposal.moves, ...recovery.slice(0, count)] })
   }
 
-  *#confirm(proposal: Proposal): Generator<void, void> {
+  *#confirm(proposal: ProposedRun): Generator<void, void> {
     const { moment } = yield* this.#follower.follow(proposal)
     yield* this.#judge(moment, proposal.claim === 'stuck' || proposal.claim === 'nothing', proposal.setting.luck)
   }

@@ -8,7 +8,7 @@ import type { RandomSearchReport } from '../../../common/report/randomSearch.js'
 import type { Channel } from '../../../common/threads/channel.js'
 import type { Pool } from '../../../common/threads/pool.js'
 import type { Attempt } from '../../../engine/checker/attempts/attempt.js'
-import { mergeVerdicts, shownByRun } from '../../../engine/checker/attempts/merge.js'
+import { mergeVerdicts, verdictsWithTrace } from '../../../engine/checker/attempts/merge.js'
 import { Batch, type BatchPlan } from '../batch.js'
 import { type BatchEnd, type BatchState, type BatchTask, taskOf } from './batchTask.js'
 
@@ -157,7 +157,7 @@ class RecordedBatch extends Batch {
     const { violated, suspected } = this.#state!
     const end = violated.length + suspected.length > 0 && (await recording.end)
     if (!end) return
-    const later = Object.keys(shownByRun(end.report)).filter((name) => !violated.includes(name))
+    const later = Object.keys(verdictsWithTrace(end.report)).filter((name) => !violated.includes(name))
     const report = mergeVerdicts(end.report, Object.fromEntries(later.map((name) => [name, undefined])))
     const suspicions = report.suspicions?.filter(({ property }) => suspected.includes(property!))
     this.#adopt({ ...end, report: { ...report, suspicions } })

@@ -2,7 +2,7 @@
 import type { Protocol } from '../../../../protocols/model/index.js'
 import type { CheckReport } from '../../../common/report/report.js'
 import type { Handler } from '../../../common/threads/channel.js'
-import { type Attempt, only } from '../../../engine/checker/attempts/attempt.js'
+import { type Attempt, withOnlyProperties } from '../../../engine/checker/attempts/attempt.js'
 import { checkWith } from '../../../engine/checker/check.js'
 import { type CheckOptions, prepared } from '../../../engine/search/index.js'
 import { Batch } from '../batch.js'
@@ -13,7 +13,7 @@ export function serveBatches(declared: Protocol, { milestones }: CheckOptions = 
   return async ({ names, suspected, seed, checked, incidents, options, thresholds }, { signal, progress }) => {
     let end: BatchEnd | undefined
     async function errand(first: Attempt): Promise<CheckReport> {
-      const protocol = prepared(only(declared, checked), declared, incidents)
+      const protocol = prepared(withOnlyProperties(declared, checked), declared, incidents)
       const batch = new Batch(first, { protocol, names, suspected, seed, member: 'randomRuns' }, () => false)
       for (await batch.takeTurn(); !batch.hasEnded; await batch.takeTurn()) progress(stateOf(batch))
       const { report, isSpent, attempt } = batch

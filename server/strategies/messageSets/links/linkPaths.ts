@@ -10,7 +10,7 @@ import {
   StateValue,
 } from '../../../engine/properties/index.js'
 import { type Forbidden, forbiddenBy } from '../../../engine/search/liveness/forbidden.js'
-import type { DebtsAtCuts } from '../../../engine/search/parts.js'
+import type { PendingGoalCuts } from '../../../engine/search/parts.js'
 import { isOfPathsIn } from '../../../engine/search/plan.js'
 import { Views } from '../../../engine/semantics/index.js'
 import type { LinkExpander } from './linkExpander.js'
@@ -22,7 +22,7 @@ type PathProperty = Parameters<typeof forbiddenBy>[0]
 
 export class LinkPaths {
   /** By property, as of the latest pass; see `Liveness.debts`. */
-  readonly debts = new Map<string, DebtsAtCuts>()
+  readonly debts = new Map<string, PendingGoalCuts>()
   readonly #labels = new Map<string, MoveLabels>()
   #finishedWork = 0
   #graph: LinkGraph | undefined

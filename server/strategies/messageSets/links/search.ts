@@ -1,4 +1,4 @@
-import type { Extension } from '../../../engine/search/assemble.js'
+import type { SearchExtension } from '../../../engine/search/assemble.js'
 import { shorterRun } from '../../../engine/search/contentRuns/shorterRun.js'
 import { type Schedule, workOf } from '../../../engine/search/parts.js'
 import { Search } from '../../../engine/search/search.js'
@@ -8,7 +8,7 @@ import { LinkExpander } from './linkExpander.js'
 import { LinkPaths } from './linkPaths.js'
 import { LinkStore } from './linkStore.js'
 
-export const links: Extension = {
+export const links: SearchExtension = {
   replace(model, options) {
     const task = options.task as LinkTask
     const store = new LinkStore(model, task.precision)

@@ -5,12 +5,12 @@ import type { CheckReport } from '../../../common/report/report.js'
 import { obstacleText } from '../../../common/wording/caveats/phrases.js'
 import type { Attempt } from '../../../engine/checker/attempts/attempt.js'
 import { unfinished } from '../../../engine/checker/attempts/evidence.js'
-import { isOwnFailure } from '../../../engine/checker/attempts/harmless.js'
+import { isStrategyLocalError } from '../../../engine/checker/attempts/ignorableErrors.js'
 import { doMessagesGrow } from '../../../engine/checker/attempts/portfolio/profile.js'
 import {
-  type Known,
+  type CheckStatus,
+  type KnownResults,
   type LastTurns,
-  type Status,
   Strategy,
 } from '../../../engine/checker/attempts/portfolio/strategy.js'
 import { inTask } from '../../../engine/confinement/index.js'
@@ -44,24 +44,24 @@ export class Links extends Strategy {
   }
 
   /** They leave to plain message sets what those can decide. */
-  appliesTo({ profile, awaits }: Status): boolean {
+  appliesTo({ profile, awaits }: CheckStatus): boolean {
     const { evidence } = this.attempt
     const mayHelp = doMessagesGrow(profile) || profile.discipline === 'fifo' || profile.seeksPaths
     const names = mayHelp && needsAnyMessages(this.attempt, profile) ? this.#scope : []
-    evidence.leftToLinks = names.filter((name) => !evidence.leftToSets?.includes(name))
-    return awaits(evidence.leftToLinks)
+    evidence.pendingInLinks = names.filter((name) => !evidence.pendingInMessageSets?.includes(name))
+    return awaits(evidence.pendingInLinks)
   }
 
-  async step({ isOpen, hasRun, profile }: Known): Promise<void> {
+  async step({ isOpen, hasRun, profile }: KnownResults): Promise<void> {
     const isOnlyHope = profile !== undefined && doMessagesGrow(profile)
     this.#hasLastWord = isOnlyHope && !profile.hasDeadLetters
     if (this.#all.every(({ turns }) => turns.hasEnded)) this.#begin(this.#scope.filter(isOpen), hasRun!)
     const { turns, options } = this.#all.at(-1)!
-    await turns.give()
+    await turns.runTurn()
     if (turns.search && this.#growth?.model !== turns.search.model) this.#growth = new Growth(turns.search.model)
     if (turns.search) await inTask(() => this.#growth!.measure())
     turns.mayFinish = this.#growth?.found === undefined
-    if (isOnlyHope && options.task.abandoned.size > 0) this.attempt.evidence.hasSuspects = true
+    if (isOnlyHope && options.task.abandoned.size > 0) this.attempt.evidence.hasSuspectedViolation = true
   }
 
   override lastTurns(report: CheckReport): LastTurns | undefined {
@@ -94,7 +94,7 @@ export class Links extends Strategy {
     return mayRefine ? last.names.filter((name) => mayFail || abandoned.has(name)) : []
   }
 
-  #begin(open: readonly string[], hasRun: Status['hasRun']): void {
+  #begin(open: readonly string[], hasRun: CheckStatus['hasRun']): void {
     const { attempt } = this
     const { properties, within } = attempt.protocol
     const names = Object.keys(properties).filter(
@@ -104,7 +104,7 @@ export class Links extends Strategy {
     const task = new LinkTask(within, precisions[this.#all.length])
     const begun = new CoveringAttempt(attempt, names, { memory, task }, (error) => {
       noteFailure(attempt, error)
-      return isOwnFailure(error)
+      return isStrategyLocalError(error)
     })
     this.turns.push(begun.turns)
     this.#all.push(begun)

@@ -1,5 +1,5 @@
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { only } from '../../../engine/checker/attempts/attempt.js'
+import { withOnlyProperties } from '../../../engine/checker/attempts/attempt.js'
 import type { Obstacles } from '../../../engine/checker/attempts/evidence.js'
 import type { Incident } from '../../../engine/confinement/index.js'
 import { propertiesOf } from '../../../engine/properties/index.js'
@@ -29,7 +29,7 @@ export function obstacleToProofs(protocol: Protocol): string | undefined {
 
 export function noteBeyondProofs(protocol: Protocol, obstacles: Obstacles): void {
   for (const name of Object.keys(protocol.properties)) {
-    const obstacle = obstacleToProofs(only(protocol, [name]))
+    const obstacle = obstacleToProofs(withOnlyProperties(protocol, [name]))
     if (obstacle) obstacles.note('proofs', obstacle, [name])
   }
 }

@@ -3,7 +3,7 @@ import type { ReductionReport } from '../../../common/report/report.js'
 import { sumOf } from '../../../common/util/collections.js'
 import { invariant } from '../../../common/util/invariant.js'
 import { type Finding, isImplied, propertiesOf } from '../../../engine/properties/index.js'
-import type { Extension } from '../../../engine/search/assemble.js'
+import type { SearchExtension } from '../../../engine/search/assemble.js'
 import { runOf } from '../../../engine/search/contentRuns/runs.js'
 import { shorterRun } from '../../../engine/search/contentRuns/shorterRun.js'
 import type { Expander, Schedule, ShownRun } from '../../../engine/search/parts.js'
@@ -28,7 +28,9 @@ import { isMessage, type Tables, unfold } from './tables/tables.js'
 import type { ProofTask } from './task.js'
 import { NoProof, type Work } from './work.js'
 
-export const proofs: Extension = { replace: (model, options) => proofSearch(model, options, options.task as ProofTask) }
+export const proofs: SearchExtension = {
+  replace: (model, options) => proofSearch(model, options, options.task as ProofTask),
+}
 
 export function proofSearch(model: Model, options: SearchOptions, task: ProofTask): Search<TableStore, Prover> {
   const successors = new Successors(model)

@@ -1,13 +1,13 @@
 import type { CheckReport } from '../../../common/report/report.js'
 import { foundAssumptions, withAssumptions } from '../../../common/wording/assumptions.js'
-import { type Attempt, only } from '../../../engine/checker/attempts/attempt.js'
+import { type Attempt, withOnlyProperties } from '../../../engine/checker/attempts/attempt.js'
 import { unfinished } from '../../../engine/checker/attempts/evidence.js'
-import { isOwnFailure } from '../../../engine/checker/attempts/harmless.js'
+import { isStrategyLocalError } from '../../../engine/checker/attempts/ignorableErrors.js'
 import { hasManyNodes } from '../../../engine/checker/attempts/portfolio/profile.js'
 import {
-  type Known,
+  type CheckStatus,
+  type KnownResults,
   type LastTurns,
-  type Status,
   Strategy,
 } from '../../../engine/checker/attempts/portfolio/strategy.js'
 import { pure, TimedOut } from '../../../engine/confinement/index.js'
@@ -37,16 +37,16 @@ export class Proofs extends Strategy {
     return Object.fromEntries(all.filter(([, { trace, proof }]) => trace || proof))
   }
 
-  appliesTo({ profile, totalWork, awaits }: Status): boolean {
+  appliesTo({ profile, totalWork, awaits }: CheckStatus): boolean {
     const isNeeded =
       (this.#proofs && !doValuesRise(profile)) || (totalWork > this.#workBefore && needsSets(this.attempt, profile))
     return Boolean(isNeeded) && awaits(this.#scope)
   }
 
-  async step({ hasRun }: Known): Promise<void> {
+  async step({ hasRun }: KnownResults): Promise<void> {
     this.#proofs ??= this.#begin(this.#scope.filter((name) => !hasRun!(name)))
     this.#task.skipped = new Set(this.#proofs.names.filter(hasRun!))
-    await this.#proofs.turns.give()
+    await this.#proofs.turns.runTurn()
   }
 
   override lastTurns(report: CheckReport): LastTurns | undefined {
@@ -74,7 +74,9 @@ export class Proofs extends Strategy {
 
   get #scope(): readonly string[] {
     const { protocol } = this.attempt
-    this.#knownScope ??= pure(() => scopeOf(protocol)).filter((name) => !obstacleToProofs(only(protocol, [name])))
+    this.#knownScope ??= pure(() => scopeOf(protocol)).filter(
+      (name) => !obstacleToProofs(withOnlyProperties(protocol, [name])),
+    )
     return this.#proofs?.turns.hasEnded ? [] : this.#knownScope
   }
 
@@ -84,7 +86,7 @@ export class Proofs extends Strategy {
     const isHarmless = (error: unknown) => {
       if (error instanceof BoundFailure) throw error.cause
       if (error instanceof TimedOut) attempt.evidence.obstacles.note('proofs', error.message)
-      return isOwnFailure(error)
+      return isStrategyLocalError(error)
     }
     const options = { task: this.#task, memory, states: undefined, progress: undefined }
     const proofs = new CoveringAttempt(attempt, names, options, isHarmless, 'proofs')

@@ -59,7 +59,7 @@ export const liveness = {
     test: 'the end of the first levels is no end of a run',
   },
   earlyViolationIsLost: {
-    file: 'server/engine/checker/attempts/pathJudging.ts',
+    file: 'server/engine/checker/attempts/livenessPasses.ts',
     replace: 'Object.assign(this.violations, found)',
     by: '',
     trap: 'test/server/engine/search/liveness/firstLevels.test.ts',

@@ -11,7 +11,7 @@ import { plainLayout } from '../../../../server/common/text/style.js'
 import { establishedText } from '../../../../server/common/wording/established.js'
 import { linesOf, unknownSummaries } from '../../../../server/common/wording/unknown/summary.js'
 import type { Attempt } from '../../../../server/engine/checker/attempts/attempt.js'
-import { JointProgress } from '../../../../server/engine/checker/attempts/progress.js'
+import { CombinedProgress } from '../../../../server/engine/checker/attempts/progress.js'
 import { thresholds } from '../../../../server/engine/checker/attempts/thresholds.js'
 import { check, checkWith } from '../../../../server/engine/checker/check.js'
 import { Terminal } from '../../../../server/frontends/terminal/terminal.js'
@@ -145,7 +145,7 @@ test('the counts are repeated while no search reports, and an error of the callb
     thresholds,
     options: { progress: listen },
   } as Attempt
-  const joint = new JointProgress()
+  const joint = new CombinedProgress()
   const work = async () => {
     joint.begin(attempt)!(progress)
     joint.end(attempt)
@@ -167,7 +167,7 @@ test('the progress of a long check has what will end it', async () => {
       },
       options: { ...options, progress: (now: CheckProgress) => (latest = now) },
     } as unknown as Attempt
-    const joint = new JointProgress()
+    const joint = new CombinedProgress()
     await joint.during(attempt, async () => joint.begin(attempt)!({ ...progress, growing: undefined, ...more }))
     return latest!.endsBy && Object.keys(latest!.endsBy)
   }

@@ -6,7 +6,7 @@ import { type Protocol, protocol, send, steady, workload } from '../../../../pro
 import type { CheckProgress, CheckReport } from '../../../../server/common/report/report.js'
 import { reportText } from '../../../../server/common/text/report.js'
 import { workDone } from '../../../../server/common/util/workDone.js'
-import { only } from '../../../../server/engine/checker/attempts/attempt.js'
+import { withOnlyProperties } from '../../../../server/engine/checker/attempts/attempt.js'
 import { thresholds } from '../../../../server/engine/checker/attempts/thresholds.js'
 import { check, checkWith } from '../../../../server/engine/checker/check.js'
 import { isLateFor, now, pure } from '../../../../server/engine/confinement/index.js'
@@ -268,7 +268,7 @@ for (const isSystematic of [false, true]) {
   test(`${name} reads the clock after each step, and leaves a run whose queues explode`, () => {
     const [withGoal, without] = ['quiet', 'busy'].map((property) =>
       pure(() => {
-        const model = new Model(only(echoing, [property]))
+        const model = new Model(withOnlyProperties(echoing, [property]))
         const search = searchOf(model, options, planOf(model, options))
         let most = 0
         // In rounds, every run explodes, so a few of them are enough.

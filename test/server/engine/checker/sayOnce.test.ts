@@ -9,7 +9,7 @@ import { checkTableText } from '../../../../server/common/text/checkTable.js'
 import { plainLayout } from '../../../../server/common/text/style.js'
 import { warningsOf } from '../../../../server/common/wording/smallPrint.js'
 import type { Attempt } from '../../../../server/engine/checker/attempts/attempt.js'
-import { JointProgress } from '../../../../server/engine/checker/attempts/progress.js'
+import { CombinedProgress } from '../../../../server/engine/checker/attempts/progress.js'
 import { test } from '../../../effort.js'
 
 test('of all that was never exercised, only an event that nothing could send is a warning', async () => {
@@ -72,7 +72,7 @@ test('a report leaves it to the caller to say that it has interrupted the check'
 
 test('progress names all searches that take turns, with the numbers of the largest', () => {
   const said: CheckProgress[] = []
-  const joint = new JointProgress()
+  const joint = new CombinedProgress()
   const attemptFor = (shownAs?: string) =>
     ({
       shownAs,

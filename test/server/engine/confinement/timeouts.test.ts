@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sharedEngine } from '../../../../protocols/drivers/sharedEngine.js'
 import { defer, unwind } from '../../../../protocols/model/cleanups.js'
-import { wasOnlySlow } from '../../../../server/engine/checker/attempts/restarts.js'
+import { isSpuriousTimeout } from '../../../../server/engine/checker/attempts/restarts.js'
 import { internalsOf } from '../../../../server/engine/code/inspector.js'
 import { evaluate, pure, TimedOut, withTimeout } from '../../../../server/engine/confinement/index.js'
 import { running } from '../../../../server/engine/confinement/values/running.js'
@@ -36,8 +36,8 @@ test('a predicate that is terminated leaves no replaced globals', () => {
 
 test("a search begins again if the time was not spent in the author's code", () => {
   assert.throws(() => withTimeout(20, spin), { isStuck: false })
-  assert.equal(wasOnlySlow(new TimedOut(true)), false)
-  assert.equal(wasOnlySlow(new TimedOut(false)), true)
+  assert.equal(isSpuriousTimeout(new TimedOut(true)), false)
+  assert.equal(isSpuriousTimeout(new TimedOut(false)), true)
 })
 
 test('a shared engine survives an error, but not a timeout', () => {

@@ -2,7 +2,7 @@
 
 import type { coreSearch, directSearch } from '../../../../server/engine/search/assemble.js'
 import type { CheckOptions } from '../../../../server/engine/search/options.js'
-import type { Plan } from '../../../../server/engine/search/plan.js'
+import type { SearchPlan } from '../../../../server/engine/search/plan.js'
 import type { Search } from '../../../../server/engine/search/search.js'
 import type { Model, VectorPair } from '../../../../server/engine/semantics/index.js'
 import { withExtensions } from '../../strategies/searches.js'
@@ -10,7 +10,7 @@ import { withExtensions } from '../../strategies/searches.js'
 export type SearchKind<S extends Search = Search> = (model: Model, options: CheckOptions) => S
 
 export const reducedBy =
-  (make: typeof coreSearch | typeof directSearch, plan: Partial<Plan>): SearchKind =>
+  (make: typeof coreSearch | typeof directSearch, plan: Partial<SearchPlan>): SearchKind =>
   (model, options) =>
     make(model, options, withExtensions(plan, options))
 

@@ -7,7 +7,7 @@ import { check } from '../../../../server/engine/checker/index.js'
 import { pure } from '../../../../server/engine/confinement/index.js'
 import { Random } from '../../../../server/engine/search/index.js'
 import { RecoveryPhase } from '../../../../server/engine/search/runs/recoveryPhase.js'
-import { Runs } from '../../../../server/engine/search/runs/runs.js'
+import { RunGenerator } from '../../../../server/engine/search/runs/runs.js'
 import { Network } from '../../../../server/engine/search/runs/world/network.js'
 import { World } from '../../../../server/engine/search/runs/world/world.js'
 import { Model } from '../../../../server/engine/semantics/index.js'
@@ -68,7 +68,7 @@ const cases: Record<string, Case> = {
 }
 
 function hasClaim(checked: Protocol): boolean {
-  const runs = new Runs(new Model(checked), new Random(1))
+  const runs = new RunGenerator(new Model(checked), new Random(1))
   for (let count = 0; count < 500; count++) {
     const run = runs.next()
     let next = run.next()

@@ -1,7 +1,7 @@
 /** Compares a search in macro steps with the search of all states of the same model. */
 import assert from 'node:assert/strict'
 import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
-import { only } from '../../../../server/engine/checker/attempts/attempt.js'
+import { withOnlyProperties } from '../../../../server/engine/checker/attempts/attempt.js'
 import { ForgottenOrders, restartFor } from '../../../../server/engine/confinement/index.js'
 import { planOf, ReductionRefused, type Search } from '../../../../server/engine/search/index.js'
 import { pairOf, type StateTest } from '../../../../server/engine/search/vectorPairs.js'
@@ -91,7 +91,9 @@ export function compareMacroSteps(comparison: Comparison, states: number): strin
     if (!(error instanceof MacroStepsRefused)) throw error
     assert.doesNotMatch(error.why, /cannot be repeated/)
     const rest = Object.keys(protocol.properties).filter((name) => name !== error.property)
-    return error.property ? compareMacroSteps({ ...comparison, protocol: only(protocol, rest) }, states) : 'refused'
+    return error.property
+      ? compareMacroSteps({ ...comparison, protocol: withOnlyProperties(protocol, rest) }, states)
+      : 'refused'
   }
   assert.ok(reduced.done, 'macro steps do not end')
   const [found, shown] = [reduced, all].map(({ findings }) => findings.map(({ property }) => property).sort())

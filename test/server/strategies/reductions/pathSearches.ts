@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
 import type { PropertyReport } from '../../../../server/common/report/report.js'
 import type { Trace } from '../../../../server/common/report/trace/trace.js'
-import { only } from '../../../../server/engine/checker/attempts/attempt.js'
+import { withOnlyProperties } from '../../../../server/engine/checker/attempts/attempt.js'
 import { pathVerdict } from '../../../../server/engine/checker/pathVerdict.js'
 import { atOnce, ForgottenOrders, inTask, pure } from '../../../../server/engine/confinement/index.js'
 import { propertiesOf } from '../../../../server/engine/properties/index.js'
@@ -87,7 +87,7 @@ function searchBoth(protocol: Protocol, states: number, patience: number): [Live
     if (!(error instanceof MacroStepsRefused)) throw error
     assert.doesNotMatch(error.why, /cannot be repeated/, protocol.name)
     const rest = Object.keys(protocol.properties).filter((name) => error.property && name !== error.property)
-    return searchBoth(only(protocol, rest), states, patience)
+    return searchBoth(withOnlyProperties(protocol, rest), states, patience)
   }
 }
 
@@ -109,7 +109,9 @@ export async function comparePaths(
   choice: number,
   verify: (trace: Trace) => void,
 ): Promise<string[] | undefined> {
-  const both = await searching(() => searchBoth(only(declared, pathScopeOf(declared)), states, choice % 2))
+  const both = await searching(() =>
+    searchBoth(withOnlyProperties(declared, pathScopeOf(declared)), states, choice % 2),
+  )
   if (!both) return undefined
   const [reduced, full] = both
   const names = Object.keys(reduced.search.model.protocol.properties)
@@ -134,7 +136,7 @@ function compareDrawn(seed: number): Promise<string[] | undefined> {
   const protocol = drawLivenessProtocol(seed)
   return comparePaths(protocol, 150, seed, (trace) => {
     // The monitors of other properties are no part of the run, and need not return to their states.
-    if (!protocol.faults.crash?.midStep) replay(only(protocol, [trace.property]), trace)
+    if (!protocol.faults.crash?.midStep) replay(withOnlyProperties(protocol, [trace.property]), trace)
   })
 }
 
@@ -157,7 +159,7 @@ function judgedWithoutLetters(protocol: Protocol, states: number): Liveness | un
  */
 export async function compareDeadLetters(seed: number): Promise<string[] | undefined> {
   const declared = drawLivenessProtocol(seed, true)
-  const protocol = only(declared, pathScopeOf(declared))
+  const protocol = withOnlyProperties(declared, pathScopeOf(declared))
   const reduced = await searching(() => judgedWithoutLetters(protocol, 60))
   if (!reduced) return undefined
   const names = Object.keys(protocol.properties)
@@ -180,7 +182,7 @@ export async function compareDeadLetters(seed: number): Promise<string[] | undef
 
   const violated = names.filter((name) => isViolated(reduced, name))
   const trace = await traceOfOne(reduced, violated, seed)
-  if (trace) replay(only(protocol, [trace.property]), trace)
+  if (trace) replay(withOnlyProperties(protocol, [trace.property]), trace)
   return [
     ...outcomes,
     'dropped',

@@ -12,7 +12,7 @@ import { loadTraceWriter, traceWriter } from '../../../traces/index.js'
 import { boundsChildren } from '../../bounds.js'
 import { moreMessagesText, roundingText, sentenceOf } from '../../sentences.js'
 import { type Attempt, unlessTimedOut } from '../attempt.js'
-import type { Borders } from '../evidence.js'
+import type { BorderHistory } from '../evidence.js'
 import { mergeVerdicts, noteInterruption } from '../merge.js'
 
 /** States that the search beyond the bound expands: `min`, plus `share` times those of the check, up to `max`. */
@@ -31,9 +31,9 @@ export async function lookBeyondBound(
   report: CheckReport,
   { evidence, options, clock }: Attempt,
 ): Promise<CheckReport> {
-  const { borders, probedBeyond = [] } = evidence
+  const { borders, checkedBeyondBound = [] } = evidence
   if (!borders.protocol.within || report.statistics.outside === 0) return report
-  const task = taskOf(report, borders, probedBeyond)
+  const task = beyondTaskOf(report, borders, checkedBeyondBound)
   if (task.names.length === 0 || (task.maxWiderStates === 0 && task.sought.length === 0)) return report
   const model = borders.model ?? pure(() => new Model(borders.protocol))
   const search = pure(() => new BeyondSearch(model, task))
@@ -45,17 +45,17 @@ export async function lookBeyondBound(
   let judged = withAssumptions(options.signal?.aborted ? noteInterruption(report) : report, substitutionsOf(model))
   for (const run of runs) judged = await hurriedBy(options.signal, withRun(judged, run))
   const open = isComplete ? [] : task.sought.filter((name) => judged.properties[name]?.verdict === 'holds')
-  return mergeVerdicts(judged, Object.fromEntries(open.map((name) => [name, openAtBorder(judged.properties[name])])))
+  return mergeVerdicts(judged, Object.fromEntries(open.map((name) => [name, unknownAtBound(judged.properties[name])])))
 }
 
-function openAtBorder({ kind, bounds }: PropertyReport): Omit<PropertyReport, 'asExpected'> {
+function unknownAtBound({ kind, bounds }: PropertyReport): Omit<PropertyReport, 'asExpected'> {
   const text =
     'No run inside the bound violates it, but a step that leaves the bound may. The search for such a run did not finish.'
   return { kind, verdict: 'unknown', text, ...(bounds && { bounds }), hints: [{ kind: 'border' }] }
 }
 
 /** @param judged the properties for which another attempt has looked beyond the bound */
-function taskOf(report: CheckReport, borders: Borders, judged: readonly string[]): BeyondTask {
+function beyondTaskOf(report: CheckReport, borders: BorderHistory, judged: readonly string[]): BeyondTask {
   const { properties, statistics } = report
   const { distinct } = statistics
   const safety = propertiesOf(borders.protocol).flatMap(([name, { decidedBy, isGoal }]) =>
@@ -83,7 +83,7 @@ function taskOf(report: CheckReport, borders: Borders, judged: readonly string[]
   }
 }
 
-const notes: Record<RunBeyond['exceeds'], string> = {
+const exceededBoundNotes: Record<RunBeyond['exceeds'], string> = {
   declared: 'The violation lies in the first state beyond the bound, which limits the search and not the protocol.',
   messages: moreMessagesText,
   children: 'This run has more live children than the default `max`.',
@@ -99,7 +99,7 @@ function* withRun(report: CheckReport, { shown, exceeds }: RunBeyond): Hurriable
     [property]: {
       kind,
       verdict: 'violated',
-      text: `${trace.text}${distanceText(trace)}${rounding} ${notes[exceeds]}`,
+      text: `${trace.text}${distanceText(trace)}${rounding} ${exceededBoundNotes[exceeds]}`,
       trace,
       ...(exceeds === 'messages' && { anyMessages: true }),
     },

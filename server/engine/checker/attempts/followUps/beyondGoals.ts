@@ -2,7 +2,7 @@ import type { CheckReport } from '../../../../common/report/report.js'
 import { foundAssumptions, withAssumptions } from '../../../../common/wording/assumptions.js'
 import { impliedName, withImpliedProperty } from '../../../properties/index.js'
 import { prepared } from '../../../search/index.js'
-import { derive, type FollowUp, ofProtocol, only, unlessTimedOut } from '../attempt.js'
+import { deriveAttempt, type FollowUp, forProtocol, unlessTimedOut, withOnlyProperties } from '../attempt.js'
 import { mergeVerdicts, noteUntested } from '../merge.js'
 
 /** State limit of the extra search for unhandled errors, because the model may be infinite. */
@@ -21,10 +21,10 @@ export const seekErrorsBeyondGoals =
     if (name === undefined || report.verdict !== 'holds' || report.statistics.complete) return report
     // Nothing is proved before errors are ruled out.
     if (Object.values(report.properties).some(({ proof }) => proof)) return report
-    const declared = only(withImpliedProperty(attempt.declared), [name])
+    const declared = withOnlyProperties(withImpliedProperty(attempt.declared), [name])
     const options = { states: Math.min(attempt.options.states ?? maxStates, maxStates), threads: 1 }
-    const changes = { declared, ...ofProtocol(prepared(declared, declared, [])), options, isSpeculative: true }
-    const own = derive(attempt, changes, ['depth', 'inFlight', 'seconds', 'memory', 'signal'])
+    const changes = { declared, ...forProtocol(prepared(declared, declared, [])), options, isSpeculative: true }
+    const own = deriveAttempt(attempt, changes, ['depth', 'inFlight', 'seconds', 'memory', 'signal'])
     const second = await unlessTimedOut(own.checker.check(own).then((found) => withoutTightBound(found, own)))
     if (!second) return withPartialSearch(report, report)
     const joined = withAssumptions(report, foundAssumptions(second))

@@ -40,7 +40,7 @@ export async function showEveryFailure(report: CheckReport, attempt: Attempt): P
   )
   if (names.length === 0) return report
   const model = pure(() => modelOf(attempt))
-  const places = new Map(names.map((name) => [name, new FailurePlaces(model)]))
+  const places = new Map(names.map((name) => [name, new FailureLocations(model)]))
   const task = {
     names,
     isRelative: attempt.evidence.borders.isRelative,
@@ -54,7 +54,7 @@ export async function showEveryFailure(report: CheckReport, attempt: Attempt): P
   const properties = { ...report.properties }
   const warnings = new Set<string>()
   for (const [name, { failures }] of places) {
-    const keyOf = properties[name].kind === 'always' ? lastTransitionsOf : endOf
+    const keyOf = properties[name].kind === 'always' ? lastTransitionsKey : finalStateKey
     const shown = keyOf(properties[name].trace!)
     const traces = await hurriedBy(attempt.options.signal, tracesOf(failures.slice(0, maxRunsPerProperty)))
     const otherTraces = traces.filter((trace) => keyOf(trace) !== shown)
@@ -100,7 +100,7 @@ function* tracesOf(failures: readonly FoundFailure[]): Hurriable<Trace[]> {
 }
 
 /** Recognises the failure that the report shows already, although the check may have chosen another run to it. */
-function endOf(trace: Trace): string {
+function finalStateKey(trace: Trace): string {
   const last = nodesAfter(trace, trace.steps.length)
   const states = trace.nodes.map(({ id, role }) => JSON.stringify([role, last[id]?.status, last[id]?.value]))
   const step = trace.steps.at(-1)
@@ -109,8 +109,8 @@ function endOf(trace: Trace): string {
 }
 
 /** The same for an invariant. */
-function lastTransitionsOf(trace: Trace): string {
-  if (searchedSteps(trace) === 0) return endOf(trace)
+function lastTransitionsKey(trace: Trace): string {
+  if (searchedSteps(trace) === 0) return finalStateKey(trace)
   const { action, taken } = trace.steps.at(-1)!
   const role = trace.nodes.find(({ id }) => 'node' in action && id === action.node)?.role
   return JSON.stringify([role, taken ?? action.type])
@@ -119,10 +119,10 @@ function lastTransitionsOf(trace: Trace): string {
 // Decides which unhandled errors, deadlocks and broken invariants differ enough to get a run of their own.
 
 /** One assertion may catch several bugs, so a place gets a run for each transition that leads to it, up to this many. */
-const maxWaysPerPlace = 3
+const maxRunsPerLocation = 3
 
 /** The failures of one property. */
-class FailurePlaces {
+class FailureLocations {
   /** The first failure, by its place and the way to that place. */
   readonly #found = new Map<string, Map<string, FoundFailure>>()
 
@@ -131,7 +131,7 @@ class FailurePlaces {
   add(failure: FoundFailure): void {
     const [place, way] = this.#locate(failure)
     const ways = getOrMake(this.#found, place, () => new Map<string, FoundFailure>())
-    if (!ways.has(way) && ways.size < maxWaysPerPlace) ways.set(way, failure)
+    if (!ways.has(way) && ways.size < maxRunsPerLocation) ways.set(way, failure)
   }
 
   /** One failure for each place, and then the other ways to these places. */
@@ -172,11 +172,11 @@ function outerStateOf(value: StateValue = ''): string {
 /** A step has aborted the check. The search may have been reduced or on other hosts, so a plain one finds the run to it. */
 export async function attachRunToError(error: unknown, attempt: Attempt): Promise<never> {
   const isOfStep = error instanceof MachineError || isMarkedBug(error) || subjectOf(error).role !== undefined
-  if (isOfStep && !attempt.options.untilViolation) await catchProtocolError(seekRun(error as Error, attempt))
+  if (isOfStep && !attempt.options.untilViolation) await catchProtocolError(findRunToError(error as Error, attempt))
   throw error
 }
 
-async function seekRun(error: Error, attempt: Attempt): Promise<void> {
+async function findRunToError(error: Error, attempt: Attempt): Promise<void> {
   const task = { names: [], isRelative: false, maxStates, error, onFailure() {} }
   const search = await inTask(() => pure(() => new FailureSearch(new Model(attempt.protocol), task)))
   await loadTraceWriter()

@@ -15,40 +15,48 @@ import type { CheckReport, LimitReport, PropertyReport } from '../../../../commo
 import { foundAssumptions, withAssumptions } from '../../../../common/wording/assumptions.js'
 import { clockOf, withLooseTies, withTick } from '../../../semantics/index.js'
 import { betweenTicksText, finerTickText, foundWithTickText, looseTiesText, probedText } from '../../sentences.js'
-import { type Attempt, catchProtocolError, derive, type FollowUp, ofRunning, only } from '../attempt.js'
-import { type Evidence, noEvidence } from '../evidence.js'
-import { exhaustive, mergeVerdicts } from '../merge.js'
+import {
+  type Attempt,
+  catchProtocolError,
+  deriveAttempt,
+  executionOptions,
+  type FollowUp,
+  withOnlyProperties,
+} from '../attempt.js'
+import { emptyEvidence, type SearchEvidence } from '../evidence.js'
+import { exhaustivelyDecided, mergeVerdicts } from '../merge.js'
 
 /** An optional search with a finer tick is made only if it is expected to have at most this many states. */
-const fewStates = 5000
+const maxOptionalStates = 5000
 /**
  * Minimum number of ticks in the greatest common divisor of the time constants. `strict` applies if machines act on
  * strict comparisons of times, because a chain of strict comparisons needs finer ticks.
  */
 const minTicks = { always: 2, strict: 4 }
 /** The state count is assumed to grow as (1 / tick) to this power, until two searches give a measured exponent. */
-const usualPower = 3
+const defaultGrowthExponent = 3
 
 /** A search that has visited all states. */
-interface Level {
+interface TickSearch {
   readonly tick: number
   readonly states: number
-  readonly evidence: Evidence
+  readonly evidence: SearchEvidence
 }
 
 /** Default state limit of a later search: `factor` times the states of the first search, but no less than `min`. */
-const laterStates = { min: 100_000, factor: 64 }
+const finerStateLimit = { min: 100_000, factor: 64 }
 
 /** Options of a search with another tick. @param maxStates a lower limit than usual */
-export function laterOptions({ options }: Attempt, first: CheckReport, maxStates = Number.POSITIVE_INFINITY) {
-  const { reductions, states = Math.max(laterStates.min, laterStates.factor * first.statistics.distinct) } = options
+export function finerTickOptions({ options }: Attempt, first: CheckReport, maxStates = Number.POSITIVE_INFINITY) {
+  const { reductions, states = Math.max(finerStateLimit.min, finerStateLimit.factor * first.statistics.distinct) } =
+    options
   return { states: Math.min(states, maxStates), reductions: reductions === 'verify' ? undefined : reductions }
 }
 
 export const refineTick: FollowUp = (searched, attempt) => {
   const { protocol, evidence } = attempt
   // These verdicts assume that absolute time, or the size of growing numbers, is irrelevant.
-  const qualified = (evidence.isRelative ? exhaustive(searched) : []).map((name) => {
+  const qualified = (evidence.isRelative ? exhaustivelyDecided(searched) : []).map((name) => {
     const known = searched.properties[name]
     return [name, { ...known, text: `${known.text} ${probedText(protocol)}` }] as const
   })
@@ -63,7 +71,7 @@ class TickRefinement {
   /** The verdicts that have changed. */
   readonly #verdicts: Record<string, PropertyReport> = {}
   /** Complete searches, the finest first. */
-  readonly #levels: Level[]
+  readonly #searches: TickSearch[]
   /** What the searches with finer ticks have assumed. */
   readonly #assumed: Assumption[] = []
   /** Reports of the searches with finer ticks, by tick. */
@@ -75,8 +83,8 @@ class TickRefinement {
     readonly report: CheckReport,
     readonly tick: number,
   ) {
-    this.#open = exhaustive(report)
-    this.#levels = [{ tick, states: report.statistics.distinct, evidence: attempt.evidence }]
+    this.#open = exhaustivelyDecided(report)
+    this.#searches = [{ tick, states: report.statistics.distinct, evidence: attempt.evidence }]
   }
 
   /** The report, with verdicts that are true of real time. Its counts stay those of the first search. */
@@ -86,7 +94,7 @@ class TickRefinement {
     if (this.#open.length === 0) return report
     const tied = evidence.hasTies ? await this.#findUnconfirmed() : []
     const cut = await this.#refine(tied)
-    const [{ tick, states }] = this.#levels
+    const [{ tick, states }] = this.#searches
     const isSettled = this.#isSettled
     let limits: readonly LimitReport[] = []
     for (const name of this.#open) {
@@ -117,11 +125,11 @@ class TickRefinement {
   }
 
   async #search(variant: Protocol, names: readonly string[], grain: number | undefined, maxStates?: number) {
-    const options = laterOptions(this.attempt, this.report, maxStates)
-    const protocol = only(variant, names)
-    const evidence = { ...noEvidence(protocol), grain }
+    const options = finerTickOptions(this.attempt, this.report, maxStates)
+    const protocol = withOnlyProperties(variant, names)
+    const evidence = { ...emptyEvidence(protocol), grain }
     const changes = { protocol, options, evidence, isSpeculative: true, shownAs: 'finerTick' } as const
-    const finer = derive(this.attempt, changes, [...ofRunning, 'inFlight', 'memory'])
+    const finer = deriveAttempt(this.attempt, changes, [...executionOptions, 'inFlight', 'memory'])
     return [await catchProtocolError(finer.checker.check(finer, refineTick)), evidence] as const
   }
 
@@ -130,7 +138,7 @@ class TickRefinement {
    */
   async #findUnconfirmed(): Promise<readonly string[]> {
     const [loose] = await this.#search(withLooseTies(this.attempt.protocol), this.#open, 1)
-    const confirmed = loose instanceof ProtocolError ? [] : exhaustive(loose)
+    const confirmed = loose instanceof ProtocolError ? [] : exhaustivelyDecided(loose)
     return this.#open.filter((name) => !confirmed.includes(name))
   }
 
@@ -142,11 +150,11 @@ class TickRefinement {
    */
   async #refine(tied: readonly string[]): Promise<{ limits?: readonly LimitReport[]; fault?: string } | undefined> {
     for (let tick = this.#nextTick(); tick && this.#open.length > 0; tick = this.#nextTick()) {
-      const { grain } = this.#levels[0].evidence
+      const { grain } = this.#searches[0].evidence
       const wanted = grain ? this.#open : this.#open.filter((name) => tied.includes(name))
       const isNeeded = !this.#isSettled || wanted.some((name) => tied.includes(name))
-      if (!isNeeded && (!grain || this.#expectedStates(tick) > fewStates)) break
-      const states = isNeeded ? undefined : 2 * fewStates
+      if (!isNeeded && (!grain || this.#expectedStates(tick) > maxOptionalStates)) break
+      const states = isNeeded ? undefined : 2 * maxOptionalStates
       const [finer, evidence] = await this.#search(withTick(this.attempt.protocol, tick), wanted, grain, states)
       if (finer instanceof ProtocolError) return { fault: finer.message }
       this.#assumed.push(...foundAssumptions(finer))
@@ -159,27 +167,27 @@ class TickRefinement {
         this.#assumed.push({ kind: 'finerTick', tick })
       }
       this.#open = this.#open.filter((name) => !found.includes(name))
-      if (exhaustive(finer).length + found.length < wanted.length) return { limits: finer.limits }
-      if (found.length < wanted.length) this.#levels.unshift({ tick, states: finer.statistics.distinct, evidence })
+      if (exhaustivelyDecided(finer).length + found.length < wanted.length) return { limits: finer.limits }
+      if (found.length < wanted.length) this.#searches.unshift({ tick, states: finer.statistics.distinct, evidence })
     }
     return undefined
   }
 
   /** Was the finest search fine enough for the clocks that machines read? */
   get #isSettled(): boolean {
-    const [{ tick, evidence }, coarser] = this.#levels
+    const [{ tick, evidence }, coarser] = this.#searches
     if (evidence.grain === undefined || tick === 1) return true
     const isNothingNew =
       !coarser || [...(evidence.outlines ?? [])].every((each) => coarser.evidence.outlines?.has(each))
-    return isFine(tick, evidence) && isNothingNew
+    return isFineEnough(tick, evidence) && isNothingNew
   }
 
   /**
-   * Next tick to try: about half the last one, or a larger one that {@link isFine} already accepts. None after 1 ms.
+   * Next tick to try: about half the last one, or a larger one that {@link isFineEnough} already accepts. None after 1 ms.
    */
   #nextTick(): number | undefined {
-    const [{ tick, evidence }] = this.#levels
-    const suits = (next: number) => !isFine(tick, evidence) && isFine(next, evidence)
+    const [{ tick, evidence }] = this.#searches
+    const suits = (next: number) => !isFineEnough(tick, evidence) && isFineEnough(next, evidence)
     for (let next = tick - 1; next >= 1; next--) {
       if (this.tick % next === 0 && (2 * next <= tick || suits(next))) return next
     }
@@ -188,12 +196,14 @@ class TickRefinement {
 
   /** Extrapolates the state count for a tick with a power law, fitted to the last two searches. */
   #expectedStates(tick: number): number {
-    const [last, before] = this.#levels
-    const power = before ? Math.log(last.states / before.states) / Math.log(before.tick / last.tick) : usualPower
+    const [last, before] = this.#searches
+    const power = before
+      ? Math.log(last.states / before.states) / Math.log(before.tick / last.tick)
+      : defaultGrowthExponent
     return last.states * (last.tick / tick) ** power
   }
 }
 
 /** Does the tick divide `grain`, the common divisor of the protocol's time constants, into enough whole steps? */
-const isFine = (tick: number, { grain, isStrict }: Evidence): boolean =>
+const isFineEnough = (tick: number, { grain, isStrict }: SearchEvidence): boolean =>
   grain === undefined || (grain % tick === 0 && grain / tick >= minTicks[isStrict ? 'strict' : 'always'])

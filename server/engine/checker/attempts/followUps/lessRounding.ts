@@ -8,19 +8,27 @@ import type { CheckReport, PropertyReport } from '../../../../common/report/repo
 import { foundAssumptions, withAssumptions } from '../../../../common/wording/assumptions.js'
 import { clockOf, withTick } from '../../../semantics/index.js'
 import { drawnFinerText, roundedAwayText } from '../../sentences.js'
-import { type Attempt, catchProtocolError, derive, type FollowUp, ofProtocol, ofRunning, only } from '../attempt.js'
+import {
+  type Attempt,
+  catchProtocolError,
+  deriveAttempt,
+  executionOptions,
+  type FollowUp,
+  forProtocol,
+  withOnlyProperties,
+} from '../attempt.js'
 import { mergeVerdicts, noteUntested } from '../merge.js'
-import { laterOptions } from './finerTicks.js'
+import { finerTickOptions } from './finerTicks.js'
 
 /** Refining stops once the tick is this many times finer, because a real run would survive every refinement. */
 const maxRefinement = 10
 
 /** Takes back the verdicts that a finer tick refutes. A tick that the author has chosen is kept. */
-export const roundLess: FollowUp = async (first, attempt) => {
+export const recheckRounding: FollowUp = async (first, attempt) => {
   const clock = attempt.evidence.isRounded && clockOf(attempt.protocol)
   if (!clock) return first
   let report = first
-  let open = restingOnRuns(first)
+  let open = existentialVerdicts(first)
   for (const tick of clock.timing.tick === undefined ? finerTicks(clock.tick) : []) {
     if (open.length === 0) break
     const [found, evidence] = await checkWithTick(attempt, first, tick, open)
@@ -54,16 +62,16 @@ export const roundLess: FollowUp = async (first, attempt) => {
 
 async function checkWithTick(attempt: Attempt, first: CheckReport, tick: number, names: readonly string[]) {
   const changes = {
-    ...ofProtocol(only(withTick(attempt.protocol, tick), names)),
-    options: laterOptions(attempt, first),
+    ...forProtocol(withOnlyProperties(withTick(attempt.protocol, tick), names)),
+    options: finerTickOptions(attempt, first),
   }
-  const inherits = [...ofRunning, 'inFlight', 'memory', 'untilViolation', 'askedFor'] as const
-  const finer = derive(attempt, { ...changes, isSpeculative: true, shownAs: 'finerTick' }, inherits)
-  return [await catchProtocolError(attempt.checker.check(finer, roundLess)), finer.evidence] as const
+  const inherits = [...executionOptions, 'inFlight', 'memory', 'untilViolation', 'askedFor'] as const
+  const finer = deriveAttempt(attempt, { ...changes, isSpeculative: true, shownAs: 'finerTick' }, inherits)
+  return [await catchProtocolError(attempt.checker.check(finer, recheckRounding)), finer.evidence] as const
 }
 
 /** The properties whose verdict says that some run exists. For `alwaysPossible` that is a way to its goal. */
-const restingOnRuns = ({ properties }: CheckReport): string[] =>
+const existentialVerdicts = ({ properties }: CheckReport): string[] =>
   Object.keys(properties).filter((name) => {
     const { kind, verdict, trace } = properties[name]
     return trace || (verdict === 'holds' && traitsOf(kind).demand === 'possible')
@@ -85,18 +93,18 @@ function* finerTicks(tick: number): Iterable<number> {
 const nextTickOf = ({ hints = [] }: PropertyReport): number | undefined =>
   hints.flatMap((hint) => (hint.kind === 'tick' && hint.isOfDraws ? [hint.next] : []))[0]
 
-export const drawFiner: FollowUp = async (first, attempt) => {
+export const recheckRandomDelays: FollowUp = async (first, attempt) => {
   const open = Object.keys(first.properties).filter((name) => nextTickOf(first.properties[name]))
   // A finer tick has more states, so it would meet the same limit.
   if (open.length === 0 || first.limits.length > 0) return first
   const tick = nextTickOf(first.properties[open[0]])!
   const [finer, evidence] = await checkWithTick(attempt, first, tick, open)
   if (finer instanceof ProtocolError) return first
-  attempt.evidence.drawnFiner = open.filter((name) => finer.properties[name].verdict !== 'unknown')
+  attempt.evidence.decidedByFinerTick = open.filter((name) => finer.properties[name].verdict !== 'unknown')
   const verdicts = open.flatMap((name) => {
     const found = finer.properties[name]
     if (found.verdict === 'unknown') return nextTickOf(found) ? [[name, found] as const] : []
-    const isFinest = !evidence.drawnFiner?.includes(name)
+    const isFinest = !evidence.decidedByFinerTick?.includes(name)
     const text = isFinest ? `${found.text} This is with \`tick: ${tick}\`, ${drawnFinerText}.` : found.text
     return [[name, { ...found, text, ...(found.trace && { trace: { tick, ...found.trace } }) }] as const]
   })

@@ -2,9 +2,9 @@ import { isPlainQuiescent } from '../../../../../protocols/model/roles/serialPro
 import type { CheckReport } from '../../../../common/report/report.js'
 import { hasSetExpiry, propertiesOf, withLivingKeys } from '../../../properties/index.js'
 import { unprepared } from '../../../search/index.js'
-import { type Attempt, only, type SearchingAudit } from '../attempt.js'
+import { type Attempt, type SearchingAudit, withOnlyProperties } from '../attempt.js'
 import { checkVariant } from '../extraSearches.js'
-import { exhaustive, mergeVerdicts, noteUntested, shownByRun } from '../merge.js'
+import { exhaustivelyDecided, mergeVerdicts, noteUntested, verdictsWithTrace } from '../merge.js'
 
 /** Few enough to be cheap beside a check that needs its reductions. */
 const minStates = 250_000
@@ -25,16 +25,16 @@ export function livingKeys(): SearchingAudit {
 }
 
 async function judgeLivingKeys(attempt: Attempt, report: CheckReport): Promise<CheckReport> {
-  const holding = exhaustive(report)
+  const holding = exhaustivelyDecided(report)
   const names = propertiesOf(attempt.protocol).flatMap(([name, each]) =>
     isPlainQuiescent(each) && holding.includes(name) ? name : [],
   )
   if (names.length === 0) return report
   const dependOnExpiry = new Set<string>()
-  const variant = withLivingKeys(only(unprepared(attempt.protocol), names), dependOnExpiry)
+  const variant = withLivingKeys(withOnlyProperties(unprepared(attempt.protocol), names), dependOnExpiry)
   const { states = Math.max(minStates, report.statistics.distinct + 1) } = attempt.options
   const { properties = {} } = (await checkVariant(attempt, variant, states, { reductions: 'none' })) ?? {}
-  const shown = Object.entries(shownByRun({ ...report, properties })).filter(([name]) => names.includes(name))
+  const shown = Object.entries(verdictsWithTrace({ ...report, properties })).filter(([name]) => names.includes(name))
   const open = names.filter((name) => {
     const { verdict = 'unknown' } = properties[name] ?? {}
     return verdict === 'unknown' || (verdict === 'holds' && dependOnExpiry.has(name))

@@ -12,18 +12,19 @@ import type { Incident } from '../../../confinement/index.js'
 import { incidentsOf, prepared, type SearchOptions, unprepared } from '../../../search/index.js'
 import { withWarnings } from '../../report.js'
 import { withReadIds } from '../../sentences.js'
-import { type Attempt, type FollowUp, only, restartWith } from '../attempt.js'
-import { exhaustive, mergeVerdicts, shownByRun } from '../merge.js'
+import { type Attempt, type FollowUp, restartWith, withOnlyProperties } from '../attempt.js'
+import { exhaustivelyDecided, mergeVerdicts, verdictsWithTrace } from '../merge.js'
 
 /** The states that fresh ids get before any is reused. */
-const maxFirstStates = 1000
+const initialFreshIdStates = 1000
 
 /** The states that they get afterwards, in case they are finite after all. A large search can afford a smaller multiple. */
-const maxStatesAfter = ({ statistics: { distinct } }: CheckReport): number =>
+const freshIdStatesAfterReuse = ({ statistics: { distinct } }: CheckReport): number =>
   Math.min(10 * distinct, 2 * distinct + 20_000)
 
 /** The states that they get for properties that reuse cannot prove, unless the user sets `states`. */
-const maxStatesAlone = ({ statistics: { distinct } }: CheckReport): number => 2 * (distinct + maxFirstStates)
+const freshIdStatesForUnproved = ({ statistics: { distinct } }: CheckReport): number =>
+  2 * (distinct + initialFreshIdStates)
 
 /** The share of `seconds` that confirming a run gets, even if the search that has found it has used them up. */
 const minConfirmingShare = 0.25
@@ -32,10 +33,10 @@ const minConfirmingShare = 0.25
 export const reuseIds: FollowUp = async (report, attempt) => {
   const incidents = incidentsOf(attempt.protocol)
   const makesIds = assumes(report, 'ids') || assumes(report, 'randomBytes')
-  if (incidents.includes('manyIds') || !hasMet(report, 'states', 'depth') || !makesIds) return report
+  if (incidents.includes('manyIds') || !hasHitLimit(report, 'states', 'depth') || !makesIds) return report
   const decided = await decideWithReusedIds(attempt, [...incidents, 'manyIds'], report)
   // A search that was cut may still have verdicts: from a proof, from message sets or from a variant.
-  const kept = exhaustive(report).filter((name) => decided.properties[name]?.verdict === 'unknown')
+  const kept = exhaustivelyDecided(report).filter((name) => decided.properties[name]?.verdict === 'unknown')
   if (kept.length === 0) return decided
   const verdicts = Object.fromEntries(kept.map((name) => [name, report.properties[name]]))
   return mergeVerdicts(withAssumptions(decided, foundAssumptions(report)), verdicts)
@@ -52,36 +53,36 @@ export async function decideWithReusedIds(
   const search = (more: readonly Incident[], overrides?: SearchOptions, names?: readonly string[]) => {
     // The implied property is not among the declared ones. It comes back with its incident.
     const own = names?.filter((name) => name in asked.properties)
-    const protocol = prepared(only(asked, own), attempt.declared, [...incidents, ...more])
+    const protocol = prepared(withOnlyProperties(asked, own), attempt.declared, [...incidents, ...more])
     return restartWith(attempt, protocol, { seconds: attempt.clock.secondsLeft, ...overrides })
   }
   const aside = { checkpoint: undefined, cluster: undefined }
   const searchFresh = (maxStates: number) => search(['freshIds'], { ...aside, states: Math.min(states, maxStates) })
 
-  let fresh = known ?? (await searchFresh(maxFirstStates))
-  if (hasMet(fresh, 'cancelled')) return fresh
+  let fresh = known ?? (await searchFresh(initialFreshIdStates))
+  if (hasHitLimit(fresh, 'cancelled')) return fresh
   // Only a search that has the checkpoint or the cluster removes what they have stored.
   if (!isOpen(fresh)) return checkpoint || cluster ? await search(['freshIds']) : fresh
 
   const reused = await search([])
-  if (suffices(fresh, reused)) return fresh
+  if (areFreshIdsEnough(fresh, reused)) return fresh
   if (!assumes(reused, 'reusedIds')) return withRunsOf(fresh, reused)
-  const maxStates = maxStatesAfter(reused)
-  if (!known && !isCut(reused) && maxStates > maxFirstStates) {
+  const maxStates = freshIdStatesAfterReuse(reused)
+  if (!known && !isCut(reused) && maxStates > initialFreshIdStates) {
     fresh = withRunsOf(fresh, await searchFresh(maxStates))
-    if (suffices(fresh, reused)) return fresh
+    if (areFreshIdsEnough(fresh, reused)) return fresh
   }
 
   let report = withRunsOf(fresh, reused)
   const time = () => ({ seconds: seconds && Math.max(attempt.clock.secondsLeft!, minConfirmingShare * seconds) })
   const unproved = dependingOnIds(report)
-  report = sayingReuse(report, unproved)
+  report = withReuseCaveat(report, unproved)
   if (unproved.length > 0) {
-    const limits = { ...aside, ...time(), states: attempt.options.states ?? maxStatesAlone(reused) }
-    const isSpent = known || limits.states <= maxFirstStates
+    const limits = { ...aside, ...time(), states: attempt.options.states ?? freshIdStatesForUnproved(reused) }
+    const isSpent = known || limits.states <= initialFreshIdStates
     report = withoutReuse(report, isSpent ? fresh : await search(['freshIds'], limits, unproved), unproved)
   }
-  const unconfirmed = Object.entries(shownByRun(reused)).flatMap(([name, { kind, trace }]) =>
+  const unconfirmed = Object.entries(verdictsWithTrace(reused)).flatMap(([name, { kind, trace }]) =>
     trace!.loop !== undefined || traitsOf(kind).demand === 'possible' || fresh.properties[name]?.trace ? [] : [name],
   )
   if (unconfirmed.length === 0) return warnOfReuse(report, reused)
@@ -96,13 +97,13 @@ function dependingOnIds(report: CheckReport): string[] {
   const names = (report.assumed ?? []).flatMap((each) => (each.kind === 'dependsOnIds' ? each.role : []))
   // A condition decides which states there are, so it affects every property.
   const affectsAll = names.some((name) => name === 'within' || !(name in report.properties))
-  return exhaustive(report).filter((name) => affectsAll || names.includes(name))
+  return exhaustivelyDecided(report).filter((name) => affectsAll || names.includes(name))
 }
 
 /** Makes each verdict that rests on reuse say so. */
-function sayingReuse(report: CheckReport, except: readonly string[]): CheckReport {
+function withReuseCaveat(report: CheckReport, except: readonly string[]): CheckReport {
   const note = 'This assumes that nothing depends on an id that was dropped, which was probed, not proved.'
-  const names = exhaustive(report).filter((name) => !except.includes(name))
+  const names = exhaustivelyDecided(report).filter((name) => !except.includes(name))
   const noted = names.map((name) => [
     name,
     { ...report.properties[name], text: `${report.properties[name].text} ${note}` },
@@ -123,7 +124,7 @@ function withoutReuse(report: CheckReport, fresh: CheckReport, names: readonly s
 
 /** Warns of each run that only the search with reuse has found, because a brief report shows no assumptions beside a run. */
 function warnOfReuse(report: CheckReport, reused: CheckReport): CheckReport {
-  const warnings = Object.entries(shownByRun(report))
+  const warnings = Object.entries(verdictsWithTrace(report))
     .filter(([name, { trace }]) => trace === reused.properties[name]?.trace)
     .map(
       ([name]) =>
@@ -134,18 +135,18 @@ function warnOfReuse(report: CheckReport, reused: CheckReport): CheckReport {
 }
 
 const withRunsOf = (other: CheckReport, report: CheckReport): CheckReport =>
-  mergeVerdicts(withAssumptions(report, foundAssumptions(other)), shownByRun(other))
+  mergeVerdicts(withAssumptions(report, foundAssumptions(other)), verdictsWithTrace(other))
 
 const assumes = ({ assumed = [] }: CheckReport, wanted: Assumption['kind']): boolean =>
   assumed.some(({ kind }) => kind === wanted)
 
-const hasMet = ({ limits }: CheckReport, ...wanted: LimitReport['limit'][]): boolean =>
+const hasHitLimit = ({ limits }: CheckReport, ...wanted: LimitReport['limit'][]): boolean =>
   limits.some(({ limit }) => wanted.includes(limit))
 
-const isCut = (report: CheckReport): boolean => hasMet(report, 'states', 'seconds', 'memory', 'disk', 'cancelled')
+const isCut = (report: CheckReport): boolean => hasHitLimit(report, 'states', 'seconds', 'memory', 'disk', 'cancelled')
 
-const isOpen = (report: CheckReport): boolean => isCut(report) || hasMet(report, 'depth')
+const isOpen = (report: CheckReport): boolean => isCut(report) || hasHitLimit(report, 'depth')
 
 /** Fresh ids are exact up to `depth`, so reuse is worth its assumption only if it gets to the end. */
-const suffices = (fresh: CheckReport, reused: CheckReport): boolean =>
+const areFreshIdsEnough = (fresh: CheckReport, reused: CheckReport): boolean =>
   !isOpen(fresh) || (!isCut(fresh) && isOpen(reused))

@@ -11,36 +11,36 @@ import { doValuesRise, optionForAllStates, type Search, withoutCopies } from '..
 import { withSuspicions } from '../../stalls.js'
 import type { Attempt } from '../attempt.js'
 import { isUnknownIn, mergeVerdicts } from '../merge.js'
-import { type Pauses, pauseFactor } from '../turns.js'
-import { Endless, endedAfterViolation, mayProve } from './endless.js'
-import { isFound, type Signs, signsOf } from './profile.js'
-import { type Entry, finishingFactor, isFinishing, isShort, nextTurn } from './schedule.js'
-import { deciderAmong, isFinal, type Pause } from './settling.js'
-import type { Coverage, Row, Status, Strategy } from './strategy.js'
+import { type PauseHandler, pauseFactor } from '../turns.js'
+import { endedAfterViolation, InfiniteModelCutoff, mayProve } from './infiniteCutoff.js'
+import { isFound, observeSearch, type SearchObservations } from './profile.js'
+import { finishingFactor, isFinishing, isWithinHeadStart, nextTurn, type PortfolioEntry } from './schedule.js'
+import { deciderAmong, isFinal, type PausedSearch } from './settling.js'
+import type { CheckStatus, Strategy, StrategyCoverage, StrategyRow } from './strategy.js'
 
-export class Portfolio implements Pauses {
+export class Portfolio implements PauseHandler {
   /** Has it ended an endless search after an unexpected violation? */
   hasGivenUp = false
   /** The verdicts of strategies that no follow-up can take back, as long as `areRunsFinal`. */
   readonly finalVerdicts: Record<string, PropertyReport> = {}
   /** Was a strategy likely to finish at the last pause? */
-  hasLeader = false
+  hasLikelyProver = false
   afterTurn: (() => Promise<void>) | undefined
-  readonly #endless: Endless
+  readonly #cutoff: InfiniteModelCutoff
   /** In the order of the table; `undefined` until the strategies are needed. */
-  #entries: Entry[] | undefined
+  #entries: PortfolioEntry[] | undefined
   /** The latest pause. */
-  #paused: { readonly search: Search; readonly attempt: Attempt; readonly signs: Signs } | undefined
+  #paused: { readonly search: Search; readonly attempt: Attempt; readonly signs: SearchObservations } | undefined
   /** The work of the full search when it first seemed about to finish. */
   #finishingSince: number | undefined
   /** The strategy that has left the full search nothing to decide. */
-  #decider: Entry | undefined
+  #decider: PortfolioEntry | undefined
 
   constructor(
     readonly attempt: Attempt,
-    readonly rows: readonly Row[],
+    readonly rows: readonly StrategyRow[],
   ) {
-    this.#endless = new Endless(attempt)
+    this.#cutoff = new InfiniteModelCutoff(attempt)
   }
 
   pauseAbove(search: Search): number {
@@ -57,14 +57,14 @@ export class Portfolio implements Pauses {
     this.#paused = {
       search,
       attempt: searched,
-      signs: await inTask(() => signsOf(search, searched, this.#paused?.signs)),
+      signs: await inTask(() => observeSearch(search, searched, this.#paused?.signs)),
     }
-    if (!this.#entries && isShort(this.#pause.profile, searched)) return false
+    if (!this.#entries && isWithinHeadStart(this.#pause.profile, searched)) return false
     await this.#load()
-    for (let last: Entry | undefined; this.#mayGoOn;) {
+    for (let last: PortfolioEntry | undefined; this.#mayGoOn;) {
       this.#decider = deciderAmong(this.#entries!, last, this.#pause)
       if (this.#decider) return true
-      this.hasGivenUp = await this.#endless.givesUp(this.#pause, this)
+      this.hasGivenUp = await this.#cutoff.givesUp(this.#pause, this)
       if (this.hasGivenUp) return true
       last = this.#next(await this.applicable())
       if (!last) break
@@ -73,11 +73,12 @@ export class Portfolio implements Pauses {
     return false
   }
 
-  #next(applicable: readonly Entry[]): Entry | undefined {
+  #next(applicable: readonly PortfolioEntry[]): PortfolioEntry | undefined {
     const { profile, attempt } = this.#pause
     const urgent = applicable.find(({ strategy }) => strategy.isUrgent)
     if (urgent) return urgent
-    this.hasLeader = !doValuesRise(profile) && applicable.some((entry) => mayProve(entry) && !entry.row.checksVariants)
+    this.hasLikelyProver =
+      !doValuesRise(profile) && applicable.some((entry) => mayProve(entry) && !entry.row.checksVariants)
     if (attempt.turns) attempt.turns.mayFinish = profile.network !== 'piling' || applicable.some(mayProve)
     if (isFinishing(profile, attempt) && profile.work < finishingFactor * (this.#finishingSince ??= profile.work))
       return undefined
@@ -85,7 +86,7 @@ export class Portfolio implements Pauses {
   }
 
   /** @returns `false` if the strategy does not apply, or no time is left */
-  async giveTurn(entry: Entry): Promise<boolean> {
+  async giveTurn(entry: PortfolioEntry): Promise<boolean> {
     const { strategy } = entry
     if (!this.#mayGoOn || !(await inTask(() => strategy.appliesTo(this.status)))) return false
     await inTask(() => strategy.step(this.status))
@@ -120,7 +121,7 @@ export class Portfolio implements Pauses {
     for (const turns of strategies.flatMap(({ turns }) => turns)) await turns.stop()
   }
 
-  get status(): Status {
+  get status(): CheckStatus {
     const { search, profile } = this.#pause
     const isOpen = (name: string) => !isFound(search, name) && !this.hasVerdictOn(name)
     const awaited = awaitedNames(this.attempt.protocol)
@@ -128,7 +129,7 @@ export class Portfolio implements Pauses {
       search,
       profile,
       totalWork: profile.work + this.work,
-      mayGiveUp: this.#endless.mayGiveUp,
+      mayGiveUp: this.#cutoff.mayGiveUp,
       isOpen,
       awaits: (names) => names.some((name) => awaited.includes(name) && isOpen(name)),
       hasRun: (name) => isFound(search, name) || this.#strategies.some((each) => each.hasRun(name)),
@@ -143,7 +144,7 @@ export class Portfolio implements Pauses {
 
   /** Has the check used up the time for a model that seems infinite? */
   get isEndless(): boolean {
-    return this.#paused !== undefined && this.#endless.isOverdue(this.#paused.search)
+    return this.#paused !== undefined && this.#cutoff.isOverdue(this.#paused.search)
   }
 
   get growing(): Growing | undefined {
@@ -161,7 +162,7 @@ export class Portfolio implements Pauses {
   }
 
   /** The runs that may be stuck, of the properties that are open at present. */
-  get suspicions(): Coverage['suspicions'] {
+  get suspicions(): StrategyCoverage['suspicions'] {
     const all = this.#coverage.flatMap(({ suspicions }) => suspicions)
     return this.open.flatMap((name) => all.find(({ property }) => property === name) ?? [])
   }
@@ -179,7 +180,7 @@ export class Portfolio implements Pauses {
     return bestFirst(this.#strategies.flatMap((each) => each.hintsOn?.(name) ?? []))
   }
 
-  async #load(): Promise<Entry[]> {
+  async #load(): Promise<PortfolioEntry[]> {
     if (this.#entries) return this.#entries
     const rows = this.rows.filter(({ name }) => !this.attempt.thresholds.idle.includes(name))
     const classes = await Promise.all(rows.map((row) => row.load()))
@@ -189,13 +190,13 @@ export class Portfolio implements Pauses {
     return this.#entries
   }
 
-  async #conclude(searched: CheckReport, isDue: (row: Row) => boolean): Promise<CheckReport> {
-    if (!this.#entries && !leavesWork(searched, this.attempt)) return searched
+  async #conclude(searched: CheckReport, isDue: (row: StrategyRow) => boolean): Promise<CheckReport> {
+    if (!this.#entries && !isInconclusive(searched, this.attempt)) return searched
     let report = searched
     for (const { strategy } of (await this.#load()).filter(({ row }) => isDue(row))) {
       const last = this.hasGivenUp ? undefined : await inTask(() => strategy.lastTurns?.(report))
-      const isOwed = () => (strategy.work < last!.maxWork || strategy.isUrgent) && last!.isWanted()
-      while (last && this.#mayGoOn && (await inTask(isOwed))) await inTask(() => strategy.step(last))
+      const isDueTurn = () => (strategy.work < last!.maxWork || strategy.isUrgent) && last!.isWanted()
+      while (last && this.#mayGoOn && (await inTask(isDueTurn))) await inTask(() => strategy.step(last))
       await this.stop([strategy])
       const merged = await inTask(() => strategy.merge?.(report, strategy === this.#decider?.strategy))
       report = merged ?? withVerdicts(report, strategy)
@@ -203,7 +204,7 @@ export class Portfolio implements Pauses {
     return report
   }
 
-  applicable(): Promise<Entry[]> {
+  applicable(): Promise<PortfolioEntry[]> {
     const { status } = this
     return inTask(() => this.#entries!.filter(({ strategy }) => strategy.appliesTo(status)))
   }
@@ -219,11 +220,11 @@ export class Portfolio implements Pauses {
     return (this.#entries ?? []).map(({ strategy }) => strategy)
   }
 
-  get #coverage(): Coverage[] {
+  get #coverage(): StrategyCoverage[] {
     return this.#strategies.flatMap((each) => each.coverage?.() ?? [])
   }
 
-  get #pause(): Pause {
+  get #pause(): PausedSearch {
     const { search, attempt, signs } = this.#paused!
     const { rises } = attempt.evidence.probe
     // The probe leaves out the counters that the author has declared.
@@ -243,7 +244,7 @@ function withVerdicts(report: CheckReport, { verdicts }: Strategy): CheckReport 
 }
 
 /** Has a limit or a bound cut the search, or is a property undecided? */
-function leavesWork(report: CheckReport, { protocol }: Attempt): boolean {
+function isInconclusive(report: CheckReport, { protocol }: Attempt): boolean {
   const isCut = report.limits.length > 0 || Boolean(report.bounds?.length) || report.statistics.outside > 0
   return isCut || awaitedNames(protocol).some((name) => isUnknownIn(report, name))
 }

@@ -15,7 +15,7 @@ import type { Model } from '../../../semantics/index.js'
 import type { Attempt } from '../attempt.js'
 
 /** What the full search shows at a pause. */
-export interface Signs {
+export interface SearchObservations {
   /** Does it only sample runs, as with `order: 'hunt'`? Then it shows nothing else. */
   readonly isSample: boolean
   /**
@@ -50,19 +50,23 @@ export interface Signs {
   readonly seeksPaths: boolean
 }
 
-export interface Profile extends Signs, Rises {}
+export interface ModelProfile extends SearchObservations, Rises {}
 
 /** With fewer networks for each configuration, message sets save less than they cost. An early try needs a clearer sign. */
-const manyNetworks = { early: 100, late: 20 }
+const minNetworksPerConfiguration = { early: 100, late: 20 }
 
 /** The work of a successor in the WebAssembly core. */
-const coreWork = 1 / 10
+const coreSuccessorWork = 1 / 10
 
 /** A search with more levels may get as deep as a ceiling that short runs do not meet. */
 const maxShallowLevels = 200
 
 /** @param earlier those of the last pause. What has been seen to pile up stays known. */
-export function signsOf(search: Search, attempt: Attempt, earlier: Signs | undefined): Signs {
+export function observeSearch(
+  search: Search,
+  attempt: Attempt,
+  earlier: SearchObservations | undefined,
+): SearchObservations {
   const { model, levelEnds, store } = search
   const { protocol, options, evidence } = attempt
   const states = search.states.size
@@ -79,7 +83,8 @@ export function signsOf(search: Search, attempt: Attempt, earlier: Signs | undef
     isSample: search.sampled,
     network: !grows ? 'bounded' : isCut ? 'cut' : mayEnd ? 'growing' : 'piling',
     hasDeadLetters,
-    hasFewConfigurations: grows && mayRead && pure(() => networksPerConfiguration(search)) >= manyNetworks.late,
+    hasFewConfigurations:
+      grows && mayRead && pure(() => networksPerConfiguration(search)) >= minNetworksPerConfiguration.late,
     differsMostlyInMessages: mayRead && differsMostlyInMessages(search, attempt, size, earlier?.states ?? 0),
     ...size,
     levels: levelEnds.length,
@@ -95,40 +100,41 @@ export function signsOf(search: Search, attempt: Attempt, earlier: Signs | undef
 }
 
 /** Where messages pile up, each level has one more, and all of them cost time. That counts in a narrow, deep search. */
-function workOfFullSearch(search: Search, doPileUp: boolean): number {
-  const saved = search.expander.startThreads ? (1 - coreWork) * search.generated : 0
-  return workOf(search.countsNow()) - saved + (doPileUp ? search.levelEnds.length ** 2 / 4 : 0)
+function workOfFullSearch(search: Search, hasBacklog: boolean): number {
+  const saved = search.expander.startThreads ? (1 - coreSuccessorWork) * search.generated : 0
+  return workOf(search.countsNow()) - saved + (hasBacklog ? search.levelEnds.length ** 2 / 4 : 0)
 }
 
-type Size = Pick<Signs, 'states' | 'growth'>
+type Size = Pick<SearchObservations, 'states' | 'growth'>
 
 function differsMostlyInMessages(search: Search, attempt: Attempt, size: Size, earlierStates: number): boolean {
   const { options, thresholds, protocol } = attempt
   const hasNetworks = (least: number) => pure(() => networksPerConfiguration(search)) >= least
-  if (size.states > thresholds.large) return hasNetworks(manyNetworks.late)
+  if (size.states > thresholds.large) return hasNetworks(minNetworksPerConfiguration.late)
   // With few nodes, macro steps may well decide in one pause.
   const isMany = (hasManyNodes(protocol) ? size.states : earlierStates) > thresholds.many
   const getsLarge = Math.min(statesAfter(size, 4), options.states ?? Number.POSITIVE_INFINITY) > thresholds.large
-  return isMany && getsLarge && hasNetworks(manyNetworks.early)
+  return isMany && getsLarge && hasNetworks(minNetworksPerConfiguration.early)
 }
 
 /** Do messages pile up in the full search, whatever `within` says? */
-export const doMessagesGrow = ({ network }: Signs): boolean => network === 'growing' || network === 'piling'
+export const doMessagesGrow = ({ network }: SearchObservations): boolean =>
+  network === 'growing' || network === 'piling'
 
 /**
  * Do values rise, do messages pile up in a model without a bound, or do the levels multiply? That chooses the column of the
  * schedule. No verdict rests on this guess.
  */
-export function isGrowing(profile: Profile, thresholds: Attempt['thresholds']): boolean {
+export function isGrowing(profile: ModelProfile, thresholds: Attempt['thresholds']): boolean {
   if (profile.isSample || doValuesRise(profile)) return true
   if (doMessagesGrow(profile)) return !profile.isBounded
   // The first levels multiply in nearly every model, and a bound promises an end.
-  return multiplies(profile, thresholds) && (!profile.isBounded || profile.states > thresholds.some)
+  return growsExponentially(profile, thresholds) && (!profile.isBounded || profile.states > thresholds.some)
 }
 
 /** Do the nodes seem to have finitely many states? Only then can a search with fewer states finish. */
 export const areNodesFinite = (
-  { values, isBounded, hasFewConfigurations }: Profile,
+  { values, isBounded, hasFewConfigurations }: ModelProfile,
   { turns, evidence }: Attempt,
 ): boolean =>
   values === 'unknown'
@@ -141,7 +147,8 @@ export const growthOf = ({ states: { size }, levelEnds }: Search): number => siz
 export const statesAfter = ({ states, growth }: Size, levels: number): number => states * growth ** levels
 
 /** Would twelve more levels give it four times the states of a large search? */
-export const multiplies = (size: Size, { large }: Attempt['thresholds']): boolean => statesAfter(size, 12) > 4 * large
+export const growsExponentially = (size: Size, { large }: Attempt['thresholds']): boolean =>
+  statesAfter(size, 12) > 4 * large
 
 const hasTimers = ({ localStates }: Model): boolean => localStates.all.some(({ timers }) => timers.length > 0)
 

@@ -1,8 +1,8 @@
 /** Who gets the next turn. Work is counted and not timed, so the speed of the computer decides no verdict. */
 import { minBy } from 'es-toolkit'
 import type { Attempt } from '../attempt.js'
-import { doMessagesGrow, isGrowing, type Profile } from './profile.js'
-import type { Row, Strategy } from './strategy.js'
+import { doMessagesGrow, isGrowing, type ModelProfile } from './profile.js'
+import type { Strategy, StrategyRow } from './strategy.js'
 
 /** Portions of work that the full search does alone, so that a small model keeps its shortest counterexample. */
 const fullSearchHeadStart = [4, 1]
@@ -13,11 +13,11 @@ const fullSearchHeadStart = [4, 1]
  */
 const rankNearLimit = ({ options }: Attempt): number => Math.min(24, options.states! / 1000)
 
-const nearsLimit = ({ states }: Profile, { options }: Attempt): boolean =>
+const nearsLimit = ({ states }: ModelProfile, { options }: Attempt): boolean =>
   states > (options.states ?? Number.POSITIVE_INFINITY) / 8
 
 /** Is the full search within its head start? More states that only have more messages would show nothing new. */
-export function isShort(profile: Profile, attempt: Attempt): boolean {
+export function isWithinHeadStart(profile: ModelProfile, attempt: Attempt): boolean {
   const { thresholds } = attempt
   const portions = fullSearchHeadStart[Number(isGrowing(profile, thresholds))]
   const isFutile =
@@ -28,15 +28,15 @@ export function isShort(profile: Profile, attempt: Attempt): boolean {
 /** A full search that seems about to finish goes on alone, until its work has grown by this factor. */
 export const finishingFactor = 4
 
-export const isFinishing = (profile: Profile, attempt: Attempt): boolean =>
+export const isFinishing = (profile: ModelProfile, attempt: Attempt): boolean =>
   profile.nearsEnd &&
   !doMessagesGrow(profile) &&
   !profile.hasDeadLetters &&
   !isGrowing(profile, attempt.thresholds) &&
   !nearsLimit(profile, attempt)
 
-export interface Entry {
-  readonly row: Row
+export interface PortfolioEntry {
+  readonly row: StrategyRow
   readonly strategy: Strategy
 }
 
@@ -47,14 +47,19 @@ export interface Entry {
  * @param entries those that apply
  * @returns `undefined` if the full search goes on
  */
-export function nextTurn(entries: readonly Entry[], profile: Profile, attempt: Attempt): Entry | undefined {
+export function nextTurn(
+  entries: readonly PortfolioEntry[],
+  profile: ModelProfile,
+  attempt: Attempt,
+): PortfolioEntry | undefined {
   const { portion, waitsForProvers } = attempt.thresholds
   const column = Number(isGrowing(profile, attempt.thresholds))
-  const weightOf = ({ weights, forFixes = 1 }: Row): number => weights[column] * (attempt.earlier ? forFixes : 1)
-  const rankOf = ({ row, strategy }: Entry): number =>
+  const weightOf = ({ weights, forFixes = 1 }: StrategyRow): number =>
+    weights[column] * (attempt.earlier ? forFixes : 1)
+  const rankOf = ({ row, strategy }: PortfolioEntry): number =>
     Math.max(0, strategy.work / portion + 1 - (row.headStart?.[column] ?? 0)) / weightOf(row)
   const leastRank = nearsLimit(profile, attempt) ? rankNearLimit(attempt) : waitsForProvers
-  const isAhead = (entry: Entry): boolean =>
+  const isAhead = (entry: PortfolioEntry): boolean =>
     rankOf(entry) <= Math.max(profile.work / portion, entry.strategy.proves ? leastRank : 0)
   return minBy(entries.filter(isAhead), rankOf)
 }

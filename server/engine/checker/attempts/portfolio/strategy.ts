@@ -7,10 +7,10 @@ import { sumOf } from '../../../../common/util/collections.js'
 import type { Search } from '../../../search/index.js'
 import type { Attempt } from '../attempt.js'
 import type { Turns } from '../turns.js'
-import type { Profile } from './profile.js'
+import type { ModelProfile } from './profile.js'
 
 /** One line of the table in `server/strategies/index.ts`. */
-export interface Row {
+export interface StrategyRow {
   readonly name: string
   /** Its work for each unit of the full search's work. */
   readonly weights: readonly [finite: number, growing: number]
@@ -27,16 +27,16 @@ export interface Row {
 }
 
 /** What the full search and all strategies have found out. */
-export interface Known {
+export interface KnownResults {
   /** Has nobody a verdict on the property? */
   isOpen(name: string): boolean
   hasRun?(name: string): boolean
   /** Missing after the full search has ended. */
-  readonly profile?: Profile
+  readonly profile?: ModelProfile
 }
 
 /** The state of a check between two turns. */
-export interface Status extends Required<Known> {
+export interface CheckStatus extends Required<KnownResults> {
   /** The full search, which is paused. */
   readonly search: Search
   /** The work of all searches together. */
@@ -49,7 +49,7 @@ export interface Status extends Required<Known> {
 }
 
 /** The turns that a strategy still gets after the full search has ended. */
-export interface LastTurns extends Known {
+export interface LastTurns extends KnownResults {
   /** The work that it may have done in all. */
   readonly maxWork: number
   isWanted(): boolean
@@ -70,9 +70,9 @@ export abstract class Strategy {
   constructor(readonly attempt: Attempt) {}
 
   /** Is it of use for the model, as far as the check knows that by now? */
-  abstract appliesTo(status: Status): boolean
+  abstract appliesTo(status: CheckStatus): boolean
   /** Does about one portion of work. Only its code before the first `await` may take steps without `inTask`. */
-  abstract step(known: Known): Promise<void>
+  abstract step(known: KnownResults): Promise<void>
   abstract get verdicts(): CheckReport['properties']
 
   /** See `workOf`. */
@@ -107,7 +107,7 @@ export abstract class Strategy {
   /** Does each `holds` of its own include that no node fails? */
   readonly rulesOutErrors?: true
   /** What it has covered without a verdict. */
-  coverage?(): Coverage
+  coverage?(): StrategyCoverage
   /** What it knows about a property that stays unknown. */
   hintsOn?(name: string): readonly Hint[]
   lastTurns?(report: CheckReport): LastTurns | undefined
@@ -119,7 +119,7 @@ export abstract class Strategy {
   merge?(report: CheckReport, isDecisive: boolean): CheckReport | Promise<CheckReport>
 }
 
-export interface Coverage {
+export interface StrategyCoverage {
   readonly established: readonly Established[]
   /** Sentences that define what it has established, so that a stored report keeps its meaning. */
   readonly notes?: readonly string[]

@@ -20,7 +20,7 @@ export interface Alarm {
 }
 
 /** What chance has decided about the time of a run. */
-export interface Pace {
+export interface TimingChoices {
   readonly luck: Luck
   /** By node: 1 if its clock goes as fast as it may, -1 if as slowly. Empty if no clock drifts. */
   readonly drifts: readonly number[]
@@ -33,7 +33,7 @@ export class Alarms {
   readonly times: number[]
   /** In microseconds of real time. */
   now = 0
-  #pace!: Pace
+  #timing!: TimingChoices
   #turns = 0
 
   /** @param configuration that of the run */
@@ -46,9 +46,9 @@ export class Alarms {
   }
 
   /** @param steps the first step of each node; `undefined` after a prefix */
-  begin(pace: Pace, steps: readonly Step[] | undefined): void {
+  begin(timing: TimingChoices, steps: readonly Step[] | undefined): void {
     const { localStates, clock } = this.model
-    this.#pace = pace
+    this.#timing = timing
     this.now = 0
     this.times.fill(0)
     for (let node = 0; node < this.all.length; node++) {
@@ -81,7 +81,7 @@ export class Alarms {
   }
 
   /** Does a timing let a timer fire? */
-  isRipe(node: number, place: number): boolean {
+  mayFire(node: number, place: number): boolean {
     const { earliest, latest, turn } = this.all[node][place]
     return earliest <= this.times[node] && !this.all[node].some((other) => other.latest === latest && other.turn < turn)
   }
@@ -118,7 +118,7 @@ export class Alarms {
 
   /** Do the clocks that machines read go at different rates in this run? */
   get areDrifting(): boolean {
-    return this.model.times !== undefined && this.#pace.drifts.length > 0
+    return this.model.times !== undefined && this.#timing.drifts.length > 0
   }
 
   /** @param way how far each clock advances. Default: all alike */
@@ -150,7 +150,7 @@ export class Alarms {
     }
     const most = Math.max(1000 * clock!.timing.skew!, spreadAfter())
     const meritOf = ({ length, clocks }: Way) =>
-      clocks.reduce((sum, time, node) => sum + this.#pace.drifts[node] * (time - length), length)
+      clocks.reduce((sum, time, node) => sum + this.#timing.drifts[node] * (time - length), length)
     const ways = clock!.ways.from(longest, stops).filter((way) => spreadAfter(way) <= most)
     return ways.reduce<Way | undefined>((best, way) => (best && meritOf(best) >= meritOf(way) ? best : way), undefined)
   }
@@ -168,7 +168,7 @@ export class Alarms {
   #schedule(node: number, place: number, known: { earliest: number; latest: number; turn?: number } | undefined): void {
     const { model } = this
     const [alarm, time] = [this.all[node][place], this.times[node]]
-    const duration = 1000 * durationOf(model, alarm.delay, node, this.#pace.luck.spread)
+    const duration = 1000 * durationOf(model, alarm.delay, node, this.#timing.luck.spread)
     alarm.due = time + duration
     if (!model.clock) return
     const { name, delay, outcome } = model.localStates.all[this.configuration[node]].timers[place]
@@ -176,7 +176,7 @@ export class Alarms {
       known ?? model.clock.left(model.nodes[node], name, outcome ? delay : alarm.delay, outcome !== undefined)
     const [least, most] = [model.clock.ways.timeOf(left.earliest), model.clock.ways.timeOf(left.latest)]
     // Where machines cannot read their clocks, drift only widens the delays.
-    const drift = model.times ? 0 : (this.#pace.drifts[node] ?? 0)
+    const drift = model.times ? 0 : (this.#timing.drifts[node] ?? 0)
     const preferred = drift > 0 ? least : drift < 0 && Number.isFinite(most) ? most : duration
     if (Number.isFinite(duration)) alarm.due = time + Math.min(most, Math.max(least, preferred))
     alarm.earliest = time + least

@@ -1,8 +1,8 @@
 /** The steps of a random run, as data from which the run can be taken again. */
 import type { Choice, Way } from '../../../semantics/index.js'
-import type { Flight } from './network.js'
+import type { InFlightMessage } from './network.js'
 
-export interface Move {
+export interface RunMove {
   /** Stays the same when the move is repeated in a shorter run. */
   readonly id: number
   /** An `ActionKind`. */
@@ -14,7 +14,7 @@ export interface Move {
    * ticks their microseconds. Otherwise the index of the input, the surviving keys, the lie, the partition or the peer.
    */
   readonly operand: number
-  readonly flight: Flight | undefined
+  readonly flight: InFlightMessage | undefined
   /** The name of the timer. */
   readonly timer: string | undefined
   /** Does a timer fire before it is due? */

@@ -9,7 +9,7 @@ import {
   slot,
 } from '../../../semantics/index.js'
 
-export interface Flight {
+export interface InFlightMessage {
   envelope: Envelope
   readonly from: number
   readonly to: number
@@ -31,20 +31,20 @@ const maxArrived = 64
 
 export class Network {
   /** By receiver, the oldest first. */
-  inboxes: Flight[][]
+  inboxes: InFlightMessage[][]
   /** The messages that a set has delivered and kept. */
-  arrived: Flight[] = []
+  arrived: InFlightMessage[] = []
   /** The number of messages that were looked at. */
-  looks = 0
+  scannedMessages = 0
   /** The id of the move that is being taken. */
   origin = 0
   readonly links: LinkQueues
   readonly isSet: boolean
   readonly #isFifo: boolean
   readonly #delta: number
-  readonly #ready: Flight[] = []
+  readonly #ready: InFlightMessage[] = []
   /** By sender: the latest message that {@link ready} has passed in an inbox. */
-  readonly #ahead: (Flight | undefined)[]
+  readonly #ahead: (InFlightMessage | undefined)[]
   #sent = 0
 
   /** @param configuration that of the run */
@@ -102,12 +102,12 @@ export class Network {
   }
 
   /** The messages of one link, the oldest first. */
-  link(from: number, to: number): Flight[] {
+  link(from: number, to: number): InFlightMessage[] {
     return this.inboxes[to].filter((flight) => flight.from === from)
   }
 
   /** The messages that can arrive now, by receiver. The list is valid until the next call. */
-  ready(): Flight[] {
+  ready(): InFlightMessage[] {
     const { localStates, envelopes, protocol } = this.model
     const [ready, ahead] = [this.#ready, this.#ahead]
     ready.length = 0
@@ -118,7 +118,7 @@ export class Network {
       const { isReachable, isSending } = localStates.all[local]
       if (isSending || !(isReachable || protocol.membership)) continue
       if (this.#isFifo) for (let from = 0; from < ahead.length; from++) ahead[from] = undefined
-      this.looks += inbox.length
+      this.scannedMessages += inbox.length
       for (let at = 0; at < inbox.length; at++) {
         const flight = inbox[at]
         const { from, envelope } = flight
@@ -132,18 +132,18 @@ export class Network {
   }
 
   /** @param flight one that has {@link arrived} */
-  mayArriveAgain(flight: Flight): boolean {
+  mayArriveAgain(flight: InFlightMessage): boolean {
     const { isReachable, isSending } = this.model.localStates.all[this.configuration[flight.to]]
     return isReachable && !isSending && !this.isCutOff(flight)
   }
 
   /** Does a declared partition hold a message up? */
-  isCutOff(flight: Flight): boolean {
-    return this.#isParted(flight) && !flight.envelope.isNotice
+  isCutOff(flight: InFlightMessage): boolean {
+    return this.#isPartitioned(flight) && !flight.envelope.isNotice
   }
 
   /** May a message never arrive, even in a fair run? That is so for one of another connection than its receiver uses. */
-  isOptional(flight: Flight): boolean {
+  isOptional(flight: InFlightMessage): boolean {
     const { from, to } = flight
     if (!this.model.envelopes.overlaps(from, to)) return false
     const link = this.link(from, to)
@@ -154,7 +154,7 @@ export class Network {
   }
 
   /** Takes a message out of its inbox. */
-  remove(flight: Flight): void {
+  remove(flight: InFlightMessage): void {
     const inbox = this.inboxes[flight.to]
     const at = inbox.indexOf(flight)
     if (at === 0) inbox.shift()
@@ -162,7 +162,7 @@ export class Network {
   }
 
   /** Changes the network as the delivery of a message does. */
-  deliver(flight: Flight): void {
+  deliver(flight: InFlightMessage): void {
     const { envelopes, connections } = this.model
     if (connections) {
       const link = this.link(flight.from, flight.to)
@@ -180,7 +180,7 @@ export class Network {
   }
 
   /** The mailbox of a node as the semantics has it, and its messages by their positions. */
-  mailboxOf(node: number, idOf: (envelope: Envelope) => number): { mailbox: number; flights: Flight[] } {
+  mailboxOf(node: number, idOf: (envelope: Envelope) => number): { mailbox: number; flights: InFlightMessage[] } {
     const { mailboxes, envelopes } = this.model
     const left = [...this.inboxes[node]]
     const mailbox = left.reduce((all, { envelope }) => mailboxes.put(all, idOf(envelope)), emptyMailbox)
@@ -198,18 +198,19 @@ export class Network {
   get slack(): number {
     let slack = Number.POSITIVE_INFINITY
     for (const flight of this.ready())
-      if (flight.left === 0 || !this.#isParted(flight)) slack = Math.min(slack, flight.left)
+      if (flight.left === 0 || !this.#isPartitioned(flight)) slack = Math.min(slack, flight.left)
     return slack
   }
 
   /** Lets time pass. @param isTimed do the deadlines come nearer? */
   pass(microseconds: number, isTimed: boolean): void {
     const { localStates, protocol, times } = this.model
-    const isRunning = (flight: Flight) =>
-      (flight.envelope.order || localStates.all[this.configuration[flight.to]].isReachable) && !this.#isParted(flight)
+    const isRunning = (flight: InFlightMessage) =>
+      (flight.envelope.order || localStates.all[this.configuration[flight.to]].isReachable) &&
+      !this.#isPartitioned(flight)
     for (let to = 0; to < this.inboxes.length; to++) {
       if (!localStates.all[this.configuration[to]].isReachable && !protocol.membership) continue
-      this.looks += this.inboxes[to].length
+      this.scannedMessages += this.inboxes[to].length
       for (const flight of this.inboxes[to]) {
         if (isTimed && isRunning(flight)) flight.left = Math.max(0, flight.left - microseconds)
         // A guard may read the clock.
@@ -231,14 +232,14 @@ export class Network {
     this.arrived = arrived
   }
 
-  #isParted({ from, to }: Flight): boolean {
+  #isPartitioned({ from, to }: InFlightMessage): boolean {
     const { partitions, environment, nodes } = this.model
     if (partitions.length === 0) return false
     const inForce = environment.at(this.configuration[nodes.length], slot.partition)
     return inForce > 0 && partitions[inForce - 1].blocks(from, to)
   }
 
-  #replace(notice: Flight): void {
+  #replace(notice: InFlightMessage): void {
     const { envelopes } = this.model
     const inbox = this.inboxes[notice.to]
     inbox[inbox.indexOf(notice)] = { ...notice, envelope: envelopes.all[envelopes.replaced(notice.envelope.content)] }

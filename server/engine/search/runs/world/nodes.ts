@@ -18,10 +18,10 @@ import {
 import { sizeOf } from '../../growth/sites.js'
 
 /** Decides a choice of a machine. @returns the index of an option */
-export type Pick = (options: number, place: number) => number
+export type ChoicePicker = (options: number, place: number) => number
 
 /** The work of a node's start and of a general step, and how many values of a context cost as much as a step. */
-const costs = { start: 3, cachedStep: 0.5, newStep: 12, valuesPerStep: 64 }
+const workCosts = { start: 3, cachedStep: 0.5, newStep: 12, valuesPerStep: 64 }
 
 /** Nodes begin to own their data once a window of so many general steps has this share of new ones. */
 const cacheTrial = { steps: 2000, newShare: 1 / 3 }
@@ -32,7 +32,7 @@ const measuredEvery = 4
 export class Nodes {
   /** In owned steps on a small context. */
   work = 0
-  pick: Pick = () => 0
+  pick: ChoicePicker = () => 0
   /** False if every node takes the general step. */
   mayOwn: boolean
   /** False once the cache has stopped paying. */
@@ -64,7 +64,7 @@ export class Nodes {
   }
 
   begin(): void {
-    this.work += costs.start * this.model.nodes.length
+    this.work += workCosts.start * this.model.nodes.length
     this.#owned.length = 0
     this.#steps.fill(0)
     this.#sizes.fill(0)
@@ -82,7 +82,7 @@ export class Nodes {
     const owned = this.#owned[node]
     if (owned?.isOwner) {
       this.locals[node] = owned.intern()
-      this.work += costs.newStep
+      this.work += workCosts.newStep
     }
     this.#owned[node] = undefined
     return this.locals[node]
@@ -109,7 +109,7 @@ export class Nodes {
   }
 
   /** @returns `undefined` if the input has no effect */
-  give(node: number, input: number): Step | undefined {
+  sendInput(node: number, input: number): Step | undefined {
     const { localStates, inputs } = this.model
     const owned = this.#owner(node)
     if (!owned) return this.general(() => localStates.onInput(this.interned(node), input))
@@ -135,7 +135,7 @@ export class Nodes {
 
   #count(newSteps: number): void {
     const window = this.#window
-    this.work += costs.cachedStep + costs.newStep * newSteps
+    this.work += workCosts.cachedStep + workCosts.newStep * newSteps
     window.newSteps += newSteps
     if (++window.steps < cacheTrial.steps) return
     this.usesCache &&= window.newSteps < cacheTrial.newShare * window.steps
@@ -144,7 +144,7 @@ export class Nodes {
 
   #owner(node: number): OwnedNode | undefined {
     if (this.#steps[node]++ % measuredEvery === 0) this.#measure(node)
-    this.work += this.#sizes[node] / costs.valuesPerStep
+    this.work += this.#sizes[node] / workCosts.valuesPerStep
     const owned = this.#owned[node]
     if (owned?.isOwner) return owned
     const { localStates } = this.model
@@ -179,7 +179,7 @@ export class Nodes {
 }
 
 /** Repeats the choices of an earlier step, as far as they fit. */
-export const repeating =
-  (choices: readonly Choice[]): Pick =>
+export const repeatChoices =
+  (choices: readonly Choice[]): ChoicePicker =>
   (options, place) =>
     (choices[place]?.index ?? 0) % options

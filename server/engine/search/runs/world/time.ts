@@ -1,6 +1,6 @@
 /** The steps of a random run that are due at some time. */
 import { areRivals, isFailure } from '../../../semantics/index.js'
-import type { Pick } from './nodes.js'
+import type { ChoicePicker } from './nodes.js'
 import type { World } from './world.js'
 
 /**
@@ -9,20 +9,20 @@ import type { World } from './world.js'
  * @param pick decides among the ways in which an actor may end
  * @param first the node that is asked first
  */
-export function fireDue(world: World, pick: Pick, first = 0): boolean {
+export function fireDue(world: World, pick: ChoicePicker, first = 0): boolean {
   const { all, times } = world.alarms
   for (let count = 0; count < all.length; count++) {
     const node = (first + count) % all.length
     const alarms = all[node]
     for (let place = 0; place < alarms.length; place++) {
       const isDue = alarms[place].due <= times[node] || (alarms[place].latest <= times[node] && world.isTimed)
-      if (isDue && fireRival(world, node, place, pick)) return true
+      if (isDue && fireOneOutcome(world, node, place, pick)) return true
     }
   }
   return false
 }
 
-function fireRival(world: World, node: number, place: number, pick: Pick): boolean {
+function fireOneOutcome(world: World, node: number, place: number, pick: ChoicePicker): boolean {
   const { timers } = world.localOf(node)
   if (!timers[place].outcome) return world.fire(node, place)
   const rivals = [...timers.keys()].filter((at) => areRivals(timers[place], timers[at]) && !isFailure(timers[at]))
@@ -36,12 +36,12 @@ export function awaitTimer(world: World): boolean {
 }
 
 /** Takes a step that time has to wait for. */
-export function takeOverdue(world: World, pick: Pick): boolean {
+export function takeOverdue(world: World, pick: ChoicePicker): boolean {
   const { all, times } = world.alarms
   if (!world.isTimed) return false
   const overdue = world.network.ready().filter(({ left }) => left === 0)
   if (overdue.sort((one, other) => one.age - other.age).some((flight) => world.deliver(flight))) return true
   return all.some((alarms, node) =>
-    alarms.some(({ latest }, place) => latest <= times[node] && fireRival(world, node, place, pick)),
+    alarms.some(({ latest }, place) => latest <= times[node] && fireOneOutcome(world, node, place, pick)),
   )
 }

@@ -21,27 +21,27 @@ import {
   type VectorPair,
 } from '../../../semantics/index.js'
 import { isOvergrown } from '../../growth/sites.js'
-import { Alarms, type Pace } from './alarms.js'
-import type { Move } from './moves.js'
-import { type Flight, Network } from './network.js'
+import { Alarms, type TimingChoices } from './alarms.js'
+import type { RunMove } from './moves.js'
+import { type InFlightMessage, Network } from './network.js'
 import { Nodes } from './nodes.js'
 import { RunViews } from './views.js'
 
 /** All that decides a run, besides its moves. */
-export interface Setting extends Pace {
+export interface RunSetting extends TimingChoices {
   /** One of `Successors.starts`. */
   readonly start: number
 }
 
 /** Whoever follows a run. */
-export interface Onlooker {
-  begin(setting: Setting): void
+export interface RunObserver {
+  begin(setting: RunSetting): void
   /** @param step `undefined` if no machine has taken one */
-  after(move: Move, step: Step | undefined): void
+  after(move: RunMove, step: Step | undefined): void
 }
 
 /** Looking at so many messages costs as much as a step. */
-const looksPerStep = 48
+const scannedMessagesPerStep = 48
 
 export class World {
   readonly configuration: Int32Array
@@ -54,15 +54,15 @@ export class World {
   /** The vectors that stand for the messages in flight, now and before the latest move. */
   readonly messages = { now: new Int32Array(0), before: new Int32Array(0) }
   readonly events = { steps: 0, crashes: 0, timeouts: 0 }
-  setting!: Setting
-  moves: Move[] = []
+  setting!: RunSetting
+  moves: RunMove[] = []
   /** The step of the latest move. */
   step: Step | undefined
   /** Has that step changed the active states of its machine, and not only the context? */
   hasChangedState = false
   /** Has the run left the bound by a move that cannot be undone, or has an onlooker ended it? */
   isEnded = false
-  onlooker: Onlooker | undefined
+  observer: RunObserver | undefined
   /** The id of the next move, if that repeats an earlier one. */
   repeatedId: number | undefined
   readonly #successors: Successors
@@ -114,7 +114,7 @@ export class World {
 
   /** In steps of a node that owns a small context. */
   get work(): number {
-    return this.nodes.work + this.network.looks / looksPerStep
+    return this.nodes.work + this.network.scannedMessages / scannedMessagesPerStep
   }
 
   /** Has a context grown so much that each step is slow? */
@@ -128,7 +128,7 @@ export class World {
 
   /** Are the time bounds of messages and timers in force? */
   get isTimed(): boolean {
-    return this.model.clock !== undefined && !this.has(slot.stabilise)
+    return this.model.clock !== undefined && !this.hasBudget(slot.stabilise)
   }
 
   /** Is time a step of the model? Otherwise it only orders the timers. */
@@ -146,16 +146,16 @@ export class World {
   }
 
   /** Is something left of a budget? */
-  has(budget: number): boolean {
+  hasBudget(budget: number): boolean {
     return this.model.environment.at(this.#environment, budget) !== 0
   }
 
-  leftOf(budget: number): number {
+  budgetLeft(budget: number): number {
     const left = this.model.environment.at(this.#environment, budget)
     return left < 0 ? Number.POSITIVE_INFINITY : left
   }
 
-  begin(setting: Setting): void {
+  begin(setting: RunSetting): void {
     this.alarms.times.fill(0)
     const { state, steps } = getOrMake(this.#starts, setting.start, () => {
       const steps = this.#successors.initialise(setting.start)
@@ -173,17 +173,17 @@ export class World {
     this.network.begin(state.network)
     this.alarms.begin(setting, this.model.prefixRuns ? undefined : steps)
     this.isEnded = !this.#isInside
-    if (!this.isEnded) this.onlooker?.begin(setting)
+    if (!this.isEnded) this.observer?.begin(setting)
   }
 
   /**
    * @param flight one that is `Network.ready`, or has arrived in a set
    * @param how `unlessIgnored` leaves the message in flight if it has no effect
    */
-  deliver(flight: Flight, how: 'once' | 'duplicate' | 'unlessIgnored' = 'once'): boolean {
+  deliver(flight: InFlightMessage, how: 'once' | 'duplicate' | 'unlessIgnored' = 'once'): boolean {
     const { model, network, configuration } = this
     const { to } = flight
-    const isDuplicate = how === 'duplicate' && !network.isSet && this.has(slot.duplication)
+    const isDuplicate = how === 'duplicate' && !network.isSet && this.hasBudget(slot.duplication)
     const move = this.#begin(isDuplicate ? ActionKind.duplicate : ActionKind.deliver, to, this.#placeOf(flight), flight)
     const wasReachable = this.localOf(to).isReachable
     const step = this.nodes.deliver(to, flight.envelope)
@@ -191,7 +191,7 @@ export class World {
     if (step.silent && (keeps || how === 'unlessIgnored')) {
       configuration[to] = step.next
       if (keeps) flight.deferredIn = step.next
-      return this.#giveUp()
+      return this.#discardMove()
     }
     if (!wasReachable) this.#environment = model.environment.afterRecovery(this.#environment, to)
     if (isDuplicate) this.#spend(slot.duplication)
@@ -200,9 +200,9 @@ export class World {
   }
 
   /** @param flight any that is in an inbox */
-  lose(flight: Flight): boolean {
+  lose(flight: InFlightMessage): boolean {
     const isFree = this.lossCauseOf(flight) !== undefined
-    if (!isFree && !this.has(slot.loss)) return false
+    if (!isFree && !this.hasBudget(slot.loss)) return false
     const move = this.#begin(ActionKind.lose, flight.to, this.#placeOf(flight), flight)
     if (!isFree) this.#spend(slot.loss)
     this.network.remove(flight)
@@ -215,7 +215,7 @@ export class World {
   }
 
   /** See `Losses.causeOf`. */
-  lossCauseOf(flight: Flight): LossCause | undefined {
+  lossCauseOf(flight: InFlightMessage): LossCause | undefined {
     const { losses } = this.model
     const cause = losses.causeOf(flight.envelope, this.#environment, false)
     const isFollowed =
@@ -224,7 +224,7 @@ export class World {
   }
 
   /** The messages that the full queue of a node may turn away. */
-  rejectable(node: number): Flight[] {
+  rejectable(node: number): InFlightMessage[] {
     const { queues } = this.model
     if (this.network.inboxes[node].length <= (queues?.fullOf(node) ?? Number.POSITIVE_INFINITY)) return []
     const { mailbox, flights } = this.network.mailboxOf(node, (envelope) => this.nodes.idOf(envelope))
@@ -233,7 +233,7 @@ export class World {
   }
 
   /** @param flight one that is {@link rejectable} */
-  reject(flight: Flight): boolean {
+  reject(flight: InFlightMessage): boolean {
     const { queues, envelopes } = this.model
     const move = this.#begin(ActionKind.lose, flight.to, -1 - this.#placeOf(flight), flight)
     const refusal = queues!.refusedBy(this.nodes.idOf(flight.envelope))
@@ -245,15 +245,15 @@ export class World {
   /** Does the model let a timer fire now, apart from its budget? */
   mayFire(node: number, place: number): boolean {
     const { nextHeld } = this.localOf(node).timerList
-    return nextHeld >= 0 ? place === nextHeld : !this.isTimed || this.alarms.isRipe(node, place)
+    return nextHeld >= 0 ? place === nextHeld : !this.isTimed || this.alarms.mayFire(node, place)
   }
 
   fire(node: number, place: number): boolean {
     const timer = this.localOf(node).timers[place]
     const budget = this.model.timerBudgets.slotOf(timer)
-    if (!this.mayFire(node, place) || (budget !== undefined && !this.has(budget))) return false
+    if (!this.mayFire(node, place) || (budget !== undefined && !this.hasBudget(budget))) return false
     const early = this.#prematureSlot(node, place)
-    if (early !== undefined && !this.has(early)) return false
+    if (early !== undefined && !this.hasBudget(early)) return false
     const isEarly = this.alarms.all[node][place].due > this.alarms.times[node]
     const move = this.#begin(ActionKind.timer, node, place, undefined, timer.name, isEarly)
     const step = this.nodes.fire(node, place)
@@ -278,15 +278,15 @@ export class World {
       : undefined
   }
 
-  give(node: number, input: number): boolean {
+  sendInput(node: number, input: number): boolean {
     const { inputs, localStates, conditions } = this.model
     const { budget, event } = inputs[input]
-    if (!this.has(budget) || !localStates.accepts(this.configuration[node], event)) return false
+    if (!this.hasBudget(budget) || !localStates.accepts(this.configuration[node], event)) return false
     const when = conditions.of(input, node)
     if (when && !evaluate(when.name, () => truthOf(when.predicate(this.view as never)))) return false
     const move = this.#begin(ActionKind.input, node, input)
-    const step = this.nodes.give(node, input)
-    if (!step) return this.#giveUp()
+    const step = this.nodes.sendInput(node, input)
+    if (!step) return this.#discardMove()
     this.#spend(budget)
     return this.#end(move, step)
   }
@@ -319,7 +319,9 @@ export class World {
 
   mayJoin(node: number): boolean {
     const { protocol, nodes } = this.model
-    return this.localOf(node).isAbsent && this.has(slot.join) && mayHit(protocol.membership!.join!.nodes, nodes[node])
+    return (
+      this.localOf(node).isAbsent && this.hasBudget(slot.join) && mayHit(protocol.membership!.join!.nodes, nodes[node])
+    )
   }
 
   join(node: number): boolean {
@@ -332,7 +334,7 @@ export class World {
   leave(node: number): boolean {
     const { protocol, nodes, environment, localStates } = this.model
     const { up, isAbsent, isSending } = this.localOf(node)
-    if (isAbsent || isSending || nodes[node].byzantine || !this.has(slot.leave)) return false
+    if (isAbsent || isSending || nodes[node].byzantine || !this.hasBudget(slot.leave)) return false
     if (!mayHit(protocol.membership!.leave!.nodes, nodes[node])) return false
     const local = this.nodes.interned(node)
     const move = this.#begin(ActionKind.leave, node)
@@ -343,10 +345,11 @@ export class World {
   }
 
   /** Lets a Byzantine node send one of `Model.lies`. */
-  lie(index: number): boolean {
+  sendByzantine(index: number): boolean {
     const { node, to, envelope, step } = this.model.lies[index]
-    const isEqual = (flight: Flight) => flight.from === node && flight.to === to && flight.envelope.content === envelope
-    if (!this.has(slot.byzantine) || this.network.inboxes[to].some(isEqual) || this.network.arrived.some(isEqual))
+    const isEqual = (flight: InFlightMessage) =>
+      flight.from === node && flight.to === to && flight.envelope.content === envelope
+    if (!this.hasBudget(slot.byzantine) || this.network.inboxes[to].some(isEqual) || this.network.arrived.some(isEqual))
       return false
     const move = this.#begin(ActionKind.byzantine, node, index)
     this.#spend(slot.byzantine)
@@ -355,7 +358,12 @@ export class World {
 
   /** @param number of the partition, from 1; 0 heals the present one */
   partition(number: number): boolean {
-    if (number === 0 ? !this.has(slot.partition) : this.has(slot.partition) || !this.has(slot.partitions)) return false
+    if (
+      number === 0
+        ? !this.hasBudget(slot.partition)
+        : this.hasBudget(slot.partition) || !this.hasBudget(slot.partitions)
+    )
+      return false
     const move = this.#begin(number === 0 ? ActionKind.heal : ActionKind.partition, -1, number)
     if (number > 0) this.#spend(slot.partitions)
     this.#environment = this.model.environment.part(this.#environment, number)
@@ -366,7 +374,7 @@ export class World {
   disconnect([a, b]: readonly [number, number]): boolean {
     const { connections, environment } = this.model
     const { breakSlot } = environment
-    if (breakSlot === undefined || !this.has(breakSlot) || !connections!.mayBreak(this.network.links, a, b))
+    if (breakSlot === undefined || !this.hasBudget(breakSlot) || !connections!.mayBreak(this.network.links, a, b))
       return false
     const move = this.#begin(ActionKind.disconnect, a, b)
     this.#spend(breakSlot)
@@ -375,7 +383,7 @@ export class World {
   }
 
   stabilise(): boolean {
-    if (!this.has(slot.stabilise)) return false
+    if (!this.hasBudget(slot.stabilise)) return false
     const move = this.#begin(ActionKind.stabilise, -1)
     this.#spend(slot.stabilise)
     if (!this.#end(move)) return false
@@ -416,7 +424,7 @@ export class World {
     const mayAct = (_: unknown, node: number) =>
       this.mayRestart(node) || this.mayJoin(node) || !this.localOf(node).timers.every(isFailure)
     const mayArrive = this.network.ready().some((flight) => !this.network.isOptional(flight))
-    return !mayArrive && !this.has(slot.partition) && !this.model.nodes.some(mayAct)
+    return !mayArrive && !this.hasBudget(slot.partition) && !this.model.nodes.some(mayAct)
   }
 
   get #environment(): number {
@@ -441,7 +449,7 @@ export class World {
     return this.nodes.general(() => this.model.localStates.restart(this.configuration[node]))
   }
 
-  #placeOf(flight: Flight): number {
+  #placeOf(flight: InFlightMessage): number {
     if (this.model.mailboxes.discipline !== 'fifo') return 0
     let place = 0
     for (const other of this.network.inboxes[flight.to]) {
@@ -452,7 +460,7 @@ export class World {
   }
 
   /** A move is recorded before it is taken, so that a run ends with the one whose step has thrown. */
-  #begin(kind: number, node: number, operand = 0, flight?: Flight, timer?: string, isEarly = false): Move {
+  #begin(kind: number, node: number, operand = 0, flight?: InFlightMessage, timer?: string, isEarly = false): RunMove {
     const id = this.repeatedId ?? ++this.#ids
     const hasArrived = flight !== undefined && this.network.isSet && this.network.arrived.includes(flight)
     const [waited, left] = [this.#waited, flight?.left ?? 0]
@@ -479,13 +487,13 @@ export class World {
     return move
   }
 
-  #giveUp(): false {
+  #discardMove(): false {
     this.moves.pop()
     return false
   }
 
   /** Applies the step of a move, unless the move leaves the bound. */
-  #end(move: Move, step?: Step): boolean {
+  #end(move: RunMove, step?: Step): boolean {
     const { configuration, alarms } = this
     const { node, kind } = move
     if (step) {
@@ -499,7 +507,7 @@ export class World {
       this.isEnded = kind === ActionKind.tick
       configuration.set(this.before)
       this.network.restore(this.#past!)
-      return this.#giveUp()
+      return this.#discardMove()
     }
     if (step) alarms.change(node, step)
     else if (kind === ActionKind.crash || kind === ActionKind.leave) alarms.all[node] = []
@@ -508,7 +516,7 @@ export class World {
     this.step = step
     this.#waited = 0
     this.events.steps++
-    this.onlooker?.after(move, step)
+    this.observer?.after(move, step)
     return true
   }
 }

@@ -8,7 +8,7 @@ import type { CoreSearch } from '../../../../../server/engine/search/assemble.js
 import { ContentIndex } from '../../../../../server/engine/search/contentRuns/contentIndex.js'
 import { Endings, firstStep } from '../../../../../server/engine/search/contentRuns/endings.js'
 import { Least, RunChooser } from '../../../../../server/engine/search/contentRuns/runChooser.js'
-import { type Finding, faultsOf } from '../../../../../server/engine/search/index.js'
+import { type Finding, faultCost } from '../../../../../server/engine/search/index.js'
 import { isOneOf, pairOf } from '../../../../../server/engine/search/vectorPairs.js'
 import { Model } from '../../../../../server/engine/semantics/index.js'
 import { traceOf } from '../../../../../server/engine/traces/writer.js'
@@ -94,7 +94,7 @@ function assertLeast(search: CoreSearch, finding: Finding): void {
     for (let state = range[0]; state < range[1]; state++) {
       const pair = pairOf(search, state)
       const step = targets && firstStep(successors, pair, () => isTarget(successors))
-      if (step) least.offer(faultsOf(step.action.kind) + chooser.contents.fractionOf(state), JSON.stringify(pair))
+      if (step) least.offer(faultCost(step.action.kind) + chooser.contents.fractionOf(state), JSON.stringify(pair))
       if (!targets && endings.from(pair)) least.offer(chooser.contents.rankOf(state), JSON.stringify(pair))
     }
     assert.deepEqual(choice?.states.map((pair) => JSON.stringify(pair)).sort(), least.choice?.states.toSorted())

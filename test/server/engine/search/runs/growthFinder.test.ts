@@ -11,7 +11,7 @@ function surveyed(model: Trap, work = 200_000): GrowthFinder {
   return pure(() => {
     const finder = new GrowthFinder(protocol<Machines, string>({ name: 'surveyed', ...model }) as Protocol)
     Array.from(finder.run(work))
-    Array.from(finder.seekPile())
+    Array.from(finder.findBacklog())
     return finder
   })
 }
@@ -89,7 +89,7 @@ test('the survey finds a ticket that rises only in a duel, and knows its copy', 
 
 test('heartbeats pile up, and requests that wait for their answers do not', () => {
   const beating = { after: { 100: { target: 'on', reenter: true } }, entry: send('b1', { type: 'beat' }) }
-  const { pile } = surveyed({ nodes: { a: node({ initial: 'on', states: { on: beating } } as Config), b: node() } })
-  assert.deepEqual([pile?.of, pile?.timer], ['b', '100'])
-  assert.equal(surveyed(duel, 20_000).pile, undefined)
+  const { backlog } = surveyed({ nodes: { a: node({ initial: 'on', states: { on: beating } } as Config), b: node() } })
+  assert.deepEqual([backlog?.of, backlog?.timer], ['b', '100'])
+  assert.equal(surveyed(duel, 20_000).backlog, undefined)
 })

@@ -7,7 +7,7 @@ import { nodesOf, type Protocol, protocol } from '../../../../../protocols/model
 import { atOnce, ForgottenOrders, now, pure, Slices } from '../../../../../server/engine/confinement/index.js'
 import type { CoreSearch } from '../../../../../server/engine/search/assemble.js'
 import { CoreImage } from '../../../../../server/engine/search/checkpoint/coreImage.js'
-import type { Plan } from '../../../../../server/engine/search/plan.js'
+import type { SearchPlan } from '../../../../../server/engine/search/plan.js'
 import { Model } from '../../../../../server/engine/semantics/index.js'
 import { traceOf } from '../../../../../server/engine/traces/writer.js'
 import { longTest, test } from '../../../../effort.js'
@@ -39,7 +39,7 @@ function counting(most: number): Protocol {
 const declared = counting(14)
 
 /** @param interrupt is called once, in the middle of the search, and returns the search that continues */
-async function outcome(plan: Partial<Plan>, interrupt: (search: CoreSearch, image: CoreImage) => CoreSearch) {
+async function outcome(plan: Partial<SearchPlan>, interrupt: (search: CoreSearch, image: CoreImage) => CoreSearch) {
   let search = begin(plan)
   const image = new CoreImage(search)
   try {
@@ -64,7 +64,7 @@ async function outcome(plan: Partial<Plan>, interrupt: (search: CoreSearch, imag
   }
 }
 
-const begin = (plan: Partial<Plan>) =>
+const begin = (plan: Partial<SearchPlan>) =>
   pure(() =>
     coreSearch(
       new Model(declared, undefined, new ForgottenOrders(nodesOf(declared).map(({ id }) => id))),

@@ -11,7 +11,7 @@ import { recordedSteps } from '../../../../../server/common/exchange/recorded.js
 import { unknownSummaries } from '../../../../../server/common/wording/unknown/summary.js'
 import { eventText } from '../../../../../server/common/wording/values.js'
 import type { Attempt } from '../../../../../server/engine/checker/attempts/attempt.js'
-import { Clock } from '../../../../../server/engine/checker/attempts/clock.js'
+import { AttemptClock } from '../../../../../server/engine/checker/attempts/clock.js'
 import { decideWithReusedIds } from '../../../../../server/engine/checker/attempts/followUps/reuseIds.js'
 import { check } from '../../../../../server/engine/checker/index.js'
 import { generateId } from '../../../../../server/engine/semantics/ids/formats.js'
@@ -276,7 +276,7 @@ test('the searches of a loop get only the time that is left', async () => {
     protocol: model,
     declared: model,
     options,
-    clock: new Clock(options),
+    clock: new AttemptClock(options),
     checker,
   } as unknown as Attempt
   await assert.rejects(decideWithReusedIds(attempt, ['manyIds']), ({ seconds }) => seconds > 2 && seconds <= 3)

@@ -3,8 +3,8 @@ import type { Protocol } from '../../../../../protocols/model/index.js'
 import { auditsOf } from '../../../../../server/audits/index.js'
 import type { CheckReport } from '../../../../../server/common/report/report.js'
 import { heedingInvariants } from '../../../../../server/common/util/invariant.js'
-import type { Allowance } from '../../../../../server/engine/checker/attempts/attempt.js'
-import { noEvidence } from '../../../../../server/engine/checker/attempts/evidence.js'
+import type { WorkAllowance } from '../../../../../server/engine/checker/attempts/attempt.js'
+import { emptyEvidence } from '../../../../../server/engine/checker/attempts/evidence.js'
 import { checkInPhases } from '../../../../../server/engine/checker/attempts/phases.js'
 import { Searches } from '../../../../../server/engine/checker/attempts/searches.js'
 import { thresholds } from '../../../../../server/engine/checker/attempts/thresholds.js'
@@ -26,7 +26,7 @@ export async function withIncidents<T>(declared: Protocol, search: (protocol: Pr
   }
 }
 
-class OneTurn implements Allowance {
+class OneTurn implements WorkAllowance {
   mayFinish = true
 
   constructor(public workLeft: number) {}
@@ -50,6 +50,6 @@ export const searchAlone = (declared: Protocol, options: SearchOptions, work: nu
       thresholds,
       audits: auditsOf(declared, false),
       premises: { ignoredOrders: { collections: false, keys: [] }, datesMatter: false },
-      evidence: noEvidence(protocol),
+      evidence: emptyEvidence(protocol),
     }),
   )

@@ -1,7 +1,7 @@
 /** Loops with piles in random protocols that retry, as the reference judges them. */
 import { test } from 'node:test'
 import * as fc from 'fast-check'
-import { only } from '../../../../../server/engine/checker/attempts/attempt.js'
+import { withOnlyProperties } from '../../../../../server/engine/checker/attempts/attempt.js'
 import { intermittentSpec, retryingProtocol } from '../../../../oracles/laws/random/retrying.js'
 import { unlessRefused } from '../../../../oracles/laws/support/law.js'
 import { assertRepeats } from '../../../../oracles/reference/judging/risingLoops.js'
@@ -18,7 +18,7 @@ test('a loop in which messages pile up repeats fairly in the reference', async (
     // Messages pile up at a crashed node only if they are not lost.
     const faults = { ...spec.faults, crash: spec.faults.crash && { ...spec.faults.crash, losesMessages: false } }
     const declared = await unlessRefused(async () => retryingProtocol({ ...spec, fairness, faults }))
-    const protocol = declared && only(declared, [`returns s${seed % 3} s${(seed >> 2) % 3}`])
+    const protocol = declared && withOnlyProperties(declared, [`returns s${seed % 3} s${(seed >> 2) % 3}`])
     const report = protocol && (await searchAlone(protocol, searchesForBugs.mishaps, 1000))
     for (const { trace } of Object.values(report?.properties ?? {})) {
       if (!trace?.deadLetters) continue

@@ -1,7 +1,7 @@
 /** Compares the search for proofs with the search of all states. */
 import assert from 'node:assert/strict'
 import type { Protocol } from '../../../../../protocols/model/index.js'
-import { only } from '../../../../../server/engine/checker/attempts/attempt.js'
+import { withOnlyProperties } from '../../../../../server/engine/checker/attempts/attempt.js'
 import { declaredNames } from '../../../../../server/engine/properties/implied.js'
 import { directSearch } from '../../../../../server/engine/search/assemble.js'
 import { pairOf } from '../../../../../server/engine/search/index.js'
@@ -75,8 +75,8 @@ function isExactFor({ protocol, hasConditions }: Model): boolean {
 
 /** @returns `undefined` if proofs do not apply, or take too long @throws AssertionError, WrongProof */
 export function compareProofs(declared: Protocol, states = max.states): Comparison | undefined {
-  const names = declaredNames(declared).filter((name) => !obstacleToProofs(only(declared, [name])))
-  const protocol = { ...declared, properties: { ...only(declared, names).properties, exact } } as Protocol
+  const names = declaredNames(declared).filter((name) => !obstacleToProofs(withOnlyProperties(declared, [name])))
+  const protocol = { ...declared, properties: { ...withOnlyProperties(declared, names).properties, exact } } as Protocol
   const prover = obstacleToProofs(protocol) ? undefined : searchedProofs(protocol, max.work)
   if (!prover?.proved.has('exact')) return undefined
   const { model } = prover.search

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
 import { type Protocol, protocol } from '../../../../../protocols/model/index.js'
 import { argumentText, proofReasonText } from '../../../../../server/common/wording/proofs.js'
-import { only } from '../../../../../server/engine/checker/attempts/attempt.js'
+import { withOnlyProperties } from '../../../../../server/engine/checker/attempts/attempt.js'
 import { inTask, pure } from '../../../../../server/engine/confinement/index.js'
 import { declaredNames } from '../../../../../server/engine/properties/implied.js'
 import { obstacleToProofs } from '../../../../../server/strategies/messageSets/proofs/scope.js'
@@ -27,7 +27,7 @@ const election = protocol({
   }),
 }) as unknown as Protocol
 
-const proofOf = (name: string) => searchedProofs(only(election, [name])).proved.get(name)!
+const proofOf = (name: string) => searchedProofs(withOnlyProperties(election, [name])).proved.get(name)!
 
 test('the lemmas of an election become a quorum and a single vote, with their transitions', () => {
   assert.deepEqual(proofOf('one leader').reasons.map(proofReasonText), [
@@ -48,7 +48,7 @@ test('a proof without lemmas says which values and steps there are', () => {
 })
 
 test('random runs refute a quorum that is too large', () => {
-  const { proved, search } = searchedProofs(only(election, ['one leader']))
+  const { proved, search } = searchedProofs(withOnlyProperties(election, ['one leader']))
   const [reason] = proved.get('one leader')!.reasons
   assert.ok(reason.fact.kind === 'needs')
   const wrong = { ...reason, fact: { ...reason.fact, senders: 3 } }
@@ -60,9 +60,9 @@ const max = { work: 100_000, runs: 60 }
 
 /** @returns the number of facts that were judged */
 function judgeFacts(declared: Protocol): number {
-  const provable = only(
+  const provable = withOnlyProperties(
     declared,
-    declaredNames(declared).filter((name) => !obstacleToProofs(only(declared, [name]))),
+    declaredNames(declared).filter((name) => !obstacleToProofs(withOnlyProperties(declared, [name]))),
   )
   if (obstacleToProofs(provable)) return 0
   const { proved, search } = searchedProofs(provable, max.work)

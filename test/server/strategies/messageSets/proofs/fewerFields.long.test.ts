@@ -6,7 +6,7 @@ import { type TestContext, test } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { transformSync } from 'esbuild'
 import type { Protocol } from '../../../../../protocols/model/index.js'
-import { only } from '../../../../../server/engine/checker/attempts/attempt.js'
+import { withOnlyProperties } from '../../../../../server/engine/checker/attempts/attempt.js'
 import { inTask, pure } from '../../../../../server/engine/confinement/index.js'
 import { gallery } from '../../../../notebooks/gallery/notebooks.js'
 import { assertTrueInRuns } from './factsInRuns.js'
@@ -28,7 +28,9 @@ test('the facts of leader completeness say that a commit needs a majority, and n
     nodes: { server: { count: 4 } },
     within: ({ server }) => server.every(({ context }) => context.term <= 2),
   })
-  const { proved, search } = await inTask(() => pure(() => searchedProofs(only(four, ['leader completeness']), 1e8)))
+  const { proved, search } = await inTask(() =>
+    pure(() => searchedProofs(withOnlyProperties(four, ['leader completeness']), 1e8)),
+  )
   const { reasons } = proved.get('leader completeness')!
   const text = reasons.map((reason) => reason.text).join('\n')
   assert.match(text, /commit 1.* only after receiving `appended.* at least 2 nodes \(with itself, a majority of 4\)/)

@@ -6,11 +6,11 @@ import type { Search } from './search.js'
 import { envelopesIn, pairOf } from './vectorPairs.js'
 
 /** Number of late states whose past is examined, and the number of steps of that past. */
-const examined = { states: 100, steps: 12 }
+const growthSample = { states: 100, steps: 12 }
 /** Number of states in the sample of {@link networksPerConfiguration}. */
-const sampled = 5000
+const sampleStates = 5000
 /** Up to this number of states, it is cheap to visit every state of a network that is a set. */
-const fewStates = 100_000
+const smallSearchStates = 100_000
 
 /**
  * Do some steps lead back to their configuration with more messages in flight? Then they can be repeated for ever
@@ -19,14 +19,14 @@ const fewStates = 100_000
  */
 export function networkGrows(search: Search, wantsAllStates = false): boolean {
   const { model, states } = search
-  const countsRetries = model.mailboxes.discipline === 'set' && states.size > fewStates && !wantsAllStates
-  const mayPileUp = model.mailboxes.discipline !== 'set' && !model.clock
-  if (mayPileUp && states.size > fewStates && hasRareRetry(search)) return true
-  const count = Math.min(examined.states, states.size)
+  const countsRetries = model.mailboxes.discipline === 'set' && states.size > smallSearchStates && !wantsAllStates
+  const mayAccumulate = model.mailboxes.discipline !== 'set' && !model.clock
+  if (mayAccumulate && states.size > smallSearchStates && hasRareRetry(search)) return true
+  const count = Math.min(growthSample.states, states.size)
   for (let i = 0; i < count; i++) {
     let state = states.size - 1 - Math.floor((i * states.size) / count)
     const later: VectorPair[] = []
-    for (; state >= 0 && later.length <= examined.steps; state = states.predecessor(state)) {
+    for (; state >= 0 && later.length <= growthSample.steps; state = states.predecessor(state)) {
       const before = pairOf(search, state)
       if (later.some((after) => hasGrown(model, before, after))) return true
       if (countsRetries && later.length > 0 && mayRetry(model, before)) return true
@@ -46,8 +46,8 @@ function hasRareRetry(search: Search): boolean {
   const { states, model } = search
   const { nodes, localStates, timerBudgets } = model
   const locals = new Set<number>()
-  for (let i = 0; i < sampled; i++) {
-    const expanded = states.predecessor(states.size - 1 - Math.floor((i * states.size) / sampled))
+  for (let i = 0; i < sampleStates; i++) {
+    const expanded = states.predecessor(states.size - 1 - Math.floor((i * states.size) / sampleStates))
     if (expanded < 0) continue
     for (const local of pairOf(search, expanded).configuration.subarray(0, nodes.length)) locals.add(local)
   }
@@ -79,14 +79,14 @@ function hasGrown(model: Model, before: VectorPair, after: VectorPair): boolean 
 /** Estimates how many states share the configuration of a random state, from the collisions in a sample. */
 export function networksPerConfiguration(search: Search): number {
   const { size } = search.states
-  const sample = new Set(Array.from({ length: sampled }, (_, i) => (mix(i) >>> 0) % size))
+  const sample = new Set(Array.from({ length: sampleStates }, (_, i) => (mix(i) >>> 0) % size))
   const seen = new Map<string, number>()
   const pairs = sumOf(sample, (state) => countIn(seen, pairOf(search, state).configuration.join()) - 1)
   return 1 + (2 * pairs * size) / sample.size ** 2
 }
 
 /** So many equal dead letters are taken for a retry without end. They are sought in so many of the latest states. */
-const pile = { letters: 8, states: 200 }
+const deadLetterBacklog = { letters: 8, states: 200 }
 
 /** The id of a node at which dead letters pile up, if there is one. */
 export function nodeWithDeadLetters(search: Search): string | undefined {
@@ -97,21 +97,21 @@ export function nodeWithDeadLetters(search: Search): string | undefined {
     const { content, from, event } = model.envelopes.all[envelope]
     return model.times ? `${from} ${event.type}` : content
   }
-  const hasPile = (mailbox: number) => {
+  const hasBacklog = (mailbox: number) => {
     const equals = Map.groupBy(envelopesIn(model, mailbox), likenessOf)
-    return [...equals.values()].some(({ length }) => length >= pile.letters)
+    return [...equals.values()].some(({ length }) => length >= deadLetterBacklog.letters)
   }
   // Whole levels do not depend on threads, but their order does.
-  const start = search.levelEnds.findLast((end) => end <= states.size - pile.states) ?? 0
-  const piled = new Set<number>()
+  const start = search.levelEnds.findLast((end) => end <= states.size - deadLetterBacklog.states) ?? 0
+  const backlogged = new Set<number>()
   const seen = new Set<number>()
   for (let state = start; state < states.size; state++) {
     const { configuration, network } = pairOf(search, state)
     for (const [node, mailbox] of network.entries()) {
       if (seen.has(mailbox) || !isDownForGood(model, configuration[node])) continue
       seen.add(mailbox)
-      if (hasPile(mailbox)) piled.add(node)
+      if (hasBacklog(mailbox)) backlogged.add(node)
     }
   }
-  return model.nodes.find((_, node) => piled.has(node))?.id
+  return model.nodes.find((_, node) => backlogged.has(node))?.id
 }

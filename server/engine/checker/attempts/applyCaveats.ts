@@ -5,8 +5,8 @@ import { outcomeOfCaveat, untestedFields, warningOf } from '../../../common/word
 import { scopeNotes } from '../../../common/wording/scope.js'
 import { mergeVerdicts } from './merge.js'
 
-export function settled(found: CheckReport): CheckReport {
-  const { warnings = [], ...report } = mergeVerdicts(found, mapValues(found.properties, settledProperty))
+export function applyCaveats(found: CheckReport): CheckReport {
+  const { warnings = [], ...report } = mergeVerdicts(found, mapValues(found.properties, applyCaveatsTo))
   // The lines of an `unknown` give its advice.
   const advice = Object.values(report.properties).flatMap(({ hints = [] }) =>
     hints.flatMap((hint) => (hint.kind === 'untried' ? (hint.advice ?? []) : [])),
@@ -15,7 +15,7 @@ export function settled(found: CheckReport): CheckReport {
   return others.length > 0 ? { ...report, warnings: others } : report
 }
 
-function settledProperty(property: PropertyReport, name: string): PropertyReport {
+function applyCaveatsTo(property: PropertyReport, name: string): PropertyReport {
   const { kind, verdict, untested, trace, bounds, expected, asExpected } = property
   if (verdict !== 'holds' || !untested) return property
   // A witness stays one, whatever else the check has not tried.

@@ -2,10 +2,10 @@
 import { slot } from '../../semantics/index.js'
 import type { Random } from '../random.js'
 import { weights } from './rates.js'
-import type { Flight } from './world/network.js'
+import type { InFlightMessage } from './world/network.js'
 import type { World } from './world/world.js'
 
-export interface Cause {
+export interface ExternalEventSource {
   /** Those among which a run draws its weight. */
   readonly weights: readonly number[]
   readonly isFault?: true
@@ -18,7 +18,7 @@ export interface Cause {
   take(aim: number): boolean
 }
 
-export function causesIn(world: World, random: Random): Cause[] {
+export function eventSourcesIn(world: World, random: Random): ExternalEventSource[] {
   const { model, network } = world
   const { nodes, inputs, lies, partitions, connections, environment, queues, protocol } = model
   const everyNode = [...nodes.keys()]
@@ -28,25 +28,27 @@ export function causesIn(world: World, random: Random): Cause[] {
     return all.some((_, at) => take(all[(first + at) % all.length]))
   }
   const atNode = (take: (node: number) => boolean) => (aim: number) => (aim >= 0 && take(aim)) || any(everyNode, take)
-  const fault = (budget: number, take: Cause['take']): Cause => ({
+  const fault = (budget: number, take: ExternalEventSource['take']): ExternalEventSource => ({
     weights: weights.fault,
     isFault: true,
     budget,
-    isPossible: () => world.has(budget),
+    isPossible: () => world.hasBudget(budget),
     take,
   })
-  const recovery = (isPossible: () => boolean, take: Cause['take']): Cause => ({
+  const recovery = (isPossible: () => boolean, take: ExternalEventSource['take']): ExternalEventSource => ({
     weights: weights.recovery,
     isRecovery: true,
     isPossible,
     take,
   })
-  const ofInputs = [...Map.groupBy(inputs.keys(), (input) => inputs[input].budget)].map(([budget, own]): Cause => {
-    const receivers = everyNode.filter((node) => nodes[node].role === inputs[own[0]].role)
-    const take = () => any(receivers, (node) => any(own, (input) => world.give(node, input)))
-    return { weights: weights.usual, budget, isPossible: () => world.has(budget), take }
-  })
-  const declared: [isDeclared: unknown, cause: Cause][] = [
+  const ofInputs = [...Map.groupBy(inputs.keys(), (input) => inputs[input].budget)].map(
+    ([budget, own]): ExternalEventSource => {
+      const receivers = everyNode.filter((node) => nodes[node].role === inputs[own[0]].role)
+      const take = () => any(receivers, (node) => any(own, (input) => world.sendInput(node, input)))
+      return { weights: weights.usual, budget, isPossible: () => world.hasBudget(budget), take }
+    },
+  )
+  const declared: [isDeclared: unknown, source: ExternalEventSource][] = [
     [
       protocol.faults.crash,
       fault(
@@ -71,7 +73,7 @@ export function causesIn(world: World, random: Random): Cause[] {
     [
       protocol.membership,
       recovery(
-        () => world.has(slot.join),
+        () => world.hasBudget(slot.join),
         atNode((node) => world.join(node)),
       ),
     ],
@@ -79,7 +81,7 @@ export function causesIn(world: World, random: Random): Cause[] {
       protocol.network.loss && protocol.network.loss !== 'unbounded',
       fault(slot.loss, (aim) => {
         const all = network.inboxes.flat()
-        const lose = (flight: Flight) => world.lose(flight)
+        const lose = (flight: InFlightMessage) => world.lose(flight)
         return (
           any(
             all.filter(({ from }) => from === aim),
@@ -92,7 +94,7 @@ export function causesIn(world: World, random: Random): Cause[] {
     [
       partitions.length,
       recovery(
-        () => world.has(slot.partition),
+        () => world.hasBudget(slot.partition),
         () => world.partition(0),
       ),
     ],
@@ -105,13 +107,17 @@ export function causesIn(world: World, random: Random): Cause[] {
       {
         weights: weights.time,
         isFault: true,
-        isPossible: () => world.has(slot.byzantine),
-        take: () => world.lie(random.below(lies.length)),
+        isPossible: () => world.hasBudget(slot.byzantine),
+        take: () => world.sendByzantine(random.below(lies.length)),
       },
     ],
     [
       model.clock,
-      { weights: weights.stabilisation, isPossible: () => world.has(slot.stabilise), take: () => world.stabilise() },
+      {
+        weights: weights.stabilisation,
+        isPossible: () => world.hasBudget(slot.stabilise),
+        take: () => world.stabilise(),
+      },
     ],
     [
       network.isSet,
@@ -130,5 +136,5 @@ export function causesIn(world: World, random: Random): Cause[] {
       },
     ],
   ]
-  return [...ofInputs, ...declared.flatMap(([isDeclared, cause]) => (isDeclared ? cause : []))]
+  return [...ofInputs, ...declared.flatMap(([isDeclared, source]) => (isDeclared ? source : []))]
 }

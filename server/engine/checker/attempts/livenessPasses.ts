@@ -23,13 +23,13 @@ import { mergeVerdicts } from './merge.js'
 import { pauseFactor } from './turns.js'
 
 /** All early passes together judge at most this share of the states that the search is expected to have. */
-const earlyShare = 1 / 3
+const earlyPassShare = 1 / 3
 /** A pass begins anew, so it waits until it can afford this many times the states of the last one. */
-const leastGrowth = 1.5
+const minGrowthBetweenPasses = 1.5
 /** A search with less work than this many portions is left to end: then its counterexamples are the shortest. */
 const shortSearchPortions = 50
 
-export class PathJudging {
+export class LivenessPasses {
   /** The next early pass waits for more states than this. */
   #dueAbove: number
   /** Number of the first states that the latest early pass has judged. */
@@ -67,11 +67,11 @@ export class PathJudging {
     this.#dueAbove = mayJudge ? search.states.size * pauseFactor : Number.POSITIVE_INFINITY
     const { thresholds, evidence } = this.attempt
     const isShort = workOf(search.countsNow()) < shortSearchPortions * thresholds.portion
-    if (!mayJudge || (isShort && !evidence.hasSuspects)) return undefined
+    if (!mayJudge || (isShort && !evidence.hasSuspectedViolation)) return undefined
     // Only whole levels are the same for any number of threads. The last one is not expanded yet.
-    const affordable = earlyShare * expectedStates(search) - this.#spentStates
+    const affordable = earlyPassShare * expectedStates(search) - this.#spentStates
     const size = search.levelEnds.slice(0, -1).findLast((end) => end <= affordable)
-    if (size === undefined || size < leastGrowth * this.judgedStates) return undefined
+    if (size === undefined || size < minGrowthBetweenPasses * this.judgedStates) return undefined
     const liveness = new Liveness(search, size)
     const cut = await this.judge(liveness)
     if (cut) return cut

@@ -2,13 +2,13 @@
 import { Judge, noConfiguration } from '../../properties/index.js'
 import { ActionKind, actionOf, isAboutMessage, type Step } from '../../semantics/index.js'
 import { type Goal, goalsOf, isPendingAfter, mustLast, owedAt } from '../liveness/goals.js'
-import type { Move } from './world/moves.js'
-import type { Onlooker, Setting, World } from './world/world.js'
+import type { RunMove } from './world/moves.js'
+import type { RunObserver, RunSetting, World } from './world/world.js'
 
-export class Watch implements Onlooker {
+export class RunWatcher implements RunObserver {
   readonly goals: readonly Goal[]
   /** For each goal, the number of moves since which it is pending; -1 if it is not. */
-  readonly since: number[]
+  readonly pendingSince: number[]
   /** The property that the run has decided. It ends the run. */
   found: string | undefined
   /** If set, a run goes on until it has decided all properties, and notes after how many moves it has decided each. */
@@ -38,7 +38,7 @@ export class Watch implements Onlooker {
     }
     this.#judge = judge
     this.goals = goalsOf(model, holds, numberOf, () => configuration)
-    this.since = this.goals.map(() => -1)
+    this.pendingSince = this.goals.map(() => -1)
     this.#milestones = Object.entries(milestones).map(([name, predicate]) => holds(name, predicate))
   }
 
@@ -46,17 +46,17 @@ export class Watch implements Onlooker {
     return this.#judge.judgesStuck
   }
 
-  begin({ start }: Setting): void {
-    const owed = owedAt(this.world.model, this.goals, start)
+  begin({ start }: RunSetting): void {
+    const pending = owedAt(this.world.model, this.goals, start)
     this.found = undefined
     this.#judge.restart()
     if (this.ignored.length > 0) this.#judge.decide(this.ignored)
-    for (let index = 0; index < this.goals.length; index++) this.since[index] = owed.includes(index) ? 0 : -1
+    for (let index = 0; index < this.goals.length; index++) this.pendingSince[index] = pending.includes(index) ? 0 : -1
     this.#values.length = this.passed.count = this.passed.moves = 0
     this.#judgeState()
   }
 
-  after(move: Move, step: Step | undefined): void {
+  after(move: RunMove, step: Step | undefined): void {
     const { model, views } = this.world
     if (this.#judge.judgesSteps) this.#judgeStep(move)
     const keepsNodes = step ? step.silent : move.kind === ActionKind.tick && !model.times
@@ -73,11 +73,11 @@ export class Watch implements Onlooker {
   /** A goal that has to last is no longer pending, if its state is right when time passes. */
   afterWaiting(): void {
     for (const [index, goal] of this.goals.entries())
-      if (this.since[index] >= 0 && mustLast(goal) && !goal.forbidden.visiting!(0)) this.since[index] = -1
+      if (this.pendingSince[index] >= 0 && mustLast(goal) && !goal.forbidden.visiting!(0)) this.pendingSince[index] = -1
   }
 
   #judgeState(): void {
-    const { world, goals, since, passed } = this
+    const { world, goals, pendingSince, passed } = this
     const { observers } = world.model
     if (this.#judge.judgesNodes) this.#find(this.#judge.stateBy((predicate) => predicate.computedIn(world.view)))
     for (let index = 0; index < observers.all.length; index++) {
@@ -87,14 +87,14 @@ export class Watch implements Onlooker {
     for (let index = 0; index < goals.length; index++) {
       const { property, forbidden } = goals[index]
       if (this.ignored.includes(property)) {
-        since[index] = -1
+        pendingSince[index] = -1
         continue
       }
       const value = forbidden.valueIn?.(0)
       const hasChanged = value !== undefined && value !== (this.#values[index] ?? value)
       if (value !== undefined) this.#values[index] = value
-      if (!isPendingAfter(forbidden, since[index] >= 0, 0, hasChanged)) since[index] = -1
-      else if (since[index] < 0) since[index] = world.moves.length
+      if (!isPendingAfter(forbidden, pendingSince[index] >= 0, 0, hasChanged)) pendingSince[index] = -1
+      else if (pendingSince[index] < 0) pendingSince[index] = world.moves.length
     }
     while (passed.count < this.#milestones.length && this.#milestones[passed.count]()) {
       passed.count++
@@ -102,7 +102,7 @@ export class Watch implements Onlooker {
     }
   }
 
-  #judgeStep({ kind, node, operand, flight }: Move): void {
+  #judgeStep({ kind, node, operand, flight }: RunMove): void {
     const { model, nodes, before, configuration, messages } = this.world
     const isPlain = kind !== ActionKind.tick && kind !== ActionKind.partition
     const a = isAboutMessage(kind)

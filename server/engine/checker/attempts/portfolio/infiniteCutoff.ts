@@ -17,9 +17,9 @@ import type { Attempt } from '../attempt.js'
 import { areRunsFinal } from '../finality.js'
 import { maxProbePortions } from '../growthProbe.js'
 import { isFound } from './profile.js'
-import type { Entry } from './schedule.js'
-import type { Pause } from './settling.js'
-import type { Status } from './strategy.js'
+import type { PortfolioEntry } from './schedule.js'
+import type { PausedSearch } from './settling.js'
+import type { CheckStatus } from './strategy.js'
 
 /** One bug often violates several properties. So the work may grow by this factor after each verdict. */
 const graceFactor = 2
@@ -29,16 +29,16 @@ const probePortionsIfWide = 25
 
 /** What this file needs of the portfolio. */
 interface PortfolioView {
-  readonly status: Status
+  readonly status: CheckStatus
   readonly open: readonly string[]
   readonly finalVerdicts: CheckReport['properties']
-  applicable(): Promise<Entry[]>
-  giveTurn(entry: Entry): Promise<boolean>
+  applicable(): Promise<PortfolioEntry[]>
+  giveTurn(entry: PortfolioEntry): Promise<boolean>
 }
 
-export const mayProve = ({ strategy }: Entry): boolean => strategy.proves && strategy.mayFinish
+export const mayProve = ({ strategy }: PortfolioEntry): boolean => strategy.proves && strategy.mayFinish
 
-export class Endless {
+export class InfiniteModelCutoff {
   /** Will the check end once it has done enough, provided that its states are endless? */
   mayGiveUp = false
   #isOverdue = false
@@ -58,7 +58,7 @@ export class Endless {
   }
 
   /** Has the check done enough after an unexpected violation? */
-  async givesUp(pause: Pause, portfolio: PortfolioView): Promise<boolean> {
+  async givesUp(pause: PausedSearch, portfolio: PortfolioView): Promise<boolean> {
     const { search, attempt } = pause
     const { open } = portfolio
     if (!this.#isDue(search, portfolio) || !areRunsFinal(attempt, search)) return false
@@ -75,7 +75,7 @@ export class Endless {
     return attempt.clock.hasTime && portfolio.open.length === open.length
   }
 
-  async #doValuesGrow({ search, attempt, profile: { keepsWidening } }: Pause): Promise<boolean> {
+  async #doValuesGrow({ search, attempt, profile: { keepsWidening } }: PausedSearch): Promise<boolean> {
     const { protocol, clock, thresholds, evidence } = attempt
     const { probe } = evidence
     // A bound may end the growth where no run gets to, and runs merge no states.
@@ -95,8 +95,8 @@ export class Endless {
     if (open.length < this.#openCount) this.#dueWork = Math.max(graceFactor * work, work + thresholds.afterViolation)
     this.#openCount = open.length
     // The author says that these have a run, so a longer search is likely to decide them.
-    const isPromised = (name: string) => isExpected(name) || isGoal(name)
-    this.mayGiveUp = open.length > 0 && !open.some(isPromised) && Number.isFinite(this.#dueWork)
+    const expectsRun = (name: string) => isExpected(name) || isGoal(name)
+    this.mayGiveUp = open.length > 0 && !open.some(expectsRun) && Number.isFinite(this.#dueWork)
     return this.mayGiveUp && work >= this.#dueWork
   }
 
