@@ -1,21 +1,20 @@
 /**
- * Decides which actions are enough in a state, so that all others can be postponed. An ample set has the actions of a
- * set from {@link PersistentSets} if
+ * Chooses a state's ample set: the actions to explore, while all others are postponed. A set from {@link
+ * PersistentSets} is ample if:
  *
- * - one of the actions is progress, unlike a fault or an event that nobody takes, so that no deadlock is missed
- *   (Godefroid 1996, theorem 4.3), and
- * - one of the actions is no fault with a limit, is invisible to all properties and leads to a state that is not
- *   expanded yet, so that no action is postponed for ever (the proviso for breadth-first search of Bošnački, Leue,
- *   Lluch Lafuente, "Partial-Order Reduction for General State Exploring Algorithms", 2009). This is only necessary if
- *   a property has a predicate or an observer, if the model has a bound, or if sets may come from {@link UsedLinks}, and
- * - none of the actions emits anything to an observer, so that a run has the same history if one of them comes first, and
- * - all of the actions are invisible to the bound of the model (`within`), so that a run inside the bound stays inside
- *   if one of them comes first.
+ * - One action makes progress, unlike a fault or an ignored event, so that no deadlock is missed (Godefroid 1996,
+ *   theorem 4.3).
+ * - One action is invisible to all properties, is not a budgeted fault, and leads to an unexpanded state, so that no
+ *   action is postponed forever (the breadth-first cycle proviso of Bošnački, Leue, Lluch Lafuente, "Partial-Order
+ *   Reduction for General State Exploring Algorithms", 2009). This is needed only if a property has a predicate or an
+ *   observer, if the model has a bound, or if sets may come from {@link UsedLinks}.
+ * - No action emits to an observer, so that moving one to the front of a run preserves the history.
+ * - All actions are invisible to `within`, so that moving one to the front keeps a run inside the bound.
  *
- * Proof that no state which decides a property is missed: suppose that a run of some steps leads to such a state. If
- * one of the taken actions is among the steps, it can come first, and the rest of the run is shorter. If none is, the
- * run is still possible after the invisible action, and decides the property, too. That action leads to a state that is
- * expanded later, and since the number of states is finite, this case cannot repeat for ever.
+ * Proof that no state that decides a property is missed: take a run to such a state. If it contains an action of the
+ * set, that action can move to the front, and the rest of the run is shorter. Otherwise the run is still possible after
+ * the invisible action, and still decides the property. That action leads to a state that is expanded later, so with
+ * finitely many states this case cannot repeat forever.
  */
 
 import { number, plural } from '../../common/util/amounts.js'
@@ -33,14 +32,14 @@ import type { PersistentSet, PersistentSets, UsedLinks } from './persistentSets.
 import type { Change } from './propertyReads.js'
 import type { NodeAction } from './reach.js'
 
-/** Actions that are enough in a state. */
+/** A subset of a state's enabled actions that is enough to preserve all verdicts. */
 export interface AmpleSet {
   readonly set: PersistentSet
-  /** Invisible action that leads to a state which is not expanded yet; `undefined` if none is necessary. */
+  /** The invisible action that satisfies the cycle proviso; `undefined` if the proviso is not needed. */
   readonly leader?: Leader
-  /** Changes that the properties must not see. */
+  /** Changes that must stay invisible to the properties. */
   readonly unseen: readonly Change[]
-  /** Changes that the bound must not see. */
+  /** Changes that must stay invisible to `within`. */
   readonly inside: readonly Change[]
 }
 
@@ -51,44 +50,43 @@ interface Leader extends NodeAction {
 
 type LeadersOf = (action: NodeAction) => readonly Leader[]
 
-/** What some predicates can see of actions. */
+/** Decides whether actions are visible to a group of predicates. */
 export interface Visibility {
-  /** Is there a predicate? */
+  /** Whether the group has any predicates. */
   readonly any: boolean
   /**
-   * Is an action invisible, now and after any other actions?
+   * Tests whether an action is invisible, both now and after any other actions.
    *
    * @param locals local states that each node may have before the action
-   * @returns changes that must stay invisible when the predicates read something new; `undefined` if the action is
-   * visible
+   * @returns changes to recheck when the predicates read something new; `undefined` if the action is visible
    */
   unseen(action: NodeAction, locals: PersistentSet['locals']): readonly Change[] | undefined
   /** As {@link unseen}, for the loss of a message to a node. */
   unseenLoss(node: number, locals: PersistentSet['locals']): readonly Change[] | undefined
 }
 
-/** Does an ample set hold only as long as the predicates read no new facts of nodes? */
+/** Whether an ample set could be invalidated by a predicate that reads a new fact about a node. */
 const isUncertain = ({ unseen, inside }: AmpleSet): boolean =>
   [...unseen, ...inside].some(({ before, after }) => before !== after)
 
 /**
- * The reduction is dropped unless it postpones actions in at least one in `share` states. This is tested from `first`
- * states on, or as soon as the search for persistent sets gives up.
+ * The reduction is abandoned unless it prunes at least one in `share` states. This is tested after `first` states, or
+ * as soon as the search for persistent sets gives up.
  */
 const worth = { first: 1000, share: 20 }
 
 export class AmpleSets {
   readonly #losesWithoutLimit: boolean
-  /** Number of states for which an ample set was wanted. */
+  /** Number of states in which an ample set was sought. */
   #states = 0
   /** Number of ample sets from {@link links}. */
   #ofLinks = 0
 
   /**
-   * @param successors holds the state in question
-   * @param properties visibility of the properties
-   * @param bound visibility of the model's bound
-   * @param links further sets, if the visibilities can do without the local states of other nodes
+   * @param successors holds the current state
+   * @param properties what the properties can see
+   * @param bound what `within` can see
+   * @param links a further source of sets, if visibility can be decided without the other nodes' local states
    */
   constructor(
     readonly model: Model,
@@ -102,12 +100,12 @@ export class AmpleSets {
   }
 
   /**
-   * Best ample set in the state in the vectors of `successors`: a certain one if possible, with the fewest actions.
-   * `undefined` if all actions have to be taken.
+   * The smallest ample set of the current state, preferring one that new reads cannot invalidate; `undefined` if the
+   * state must be fully expanded.
    *
-   * @param taken number of states in which an ample set was taken
-   * @param isOpen is the successor in the vectors a state that is not expanded yet?
-   * @throws Restart if the reduction is not worth its effort
+   * @param taken number of states reduced so far
+   * @param isOpen whether the successor in `successors` is still unexpanded
+   * @throws Restart if the reduction is not worth its cost
    */
   best(taken: number, isOpen: () => boolean): AmpleSet | undefined {
     const followed = Math.max(0, taken - this.#ofLinks)
@@ -120,10 +118,10 @@ export class AmpleSets {
   }
 
   /**
-   * @param taken number of states in which an ample set was taken
-   * @param followed number of those whose ample set was not from {@link links}
+   * @param taken number of states reduced so far
+   * @param followed how many of those had an ample set that did not come from {@link links}
    * @param states number of expanded states
-   * @throws Restart if the reduction is not worth its effort
+   * @throws Restart if the reduction is not worth its cost
    */
   assertWorth(taken: number, followed: number, states: number): void {
     if ((this.#hasGivenUp(followed) || states >= worth.first) && taken * worth.share < states) {
@@ -138,11 +136,11 @@ export class AmpleSets {
   }
 
   /**
-   * As {@link best}, for a caller that keeps the counts.
+   * Like {@link best}, for a caller that keeps its own counts.
    *
-   * @param firsts actions with which a set may begin, unless it is from {@link links}
-   * @param possible all actions that are possible
-   * @param below a set that begins with one of `firsts` must have fewer actions than this
+   * @param firsts seed actions from which to grow a set; sets from {@link links} need none
+   * @param possible all enabled actions
+   * @param below a set grown from a seed must have fewer actions than this
    * @param followed see {@link assertWorth}
    */
   bestAround(
@@ -175,8 +173,8 @@ export class AmpleSets {
   }
 
   /**
-   * One ample set for the regions of two that have the same actions and the same leader, in the surroundings of the
-   * state in the vectors. `undefined` if none is found.
+   * Merges two ample sets with the same actions and proviso action into one that covers both regions, in the current
+   * environment state. Returns `undefined` if that cannot be proved sound.
    */
   joined({ set, leader }: AmpleSet, other: AmpleSet): AmpleSet | undefined {
     const joined = this.sets.joined(set, other.set, this.successors.configuration[this.model.nodes.length])
@@ -212,9 +210,9 @@ export class AmpleSets {
     }
   }
 
-  /** Ample set of the actions of a persistent set; `undefined` if these actions are not enough. */
+  /** Checks the remaining ample-set conditions on a persistent set. @returns `undefined` if one fails */
   #ample(set: PersistentSet, leadersOf: LeadersOf): AmpleSet | undefined {
-    // An ample set names one move for each action, so steps that make choices are only ever postponed.
+    // An ample set selects one move per action, so a step with several outcomes can only be postponed.
     const chooses = ({ node, action }: NodeAction) =>
       set.locals[node].some((at) => this.sets.actions.chooses(at, action))
     if (set.actions.some(chooses)) return undefined
@@ -248,8 +246,8 @@ export class AmpleSets {
   }
 
   /**
-   * An action, if it leads to a state that is not expanded yet. If losses have no limit, the loss of the message can
-   * take the place of its delivery. Other faults cannot, because they may prevent later ones.
+   * The ways in which an action satisfies the cycle proviso. With unbounded loss, losing a message can stand in for
+   * delivering it. Other faults cannot, because spending their budget may disable later faults.
    */
   #leaders(each: NodeAction, isOpen: () => boolean): Leader[] {
     const leaders: Leader[] = []

@@ -1,7 +1,7 @@
 /**
- * What ample sets assume of the states that are not visited yet: that predicates read no new facts there, and that no
- * step uses a new link. An action that was invisible can become visible, and a message can come before one that seemed
- * to be the first. Then the states that took such an ample set have to be expanded again.
+ * Tracks what ample sets assume about unvisited states: that predicates read no new facts there, and that no step uses
+ * a new link. Otherwise an invisible action may become visible, or a message may overtake one that seemed to be first,
+ * and the states that used such an ample set must be re-expanded.
  */
 
 import { getOrMake } from '../../common/util/collections.js'
@@ -33,9 +33,8 @@ export class Assumptions {
   #hasBegun = false
 
   /**
-   * @param successors holds the state in question
-   * @param symmetry if it is given, nothing is assumed, and there are no ample sets from links; see {@link
-   * SymmetricVisibility}
+   * @param successors holds the current state
+   * @param symmetry if given, nothing is assumed, and no ample sets come from links; see {@link SymmetricVisibility}
    * @throws ReductionRefused if the reduction would not preserve a verdict
    */
   constructor(
@@ -93,7 +92,7 @@ export class Assumptions {
   }
 }
 
-/** Answers if predicates can see an action: those of the properties, or the bound of the model. */
+/** Decides visibility from the recorded reads of the properties, or of `within`. */
 class ReadVisibility implements Visibility {
   readonly #possible: PossibleStates
 
@@ -115,7 +114,7 @@ class ReadVisibility implements Visibility {
     const { all } = this.actions.model.localStates
     const messages =
       action.kind === ActionKind.deliver ||
-      // Predicates also see the messages that wait to leave a node.
+      // Predicates also see the unsent messages of a node in the middle of a step.
       pairs.some((pair) => pair.some((local) => all[local].isSending)) ||
       locals[node].some((local) => this.actions.outcomes(local, action).some(({ sent }) => sent.length > 0))
     const onlyMessages = messages ? this.unseenLoss(node, locals) : []
@@ -141,14 +140,12 @@ type Pair = readonly [before: number, after: number]
 /** Result for an invisible action: no changes have to be checked again later. */
 const none: readonly Change[] = []
 
-/** Largest number of renamings of a local state. Contexts with ids can have many. */
+/** Limit on the renamings of a local state. A context that contains ids can have very many. */
 const maxRenamed = 500
 
 /**
- * Answers if predicates can see an action, whatever the names of the nodes are: now, after any other actions, and in
- * all renamings of these states. So the answer is the same for all states of an orbit, also if a predicate names a
- * node.
- *
+ * Decides visibility under symmetry. An action must be invisible now, after any other actions, and in all renamings of
+ * those states, so that the answer is the same throughout an orbit, even if a predicate names a node.
  * With both reductions, a search takes an ample set in the representative of each orbit (Emerson, Jha, Peled,
  * "Combining Partial Order and Symmetry Reductions", 1997). docs/internals/reductions.md shows why this needs all
  * renamings.
@@ -158,7 +155,7 @@ class SymmetricVisibility implements Visibility {
   readonly #keys = new NumberedPairs()
   /** Cached results of `PossibleStates.areBlindTo`, by an id of its arguments. */
   readonly #answers = new Map<number, boolean>()
-  /** All renamings of each pair that was asked for, by its key; `undefined`: too many. */
+  /** Cached renamings of each (before, after) pair; `undefined` if there are too many. */
   readonly #renamings = new Map<number, readonly Pair[] | undefined>()
 
   constructor(
@@ -199,7 +196,7 @@ class SymmetricVisibility implements Visibility {
     return getOrMake(this.#answers, key, () => this.#possible.areBlindTo({ node, pairs }, possible))
   }
 
-  /** All renamings of some pairs, each once and in a fixed order, by their nodes. `undefined`: too many. */
+  /** The distinct renamings of some (before, after) pairs, sorted and grouped by node; `undefined` if too many. */
   #renamed(pairs: readonly Pair[]): Pair[][] | undefined {
     const found = this.symmetry.model.nodes.map(() => new Map<number, Pair>())
     for (const pair of pairs) {
@@ -232,9 +229,9 @@ class SymmetricVisibility implements Visibility {
   }
 }
 
-// Finds out if a change of a node's local state can make a difference to a predicate, now or later. It evaluates the
-// predicate in all combinations of the local states that the nodes may have. Local states are only told apart if the
-// predicate reads a fact in which they differ, so a few evaluations stand for many combinations.
+// Tests whether a change of one node's local state can affect a predicate, now or later, by evaluating it in all
+// combinations of the nodes' possible local states. Local states are distinguished only by the facts that the predicate
+// reads, so a few evaluations cover many combinations.
 
 /** Possible changes of a node's local state. */
 export interface LocalChange {
@@ -242,12 +239,12 @@ export interface LocalChange {
   readonly pairs: readonly (readonly [before: number, after: number])[]
 }
 
-/** Largest number of evaluations of one predicate for one change. Beyond it, the change counts as visible. */
+/** Limit on evaluations of one predicate for one change. Beyond it, the change counts as visible. */
 const maxRuns = 300
 
 class PossibleStates {
   readonly #views: Views
-  /** Name of the value of each fact, by the fact's id and the number of the local state. */
+  /** Cached canonical text of each fact's value, by fact id and local state. */
   readonly #values = new Map<string, (string | undefined)[]>()
 
   constructor(
@@ -258,10 +255,10 @@ class PossibleStates {
   }
 
   /**
-   * Does no predicate read a fact that the change concerns?
+   * Whether no predicate reads a fact that the change affects.
    *
    * @param locals local states that each node may have before the change
-   * @returns `false` also if this is unknown
+   * @returns `false` if in doubt
    */
   areBlindTo(change: LocalChange, locals: readonly (readonly number[])[]): boolean {
     const areKnown = locals.every(({ length }) => length > 0)
@@ -286,7 +283,7 @@ class PossibleStates {
       let readsMessages = false
       Object.defineProperty(view, 'messages', {
         get: () => {
-          // The predicate may catch the error.
+          // Set a flag as well, because the predicate may catch the error.
           readsMessages = true
           throw new Error('The messages in flight are not known.')
         },

@@ -1,6 +1,6 @@
 /**
- * Actions of single nodes, and the question if two actions of one node commute. Nothing is assumed of machines: both
- * orders are compared step by step, with the steps that the search remembers anyway.
+ * The actions of single nodes, and whether two actions of one node commute. Nothing is assumed about machines: both
+ * orders are executed and compared, using the search's step cache.
  */
 import { PairMemo } from '../../engine/interning/index.js'
 import { ContentOrder } from '../../engine/search/leastPaths.js'
@@ -16,11 +16,11 @@ import {
   slot,
 } from '../../engine/semantics/index.js'
 
-/** Action of one node. It stays the same action while other actions change the node's local state. */
+/** An action of one node. It keeps its identity while other actions change the node's local state. */
 export interface LocalAction {
   readonly number: number
   readonly kind: number
-  /** Number of the envelope, of the timer or of the input; 0 for crashes and restarts. */
+  /** Id of the envelope, timer or input; 0 for crashes and restarts. */
   readonly of: number
 }
 
@@ -31,9 +31,9 @@ export class LocalActions {
   readonly #numbers = new NumberedPairs()
   readonly #all: LocalAction[] = []
   readonly #pairs = new NumberedPairs()
-  /** 1 if two actions commute in a local state, otherwise 0. By the local state and the number of the pair. */
+  /** Cache by local state and action pair: 1 if the two actions commute, otherwise 0. */
   readonly #commuting = new PairMemo()
-  /** Index of a timer's budget in the surroundings, by the number of the timer. */
+  /** Index of each timer's budget in the environment's state, by timer id. */
   readonly #timerSlots: (number | undefined)[] = []
   readonly #keepsUnhandled: boolean
   readonly #order: ContentOrder
@@ -65,25 +65,25 @@ export class LocalActions {
     return this.#keepsUnhandled && step.silent ? undefined : step
   }
 
-  /** Local states to which an action may lead; none if it is impossible. */
+  /** Local states to which an action may lead; empty if it is disabled. */
   after(local: number, action: LocalAction): readonly number[] {
     const { localStates } = this.model
     if (action.kind === ActionKind.crash) return localStates.all[local].up ? localStates.crashes(local) : []
     return this.outcomes(local, action).map(({ next }) => next)
   }
 
-  /** Steps of all outcomes of an action in a local state; none for a crash, or if the action is impossible. */
+  /** All outcomes of an action in a local state; empty for a crash or a disabled action. */
   outcomes(local: number, action: LocalAction): readonly Step[] {
     const step = action.kind === ActionKind.crash ? undefined : this.step(local, action)
     return step ? outcomesOf(step) : []
   }
 
-  /** Does the step of an action make choices in a local state? */
+  /** Whether an action has nondeterministic outcomes in a local state. */
   chooses(local: number, action: LocalAction): boolean {
     return action.kind !== ActionKind.crash && this.step(local, action)?.outcomes !== undefined
   }
 
-  /** Does the step of an action emit something that an observer gets? */
+  /** Whether an action emits an observation in a local state. */
   isObserved(local: number, action: LocalAction): boolean {
     return this.outcomes(local, action).some(({ observations }) => observations !== 0)
   }
@@ -97,10 +97,10 @@ export class LocalActions {
   }
 
   /**
-   * Actions of a node that need no message.
+   * A node's enabled timer, input, crash and restart actions.
    *
-   * @param surroundings number of the surroundings, which hold the budgets
-   * @param mayCrash may the node crash if the budget allows it?
+   * @param environment id of the environment's state, which holds the budgets
+   * @param mayCrash whether the node may crash if the budget allows it
    */
   own(local: number, environment: number, mayCrash: boolean): LocalAction[] {
     const { localStates, protocol, timerBudgets, environment: all } = this.model
@@ -120,7 +120,7 @@ export class LocalActions {
     return found
   }
 
-  /** Index in the surroundings of the bounded budget that an input or a timer from {@link own} spends, if any. */
+  /** Index in the environment's state of the finite budget that an input or timer from {@link own} spends, if any. */
   budgetOf({ kind, of }: LocalAction): number | undefined {
     if (kind === ActionKind.timer) return this.#timerSlots[of]
     const { inputs } = this.model
@@ -128,8 +128,7 @@ export class LocalActions {
   }
 
   /**
-   * Are both actions still possible after the other one, and do both orders lead to the same local state and send the
-   * same messages? Each action must also emit the same in both.
+   * Whether neither action disables the other, and both orders give the same local state, messages and observations.
    */
   commute(local: number, a: LocalAction, b: LocalAction): boolean {
     const pair = this.#pairs.of(a.number, b.number)
@@ -141,7 +140,7 @@ export class LocalActions {
   }
 
   #haveSameResult(local: number, a: LocalAction, b: LocalAction): boolean {
-    // A crash loses what other actions have done.
+    // A crash discards the effects of other actions, so it never commutes.
     if (a.kind === ActionKind.crash || b.kind === ActionKind.crash) return false
     const first = this.step(local, a)
     const other = this.step(local, b)
@@ -154,12 +153,12 @@ export class LocalActions {
     return this.#areSame([...first.sent, ...second.sent], [...other.sent, ...last.sent])
   }
 
-  /** Do two series of messages change the network in the same way? */
+  /** Whether two sequences of sent messages have the same effect on the network. */
   #areSame(some: number[], others: number[]): boolean {
     if (some.length !== others.length) return false
     const { mailboxes, envelopes } = this.model
     const isFifo = mailboxes.discipline === 'fifo'
-    // In a fifo network, the order of the messages to one receiver matters. Sorting leaves equal ones in their order.
+    // In a FIFO network, order matters per receiver. The sort is stable, so it preserves that order.
     const order = isFifo
       ? (a: number, b: number) => envelopes.all[a].to - envelopes.all[b].to
       : (a: number, b: number) => a - b
@@ -168,15 +167,15 @@ export class LocalActions {
     return some.every((envelope, place) => envelope === others[place])
   }
 
-  /** Does a sent message get into the network? */
+  /** Whether a sent message enters the network at all. */
   arrives(envelope: number): boolean {
     return this.model.envelopes.entering(envelope) !== nowhere
   }
 
   /**
-   * Messages in a mailbox, in an order that does not depend on their numbers, and so not on threads.
+   * A mailbox's messages, in an order that is independent of their ids, and so of thread timing.
    *
-   * @param areHeads `true`: only those that are delivered first. In a fifo network, this is the first one of each sender.
+   * @param areHeads whether to list only deliverable messages: in a FIFO network, the first from each sender
    */
   messages(mailbox: number, areHeads = false): number[] {
     const { mailboxes } = this.model

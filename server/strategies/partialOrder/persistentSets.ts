@@ -1,22 +1,19 @@
 /**
- * Finds actions that may be explored before all others: a persistent set (Godefroid, "Partial-Order Methods for the
- * Verification of Concurrent Systems", 1996). Of any run, the first action that is in the set can also come first of
- * all. If a run has none of them, it is still possible after each of them that is no fault.
+ * Computes persistent sets (Godefroid, "Partial-Order Methods for the Verification of Concurrent Systems", 1996). In
+ * any run, the first action from the set can be moved to the front. A run without any of them remains possible after
+ * each of them that is not a fault.
+ * Actions of different nodes interact only through mailboxes and budgets. Each node has its own local state, and a sent
+ * message joins a multiset, a set or the tail of its link's queue, where it affects neither the receiver nor other
+ * senders. So an action depends only on:
  *
- * Actions of different nodes only meet in mailboxes and budgets. Each node has its own local state, and a sent message
- * goes into a multiset, a set or to the end of its link's queue, where it disturbs neither the receiver nor other
- * senders. So an action depends on
+ * - other actions of its node, present or future, unless {@link LocalActions.commute} shows that they commute;
+ * - an input or a timer that spends the same finite budget;
+ * - for a delivery, the loss and the duplication of its message, which belong to the set too.
  *
- * - other actions of its own node, present or future, unless {@link LocalActions.commute} shows that their order does
- *   not matter,
- * - an input or a timer that spends the same bounded budget,
- * - the loss and the copy of a message, if it is the delivery of this message. They belong to the set, too.
- *
- * Faults share budgets, and a partition can hold up a delivery. But a run that contains them spends the same in any
- * order, and a partition can always heal. So they are no obstacle.
- *
- * A set begins with one action. {@link Reach} follows all others. If one of them is in conflict with the set, the
- * action that has to come before this conflict joins the set, and all is followed again.
+ * Faults share budgets, and a partition can delay a delivery. But a run spends the same budget in any order, and a
+ * partition can always heal, so neither is a dependency.
+ * A set starts with one action, and {@link Reach} explores all others. If one of them conflicts with the set, the
+ * enabled action that leads to the conflict joins the set, and the analysis restarts.
  */
 
 import { savesTooLittle } from '../../engine/search/reductions/refusal.js'
@@ -26,22 +23,22 @@ import { type Event, type NodeAction, Reach, type Region } from './reach.js'
 import { lossesMatter, refusePartialOrder } from './refusal.js'
 
 /**
- * Limits on {@link Reach.effort}: `once` for one attempt; for all together, `first` plus `more` for each state in which
- * a set was taken. So a protocol without independent steps costs little.
+ * Limits on {@link Reach.effort}: `once` per attempt, and in total `first` plus `more` per reduced state. So a protocol
+ * without independent steps costs little.
  */
 const maxEffort = { once: 3000, first: 2000, more: 1500 }
 /** Limit on {@link Reach.effort} for joining two regions. It is high, because a join saves many later attempts. */
 const effortToJoin = 20_000
-/** Above this many nodes, the effort limits grow quadratically, because every node may hear from every other. */
+/** Above this many nodes, the effort limits grow quadratically, because every node may send to every other. */
 const fewNodes = 8
 
 /**
- * Persistent set. Its region has the states that are possible while no action of the set happens, and the set is
- * persistent in all of them. Lists are empty if they are unknown.
+ * A persistent set. Its region has the states that are reachable without taking any of its actions, and it is
+ * persistent in all of them. Lists that are unknown are empty.
  */
 export interface PersistentSet extends Region {
   readonly actions: readonly NodeAction[]
-  /** Steps of nodes that are possible while no action of the set happens. */
+  /** The local steps that can happen without taking any action of the set. */
   readonly steps: readonly Event[]
   /** True for a set from `UsedLinks`. Its steps are unknown. */
   readonly isOfLinks?: true
@@ -58,7 +55,7 @@ export class PersistentSets {
   /** @throws ReductionRefused if the order of independent steps may matter in the model */
   constructor(readonly model: Model) {
     refusePartialOrder(model)
-    // The author need not have asked for these losses, so they are no reason for an error.
+    // These losses may be a default that the user never chose, so drop the reduction instead of reporting an error.
     if (model.losses.areAny) throw savesTooLittle(lossesMatter)
     this.actions = new LocalActions(model)
     this.#scale = Math.max(1, (model.nodes.length / fewNodes) ** 2)
@@ -66,7 +63,7 @@ export class PersistentSets {
     this.#mayCrash = model.nodes.map((node) => crash !== undefined && mayHit(crash.nodes, node))
   }
 
-  /** Possible actions of single nodes, except that losses and copies belong to the delivery of the same message. */
+  /** The enabled actions of all nodes. A message's loss and duplication count as part of its delivery. */
   possible(configuration: Int32Array, network: Int32Array): NodeAction[] {
     const { actions, model } = this
     const environment = configuration[model.nodes.length]
@@ -88,11 +85,11 @@ export class PersistentSets {
   }
 
   /**
-   * Finds a persistent set that contains the action `first`.
+   * Grows a persistent set from the action `first`.
    *
    * @param possible result of {@link possible}
-   * @param most largest size of the set
-   * @param taken number of states in which a set was taken
+   * @param most maximum size of the set
+   * @param taken number of states reduced so far
    * @returns `undefined` if none is found
    */
   around(
@@ -136,7 +133,7 @@ export class PersistentSets {
     return reach.follow() === undefined ? { actions, ...reach.region, steps: reach.steps } : undefined
   }
 
-  /** Did the search for sets take too much effort? Then it finds no more of them. */
+  /** Whether the effort budget is spent, so that no more sets are sought. */
   isTooLaborious(taken: number): boolean {
     return this.#effortLeft(taken) < 0
   }
@@ -146,16 +143,15 @@ export class PersistentSets {
   }
 }
 
-// Finds persistent sets in a fifo network without following other nodes. If a message is ready on each link to a node,
-// nothing that others send can come before one of these. So the actions that the node may take now are all that it can
-// take first. {@link Reach} often cannot show this, because it lets messages arrive in any order, and gets lost.
-//
-// The links are those on which some step has sent a message so far. That is enough if no action is postponed for ever:
-// up to the first message on another link, every run has the sets as they were taken, so the search comes to the step that
-// sends it, as it would to a state that decides a property. Then the sets of the receiver are no longer {@link isSound}.
+// Finds persistent sets in a FIFO network without analysing other nodes. If every link to a node has a message ready,
+// nothing sent later can overtake them, so the node's enabled actions form a persistent set. {@link Reach} often cannot
+// show this, because it lets messages arrive in any order.
+// Only links that some step has used so far count. That suffices if no action is postponed forever: the sets are valid
+// forevery run up to its first message on a new link, so the search reaches the step that sends it, just as it would
+// reach a state that decides a property. The receiver's sets then fail {@link isSound}.
 
 export class UsedLinks {
-  /** For each node: a bit for each node that has sent to it. */
+  /** For each node, the bit set of the nodes that have sent to it. */
   readonly #senders: number[]
   /** Number of envelopes whose links are in `#senders`. */
   #envelopes = 0
@@ -176,7 +172,9 @@ export class UsedLinks {
     return grew
   }
 
-  /** Sets of all actions of one node, the smallest first. @param possible all actions that are possible now */
+  /**
+   * One persistent set per qualifying node, with all its actions; smallest first. @param possible all enabled actions
+   */
   sets(possible: readonly NodeAction[], configuration: Int32Array, known: LocalActions): PersistentSet[] {
     const { nodes } = this.model
     const sharesBudget = ({ action }: NodeAction) => known.budgetOf(action) !== undefined

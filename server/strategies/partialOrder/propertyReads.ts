@@ -21,7 +21,7 @@ export interface Named {
   readonly predicate: (state: object) => unknown
 }
 
-/** Change by an action: the local state of its node before and after it, and whether the messages in flight change. */
+/** An action's effect: its node's local state before and after, and whether the messages in flight change. */
 export interface Change {
   readonly before: number
   readonly after: number
@@ -30,14 +30,14 @@ export interface Change {
 
 /** Reads of one predicate that are recorded, but take effect only at the next call of `hasGrown`. */
 interface NewReads {
-  /** By the role and the id of the fact. */
+  /** Facts read from nodes, keyed by role and fact id. */
   readonly ofNodes: Map<string, { readonly role: string; readonly fact: NodeFact }>
   ofMessages: boolean
 }
 
 /** Size in bytes at which the cache of evaluated combinations of local states is cleared. */
 const maxBytes = 1 << 24
-/** Number of evaluations that are probed for comparisons of whole contexts, after each new read. */
+/** After each new read, this many evaluations are probed for identity comparisons of whole contexts. */
 const maxProbes = 1000
 
 export class PropertyReads {
@@ -51,7 +51,7 @@ export class PropertyReads {
   /** Signature of each local state: an id for the values that the predicates read in it. */
   #signatures: (number | undefined)[] = []
   readonly #texts = new NumberedTexts()
-  /** Numbers of the combinations of signatures, and those in which the predicates read nothing new and no messages. */
+  /** Interned combinations of signatures, and those in which the predicates read nothing new and no messages. */
   #combinations = new NumberedPairs()
   readonly #settled = new Set<number>()
   /** Has the current evaluation read nothing new and no messages, so that it can go into `#settled`? */
@@ -93,18 +93,17 @@ export class PropertyReads {
   }
 
   /**
-   * Is there a predicate to evaluate? Properties about deadlocks have none, because they only concern states without
-   * successors.
+   * Whether there is any predicate. Deadlock properties are not included: they only concern states without successors.
    */
   get any(): boolean {
     return this.predicates.length > 0
   }
 
   /**
-   * Makes the reads since the last call count. Until then they change no answer, so the order of states does not matter.
+   * Applies the reads recorded since the last call. Deferring them makes results independent of the order of states.
    *
-   * @param findings findings of the search. A property that is decided needs no further reads.
-   * @returns `true` if there is a new one
+   * @param findings the search's findings. Reads of a decided property are no longer tracked.
+   * @returns `true` if any read is new
    */
   hasGrown(findings: readonly Finding[]): boolean {
     let grew = false
@@ -141,7 +140,7 @@ export class PropertyReads {
           `"${name}" compares whole contexts by identity, which hides what it reads. Compare their fields.`,
         )
       }
-      // The search judges the same state, and reports any error.
+      // Ignore errors: the search evaluates the same state, and reports them.
       unlessThrown(() => runOnProxies(() => predicate(this.#watch(view, reads))))
     }
     if (this.#isSettled) this.#settled.add(combination)
@@ -191,7 +190,7 @@ export class PropertyReads {
         },
       )
     return watchMessages(withNodes(view, watched), () => {
-      // The predicate may read something else if the same nodes have other messages.
+      // With other messages in flight, the predicate may read other facts of the same local states.
       this.#isSettled = false
       this.#isNew ||= !reads.ofMessages
       reads.ofMessages = true
@@ -200,16 +199,16 @@ export class PropertyReads {
 }
 
 /**
- * Equal contexts are one object, so `===` on two contexts reads all of both. No view can record that. But a context that
- * a predicate takes and never looks into can only have been compared. It was, if the predicate's reads or its result
- * change when all such contexts are the same object.
+ * Detects `===` on two contexts. Equal contexts are interned to one object, so this reads both in full, unseen by any
+ * proxy. A context that the predicate fetches but never looks into may have been compared. It was, if the predicate's
+ * reads or result change when all such contexts are replaced by one object.
  */
 function comparesContexts(predicate: Named['predicate'], state: object): boolean {
   const { reads, unread } = probe(predicate, state, new Set())
   return unread.size > 1 && probe(predicate, state, unread).reads !== reads
 }
 
-/** @param merged ids of the nodes that get one empty context */
+/** Runs a predicate and logs its reads. @param merged ids of the nodes that share one empty context */
 function probe(predicate: Named['predicate'], state: object, merged: ReadonlySet<string>) {
   const empty = {}
   const taken = new Set<string>()
@@ -232,7 +231,7 @@ function probe(predicate: Named['predicate'], state: object, merged: ReadonlySet
     const result = Boolean(runOnProxies(() => predicate(withNodes(state, watch))))
     reads += result
   } catch {
-    // The search judges the same state, and reports the error.
+    // Ignore errors: the search evaluates the same state, and reports them.
   }
   return { reads, unread: new Set([...taken].filter((id) => !read.has(id))) }
 }

@@ -1,7 +1,7 @@
 /**
- * Follows what nodes may do while some actions wait. It follows each node in its local states alone, with the messages
- * in flight and those that the nodes send each other. To be simple, it assumes that each message can arrive at any time,
- * and several times. So it can find too much, but never too little.
+ * Over-approximates what nodes can do while a candidate persistent set waits. Each node's local states are explored
+ * separately, against the messages in flight and all that any node can send. For simplicity, every message may arrive
+ * at any time and repeatedly.
  */
 import { ActionKind, slot } from '../../engine/semantics/index.js'
 import type { LocalAction, LocalActions } from './localActions.js'
@@ -11,20 +11,20 @@ export interface NodeAction {
   readonly action: LocalAction
 }
 
-/** Action in a local state of its node. */
+/** An action, with the local state in which its node takes it. */
 export interface Event extends NodeAction {
   readonly local: number
 }
 
-/** Set of states: all in which each node has one of its local states, and only its messages are on their way to it. */
+/** A set of states: those in which each node has one of the listed local states, and only listed incoming messages. */
 export interface Region {
   readonly locals: readonly (readonly number[])[]
   readonly messages: readonly (readonly number[])[]
 }
 
-/** Effort of a step that no state has needed before, so that a machine has to run. */
+/** Cost of a step that misses the cache, so that a machine has to run. */
 const effortOfRun = 10
-/** Largest number of pending timers. A machine that sets timers again and again has more and more. */
+/** Give up beyond this many pending timers: a machine that keeps setting timers has infinitely many local states. */
 const maxTimers = 30
 
 export class Reach {
@@ -36,10 +36,7 @@ export class Reach {
   readonly steps: Event[] = []
   readonly #waiting: LocalAction[][]
   readonly #open: { readonly node: number; readonly local?: number; readonly message?: number }[] = []
-  /**
-   * Is the network a set that can lose messages? Then it matters whether an equal message is sent before or after the
-   * loss.
-   */
+  /** Whether the network is a lossy set, where it matters if an equal message is sent before or after a loss. */
   readonly #forgets: boolean
   #tried = 0
   readonly #computedBefore: number
@@ -84,10 +81,10 @@ export class Reach {
   }
 
   /**
-   * Follows all actions that do not wait.
+   * Explores all actions outside the waiting set.
    *
-   * @returns the first one whose order with a waiting action matters; `undefined` if there is none; `unknown` if there
-   * are too many local states, or if a machine fails in a local state that it may never reach
+   * @returns the first that does not commute with a waiting action; `undefined` if none; `unknown` if there are too
+   * many local states, or if a machine throws in a local state that may be unreachable
    */
   follow(): Event | 'unknown' | undefined {
     const { actions } = this
@@ -113,9 +110,9 @@ export class Reach {
   }
 
   /**
-   * Action that is possible now and has to come before an event; `undefined` if none is found.
+   * Traces a future step back to the enabled action that leads to it; `undefined` if none is found.
    *
-   * @param possible all actions that are possible now
+   * @param possible all enabled actions
    */
   beginningOf(event: Event, possible: readonly NodeAction[]): NodeAction | undefined {
     const { node, action, local } = event
@@ -124,7 +121,7 @@ export class Reach {
     const isDelivery = action.kind === ActionKind.deliver
     const before = (isDelivery ? this.#messages[node].get(action.of) : undefined) ?? this.#locals[node].get(local)
     if (before) return this.beginningOf(before, possible)
-    // The message waits behind another one.
+    // The message is queued behind another one on its link.
     return isDelivery
       ? possible.find((each) => each.node === node && this.#isOfSameLink(each.action, action))
       : undefined
@@ -185,12 +182,12 @@ export class Reach {
     )
   }
 
-  /** Does an action wait? In a fifo network, a waiting message also holds up those behind it. */
+  /** Whether an action is held back: it is in the waiting set, or behind a waiting message in a FIFO queue. */
   #waits(node: number, action: LocalAction): boolean {
     return this.#waiting[node].some((each) => each === action || this.#isOfSameLink(each, action))
   }
 
-  /** Are both actions deliveries from one queue of a fifo network? The receiver must be the same. */
+  /** Are both actions deliveries from one queue of a FIFO network? The receiver must be the same. */
   #isOfSameLink(one: LocalAction, other: LocalAction): boolean {
     const { mailboxes, envelopes } = this.actions.model
     const areDeliveries = one.kind === ActionKind.deliver && other.kind === ActionKind.deliver
@@ -198,7 +195,7 @@ export class Reach {
     return envelopes.all[one.of].from === envelopes.all[other.of].from
   }
 
-  /** Does an action spend the bounded budget of a waiting one? Then it could make the other one impossible. */
+  /** Whether an action spends the same finite budget as a waiting one, and so could disable it. */
   #sharesBudget(action: LocalAction): boolean {
     const budget = this.actions.budgetOf(action)
     return budget !== undefined && this.waiting.some((each) => this.actions.budgetOf(each.action) === budget)

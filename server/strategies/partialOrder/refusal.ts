@@ -1,9 +1,9 @@
-/** What rules out partial-order reduction, whatever the machines do. An `unknown` asks without loading the search. */
+/** Protocol features that rule out partial-order reduction. Kept apart so that hints need not load the search. */
 import type { Faults } from '../../../protocols/model/index.js'
 import { maxNodes, ReductionRefused } from '../../engine/search/reductions/refusal.js'
 import type { Model } from '../../engine/semantics/index.js'
 
-/** Why a fault rules out the reduction; `false` if persistent sets allow for it. */
+/** Why a fault rules out the reduction; `false` if persistent sets support it. */
 const refusedFaults: Record<keyof Faults, string | false> = {
   crash: false,
   partition: false,

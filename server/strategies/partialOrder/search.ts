@@ -11,7 +11,7 @@ import { Assumptions } from './assumptions.js'
 import { Catalogue } from './inCore/catalogue.js'
 import { CorePartialOrder } from './inCore/corePartialOrder.js'
 
-/** Includes the plan's symmetry, on which its assumptions depend. */
+/** Partial-order reduction as a search extension. It also sets up symmetry, which changes what it may assume. */
 export const partialOrder: SearchExtension = {
   extend(successors, plan) {
     const symmetry = symmetryOf(successors, plan)
@@ -70,12 +70,12 @@ class DirectPartialOrder implements Reduction {
     if (!assumptions.symmetry) this.#taken.set(state, ample)
     report.partialOrder.reduced++
     assumptions.ampleSets.expand(ample.set.actions, sink)
-    // A state with an ample set is not stuck.
+    // A state with an ample set is not deadlocked.
     search.successors.progress = true
     return true
   }
 
-  /** Expands the states in full whose ample sets are no longer sound. */
+  /** Fully re-expands the states whose ample sets have been invalidated. */
   afterLevel(): void {
     const { assumptions, expander } = this
     const { search } = expander

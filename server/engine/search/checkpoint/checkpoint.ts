@@ -1,6 +1,6 @@
 /**
- * File with the state of a search, so that the search can continue after an interruption, a limit, or the end of the
- * process. Each write creates a new file and then renames it, so that the file is complete whenever the process dies.
+ * Saves a search to a file, so that it can resume after an interruption, a limit or a crash. Each write goes to a
+ * temporary file that is then renamed, so the checkpoint is never left half-written.
  */
 import fs from 'node:fs/promises'
 import path from 'node:path'
@@ -39,7 +39,7 @@ const keys = [
   'properties',
 ] as const
 
-/** The parts of a protocol that determine its states, and what a search finds in them. */
+/** The fields of a protocol that determine its state space and its verdicts. */
 export const decidingParts = (protocol: Protocol): unknown[] => [
   ...keys.map((key) => unprepared(protocol)[key]),
   ...(protocol.prematureTimeouts === undefined ? [] : [protocol.prematureTimeouts]),
@@ -48,15 +48,15 @@ export const decidingParts = (protocol: Protocol): unknown[] => [
 interface Header {
   /** See {@link subjectOf}. `undefined` in files of earlier releases, like the next two fields. */
   readonly subject?: string
-  /** Digest of the protocol. A file with another one is not refused, but verified more thoroughly. */
+  /** Digest of the protocol. On a mismatch the file is still accepted, but verified more thoroughly. */
   readonly protocol?: string
-  /** Does the search distinguish states by the order in which Sets, Maps and objects were filled? */
+  /** Whether the insertion order of Sets, Maps and objects is part of a state. */
   readonly keepsOrders?: boolean
-  /** Only in files of earlier releases: a hash that no other build can compute, then " ordered" for `keepsOrders`. */
+  /** Written only by earlier releases: a build-specific hash, followed by " ordered" if `keepsOrders`. */
   readonly fingerprint?: string
-  /** Incidents for which the search was prepared. `undefined` in files of earlier releases. */
+  /** Rare events, such as unhandled errors, that the search was prepared for. `undefined` in older files. */
   readonly incidents?: readonly Incident[]
-  /** `undefined` in files of releases that generated numbered ids, and reused them too soon. */
+  /** `undefined` in files from releases that generated sequential ids and reused them too early. */
   readonly hasRealisticIds?: true
   /** See {@link storesVersion}. `undefined` in files of 0.4.0 and earlier. */
   readonly storesVersion?: number
@@ -64,7 +64,7 @@ interface Header {
   readonly keepsAliases?: true
   /** `undefined` in files of 0.8.0 and earlier, in which a crash lost fewer messages, and a partition none. */
   readonly losesMessages?: true
-  /** `undefined` in files of 0.8.0 and earlier, in which no crash came between two syncs by default. */
+  /** `undefined` in files of 0.8.0 and earlier, where by default a node could not crash between two syncs. */
   readonly splitsAtSyncs?: true
   readonly datesMatter?: boolean
   readonly partialOrder?: boolean
@@ -77,21 +77,21 @@ interface Header {
 
 const defaultIntervalSeconds = 60
 
-/** Raise it in a release whose ready-made stores take other steps, so that older files lead to a restart, not an error. */
+/** Increment this when the library's stores change behaviour, so that older checkpoints restart instead of failing. */
 const storesVersion = 2
 
 export class Checkpoint {
   readonly file: string
   readonly intervalSeconds: number
-  /** Failed writes and deletions, one sentence each. They do not end a check. */
+  /** One message per failed write or deletion. These failures do not abort the check. */
   readonly warnings = new Set<string>()
-  /** Why the search keeps orders, for the report of the check that resumes it. */
+  /** Why the search tracks insertion order. Saved so that the resumed check can report it. */
   orderRead: OrderRead | undefined
-  /** Likewise, why it keeps dates. */
+  /** Why the search tracks absolute dates. Saved so that the resumed check can report it. */
   shortHorizon: ShortHorizon | undefined
-  /** Set if the file's states differ from this model's because of its release. The search then has to begin again. */
+  /** The change in semantics since the file's release that invalidates it, if any. The search must then restart. */
   outdatedBy: 'ids' | 'stores' | 'aliases' | 'losses' | 'syncs' | undefined
-  /** True if the file is of a release that generated numbered ids, and never reused the numbers of calls. */
+  /** Whether the file is from a release that generated sequential ids and never reused call numbers. */
   hasNumberedIds = false
   #hasOtherStores = false
   #lacksAliases = false
@@ -126,14 +126,15 @@ export class Checkpoint {
   }
 
   /**
-   * Restores the search from the file. {@link judgeAgain} has to follow.
+   * Restores the search from the file. Call {@link judgeAgain} afterwards.
    *
-   * @returns wall time of the saved search; `undefined` if there is no file, or if it assumes what this check has disproved
-   * @throws Restart if the saved search had to restart, with the same reason
-   * @throws ProtocolError if the file belongs to another check, is damaged, or if its folder is not writable
+   * @returns wall time of the saved search; `undefined` if there is no file, or if this check has disproved its
+   * assumptions
+   * @throws Restart if the saved search had restarted, with the same reason
+   * @throws ProtocolError if the file belongs to another check, is damaged, or its folder is not writable
    */
   async load(): Promise<number | undefined> {
-    // A folder that is not writable is reported at the start, not at the first write.
+    // Report an unwritable folder at the start rather than at the first write.
     await fs.access(path.dirname(this.file), fs.constants.W_OK).catch(({ message }) => {
       throw new ProtocolError(`The checkpoint "${this.file}" cannot be written: ${message}`)
     })
@@ -163,7 +164,7 @@ export class Checkpoint {
   *judgeAgain(): Generator<void, void> {
     try {
       yield* this.#resumable.judgeAgain()
-      // A step that is split may leave the same numbers in the file as a whole one.
+      // Replay may not notice that a step is split at a sync, because it can produce the same ids as an atomic step.
       if (this.#lacksSplitSteps()) throw new OtherSteps()
     } catch (error) {
       if (!this.#noteOutdated(error)) throw error instanceof OtherSteps ? this.#error(error.message) : error
@@ -176,7 +177,7 @@ export class Checkpoint {
     const hasStore = Object.values(protocol.nodes).some(({ machine }) => kindOf(machine).isReadyMade)
     if (this.hasNumberedIds && haveMadeIds(nodes)) {
       this.outdatedBy = 'ids'
-      // That release reused ids, so the file may fit a search that does.
+      // That release reused ids, so the file may still match a search that reuses them.
       assertPreparedFor(protocol, ['manyIds'])
     } else if (this.#hasOtherStores && hasStore) this.outdatedBy = 'stores'
     else if (this.#lacksAliases && (values.hasHoles || localStates.all.some(({ chart }) => aliasingIn(chart))))
@@ -185,13 +186,13 @@ export class Checkpoint {
     return this.outdatedBy !== undefined
   }
 
-  /** Has the saved search taken a step as a whole that this one splits? */
+  /** Whether the saved search treated a step as atomic that this search splits at a sync. */
   #lacksSplitSteps(): boolean {
     const { nodes, localStates } = this.search.model
     return this.#hasWholeSteps && localStates.all.some(({ node, isSending }) => isSending && nodes[node].onlyAtSyncs)
   }
 
-  /** Saves the search, which must not change meanwhile. If that fails, the file stays as it was. */
+  /** Saves the search, which must be paused meanwhile. On failure, the previous file is left intact. */
   async write(seconds: number): Promise<void> {
     const { scalars, arrays } = this.#resumable.save()
     let unmark = () => {}
@@ -230,7 +231,7 @@ export class Checkpoint {
     return fs.unlink(this.#part).catch(() => {})
   }
 
-  /** Can this search go on from the file? For the errors, see {@link load}. */
+  /** Whether this search can resume from the file. For the errors thrown, see {@link load}. */
   #continues({
     subject = this.#identity.subject,
     fingerprint = '',
@@ -259,13 +260,13 @@ export class Checkpoint {
     return keepsOrders === own.keepsOrders && datesMatter === own.datesMatter
   }
 
-  /** @param what the fault of the file, as the end of a sentence */
+  /** @param what the problem with the file, worded to follow its name in a sentence */
   #error(what: string): ProtocolError {
     return new ProtocolError(`The checkpoint "${this.file}" ${what}. Delete it to start again, or name another file.`)
   }
 }
 
-/** The protocol's name and the options that shape the search. One check continues another only if both have the same. */
+/** The protocol's name and the options that affect the search. A check resumes a file only if these match. */
 function subjectOf({ model, schedule, store, reductions }: Search, options: CheckOptions): string {
   const method = { order: schedule.kind, isIndexed: store.isIndexed, symmetry: reductions?.symmetry?.roles }
   const from = prefixOf(model.protocol)?.digest

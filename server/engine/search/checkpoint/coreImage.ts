@@ -8,7 +8,7 @@ import type { SearchCounts } from '../parts.js'
 import { isOneOf, pairOf } from '../vectorPairs.js'
 import { arrayOf, OtherCheck, type Resumable, type SavedSearch, wordsOf } from './fileFormat.js'
 
-/** Fields that say how a model's states and moves are laid out in the memory, and what limits the search. */
+/** Header fields with the memory layout and the search limits. They must match the checkpoint's. */
 const setupFields = [
   field.components,
   field.configuration,
@@ -21,7 +21,7 @@ const setupFields = [
   field.maxStates,
   field.maxInFlight,
 ]
-/** Fields with the address of a table that only some searches have. */
+/** Header fields that point to optional tables. */
 const optionalTables = [field.steps, field.symmetry]
 
 const setupOf = (memory: CoreMemory): string =>
@@ -30,7 +30,6 @@ const setupOf = (memory: CoreMemory): string =>
     ...optionalTables.map((offset) => memory.get(offset) !== 0),
   ].join()
 
-/** Number of stored states that are expanded again between two yields. */
 const stride = 1024
 
 /** These names are part of the file format. */
@@ -40,17 +39,17 @@ interface Scalars {
   readonly levelEnds: number[]
   readonly whole: SearchCounts | undefined
   readonly findings: readonly Finding[]
-  /** Successors: all, those outside `within`, and those with too many messages. Initial states do not count. */
+  /** Successor counts: total, outside `within`, and over the in-flight limit. Excludes initial states. */
   readonly counts: readonly number[]
   readonly room: readonly (readonly number[])[]
   readonly reductions?: readonly (readonly number[])[]
 }
 
-/** Saves a search in the core as an image of its memory, with the journal that explains the numbers in it. */
+/** Checkpoints a WebAssembly search as a memory image, plus the journal that maps its ids back to values. */
 export class CoreImage implements Resumable {
   readonly #initial: SearchCounts
   #savedFindings: readonly Finding[] = []
-  /** May the saved search have passed over deadlocks or successors, because it had other properties? */
+  /** Whether the saved search may have skipped deadlocks or successors, because it checked other properties. */
   #mayHaveGaps = false
 
   /** @param search must not have expanded a state yet */
@@ -87,13 +86,13 @@ export class CoreImage implements Resumable {
     search.cutByInFlight = counts[2]
     Object.assign(schedule, { level, levelEnds: [...levelEnds], levelCounts: whole })
     if (schedule.depth > (search.limits.depth ?? Number.POSITIVE_INFINITY)) throw new OtherCheck()
-    // States at a depth limit were only probed, which records no moves and counts no successors. So they are visited again.
+    // States at a depth limit were only probed, without recording moves or counting successors, so revisit them.
     const mayBeProbed = schedule.isAtDepthLimit || search.generated === whole?.generated
     expander.cursor = mayBeProbed ? (levelEnds.at(-2) ?? 0) : cursor
     const { memory } = search.store
     this.#mayHaveGaps = (!isRecognised && search.judge.judgesStuck) || memory.get(field.stopped) !== 0
     memory.set(field.stopped, 0)
-    // The moves alone decide `noDeadlock`. All other findings depend on predicates.
+    // Only `noDeadlock` findings can be kept: all others depend on predicates, which may have changed.
     const deadlocks = (isRecognised ? findings : []).filter(({ property, state }) => {
       const { decidedBy, judges } = propertyOf(search.model.protocol, property)!
       return decidedBy === 'deadlock' && !judges && state < expander.cursor
@@ -127,7 +126,7 @@ export class CoreImage implements Resumable {
       for (const [index, each] of search.reducers.entries()) each.restore?.(reductions[index])
       store.moves.restore(calls, room)
     } catch (error) {
-      // The journal of another model has numbers that mean nothing here, so any error is possible.
+      // A journal from another model holds meaningless ids, so replaying it can throw anything.
       throw restartFor(error, 'order') || isOutOfMemory(error) ? error : new OtherSteps()
     }
   }
@@ -141,7 +140,7 @@ export class CoreImage implements Resumable {
     judge.forget()
     if (!(yield* judging.judgeStored(0)) || (needsSuccessors && !(yield* this.#expandAgain())))
       throw new OtherSteps('is of another protocol: its `within` admits other states')
-    // Partial-order reduction stops preserving a property once it is decided.
+    // Partial-order reduction stops preserving a property once it is decided, so that finding must still stand.
     const isReopened = ({ property }: Finding) =>
       (propertyOf(model.protocol, property)?.decidedBy ?? 'state') === 'state' &&
       !findings.some((each) => each.property === property)
@@ -150,10 +149,10 @@ export class CoreImage implements Resumable {
   }
 
   /**
-   * Expands the states before the cursor once more. Those with postponed actions are skipped: they are not stuck, and
-   * `within` cannot see the actions that they took.
+   * Re-expands the states before the cursor. Skips those expanded with an ample set: they are not deadlocked, and their
+   * actions are invisible to `within`.
    *
-   * @returns `false` if that finds a new state
+   * @returns `false` if a new state turns up
    */
   *#expandAgain(): Generator<void, boolean> {
     const { search } = this

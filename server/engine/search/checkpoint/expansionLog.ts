@@ -9,19 +9,17 @@ import { Spool } from '../storage/recordFiles.js'
 import { pairIn } from '../vectorPairs.js'
 import { OtherCheck, type Resumable, type SavedSearch } from './fileFormat.js'
 
-/** Log marker that replaces the successor count if a replay must compute the expansion again. */
+/** Logged in place of the successor count if a replay must recompute the expansion. */
 const repeated = -1
 
 /**
- * Saves a search with a {@link DirectExpander} as a log of its expansions. Such a search is deterministic, so replaying
- * the log rebuilds its store, schedule and reductions.
- *
- * Most expansions only look up steps that are cached. For these the log lists the new states, and a replay adds them
- * without computing any successor. The others are repeated, which gives values their numbers again, and a checksum
- * shows whether the machines still take the same steps.
- *
- * An entry is `repeated, checksum` or `successors, checksum, new states`. Each new state follows as the components in
- * which it differs from its predecessor: `index, value, ..., -1`.
+ * Checkpoints a {@link DirectExpander} search as a log of its expansions. The search is deterministic, so replaying the
+ * log rebuilds its store, schedule and reductions.
+ * Most expansions only hit cached steps. For these the log lists the new states, which a replay adds without computing
+ * successors. The others are recomputed, which interns the same values again, and a checksum verifies that the machines
+ * still behave the same.
+ * An entry is `repeated, checksum` or `successors, checksum, new states`. Each new state is encoded as a diff from its
+ * predecessor: `index, value, ..., -1`.
  */
 export class ExpansionLog implements Resumable, SuccessorSink {
   readonly #words: Spool
@@ -29,10 +27,10 @@ export class ExpansionLog implements Resumable, SuccessorSink {
   #next = 0
   #end = 0
   #checksum = 0
-  /** Without the protocol's digest, the listed states are not taken on trust: every expansion is computed again. */
+  /** If the protocol's digest differs, the logged states are not trusted, and every expansion is recomputed. */
   #isRecognised = true
   readonly #steps = new Set<Step>()
-  /** The pairs of a local state and surroundings (remaining budgets, active partition) that have been expanded. */
+  /** Pairs of a local state and an environment state (remaining budgets, active partition) already expanded. */
   readonly #expanded = new PairMemo()
   /** Components of the expanded state, and of one of its successors. */
   readonly #parent: Int32Array
@@ -148,7 +146,7 @@ export class ExpansionLog implements Resumable, SuccessorSink {
     this.#mix([search.states.size, search.outside, search.judge.judgesSteps ? 1 : 0])
   }
 
-  /** A number that grows whenever an expansion does more than look up what is cached, or leaves out a successor. */
+  /** A counter that increases whenever an expansion misses a cache or excludes a successor. */
   #novelty(): number {
     const { model, outside, cutByInFlight } = this.expander.search
     const { localStates, mailboxes, queues } = model

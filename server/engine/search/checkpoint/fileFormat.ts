@@ -1,6 +1,6 @@
 /**
- * The bytes of a checkpoint: a first line, the size of the header, the header as JSON, and the arrays. From version 8 on,
- * the header and each array are followed by a checksum.
+ * Checkpoint file format: a magic line, the header's size, the header as JSON, and the arrays. Since version 8, the
+ * header and each array are followed by a checksum.
  */
 import { createHash } from 'node:crypto'
 import { fstatSync, readSync } from 'node:fs'
@@ -9,18 +9,18 @@ import type { FileHandle } from 'node:fs/promises'
 const version = 8
 const versionsWithoutChecksums = [6, 7]
 const magic = Buffer.from('protocol-notebook checkpoint\n')
-/** Number of words that are written or read at once. */
+/** Number of 32-bit words per read or write. */
 const pieceWords = 1 << 20
 /** The checksum only has to detect accidental damage. */
 const checksum = { algorithm: 'sha1', bytes: 20 }
 
-/** Fields of the header that say how to read the rest. */
+/** Header fields that describe the layout of the rest of the file. */
 interface Layout {
   readonly version: number
   readonly lengths: readonly number[]
 }
 
-/** An array that is passed on piece by piece, so that it is never in memory twice. */
+/** An array of 32-bit words that is streamed in pieces, so that it is never held in memory twice. */
 export interface Words {
   readonly length: number
   /** Each piece is valid only until the next is requested. A file's checksum is verified after the last piece. */
@@ -35,19 +35,19 @@ export interface SavedSearch {
   readonly version?: number
 }
 
-/** Saves and restores one search. Both steps of restoring throw `OtherSteps` if the file is of another protocol. */
+/** Saves and restores a search. `restore` and `judgeAgain` throw `OtherSteps` if the file is for another protocol. */
 export interface Resumable {
   save(): SavedSearch
   /**
-   * @param isRecognised does the file have this protocol's digest? If not, anything may differ: the network, the kinds
-   * of the properties and, in a file of an earlier release, the options.
+   * @param isRecognised whether the file has this protocol's digest. If not, anything may differ: the network, the
+   * kinds of the properties and, in a file from an earlier release, the options.
    */
   restore(saved: SavedSearch, isRecognised: boolean): void
-  /** Judges the restored states, because no digest proves that the predicates are the same. Yields often. */
+  /** Re-evaluates the properties in the restored states, because predicates may have changed. Yields often. */
   judgeAgain(): Generator<void, void>
 }
 
-/** Error of a file that cannot be used. Its message is the end of a sentence about the file. */
+/** The checkpoint file is unusable. The message is worded to follow the file's name in a sentence. */
 export class BadFile extends Error {}
 
 export class OtherCheck extends BadFile {
@@ -63,7 +63,7 @@ export async function writeContent(handle: FileHandle, header: object, arrays: r
   size.writeUInt32LE(json.length)
   const ofHeader = checksumOf(json)
   await handle.writeFile(Buffer.concat([magic, size, json, ofHeader]))
-  // A thread that is starting may still write into the core's memory, so the file and the checksum get the same copy.
+  // Copy each piece first: a thread that is still starting could change it between hashing and writing.
   const copy = new Int32Array(Math.min(pieceWords, Math.max(...layout.lengths)))
   for (const array of arrays) {
     const hash = createHash(checksum.algorithm).update(ofHeader)
@@ -79,7 +79,7 @@ export async function writeContent(handle: FileHandle, header: object, arrays: r
 }
 
 /**
- * Reads the header. The arrays can be read while the file is open; each is verified then.
+ * Reads the header. The arrays are read and verified lazily, so the file must stay open.
  *
  * @throws BadFile
  */

@@ -1,4 +1,4 @@
-/** Selects states of the core by their contents, in an order that is independent of how the search numbered them. */
+/** Selects stored states by content hash, so that the result does not depend on how the search numbered them. */
 
 import type { Model, VectorPair } from '../../semantics/index.js'
 import type { Orbits } from '../core/coreJudging.js'
@@ -7,9 +7,8 @@ import type { CoreStore } from '../core/coreStore.js'
 import { isOneOf } from '../vectorPairs.js'
 import { ValueFacts } from './valueFacts.js'
 
-/** Offsets of the words of the catalogue, in bytes; as in assembly/order/catalogue.ts. */
+/** Byte offsets in the catalogue block; must match assembly/order/catalogue.ts. */
 export const word = { anchors: 0, levelEnd: 4, selected: 8, reduced: 12, values: 16 } as const
-/** Number of states that the core looks at between two yields. */
 const stride = 1 << 15
 
 export class ContentIndex {
@@ -39,28 +38,28 @@ export class ContentIndex {
     memory.set(field.catalogue, address)
   }
 
-  /** Returns a test: is a state one of `states`, or symmetric to one of them? */
+  /** Returns a predicate that accepts any of `states`, up to symmetry. */
   isOneOf(states: readonly VectorPair[]): (state: VectorPair) => boolean {
     return this.orbits?.isOneOf(states) ?? isOneOf(states)
   }
 
-  /** Hash of the content of a state without its observers, from 0 to 1. */
+  /** Content hash of a state, excluding its observers, scaled to [0, 1). */
   fractionOf(state: number): number {
     return this.memory.core.fractionOf(state)
   }
 
-  /** Rank of a state: its {@link fractionOf}, minus the number of faults that its budgets still allow. */
+  /** Sort key that prefers states with fewer faults: {@link fractionOf} minus the remaining fault budget. */
   rankOf(state: number): number {
     return this.memory.core.rankOf(state)
   }
 
-  /** States of a range whose {@link fractionOf} is from `low` to `high` (not included), sorted by it. Yields often. */
+  /** States in a range whose {@link fractionOf} is in [`low`, `high`), sorted by it. Yields often. */
   sample(from: number, to: number, low: number, high: number): Generator<void, number[]> {
     return this.#select(from, to, (first, end) => this.memory.core.selectByFraction(first, end, low, high))
   }
 
   /**
-   * States of a range from which one action may lead to a target, sorted by {@link fractionOf}. Yields often.
+   * States in a range that may be predecessors of a target, sorted by {@link fractionOf}. Yields often.
    *
    * @param target any state of the model; the search need not have stored it
    */

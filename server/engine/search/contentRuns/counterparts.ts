@@ -8,14 +8,14 @@ import {
 } from '../../semantics/index.js'
 import { envelopesIn } from '../vectorPairs.js'
 
-/** Translates the actions of a run for another one that has left some of them out. */
+/** Maps the actions of a run to the corresponding actions of a shortened run, whose messages may differ. */
 export class Counterparts {
-  /** By the content of a message: what the same step has sent in its place. */
+  /** Maps a message of the original run to the one that the same step sent in the shortened run. */
   readonly #messages = new Map<number, number>()
 
   constructor(readonly model: Model) {}
 
-  /** Takes note of what a step has sent in each of the runs. */
+  /** Matches the messages that a step sent in the original run with those it sent in the shortened run. */
   pair(sent: readonly number[] = [], instead: readonly number[] = []): void {
     const { all } = this.model.envelopes
     const left = [...instead]
@@ -26,7 +26,7 @@ export class Counterparts {
     }
   }
 
-  /** The action that is to the state `now` what the given one is to the state `then`. */
+  /** The action in state `now` that corresponds to `action` in the original state `then`. */
   of(action: CodedAction, then: VectorPair, now: VectorPair): CodedAction {
     const { kind, a, b } = action
     const { envelopes, localStates } = this.model

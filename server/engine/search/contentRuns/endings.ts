@@ -17,14 +17,14 @@ import { ContentOrder, faultCost } from '../leastPaths.js'
 import { exceedsInFlight, type Limits } from '../limits.js'
 import { PropertyTest } from './propertyTest.js'
 
-/** End of a run that decides a property: its last step, or no step if the last state is stuck. */
+/** How a counterexample or witness ends: with a last step, or with none if the last state is deadlocked. */
 export interface Ending {
   readonly last: Successor | undefined
 }
 
 /**
- * Says in which states a run can end so that it decides a property. It has tables of its own, because the search has
- * ended. A machine or predicate may fail in a state that the search never reached; no run ends there.
+ * Finds the final step with which a run decides a property. Uses its own tables, because the search has ended. States
+ * in which a machine or predicate throws are skipped: the search may never have reached them.
  */
 export class Endings {
   readonly test: PropertyTest
@@ -46,9 +46,7 @@ export class Endings {
     this.#bound = model.protocol.within && new Judge(model)
   }
 
-  /**
-   * The first way to decide the property from a state, in the order of {@link firstStep}; `undefined` if there is none.
-   */
+  /** The first ending, in {@link firstStep} order, that decides the property from a state; `undefined` if none. */
   from(state: VectorPair, step = firstStep): Ending | undefined {
     const [successors, before] = [this.#successors, this.numbered(state)]
     const { isOfStuckStates } = this.test
@@ -63,7 +61,7 @@ export class Endings {
     })
   }
 
-  /** Judges a step. @returns `undefined` if the bound or a limit excludes the successor, or if a predicate fails */
+  /** Evaluates the property on a step. @returns `undefined` if the successor is out of bounds or a predicate throws */
   judge(before: StateVectors, action: CodedAction, successor: VectorPair): 'decides' | 'harmless' | undefined {
     const after = this.numbered(successor)
     return unlessFailing(() => {
@@ -72,7 +70,7 @@ export class Endings {
     })
   }
 
-  /** Adds the interned number of its configuration to a state. The vectors are not copied. */
+  /** Pairs a state with the interned id of its configuration. The vectors are not copied. */
   numbered({ configuration: locals, network }: VectorPair): StateVectors {
     return { configuration: this.configurations.intern(locals), locals, network }
   }
@@ -82,10 +80,10 @@ export class Endings {
   }
 }
 
-/** @returns `undefined` if a machine or predicate fails */
+/** @returns `undefined` if a machine or predicate throws */
 export const unlessFailing = <T>(work: () => T): T | undefined => unlessThrown(work, ProtocolError)
 
-/** The first step out of a state that passes a test, in {@link ContentOrder}. Faults come last. */
+/** The first step from a state that passes a test, in {@link ContentOrder}, preferring steps that are not faults. */
 export function firstStep(successors: Successors, state: VectorPair, isWanted: StepTest): Successor | undefined {
   const sorted = new ContentOrder(successors.model).sorted(stepsFrom(successors, state, isWanted))
   return sorted.find(({ action }) => faultCost(action.kind) === 0) ?? sorted[0]

@@ -24,7 +24,7 @@ export interface FoundFailure {
   readonly property: string
   /** The local states of the nodes at the end. */
   readonly locals: Int32Array
-  /** The step that fails, with the local states before it; `undefined` for a deadlock, and for a failure at the start. */
+  /** The failing step and the local states before it; `undefined` for a deadlock or a failing initial state. */
   readonly last?:
     | { readonly action: CodedAction; readonly step: Step | undefined; readonly before: Int32Array }
     | undefined
@@ -34,7 +34,7 @@ export interface FoundFailure {
 interface FailureTask {
   /** Invariants, and properties about unhandled errors or deadlocks. */
   readonly names: readonly string[]
-  /** Are states the same if they differ only in absolute time, or in the size of growing numbers? */
+  /** Whether to merge states that differ only by a shift in time or in their growing counters. */
   readonly isRelative: boolean
   readonly maxStates: number
   /** An error that has aborted the check. The search ends at the first state in which a step throws it. */
@@ -43,8 +43,8 @@ interface FailureTask {
 }
 
 /**
- * Visits the states of a check again, and reports all failures, the nearest first. It uses no reduction and takes steps
- * in the order of their contents, so its runs do not depend on how the check has searched.
+ * Re-explores a check's states breadth-first and reports every failure, shallowest first. It uses no reduction and
+ * orders steps by content, so its traces do not depend on how the check searched.
  */
 export class FailureSearch {
   isComplete = false
@@ -68,7 +68,7 @@ export class FailureSearch {
     this.#deadlockTests = tests.filter((test) => test.isOfStuckStates)
   }
 
-  /** The check may have ended before it took some of these steps. */
+  /** True after an aborted check, since this search may then take steps that the check never reached. */
   get isSpeculative(): boolean {
     return this.task.error !== undefined
   }
@@ -86,7 +86,7 @@ export class FailureSearch {
         yield this.#visit(state)
       this.isComplete = state === this.#store.size
     } catch (error) {
-      // A machine or predicate can fail in a state that the verdicts did not need.
+      // A machine or predicate may throw in a state that the check never had to visit.
       if (!(error instanceof ProtocolError || restartFor(error, 'order'))) throw error
     }
   }

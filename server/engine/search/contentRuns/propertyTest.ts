@@ -2,15 +2,15 @@ import { evaluate } from '../../confinement/index.js'
 import { type Judge, type KnownProperty, propertyOf, type StatePredicate } from '../../properties/index.js'
 import { actionOf, type CodedAction, continuesStep, type StateVectors, type Views } from '../../semantics/index.js'
 
-/** Tests which steps and states decide one property. Unlike a `Judge`, it keeps testing after the first hit. */
+/** Tests whether a step or state decides one property. Unlike a `Judge`, it keeps testing after the first hit. */
 export class PropertyTest {
   readonly property: KnownProperty
-  /** Number of the property's observer; -1 if it has none. */
+  /** Index of the property's observer; -1 if it has none. */
   readonly observer: number
   /** `undefined` if the property has no predicate of states. */
   readonly #predicate: StatePredicate | undefined
 
-  /** @param views makes the views for a predicate of steps */
+  /** @param views creates the state views that are passed to a step predicate */
   constructor(
     readonly name: string,
     readonly judge: Judge,
@@ -23,7 +23,7 @@ export class PropertyTest {
     this.#predicate = property.judges === 'states' ? judge.predicate(name, property.predicate) : undefined
   }
 
-  /** Do only stuck states decide the property? */
+  /** Whether the property is evaluated only in deadlocked states. */
   get isOfStuckStates(): boolean {
     return this.property.decidedBy === 'deadlock'
   }
@@ -48,7 +48,7 @@ export class PropertyTest {
     return this.#predicate.at(configuration, locals, network) === this.property.decisive
   }
 
-  /** Does a stuck state decide a property that {@link isOfStuckStates}? */
+  /** Whether a deadlocked state violates the property. Only for properties where {@link isOfStuckStates} is true. */
   isDecidedIn({ configuration, locals, network }: StateVectors): boolean {
     return !this.#predicate?.at(configuration, locals, network)
   }

@@ -1,7 +1,7 @@
 /**
- * Chooses runs that are the same for any number of threads and hosts. The state of a finding and the predecessors
- * depend on thread timing, but the complete levels do not. So a run is chosen by the contents of its states, backwards:
- * first the state in which it ends, and then a state of each earlier level.
+ * Picks the same trace for any number of threads and hosts. State numbers and predecessors depend on thread timing, but
+ * the set of states in a complete level does not. So the trace is chosen backwards by state contents: first its last
+ * state, then one state from each earlier level.
  */
 
 import type { Finding } from '../../properties/index.js'
@@ -18,15 +18,15 @@ import { runOf, runThrough, statesThrough } from './runs.js'
 export type Range = readonly [from: number, to: number]
 
 /**
- * The candidates with the least rank. A rank does not tell all states apart, for example those that differ only in
- * their observers. All ties are kept, because which one comes first depends on thread timing.
+ * The candidates with the lowest rank. Distinct states can tie, for example if they differ only in their observers. All
+ * ties are kept, because their order depends on thread timing.
  */
 export interface Choice<State> {
   readonly rank: number
   readonly states: readonly State[]
 }
 
-/** Collects the {@link Choice} among candidates. */
+/** Keeps the lowest-ranked of the states offered to it. */
 export class Least<State> {
   rank = Number.POSITIVE_INFINITY
   #states: State[] = []
@@ -50,7 +50,7 @@ const cacheSize = { least: 1 << 10, most: 1 << 21, statesForOne: 8 }
 export class RunChooser {
   readonly #cache: LastStates['cache']
 
-  /** @param search a breadth-first search that postpones no actions, and has ended */
+  /** @param search a finished breadth-first search without partial-order reduction */
   constructor(
     readonly search: Search,
     readonly contents: ContentIndex,
@@ -61,9 +61,9 @@ export class RunChooser {
   }
 
   /**
-   * Chooses the run to a finding among all levels of the search. Yields often.
+   * Chooses the trace to a finding, level by level. Yields often.
    *
-   * @returns `undefined` if a machine fails in each state in which such a run can end
+   * @returns `undefined` if a machine throws in every state in which the trace could end
    */
   *runTo(finding: Finding): Generator<void, ShownRun | undefined> {
     const { search } = this
@@ -85,7 +85,7 @@ export class RunChooser {
     )
   }
 
-  /** Chooses the states of a range in which the run that decides a property ends; see {@link LastStates.lastStates}. */
+  /** Chooses the last state of a trace from a range of states; see {@link LastStates.lastStates}. */
   *lastStates(range: Range, property: string, found?: number): Generator<void, Choice<VectorPair> | undefined> {
     const { search, contents } = this
     yield* contents.facts.updating()
@@ -93,7 +93,7 @@ export class RunChooser {
     return this.#withVectors(yield* new LastStates(search, contents, endings, this.#cache).lastStates(range, found))
   }
 
-  /** Chooses the states of a range from which one action leads to a target; see {@link statesBefore}. */
+  /** Chooses a predecessor of the targets from a range of states; see {@link statesBefore}. */
   *statesBefore(range: Range, targets: readonly VectorPair[]): Generator<void, Choice<VectorPair> | undefined> {
     yield* this.contents.facts.updating()
     return this.#withVectors(yield* statesBefore(this.search, this.contents, range, targets))
@@ -105,8 +105,8 @@ export class RunChooser {
 }
 
 /**
- * Chooses the run to a finding of a search with partial-order reduction, which has finished the level of the finding. A
- * state that was expanded again has successors several levels later. Yields often.
+ * Chooses the trace to a finding under partial-order reduction. The finding's level must be complete. Some levels may
+ * contribute no state, because a re-expanded state has successors several levels later. Yields often.
  */
 export function* reducedRunTo(
   search: Search,
@@ -140,8 +140,8 @@ const rangeOf = ({ levelEnds, states }: Search, level: number): Range => [
 ]
 
 /**
- * Chooses among the states of a range from which an action leads to a target: those that need no fault for it, and then
- * by the hash of their content. Yields often.
+ * Chooses a predecessor of the targets from a range of states. Prefers one that needs no fault, then the lowest content
+ * hash. Yields often.
  *
  * @param targets states with the same hash
  */
@@ -164,22 +164,21 @@ function* statesBefore(
   return least.choice
 }
 
-// Chooses the state of a level in which a run ends. The search has stopped at the first such state, so the others are
-// unknown. The core applies its recorded moves to the states that could have a better rank than the best one so far, and
-// remembers which successors are harmless; see core/assembly/order/lastStates.ts. Only the remaining states, the
-// *candidates*, are expanded by `Successors`.
+// Chooses the last state of a trace within a level. The search stopped at the first such state, so the others are
+// unknown. The core applies its recorded moves to each state that could outrank the best so far, and caches the
+// successors that decide nothing; see core/assembly/order/lastStates.ts. Only the remaining states, the *candidates*,
+// are expanded by `Successors`.
 
-/** Things that can decide a property; as in assembly/order/lastStates.ts. */
+/** What a property is evaluated on; must match assembly/order/lastStates.ts. */
 const subject = { state: 0, step: 1, stuckState: 2 } as const
-/** Byte offsets of the action in the core's record of a buffered successor; as in assembly/rows.ts. */
+/** Byte offsets of the action in the core's record of a buffered successor; must match assembly/rows.ts. */
 const ofRow = { kind: 4, a: 8, b: 12 } as const
 /** Range of content hashes (`fractionOf`) for each pass. A hit with a small hash lets later passes skip most states. */
 const passes = [0, 1 / 64, 1 / 8, 1]
-/** Number of states that the core looks at between two yields. */
 const stride = 1 << 12
 
 class LastStates {
-  /** How many parts of the state the property had read when the core was last told; see `#noteReads`. */
+  /** Size of the property's read set when it was last sent to the core; see `#noteReads`. */
   #reads = -1
   #readsNetwork = false
 
@@ -192,10 +191,9 @@ class LastStates {
   ) {}
 
   /**
-   * Chooses among the states of a range that have an ending: by few faults, and then by the hash of their content. Pauses
-   * often.
+   * Among the states of a range where the trace can end, prefers few faults, then a low content hash. Yields often.
    *
-   * @param found a state of the range that probably has an ending
+   * @param found a state of the range where the trace probably can end
    */
   *lastStates([from, to]: Range, found?: number): Generator<void, Choice<number> | undefined> {
     const { search, contents, endings, cache } = this
@@ -245,7 +243,7 @@ class LastStates {
     return true
   }
 
-  /** Tells the core the components that the property has read so far. */
+  /** Tells the core which state components the property has read so far. */
   #noteReads(): void {
     const { model, views, test } = this.endings
     this.#readsNetwork ||= views.networkRead
@@ -259,7 +257,7 @@ class LastStates {
       if (readsAll || !views.unread.has(role)) core.noteRead(node)
       if (this.#readsNetwork) core.noteRead(model.width + node)
     }
-    // In a timed model, predicates can also read whether the network is stable, which is in the surroundings.
+    // In a timed model, predicates can also read whether the network is stable, which is in the environment.
     if (model.clock) core.noteRead(model.nodes.length)
     if (test.observer >= 0) core.noteRead(model.observers.first + test.observer)
   }

@@ -1,4 +1,4 @@
-/** Runs to findings, for searches whose stored states cannot be replayed as they are. */
+/** Rebuilds the trace to a finding, for searches whose stored states cannot be replayed directly. */
 
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { type Finding, Judge } from '../../properties/index.js'
@@ -13,7 +13,7 @@ interface Searched extends Pick<StoredRun, 'model' | 'shortest'> {
   readonly limits: Limits
 }
 
-/** A run with a store of its own, which has no states yet. */
+/** Creates a run with its own empty store. */
 export function emptyRun({ model, shortest }: Searched): { readonly run: StoredRun; readonly store: TableStore } {
   const states = new TableStore(new Successors(model))
   const { configurations, successors } = states
@@ -23,7 +23,7 @@ export function emptyRun({ model, shortest }: Searched): { readonly run: StoredR
   return { run, store: states }
 }
 
-/** The run along some states, each a successor of the one before. If it returns to a state, the loop is left out. */
+/** Builds a run from a path of consecutive states, dropping any cycles. */
 export function runOf(
   searched: Searched,
   path: readonly VectorPair[],
@@ -34,9 +34,9 @@ export function runOf(
 }
 
 /**
- * The run through chosen states that decides a property.
+ * Builds the run that passes through the chosen states and decides a property.
  *
- * @param tests recognise the chosen states of each level. Each has a step to the next level, and the last have an ending.
+ * @param tests one per level. Each accepted state has a step into the next level, or finally one that ends the run.
  */
 export function runThrough(search: Searched, property: string, tests: readonly StateTest[]): ShownRun {
   const states = statesThrough(search.model, tests)
@@ -47,10 +47,10 @@ export function runThrough(search: Searched, property: string, tests: readonly S
 }
 
 /**
- * Follows the orbits on the way to a finding with real states. That is possible if the nodes are interchangeable,
- * because renaming them before a step or after it gives the same state.
+ * Turns a path of orbits into a concrete run. Such a run exists if the nodes are symmetric, because renaming then
+ * commutes with every step.
  *
- * @param refusal error to throw if no real run follows the orbits, so the nodes are not interchangeable
+ * @param refusal error to throw if there is no such run, which shows that the nodes are not symmetric
  */
 export function runThroughOrbits(
   search: Searched,

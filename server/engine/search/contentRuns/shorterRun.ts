@@ -23,13 +23,13 @@ import { Counterparts } from './counterparts.js'
 import { Endings } from './endings.js'
 import { runOf } from './runs.js'
 
-/** Largest number of states that the breadth-first search visits. A walk's run is mostly too long for it anyway. */
+/** State limits for the breadth-first search. Lower after a random walk, whose trace is usually too long anyway. */
 const maxStates = { afterWalk: 2000, otherwise: 20_000 }
 
-/** Dropping actions takes quadratic time. It ends after so many steps without a shorter run, or so many in all. */
+/** Removing actions takes quadratic time, so it stops after `inVain` steps without progress, or `all` in total. */
 const maxSteps = { inVain: 50_000, all: 500_000 }
 
-/** A path, as its last step and the path before that. */
+/** A path as a linked list: its last step, and the path before it. */
 interface Path {
   readonly state: VectorPair
   readonly action?: CodedAction
@@ -41,8 +41,8 @@ interface Path {
 }
 
 /**
- * Shortens the run to a finding. First it drops actions as long as the rest still leads to such a finding. Then a
- * breadth-first search looks for the shortest run with the remaining actions, in any order. Yields often.
+ * Shrinks the trace to a finding. First it removes actions as long as the rest still decides the property. Then a
+ * breadth-first search looks for the shortest trace made of the remaining actions, in any order. Yields often.
  */
 export function* shorterRun(
   search: Search,
@@ -53,7 +53,7 @@ export function* shorterRun(
   const endings = new Endings(model, limits, finding.property)
   let [taken, takenAtBest] = [0, 0]
   let { computed } = model.localStates
-  /** Has a machine run since this was last asked? Cached steps are too fast to be worth a yield. */
+  /** Whether a machine has run since the last call. Cached steps are too fast to be worth a yield. */
   function hasComputed(): boolean {
     const before = computed
     computed = model.localStates.computed
@@ -62,7 +62,7 @@ export function* shorterRun(
   const isEnd = ({ state, decides }: Path) =>
     endings.test.isOfStuckStates ? endings.from(state) !== undefined : decides
 
-  /** The path with one more step, for each action like one of some. Machines run only for these. */
+  /** Extends a path by each enabled action that matches one of `actions`. No other step is computed. */
   function longer(before: Path, actions: readonly CodedAction[]): Path[] {
     const paths: Path[] = []
     taken++
@@ -87,9 +87,9 @@ export function* shorterRun(
     return verdict && { ...path, decides: verdict === 'decides' }
   }
 
-  /** Takes the last steps of some paths in order, skipping those that are not possible. @returns the path up to a finding */
+  /** Replays the given steps in order, skipping disabled ones. @returns the path up to a finding, if any */
   function* attempt(steps: readonly Path[]): Generator<void, Path | undefined> {
-    // A walk has whole rounds that it does not need. Without one, all later messages have other terms.
+    // Random walks contain needless protocol rounds. Removing one changes the terms in all later messages.
     const counterparts = search.sampled ? new Counterparts(model) : undefined
     let path = start
     for (const step of steps) {
@@ -149,7 +149,7 @@ export function* shorterRun(
   return best ? shown(best) : found
 }
 
-/** The step between two states. The search has mostly cached it, so other deliveries are tried last. */
+/** Finds the step between two states. It is usually cached, so uncached deliveries are tried last. */
 function stepBetween(successors: Successors, before: VectorPair, state: VectorPair): Path {
   const { localStates, envelopes } = successors.model
   const isCheap = (kind: number, a: number) =>
@@ -166,7 +166,7 @@ function stepBetween(successors: Successors, before: VectorPair, state: VectorPa
   return path!
 }
 
-/** May an action come of one about which a sink is asked? See `SuccessorSink.wants`. */
+/** Whether `action` can be an outcome of the action passed to `SuccessorSink.wants`. */
 function comesOf(action: CodedAction, kind: number, a: number, b: number): boolean {
   if (action.a !== a || (isDelivery(action.kind) ? ActionKind.deliver : action.kind) !== kind) return false
   return isAboutMessage(kind) || kind === ActionKind.crash || indexIn(action.b) === b

@@ -1,4 +1,4 @@
-/** Tells the core what the values of components mean, and gives it hashes of their contents. */
+/** Gives the core a content hash and a summary of each value that a state component takes. */
 
 import { sumOf } from '../../../common/util/collections.js'
 import { faultBudgets, type Model, slot, statesText } from '../../semantics/index.js'
@@ -8,13 +8,12 @@ import { Numbers } from '../core/numbers.js'
 import { NumberedTexts } from '../reductions/numbered.js'
 import { ValueHashes } from './valueHashes.js'
 
-/** Number of values between two yields. */
 const stride = 256
 
 export class ValueFacts {
   /** For each component, four words for each value; see core/assembly/order/catalogue.ts. */
   readonly #values: readonly Numbers[]
-  /** Number of written values of each component. */
+  /** For each component, how many of its values have been written to the core. */
   readonly #written: number[]
   readonly #classes = new NumberedTexts()
   readonly #classOf: number[] = []
@@ -23,8 +22,8 @@ export class ValueFacts {
   readonly #outlines: (number | undefined)[] = []
 
   /**
-   * @param address place for the address of each component's values
-   * @param orbits makes the summaries of values the same for all renamings
+   * @param address where to store the pointer to each component's values
+   * @param orbits if given, summaries are invariant under renaming of nodes
    */
   constructor(
     readonly model: Model,
@@ -42,7 +41,7 @@ export class ValueFacts {
     for (const _ of this.updating());
   }
 
-  /** Does the same as {@link update}. Yields often. */
+  /** Like {@link update},. Yields often. */
   *updating(): Generator<void, void> {
     const { components } = this
     for (const [component, values] of this.#values.entries()) {
@@ -55,7 +54,7 @@ export class ValueFacts {
     }
   }
 
-  /** The core's four words for a value: meaning, hash (two words), summary. @param value its number in the model */
+  /** The core's four words for a value: model id, hash (two words), summary. @param value its id in the model */
   of(component: number, value: number): readonly number[] {
     const { nodes, width } = this.components
     // An observer's state gets no hash: its lists are sorted by internal numbers, which depend on thread timing.
@@ -68,8 +67,8 @@ export class ValueFacts {
   }
 
   /**
-   * Equivalence class of surroundings: the active network partition, and which budgets are used up. Nothing else in the
-   * surroundings affects an ample set.
+   * Equivalence class of an environment state: the active network partition, and which budgets are exhausted. Nothing
+   * else in the environment affects an ample set.
    */
   classOf(environment: number): number {
     this.#classOf[environment] ??= this.#classes.of(
@@ -81,7 +80,7 @@ export class ValueFacts {
     return this.#classOf[environment]
   }
 
-  /** Hash of the parts of a local state that time does not change; 0 if nothing needs it. */
+  /** Hash of the parts of a local state that a clock tick does not change; 0 without a clock or symmetry. */
   #untimedHash(local: number): number {
     const { localStates, values, clock } = this.model
     const { chart, context } = localStates.all[local]
@@ -90,7 +89,7 @@ export class ValueFacts {
     return values.of(context).a ^ values.of(chart && statesText(chart._nodes)).b
   }
 
-  /** 32-bit Bloom filter of a mailbox's messages, ignoring the time that they have left. */
+  /** 32-bit Bloom filter of a mailbox's messages, ignoring their deadlines. */
   #messageBits(mailbox: number): number {
     const { mailboxes, envelopes } = this.model
     let bits = 0

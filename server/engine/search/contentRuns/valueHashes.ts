@@ -1,11 +1,11 @@
 /**
- * Content hashes of values. Unlike the values' numbers, they do not depend on thread timing. They only order states,
- * and never decide whether two are equal.
+ * Content hashes of values. Unlike interned ids, they do not depend on thread timing. They are only used to order
+ * states, never to test equality.
  */
 import { mix, textHashes } from '../../interning/index.js'
 import { aliasingIn, beyondContext, type Model, snapshotKey, treeOf, withoutData } from '../../semantics/index.js'
 
-/** Hash of 64 bits. */
+/** A 64-bit hash. */
 type Hash = readonly [low: number, high: number]
 
 export class ValueHashes {
@@ -13,7 +13,7 @@ export class ValueHashes {
 
   constructor(readonly model: Model) {}
 
-  /** Hash of a local state, of surroundings or of a mailbox. @param value the model's number of the value */
+  /** Hash of a local state, an environment state or a mailbox. @param value its id in the model */
   of(component: number, value: number): Hash {
     const { length } = this.model.nodes
     if (component > length) return this.#ofMailbox(value)
@@ -66,7 +66,7 @@ export class ValueHashes {
   }
 }
 
-/** Hash of a value that JSON can write. */
+/** Hash of a JSON-serialisable value. */
 export function hashOf(content: unknown): Hash {
   const { a, b } = textHashes(JSON.stringify(content))
   return [mix(a), mix(b)]

@@ -4,37 +4,29 @@ import { emptyMailbox, type Model } from '../../semantics/index.js'
 import { type CoreMemory, field } from './coreMemory.js'
 
 /**
- * Components of a state in the core: first those of the configuration, then the mailboxes. The core has its own numbers
- * for the values of each component, from 0 on in the order in which they are found. These numbers are small, so that a
- * state takes few bits.
+ * Translates between the model's value ids and the core's. A state's components are its configuration, followed by its
+ * mailboxes. The core numbers each component's values from 0 as they are found, so that a state takes few bits.
  */
 export class Components {
-  /**
-   * Largest number of states whose keys are repacked at once. More are repacked piece by piece. Tests set a smaller
-   * number.
-   */
+  /** Up to this many states are repacked in one go; more are repacked in pieces. Tests lower it. */
   static packedAtOnce = 1 << 14
-  /**
-   * Largest number of combinations of small components; see assembly/tables/combinations.ts. Tests set a smaller
-   * number.
-   */
+  /** Limit on the combinations of small components; see assembly/tables/combinations.ts. Tests lower it. */
   static maxCombinations = 1 << 10
   readonly width: number
   readonly nodes: number
   readonly count: number
-  /** Kind of each component. Components of the same kind get room for the same values. */
+  /** Kind of each component, such as the mailboxes of one role. Components of one kind are widened together. */
   readonly kinds: readonly string[]
-  /** For each component, the model's number of each value, by the core's number. */
+  /** For each component, maps core ids to model ids. */
   readonly #modelNumbers: Int32Array[]
   /** Number of known values of each component. */
   readonly #counts: Int32Array
   /**
-   * The core's number of each value, by the model's number; -1 if it has none. All nodes share one array, and so do all
-   * mailboxes, because a local state or a mailbox belongs to one node only. The empty mailbox is the exception; see
-   * {@link #ofEmpty}.
+   * Maps model ids to core ids, or -1. All nodes share one array, and so do all mailboxes, because a local state or
+   * mailbox belongs to only one node. The empty mailbox is the exception; see {@link #ofEmpty}.
    */
   readonly #numbers: Int32Array[]
-  /** The core's number of the empty mailbox, by node. */
+  /** Core id of the empty mailbox, by node. */
   readonly #ofEmpty: Int32Array
   /** Address of the vector through which states are passed to the core. */
   readonly #scratch: number
@@ -58,9 +50,9 @@ export class Components {
   }
 
   /**
-   * The core's number of a value. A new value gets the next number.
+   * The core id of a value, assigning the next one if the value is new.
    *
-   * @param modelNumber the model's number of the value
+   * @param modelNumber the value's id in the model
    */
   number(component: number, modelNumber: number): number {
     const known = this.#known(component, modelNumber)
@@ -80,7 +72,7 @@ export class Components {
     return known >= 0 && known < this.#counts[component] && this.meaning(component, known) === modelNumber
   }
 
-  /** The core's number of a value; -1 if it has none. */
+  /** The core id of a value; -1 if it has none. */
   #known(component: number, modelNumber: number): number {
     if (component >= this.width && modelNumber === emptyMailbox) return this.#ofEmpty[component - this.width]
     const numbers = this.#numbers[this.#arrayOf(component)]
@@ -107,9 +99,9 @@ export class Components {
   }
 
   /**
-   * Makes room in the keys for a new number of a component, and for the same number in all components of its kind,
-   * which will need it soon. If other threads work, or if repacking would take long and the core can leave the current
-   * state, it only requests the room.
+   * Widens the key layout for a new id, in this component and in all others of its kind, which will need it soon.
+   * During a parallel round, or if repacking would be slow and the current state can be deferred, it only flags the
+   * need.
    */
   #admit(component: number, number: number): void {
     const { memory } = this
@@ -133,7 +125,7 @@ export class Components {
     return this.#modelNumbers[component][number]
   }
 
-  /** Copies the state in the core's `shown` vector into two vectors of the model's numbers. */
+  /** Copies the state in the core's `shown` vector into two vectors of model ids. */
   shown(configuration: Int32Array, network: Int32Array | undefined): void {
     const { memory, width, nodes } = this
     const from = memory.core.view()
@@ -142,10 +134,10 @@ export class Components {
       for (let i = 0; i < nodes; i++) network[i] = this.#modelNumbers[width + i][memory.at(from + 4 * (width + i))]
   }
 
-  /** Writes a state to a place where the core can read it. @returns the address */
+  /** Writes a state into a scratch vector for the core, assigning core ids as needed. @returns its address */
   put(configuration: Int32Array, network: Int32Array | undefined): number {
     const { width, nodes } = this
-    // `number` is evaluated before `put` writes, because a new number may enlarge the memory.
+    // `number` must run before `put` writes, because assigning an id may grow the memory.
     for (let i = 0; i < width; i++) this.memory.put(this.#scratch + 4 * i, this.number(i, configuration[i]))
     if (network) {
       for (let i = 0; i < nodes; i++)
@@ -155,9 +147,9 @@ export class Components {
   }
 
   /**
-   * Does the same as {@link put}, but gives no new numbers.
+   * Like {@link put}, but assigns no new ids.
    *
-   * @returns 0 if a value has no number. Then the core has no such state.
+   * @returns 0 if a value has no core id, in which case the core cannot have the state
    */
   putKnown(configuration: Int32Array, network: Int32Array): number {
     const { width, nodes } = this
@@ -173,9 +165,7 @@ export class Components {
     return sumOf([...this.#modelNumbers, ...this.#numbers], ({ byteLength }) => byteLength)
   }
 
-  /**
-   * Content for a checkpoint: for each component, the number of its values, and then the model's number of each value.
-   */
+  /** Serialises the ids for a checkpoint: for each component, its value count, then the model id of each value. */
   save(): Int32Array {
     return Int32Array.from(
       this.#modelNumbers.flatMap((all, component) => [

@@ -2,21 +2,21 @@ import { type Model, NodeReads, Successors } from '../../semantics/index.js'
 import { field } from './coreMemory.js'
 import type { CoreStore } from './coreStore.js'
 
-/** As in assembly/tables/conditions.ts. */
+/** Results of a condition; must match assembly/tables/conditions.ts. */
 export const answers = { false: 1, true: 2 } as const
-/** The memo may have `least` entries, or one for `statesForOne` states. Then it begins again. */
+/** The cache is cleared once it exceeds both `least` entries and one entry per `statesForOne` states. */
 const memoSize = { least: 1 << 15, statesForOne: 16 }
 
 /** The parts of states that a condition has read so far. */
 interface Reads {
   readonly parts: Set<number>
-  /** The parts as the core knows them, and their address. */
+  /** The read set as last published to the core, and its address. */
   listed?: { readonly size: number; readonly parts: readonly number[]; readonly address: number }
 }
 
 /**
- * Evaluates the conditions of inputs (`when`) for the core. An answer also holds in all states that are equal in the
- * parts that the condition has read, so the core remembers it by these parts; see assembly/tables/conditions.ts.
+ * Evaluates the inputs' `when` conditions for the core. A result holds in all states that agree on what the condition
+ * has read, so the core caches it by those parts; see assembly/tables/conditions.ts.
  */
 export class Conditions {
   readonly #views: NodeReads
@@ -32,7 +32,7 @@ export class Conditions {
     const { memory } = store
     this.#views = new NodeReads(model)
     this.#state = new Successors(model, this.#views)
-    // In a timed model, conditions can also read whether the network is stable, which is in the surroundings.
+    // In a timed model, conditions can also read whether the network is stable, which is in the environment.
     this.#reads = model.conditions.all.map(() => ({ parts: new Set(model.clock ? [model.nodes.length] : []) }))
     this.#memo = memory.memo()
     this.#block = memory.allocateWords(1 + model.conditions.count)
@@ -52,7 +52,7 @@ export class Conditions {
     return answer
   }
 
-  /** Empties the memo if it is full. Only while no other thread works. */
+  /** Empties the memo if it is full. Single-threaded. */
   makeRoom(): void {
     if (this.#isFull) this.store.memory.core.forgetAll(this.#memo)
   }
@@ -82,14 +82,14 @@ export class Conditions {
       const first = valueIn(parts[at])
       const second = valueIn(parts[at + 1])
       const known = memory.core.remembered(this.#memo, branch, first, second)
-      // Branches are odd, so that none is the address at which a trie begins.
+      // Branch ids are odd, so that none equals the address of a trie's root.
       const next = known || (at + 2 === parts.length ? answer : 2 * memory.at(this.#memo) + 1)
       if (!known) memory.remember(this.#memo, branch, first, second, next)
       branch = next
     }
   }
 
-  /** Tells the core if a condition has read more. The old list stays, because other threads may be reading it. */
+  /** Publishes a condition's read set if it has grown. The old list stays, because other threads may be reading it. */
   #listed(condition: number): NonNullable<Reads['listed']> {
     const reads = this.#reads[condition]
     if (reads.listed?.size === reads.parts.size) return reads.listed

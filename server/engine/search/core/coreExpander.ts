@@ -10,7 +10,7 @@ import { maxThreads } from './threads.js'
 
 const none = -1
 
-/** Largest number of edges of a state that the core passes on after the search. */
+/** Capacity of the buffer in which the core returns a state's edges after the search. */
 const maxEdges = 512
 
 /** Within this many states of the `states` limit, only one thread works, so that the search stops exactly there. */
@@ -18,27 +18,24 @@ const marginOfStates = 1 << 20
 
 /**
  * Expands states in the core, a WebAssembly module (assembly/), in one thread or in several. The core applies moves that
- * are recorded from `Successors`, once for each combination of local state, message and surroundings.
+ * are recorded from `Successors`, once for each combination of local state, message and environment.
  */
 export class CoreExpander implements Expander {
-  /**
-   * Number of states at which keys get a new layout to group their small components, even if all numbers fit. Tests set a
-   * smaller number.
-   */
+  /** State count at which small components are first grouped, even if the layout has not overflowed. Tests lower it. */
   static groupedFrom = 1 << 16
   readonly memory: CoreMemory
   cursor = 0
   #rounds: Rounds | undefined
-  /** Are keys being repacked? Meanwhile the tables cannot be read. */
+  /** Whether the stored states are being repacked, during which the tables cannot be read. */
   #repacking = false
   #hasTriedGrouping = false
-  /** Rest of the work that the first thread does after a round, in steps; `undefined` if there is none. */
+  /** The main thread's remaining work after a parallel round; `undefined` if there is none. */
   #restOfRound: Iterator<void, void> | undefined
-  /** States that the other threads have postponed, and that the first thread expands after the round. */
+  /** States that the workers have deferred, for the main thread to expand after the round. */
   #postponed: number[] = []
-  /** Value of `cursor` after the postponed states are expanded. */
+  /** Value of `cursor` once the deferred states are expanded. */
   #cursorAfterPostponed = 0
-  /** Smallest number of remaining states in a level for which the other threads are used. */
+  /** Worker threads are used only if at least this many states remain in the level. */
   #fewestForThreads = 0
   /** Each thread's counters when last read: all successors, those outside `within`, those with too many messages. */
   readonly #counted: (readonly number[])[] = []
@@ -56,17 +53,17 @@ export class CoreExpander implements Expander {
   }
 
   /**
-   * Starts other threads, unless they are running. The search uses them as soon as all have started.
+   * Starts the worker threads, unless they are running. The search uses them as soon as all are ready.
    *
-   * @param count number of threads, including the first one
-   * @param worth smallest number of remaining states in a level for which the other threads are used
+   * @param count number of threads, including the main thread
+   * @param worth workers are used only if at least this many states remain in the level
    */
   startThreads(count: number, worth = 2048): void {
     if (count > 1) this.#rounds ??= new Rounds(this.memory, Math.min(count, maxThreads))
     this.#fewestForThreads = worth
   }
 
-  /** Have the other threads started? */
+  /** Whether all worker threads have started. */
   get threadsReady(): boolean {
     return this.#rounds?.ready ?? false
   }
@@ -124,7 +121,7 @@ export class CoreExpander implements Expander {
     } catch (error) {
       if (error instanceof Trap) throw error
       this.memory.set(field.mayWait, 0)
-      // States before the fault may still wait to be judged. If they decide all properties, the fault does not count.
+      // Judge the successors buffered before the error. If they decide all properties, the error is irrelevant.
       core.settle()
       if (!this.search.stopped) throw error
     }
@@ -132,7 +129,7 @@ export class CoreExpander implements Expander {
     this.#repackIfOutgrown()
   }
 
-  /** Repacks the keys if a number does not fit into them. */
+  /** Repacks the stored states if a value id has overflowed the key layout. */
   #repackIfOutgrown(): void {
     if (!this.memory.get(field.outgrown)) return
     if (this.search.stopped) this.memory.core.adapt()
@@ -155,7 +152,7 @@ export class CoreExpander implements Expander {
     return this.memory.core.mayBeginGrouping() !== 0
   }
 
-  /** Expands the postponed states, for a {@link slice} at most, or until the search stops or keys have to be repacked. */
+  /** Expands the deferred states for at most one {@link slice}, or until the search stops or must repack. */
   #expandPostponed(): void {
     const states = this.#postponed
     const until = now() + slice
@@ -179,7 +176,7 @@ export class CoreExpander implements Expander {
       this.judging.errorInRound = undefined
       if (fault) throw fault
     } catch (error) {
-      // The search expands all states of an interrupted round again, one at a time.
+      // Rewind, so that the search re-expands all states of an interrupted round one at a time.
       if (this.#rounds?.isOpen) this.cursor = this.#cursorAfterPostponed
       this.#rounds?.leave()
       throw error
@@ -187,16 +184,16 @@ export class CoreExpander implements Expander {
     this.cursor = this.#cursorAfterPostponed
   }
 
-  /** Is the next step a round of all threads? */
+  /** Whether to expand the next states in a parallel round. */
   #isRoundNext(rounds: Rounds, levelEnd: number): boolean {
     if (rounds.isOpen) return true
     if (!rounds.ready || levelEnd - this.cursor < this.#fewestForThreads) return false
     const { states } = this.search.limits
-    // One thread alone finds the last states before the limit, so that the search stops exactly there.
+    // Use one thread near the state limit, so that the search stops exactly there.
     return states === undefined || this.store.size + marginOfStates < states
   }
 
-  /** Runs a round in all threads, and then does the work that only the first thread can do. */
+  /** Runs a round in all threads, and then does the work that only the main thread can do. */
   #advanceInRound(rounds: Rounds, levelEnd: number): void {
     this.judging.judgedUntil = now() + slice
     this.store.moves.makeRoom()
@@ -215,7 +212,7 @@ export class CoreExpander implements Expander {
         return
       }
     } catch (error) {
-      // The search expands all states of the round again, one at a time.
+      // Drop the round, so that the search re-expands all its states one at a time.
       this.#postponed = []
       this.#rounds?.leave()
       throw error
@@ -261,15 +258,15 @@ export class CoreExpander implements Expander {
       const steps = report.list(roundList.unjudgedSteps)
       for (let at = 0; at < steps.length && !this.search.stopped; at += 5) {
         const action = { kind: steps[at + 1], a: steps[at + 2], b: steps[at + 3] }
-        // A compact store does not know the number of the successor.
+        // A compacted store does not know the successor's number.
         const shown = steps[at + 4] === none ? undefined : this.judging.show(moved(steps[at + 4]))
         if (!this.judging.judgeStep(steps[at], action, shown)) readNetwork = true
         yield
       }
     }
     if (!readNetwork || this.search.stopped) return
-    // A step property reads the network, so it is not enough to judge an action once for each configuration. All
-    // transitions of the round are judged again, and in later rounds the first thread expands such states.
+    // A step property reads the network, so judging an action once per configuration is not enough. Judge all
+    // transitions of the round again. In later rounds, the main thread expands such states.
     this.memory.set(field.stepsReadNetwork, 1)
     this.memory.core.forgetSteps()
     const { search } = this
@@ -292,14 +289,13 @@ export class CoreExpander implements Expander {
 }
 
 /**
- * Closes gaps in the numbers of states. Threads reserve numbers and do not use all of them. The states with the last
- * numbers get the unused numbers, each state at most once. The other threads wait meanwhile, so it has to be quick.
+ * Closes the gaps in the state numbering that threads leave by reserving more numbers than they use. The last states
+ * move into the gaps, each at most once. This must be fast, because the workers are idle meanwhile.
  *
  * @param lists unused numbers below `size`, in any order
- * @param size number of reserved numbers, including the gaps
- * @param moveLast gives the state with the last number the number `to`, and removes the last number. If `to` is the
- * last number itself, it is unused, and only removed.
- * @returns a function that gives the new number of a state, for its old number
+ * @param size count of reserved numbers, including the gaps
+ * @param moveLast moves the last state to the number `to`, or just drops the last number if it equals `to`
+ * @returns a function from a state's old number to its new one
  */
 export function closeGaps(
   lists: readonly Int32Array[],
@@ -310,7 +306,7 @@ export function closeGaps(
   let end = gaps.length
   const sizeAfter = size - gaps.length
   const moved = new Int32Array(gaps.length)
-  // The first gaps are filled first, because a state that moves to a gap near the end would have to move again.
+  // Fill the lowest gaps first, because a state moved to a gap near the end would have to move again.
   for (let first = 0, last = size - 1; first < end; last--) {
     const to = gaps[end - 1] === last ? gaps[--end] : gaps[first++]
     moved[last - sizeAfter] = to

@@ -20,15 +20,14 @@ const flag = { judged: 1, inside: 2, depends: 4, decidesNothing: 8 } as const
 
 const none = -1
 
-/** A limit as a word of the core. One that does not fit cannot be reached. */
+/** Encodes a limit as a 32-bit word. One too large to fit is unreachable, and so means no limit. */
 const limitOf = (limit: number | undefined): number => (limit === undefined || limit >= 2 ** 32 ? none : limit)
 
-/** Number of stored states that are judged again between two yields. */
 const stride = 1024
 
-/** What the core needs to keep only one of all states that differ in the names of nodes; see assembly/symmetry. */
+/** The symmetry operations that the core needs to store one state per orbit; see assembly/symmetry. */
 export interface Orbits extends Pick<CoreImports, 'describe' | 'rename'> {
-  /** Hash of a value that no renaming changes. */
+  /** Hash of a value that is invariant under renaming of nodes. */
   outlineOf(value: unknown): number
   /** Returns a test: is a state a renaming of one of `states`? */
   isOneOf(states: readonly VectorPair[]): (state: VectorPair) => boolean
@@ -48,17 +47,17 @@ export const judgesSuccessors = ({ protocol }: Model): boolean =>
     ([, { decidedBy, judges }]) => decidedBy === 'step' || (decidedBy === 'deadlock' && judges),
   )
 
-/** Answers what the core asks while it searches, and tells it which answers it may cache. */
+/** Implements the core's callbacks, which evaluate machines and properties, and tells it which results it may cache. */
 export class CoreJudging {
-  /** Time after which a round judges no more states. */
+  /** Deadline after which a parallel round stops judging states. */
   judgedUntil = 0
-  /** First error of a machine or predicate in a round. Its state is postponed, and usually fails again. */
+  /** The first error thrown by a machine or predicate in a round. Its state is deferred, and usually throws again. */
   errorInRound: unknown
   readonly memory: CoreMemory
   readonly judge: Judge
   readonly conditions: Conditions | undefined
   readonly #harmless: HarmlessExcerpts
-  /** Vectors of the state that the core shows. */
+  /** Scratch vectors for the state that the core passes to a callback. */
   readonly #vectors: VectorPair
   /** Number of states that were judged during rounds. */
   #judged = 0
@@ -74,7 +73,7 @@ export class CoreJudging {
     const { memory, moves } = store
     this.memory = memory
     this.judge = judge
-    // `within` and step properties number every configuration anyway, so turn `HarmlessExcerpts` off.
+    // `within` and step properties intern every configuration anyway, so turn `HarmlessExcerpts` off.
     if (model.protocol.within || judge.judgesSteps) views.unread.clear()
     this.#harmless = new HarmlessExcerpts(memory, views)
     this.#vectors = copyOf(search.successors)
@@ -105,7 +104,7 @@ export class CoreJudging {
     if (this.judge.judgesSteps) memory.set(field.steps, memory.allocate(8 << 20))
   }
 
-  /** A search in macro steps has to see what conditions and step properties read in each state, too. */
+  /** A search in macro steps must visit every configuration too, to track what conditions and step properties read. */
   get #judgesNodes(): boolean {
     return this.judge.judgesNodes || this.macros !== undefined
   }
@@ -140,7 +139,7 @@ export class CoreJudging {
   }
 
   /**
-   * Answers a request of the core. If a machine or predicate fails while other threads work, the answer is `nothing`.
+   * Runs a callback. If a machine or predicate throws during a parallel round, saves the error and returns `nothing`.
    */
   #answer(ask: () => number, nothing: number): number {
     if (!this.memory.isRound) return ask()
@@ -173,7 +172,7 @@ export class CoreJudging {
     return inside
   }
 
-  /** Judges the state that the core shows. @param number number of its configuration */
+  /** Judges the state in the core's `shown` vector. @param number id of its configuration */
   judgeShown(state: number, number: number): void {
     const { configuration: locals, network } = this.#shown()
     if (!this.judge.knowsState(number)) this.search.judgeVectors(state, number, locals, network)
@@ -182,27 +181,26 @@ export class CoreJudging {
   }
 
   /**
-   * Judges the state that the core shows, while other threads work.
+   * Judges the state in the core's `shown` vector during a parallel round.
    *
-   * @returns 0 if the state has to be judged again after the round, because it decides a property or a predicate fails
+   * @returns 0 if it must be judged again after the round, because it decides a property or a predicate throws
    */
   #judgeInRound(number: number): number {
-    // Judging after the round can pause. So a round that takes too long ends here, and the other states are judged
-    // after it.
+    // End a round that takes too long. The remaining states are judged afterwards, where the search can pause.
     if ((++this.#judged & 63) === 0 && now() > this.judgedUntil) this.memory.endRound()
     const { configuration: locals, network } = this.#shown()
     const { judge } = this
     try {
       if (!judge.knowsState(number) && judge.found(number, locals, network).length > 0) return 0
     } catch {
-      // The predicate fails again after the round, and the error is reported then.
+      // The predicate will throw again after the round, and the error is reported then.
       return 0
     }
     this.#noteKnown(number, locals)
     return 1
   }
 
-  /** Tells the core if no state with this configuration decides a property. */
+  /** Lets the core cache that a configuration decides no property, if that holds for any messages in flight. */
   #noteKnown(number: number, locals: Int32Array): void {
     const { core } = this.memory
     for (const each of this.search.reducers) each.noteProperties?.(this.#vectors)
@@ -225,9 +223,9 @@ export class CoreJudging {
   }
 
   /**
-   * Judges a step. With symmetry the core shows only a representative, so the real successor is computed again.
+   * Judges a step. With symmetry the core passes only a representative, so the actual successor is recomputed.
    *
-   * @param configuration that of the state which the core shows; `undefined` if it does not show the successor
+   * @param configuration id of the successor's configuration; `undefined` if the successor is not in `shown`
    * @returns `true` if the same action in the same configuration need not be judged again
    */
   judgeStep(state: number, action: CodedAction, configuration: number | undefined): boolean {
@@ -257,7 +255,7 @@ export class CoreJudging {
     if (this.search.stopped) this.memory.set(field.stopped, 1)
   }
 
-  /** Makes the core show a state. @returns the number of its configuration */
+  /** Unpacks a state into the core's `shown` vector. @returns the id of its configuration */
   show(state: number): number {
     const { core } = this.memory
     const configuration = core.configurationOf(state)
@@ -272,7 +270,7 @@ export class CoreJudging {
     return premature!.in(state)(node, place, timer) ? answers.true : answers.false
   }
 
-  /** Vectors of the state that the core shows. The next call overwrites them. */
+  /** Reads the state in the core's `shown` vector. The next call overwrites the result. */
   #shown(): VectorPair {
     this.store.components.shown(this.#vectors.configuration, this.#vectors.network)
     return this.#vectors
@@ -284,7 +282,7 @@ export class CoreJudging {
  * See assembly/tables/harmless.ts.
  */
 export class HarmlessExcerpts {
-  /** This cache is worth its memory only from this many configurations on. Tests set a smaller number. */
+  /** The cache is worth its memory only from this many configurations on. Tests lower it. */
   static worth = 1 << 14
   /** Number of roles that no predicate had read when the core's cache was created; `undefined` if there is none yet. */
   #unread: number | undefined
@@ -307,7 +305,7 @@ export class HarmlessExcerpts {
     const { memory } = this
     const { model, unread } = this.views
     const read = model.nodes.flatMap(({ role }, node) => (unread.has(role) ? [] : [node]))
-    // In a timed model, predicates can also read whether the network is stable, which is in the surroundings.
+    // In a timed model, predicates can also read whether the network is stable, which is in the environment.
     const components = model.clock ? [...read, model.nodes.length] : read
     const address = memory.allocateWords(components.length + 1)
     memory.write(address, components)

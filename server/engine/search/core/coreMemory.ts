@@ -1,4 +1,4 @@
-/** WebAssembly module of the core, and its memory with tables and memos. */
+/** Instantiates the core's WebAssembly module, and manages the tables and memos in its shared memory. */
 
 import { arrayOf, type Words } from '../checkpoint/fileFormat.js'
 import { RecordFiles } from '../storage/recordFiles.js'
@@ -128,7 +128,7 @@ interface CoreExports {
   nameValue(component: number, value: number, entry: number, hash: number): void
 }
 
-/** Offsets of numbers in the header, in bytes. They must be equal to those in assembly/memory.ts. */
+/** Byte offsets of the header's fields; must match assembly/memory.ts. */
 export const field = {
   top: 0,
   stopped: 4,
@@ -192,31 +192,30 @@ const pageBytes = 65536
 /** Number of bytes that 32-bit addresses can reach. */
 const addressable = 65536 * pageBytes
 /**
- * Number of slots in each part of an index that stay free while several threads work: a constant, and more for each
- * thread. Threads fill some slots before they notice that a part is nearly full, so the reserve must be larger than
- * that.
+ * Slots kept free in each hash index segment during a parallel round: a base, plus more per thread. The reserve must
+ * exceed what threads insert before they notice that a segment is nearly full.
  */
 const spareSlots = 64
 const spareSlotsOfThread = 128
-/** Reaction of a thread to a table that is nearly full; see assembly/tables/table.ts. */
+/** What a thread does about a nearly full table: enlarge it, report it, or stop; see assembly/tables/table.ts. */
 export const crowded = { enlarge: 0, tell: 1, full: 2 } as const
-/** Number of bytes that are allocated at once for small blocks. */
+/** Size of the arenas from which small blocks are allocated. */
 const smallBytes = 4096
-/** Number of bytes after a block that may be read; as in assembly/memory.ts. */
+/** The core may read this many bytes past a block; must match assembly/memory.ts. */
 const readBehind = 16
 /** Size of the block that describes a table, in bytes; see assembly/tables/keys.ts. */
 const bytesOfTable = 256
-/** Kinds of numbers that a table stores with its keys; as in assembly/tables/keys.ts. */
+/** Kinds of extra value that a table stores with each key; must match assembly/tables/keys.ts. */
 const extraKinds = { byte: 1, predecessor: 2 } as const
 
-/** The used part of the WebAssembly interface. Node's type declarations do not contain it. */
+/** The part of the WebAssembly API that is used here. Node's type declarations lack it. */
 declare const WebAssembly: {
   readonly Module: { new (binary: Uint8Array): object; imports(module: object): { name: keyof CoreImports }[] }
   readonly Memory: new (limits: { initial: number; maximum: number; shared: true }) => SharedMemory
   readonly RuntimeError: new () => Error
   readonly Instance: new (module: object, imports: object) => { readonly exports: unknown }
 }
-/** Error with which WebAssembly stops after a fault. */
+/** The error that a WebAssembly trap throws. */
 export const Trap = WebAssembly.RuntimeError
 /** Is the error a failed allocation? V8 throws a RangeError, and the core traps. Any other trap is a bug in the core. */
 export const isOutOfMemory = (error: unknown): boolean =>
@@ -226,10 +225,10 @@ export const isOutOfMemory = (error: unknown): boolean =>
 const compiled = new WebAssembly.Module(Buffer.from(coreBinary, 'base64'))
 
 export class CoreMemory {
-  /** Largest size of a memory, in bytes. Tests set a smaller one to see what happens when it is used up. */
+  /** Limit on the size of the memory. Tests lower it to simulate running out. */
   static maxBytes = addressable
   readonly core: CoreExports
-  /** Address of the first thread's report about a round; see assembly/thread.ts. */
+  /** Address of the main thread's report about a round; see assembly/thread.ts. */
   readonly report: number
   /** The compiled module, from which other threads create their instance. */
   readonly module = compiled
@@ -240,7 +239,7 @@ export class CoreMemory {
   #words: Int32Array
   readonly #tables: number[] = []
   readonly #memos: number[] = []
-  /** Addresses of the next small block, and of the end of the memory for small blocks. */
+  /** The free range of the current arena for small blocks. */
   #small = 0
   #endOfSmall = 0
 
@@ -276,21 +275,18 @@ export class CoreMemory {
     return this.get(field.top) >>> 0
   }
 
-  /**
-   * The used part of the memory, for {@link putBack}. It is a view, so nothing may be written until the caller has read
-   * it.
-   */
+  /** A view of the used memory, for {@link putBack}. Nothing may write to the memory until the caller has read it. */
   image(): Int32Array {
     return this.words.subarray(header >>> 2, this.bytes >>> 2)
   }
 
-  /** Replaces the content by the image of another memory. Both must have been set up for the same model. */
+  /** Restores a memory image. It must come from a memory that was set up for the same model. */
   putBack(image: Words): void {
     const room = header + 4 * image.length + readBehind - this.words.byteLength
     if (room > 0) this.shared.grow(Math.ceil(room / pageBytes))
     const target = this.words.subarray(header >>> 2, (header >>> 2) + image.length)
     arrayOf(image, target)
-    // The image does not say where it has room for small blocks.
+    // The image does not record the arena's free range, so start a new arena.
     this.#small = this.#endOfSmall = 0
     // Clear the synchronisation words, because the threads of the saved search do not exist here.
     this.words.fill(0, (header + threadWords) >>> 2, (header + endOfThreadWords) >>> 2)
@@ -313,19 +309,17 @@ export class CoreMemory {
     this.#reaching(address)[address >>> 2] = value
   }
 
-  /** Writes the address of a block that other threads may follow at once. They see all that was written before. */
+  /** Atomically publishes a pointer, so that a thread that reads it also sees all earlier writes. */
   publish(address: number, value: number): void {
     Atomics.store(this.#reaching(address), address >>> 2, value)
   }
 
-  /** Writes numbers one after the other, from an address on. */
+  /** Writes consecutive 32-bit words, starting at an address. */
   write(address: number, numbers: readonly number[]): void {
     this.#reaching(address + 4 * numbers.length - 4).set(numbers, address >>> 2)
   }
 
-  /**
-   * The memory as 32-bit numbers, large enough for an address. The view is kept, because it takes long to create one.
-   */
+  /** A 32-bit view of the memory that covers an address. The view is cached, because creating one is slow. */
   #reaching(address: number): Int32Array {
     if (address >>> 2 < this.#words.length) return this.#words
     // Another thread may have enlarged the memory. `grow` makes this thread notice.
@@ -343,7 +337,7 @@ export class CoreMemory {
     return this.core.allocate(bytes) >>> 0
   }
 
-  /** Allocates a small block of zeros that is never freed. Many of them share one larger block. */
+  /** Allocates a small zeroed block from an arena. It is never freed. */
   allocateWords(words: number): number {
     const bytes = 4 * words
     if (bytes > this.#endOfSmall - this.#small) {
@@ -379,10 +373,9 @@ export class CoreMemory {
   }
 
   /**
-   * Prepares the tables for a round. All tables but that of the states are enlarged, so that a round does not fill
-   * them.
+   * Prepares for a parallel round, by enlarging the memos and every table but the state table.
    *
-   * @param threads number of threads that add keys; 1 ends the round
+   * @param threads number of threads that will add keys; 1 ends the round
    */
   beginRound(threads: number): void {
     this.set(field.threads, threads)
@@ -394,12 +387,12 @@ export class CoreMemory {
     this.core.reachFurther(states)
   }
 
-  /** Do several threads work? */
+  /** Whether a parallel round is in progress. */
   get isRound(): boolean {
     return this.get(field.threads) > 1
   }
 
-  /** Ends the round, because something is full that cannot be enlarged while several threads work. */
+  /** Interrupts the parallel round, because something is full and can only grow while a single thread runs. */
   endRound(): void {
     this.set(field.crowded, crowded.full)
   }
@@ -420,10 +413,10 @@ export class CoreMemory {
   }
 
   /**
-   * Adds an entry to a memo, for three numbers that have none yet. If the memo is full while several threads work, it
-   * adds nothing; see {@link isCrowded}.
+   * Adds a memo entry for a new key (a, b, c). If the memo is full during a parallel round, it adds nothing; see {@link
+   * isCrowded}.
    *
-   * @param value not 0
+   * @param value must not be 0
    */
   remember(memo: number, a: number, b: number, c: number, value: number): void {
     if (this.isRound) {

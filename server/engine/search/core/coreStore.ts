@@ -4,26 +4,26 @@ import { Components } from './components.js'
 import { CoreMemory, field } from './coreMemory.js'
 import { MoveLists } from './moveLists.js'
 
-/** Number of states that go to disk between two yields; a multiple of a chunk. */
+/** Must be a multiple of the core's chunk size, because only whole chunks are spilled to disk. */
 const stride = 1 << 15
-/** Number of the file with the predecessors; as in assembly/storage/disk.ts. */
+/** Id of the file of predecessors; must match assembly/storage/disk.ts. */
 const predecessorFile = 0
-/** A compact store keeps at most 1/256 of the states queued in memory, and caches configurations for 1/64. */
+/** A compacted store keeps at most 1/256 of the states queued in memory, and caches configurations for 1/64. */
 const statesForOne = { queued: 256, configuration: 64 }
 
 /**
- * Stores states in the memory of the core, as a key and a predecessor each. Configurations get numbers only
- * on demand. Once compact, only fingerprints stay in memory; those of keys with at most 64 bits are exact.
+ * State store in the core's memory, with a packed key and a predecessor per state. Configurations are interned on
+ * demand. Once compacted, it keeps only fingerprints in memory, which are exact for keys of up to 64 bits.
  */
 export class CoreStore implements StateStore {
-  /** A compact store may always hold this many queued states per thread, and configurations. Tests lower them. */
+  /** Minimum allowances of a compacted store: queued states per thread, and configurations. Tests lower them. */
   static allowed = { queued: 1 << 13, configurations: 1 << 15 }
   readonly memory = new CoreMemory()
   readonly files = this.memory.files
   readonly components: Components
   readonly configurations: Vectors
   readonly moves: MoveLists
-  /** Address of the table of states. */
+  /** Address of the state table. */
   readonly table: number
   isIndexed = true
   onRenumber?: () => void
@@ -68,7 +68,7 @@ export class CoreStore implements StateStore {
     return this.#coreBytes + this.components.bytes
   }
 
-  /** The core's memory cannot shrink. So after it was full, its free blocks do not count. */
+  /** WebAssembly memory cannot shrink, so once it has been full, free blocks are not counted as used. */
   get #coreBytes(): number {
     return this.memory.bytes - (this.#wasMemoryFull ? this.memory.core.freeBytes() >>> 0 : 0)
   }
@@ -128,7 +128,7 @@ export class CoreStore implements StateStore {
     this.#keepInMemory(0, 0)
   }
 
-  /** Loads a compact store's next queued states from disk. @returns the state number after the last one loaded */
+  /** Loads a compacted store's next queued states from disk. @returns the state number after the last one loaded */
   fetch(from: number, to: number, threads: number): number {
     const { size } = this
     const queued = Math.max(to - from, CoreStore.allowed.queued * threads, Math.floor(size / statesForOne.queued))

@@ -1,23 +1,23 @@
-/** Thrown if the steps or states of a checkpoint are not those of the model. */
+/** Thrown if a checkpoint's steps or states do not match the model. */
 export class OtherSteps extends Error {
   constructor(why = 'is of another protocol, or of an earlier version in which this protocol had other steps') {
     super(why)
   }
 }
 
-/** Journal entries with a lower kind are requests of the core, which `MoveLists` writes and replays itself. */
+/** Entry kinds below this are the core's requests, which `MoveLists` records and replays itself. */
 export const firstCustomKind = 8
 
 /**
- * The calls that gave the model's values their numbers. The core's memory holds only numbers, so a checkpoint needs the
- * same calls in the same order to give them their meaning back.
+ * Log of the calls that interned the model's values. The core's memory holds only ids, so restoring a checkpoint
+ * replays these calls in order, to give each id its value back.
  */
 export class Journal {
   /** `undefined` while nothing is recorded. */
   words: number[] | undefined
   readonly replayers: ((operands: Int32Array) => void)[] = []
 
-  /** Adds a kind of entry. @returns the function that records one */
+  /** Registers a kind of entry with its replay function. @returns the function that records such an entry */
   kind(replay: (operands: Int32Array) => void): (...operands: Iterable<number>[]) => void {
     const kind = firstCustomKind + this.replayers.push(replay) - 1
     return (...operands) => {
@@ -27,7 +27,7 @@ export class Journal {
     }
   }
 
-  /** Does work without recording the calls inside it, because replaying the work repeats them. */
+  /** Runs `work` without journalling the calls inside it, because replaying it repeats them. */
   unrecorded<T>(work: () => T): T {
     const { words } = this
     this.words = undefined

@@ -17,11 +17,11 @@ import { Numbers } from './numbers.js'
 /** Parts of the list of a node's own moves, in the order of actions: timers, inputs, and the rest. */
 const ownParts = 3
 const ownPart = (kind: number): number => (kind === ActionKind.timer ? 0 : kind === ActionKind.input ? 1 : 2)
-/** A memo's key packs `surroundings * nodesOfKey + node` into one word; as in assembly/tables/moveLists.ts. */
+/** A memo's key packs `environment * nodesOfKey + node` into one word; must match assembly/tables/moveLists.ts. */
 const nodesOfKey = 512
 /**
- * Words of a message in the contents of a mailbox: index of the word about its delivery, and bits of the first word; as
- * in assembly/tables/moveLists.ts.
+ * Layout of a message in a mailbox's contents: the index of its delivery word, and the flags in its first word. Must
+ * match assembly/tables/moveLists.ts.
  */
 const deliveredWord = 1
 const isBehind = 1
@@ -29,15 +29,15 @@ const isRepeated = 2
 const isRejected = 3
 const isFollowed = 1 << 30
 const envelopeShift = 2
-/** Bit of a move that stands for those of an input or a timer; as in assembly/tables/moveLists.ts. */
+/** Flags a placeholder for the conditional moves of an input or timer; must match assembly/tables/moveLists.ts. */
 const isGate = 0x200
 
 /** Kinds of requests from the core, as in assembly/imports.ts. An entry of the journal is a kind and its operands. */
 const asked = { contents: 0, effects: 1, delivered: 2, lost: 3, own: 4, mailboxMoves: 5, putIn: 6, observe: 7 } as const
-/** Requests that no journal has, because checks with a checkpoint leave gates and `capacity` to the direct expander. */
+/** Requests that are never journalled, because checkpointed checks with gates or `capacity` use the direct expander. */
 const alsoAsked = { gated: 8, rejections: 9 } as const
 
-/** Is told of each step after its moves are recorded. The numbers are those of the model. */
+/** Notified of each step after its moves are recorded. All ids are the model's. */
 export interface StepListener {
   /** Steps that a node takes without a message. */
   ownSteps(local: number, environment: number): void
@@ -69,7 +69,7 @@ export class MoveLists {
   readonly #mailboxes: Int32Array
   readonly journal = new Journal()
   listener: StepListener | undefined
-  /** Is a journal being replayed? Then the answers must be equal to those in the memory. */
+  /** Whether a journal is being replayed. Recomputed moves must then match those in the restored memory. */
   #isRestoring = false
 
   constructor(
@@ -80,8 +80,8 @@ export class MoveLists {
   ) {
     this.#messages = memory.memo()
     this.#own = memory.memo()
-    // Two kinds of moves depend on a whole mailbox: byzantine nodes send no message that is already there, and time
-    // waits for messages that are due.
+    // Two kinds of moves depend on a whole mailbox: Byzantine nodes never send a message that is already there, and
+    // time cannot pass while a message is due.
     this.#mailboxMoves = model.lies.length > 0 || model.clock ? memory.memo() : 0
     this.#global = memory.memo()
     this.#with = memory.memo()
@@ -131,10 +131,10 @@ export class MoveLists {
   }
 
   /**
-   * Replays a journal after the core's memory was restored, so that the model gives the same numbers as before. The
+   * Replays a journal after the core's memory is restored, so that the model assigns the same ids as before. The
    * recorded moves stay in the memory.
    *
-   * @throws OtherSteps if the model takes other steps than the recorded ones
+   * @throws OtherSteps if the model's steps differ from the recorded ones
    */
   restore(journal: Int32Array, room: readonly (readonly number[])[]): void {
     const { model } = this
@@ -286,7 +286,7 @@ export class MoveLists {
     return lists
   }
 
-  /** Records the moves behind a gate. A timer has two gates, and the loaded state is one that opens this one. */
+  /** Records the conditional moves behind a gate. The loaded state selects which of a timer's two gates this is. */
   #ofGate(node: number, local: number, environment: number, gate: number): void {
     const { successors } = this
     const timer = (gate - this.model.inputs.length) >> 1
@@ -296,7 +296,7 @@ export class MoveLists {
     this.#remember(this.#own, local, environment, (gate + 1) * nodesOfKey + node, [list])
   }
 
-  /** Records which messages a node's full queue may turn away, and their moves; see assembly/tables/moveLists.ts. */
+  /** Records which messages a node's full queue may reject, and their moves; see assembly/tables/moveLists.ts. */
   #ofRejections(node: number, local: number, environment: number): void {
     const { successors, model, memory } = this
     const nodes = this.#mailboxes.length
@@ -314,10 +314,7 @@ export class MoveLists {
       memory.remember(this.#rejected, local, environment, node, stance)
   }
 
-  /**
-   * Moves that depend on a whole mailbox: the messages that byzantine nodes send to the node, and the node's change by
-   * the next step of time.
-   */
+  /** Moves that depend on a node's whole mailbox: Byzantine messages to it, and the effect of the next time step. */
   #ofMailbox(node: number): number[][] {
     const { successors, model } = this
     const lies = this.#listOf(node, (sink) => successors.expandLies(node, sink))
@@ -381,10 +378,10 @@ export class MoveLists {
   }
 
   /**
-   * Creates a sink that writes each successor as a move.
+   * Creates a sink that encodes each successor as a move.
    *
-   * @param into list for the moves of a kind
-   * @param node node that moves; the number of nodes for the surroundings
+   * @param into returns the list for moves of a kind
+   * @param node the acting node, or the node count for the environment
    */
   #sinkInto(into: (kind: number) => number[], node: number): SuccessorSink {
     const { successors } = this
@@ -448,10 +445,10 @@ export class MoveLists {
   }
 
   /**
-   * Records a value that the core asked for, if there is room.
+   * Caches a value that the core asked for, if there is room.
    *
-   * @param place memo, and the three numbers under which the core looks for the value
-   * @returns the core's number of the value
+   * @param place the memo, and the key under which the core looks the value up
+   * @returns the value's core id
    */
   record(component: number, value: number, place: readonly [memo: number, a: number, b: number, c: number]): number {
     const number = this.numberOf(component, value)
@@ -459,13 +456,13 @@ export class MoveLists {
     return number
   }
 
-  /** The core's number of a value of any component. */
+  /** The core id of a value of any component. */
   numberOf(component: number, value: number): number {
     const node = component - this.components.width
     return node < 0 ? this.#numberOf(component, value) : this.#mailbox(node, value)
   }
 
-  /** See {@link Components.number}. @throws OtherSteps if a journal leads to a value that its search has not met */
+  /** See {@link Components.number}. @throws OtherSteps if a replay produces a value that the saved search never saw */
   #numberOf(component: number, modelNumber: number): number {
     if (this.#isRestoring && !this.components.has(component, modelNumber)) throw new OtherSteps()
     return this.components.number(component, modelNumber)
@@ -476,7 +473,7 @@ export class MoveLists {
     return this.#numberOf(network.length, configuration[network.length])
   }
 
-  /** The core's number of a node's mailbox. Writes the contents of a new one. */
+  /** The core id of a node's mailbox. Also writes its contents if it is new. */
   #mailbox(node: number, mailbox: number): number {
     const number = this.#numberOf(this.components.width + node, mailbox)
     const contents = this.#contents[node]
@@ -485,8 +482,8 @@ export class MoveLists {
   }
 
   /**
-   * Do all numbers fit into the keys and the arrays? If not, nothing may be recorded, because other threads could read
-   * a number for which they have no room.
+   * Whether all ids fit into the key layout and the arrays. If not, nothing may be recorded, because other threads
+   * could read an id that they cannot store.
    */
   get hasRoom(): boolean {
     return this.memory.get(field.outgrown) === 0 && !this.memory.isCrowded

@@ -3,15 +3,12 @@ import type { CoreMemory } from './coreMemory.js'
 /** Next capacity: one and a half times the old one. */
 const larger = (capacity: number): number => capacity + (capacity >>> 1)
 
-/** Growing array of numbers in the core's memory. */
+/** A growable array of 32-bit integers in the core's memory. */
 export class Numbers {
   #capacity = 16
   #length = 0
 
-  /**
-   * @param place address of the word that holds the array's address, so that the core finds the array after it has
-   * moved
-   */
+  /** @param place address of the pointer to the array, which is updated whenever the array is reallocated */
   constructor(
     readonly memory: CoreMemory,
     readonly place: number,

@@ -5,14 +5,14 @@ import { type CoreMemory, crowded, field } from './coreMemory.js'
 import { roundSize, Threads } from './threads.js'
 
 const none = -1
-/** Target duration of one parallel batch of states. It is short because an interrupt has to wait for its end. */
+/** Target duration of a parallel round. It is short because an interrupt has to wait for the round to end. */
 const roundMs = 60
 
 /** Result of expanding the states from `from` to `to` (exclusive) in parallel. */
 export interface Round {
   readonly from: number
   readonly to: number
-  /** True if all states of the batch are expanded or postponed; false if it was interrupted. */
+  /** True if all states of the round are expanded or deferred; false if it was interrupted. */
   readonly isOver: boolean
   /** Report of each thread. */
   readonly reports: readonly RoundReport[]
@@ -29,7 +29,7 @@ export class Rounds {
   /** End of the batch of states that was interrupted and is partly expanded; {@link none} if there is no such batch. */
   #open = none
 
-  /** @param count number of threads, including the first one */
+  /** @param count number of threads, including the main thread */
   constructor(
     readonly memory: CoreMemory,
     readonly count: number,
@@ -48,11 +48,11 @@ export class Rounds {
   }
 
   /**
-   * Runs a round in all threads, or continues an interrupted one. Call {@link end} when its states are judged.
+   * Runs a parallel round, or resumes an interrupted one. Call {@link end} once its states are judged.
    *
-   * @param from first state of the round; the same one if the round was interrupted
-   * @param levelEnd number after the last state of the level
-   * @throws RangeError if there is no more memory. The tables can still be read.
+   * @param from first state of the round; the same as before when resuming
+   * @param levelEnd end of the level's states (exclusive)
+   * @throws RangeError if memory is exhausted. The tables can still be read.
    */
   work(from: number, levelEnd: number): Round {
     const memory = this.memory
@@ -87,8 +87,8 @@ export class Rounds {
   /**
    * Repacks the next piece of the keys in all threads.
    *
-   * @returns `false` if the first thread has to do the next step alone
-   * @throws RangeError if there is no more memory
+   * @returns `false` if the main thread has to do the next step alone
+   * @throws RangeError if memory is exhausted
    */
   repack(): boolean {
     if (!this.ready || !this.memory.core.chooseSharedPiece(this.count)) return false
@@ -97,7 +97,7 @@ export class Rounds {
     return true
   }
 
-  /** Finishes a parallel batch after its states have been judged. */
+  /** Finishes a round after its states are judged, and adapts the size of the next to the time it took. */
   end({ from, to, isOver }: Round): void {
     if (!isOver) return
     const [tookMs, states] = [now() - this.#began, (to - from) / this.count]
@@ -116,10 +116,7 @@ export class Rounds {
   }
 }
 
-/**
- * Lists of a report: `index` is the position of the list's address in the report, `width` the number of words of an
- * item.
- */
+/** The lists in a thread's report: `index` is the position of the list's address, and `width` the words per item. */
 export const roundList = {
   putOff: { index: 0, width: 1 },
   /** Words of an item: parent, kind, a, b, successor. */
@@ -141,9 +138,7 @@ export class RoundReport {
     readonly address: number,
   ) {}
 
-  /**
-   * Numbers of successors in the whole search: all, those outside `within`, and those with too many messages in flight.
-   */
+  /** Cumulative successor counts: total, outside `within`, and over the in-flight limit. */
   get counts(): readonly number[] {
     const at = (this.address + 24) >>> 2
     return [...new Float64Array(this.memory.words.slice(at, at + 6).buffer)]

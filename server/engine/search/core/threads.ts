@@ -1,4 +1,4 @@
-/** Threads that expand states together with the first one, one batch (round) at a time, in the core's shared memory. */
+/** Worker threads that expand states alongside the main thread, one round at a time, in the core's shared memory. */
 
 import { Worker } from 'node:worker_threads'
 import { unguarded } from '../../confinement/index.js'
@@ -14,8 +14,8 @@ export const maxThreads = 32
 export const roundSize = { least: 1024, first: 16384, most: 65536 }
 
 /**
- * Program of the other threads. They have only the core and its memory; machines and properties belong to the first
- * thread. The program is a string, so that the bundles need no extra file.
+ * Source of the worker threads. They run only the core: machines and properties stay on the main thread. It is a
+ * string, so that the bundles need no extra file.
  */
 const thread = `
 const { workerData: { module, memory, number } } = require('node:worker_threads')
@@ -54,7 +54,7 @@ export class Threads {
   readonly #words: Int32Array
   #prepared = false
 
-  /** @param count number of threads besides the first one */
+  /** @param count number of threads besides the main thread */
   constructor(
     readonly memory: CoreMemory,
     readonly count: number,
@@ -74,13 +74,13 @@ export class Threads {
     return Atomics.load(this.#words, word.ready / 4) === this.count
   }
 
-  /** Addresses of the threads' reports on the last batch of states, starting with the first thread's. */
+  /** Addresses of the threads' reports on the last batch of states, starting with the main thread's. */
   get reports(): number[] {
     const first = word.reports / 4
     return [this.memory.report, ...this.#words.subarray(first, first + this.count)]
   }
 
-  /** Allocates the memory that the threads need to work in parallel. @throws RangeError if there is no more memory */
+  /** Allocates the memory that the threads need to work in parallel. @throws RangeError if memory is exhausted */
   prepare(): void {
     if (this.#prepared) return
     const { core } = this.memory
@@ -100,11 +100,11 @@ export class Threads {
   }
 
   /**
-   * Enlarges the table of states, so that the round does not fill it, and expands the states of the round in all
-   * threads. The threads stop when no states are left, or when the first thread has to do something alone.
+   * Enlarges the state table for the round, then expands the round's states in all threads. They stop when no states
+   * are left, or when the main thread needs exclusive access.
    *
    * @returns `true` if no states are left
-   * @throws RangeError if there is no more memory
+   * @throws RangeError if memory is exhausted
    */
   work(): boolean {
     this.memory.set(field.nextPart, 0)
@@ -114,14 +114,14 @@ export class Threads {
     return this.memory.core.isRoundOver() !== 0
   }
 
-  /** Repacks the chosen piece of a table in all threads. @throws RangeError if there is no more memory */
+  /** Repacks the chosen piece of a table in all threads. @throws RangeError if memory is exhausted */
   repack(): void {
     Atomics.store(this.#words, word.repacks / 4, 1)
     this.#together(() => this.memory.core.sharePiece())
     Atomics.store(this.#words, word.repacks / 4, 0)
   }
 
-  /** Wakes the other threads, does the part of the first one, and waits for the others. */
+  /** Wakes the workers, runs the main thread's share, and waits for the workers. */
   #together(ownPart: () => void): void {
     this.#wake()
     let fault: unknown

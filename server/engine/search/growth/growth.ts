@@ -1,6 +1,6 @@
 /**
- * Finds a value of a model that may grow without end: a value whose largest size has increased many times and still
- * increases. This is a guess, but an infinite model shows such a value soon.
+ * Detects values that seem to grow without bound: those whose maximum size has risen many times and is still rising.
+ * This is a heuristic, but an infinite model usually shows such a value early.
  */
 
 import type { Growing } from '../../../common/report/estimate.js'
@@ -9,11 +9,11 @@ import { isOpaque } from '../../../common/util/instances.js'
 import { clockStart, isTime } from '../../../common/wording/times.js'
 import type { Model } from '../../semantics/index.js'
 
-/** Records from which growth may end a check. */
+/** How many new maxima a value needs before it counts as growing, which may end a check. */
 export const recordsOfSearch = 32
-/** Maximum number of local states, and of mailboxes, that one call of `measure` examines. It takes the newest. */
+/** One call of `measure` examines at most this many of the newest local states, and as many mailboxes. */
 const maxAtOnce = 500
-/** Largest number of fields of an object that are examined, and depth to which values are examined. */
+/** Limits on the fields examined per object, and on the nesting depth. */
 const maxFields = 64
 const deepest = 4
 /** A value no longer counts as growing after this many measurements without a new maximum. */
@@ -22,25 +22,25 @@ const maxQuietRounds = 8
 /** Statistics on the sizes seen at one {@link Place}, in one unit (entries, characters, ...). */
 interface Sizes {
   largest: number
-  /** Number of times that a size was larger than all before. */
+  /** How many times a new maximum was reached. */
   records: number
-  /** Number of the measurement that last found a new maximum. */
+  /** Index of the measurement that found the latest maximum. */
   lastRecord: number
 }
 
-/** A size that is larger than all before it at one place. */
+/** A new maximum size at one path. */
 export interface Rise extends Growing {
   readonly site: NonNullable<Growing['site']>
-  /** Equal for all records of one place and unit. */
+  /** Identifies the path and the unit. */
   readonly key: string
-  /** Is the place in the messages of a type? Then `site.role` is that type. */
+  /** Whether the path is inside a message. If so, `site.role` is the message type. */
   readonly isInMessage: boolean
 }
 
 /** A path into the contexts of a role, such as `log[].term`. All entries of a list share one path. */
 class Place {
   readonly #parts = new Map<string, Place>()
-  /** Objects whose sizes are noted. */
+  /** Objects that have already been measured. */
   readonly examined = new WeakSet<object>()
   readonly #sizes = new Map<Growing['unit'], Sizes>()
 
@@ -66,7 +66,7 @@ class Place {
     return part
   }
 
-  /** @returns whether the size is a record */
+  /** @returns whether the size is a new maximum */
   note(unit: Growing['unit'], size: number, round: number): boolean {
     const known = this.#sizes.get(unit)
     if (known && size <= known.largest) return false
@@ -74,7 +74,7 @@ class Place {
     return true
   }
 
-  /** All sizes that were seen here and in the parts. */
+  /** The statistics of this path and of all paths below it. */
   *all(): Iterable<Growing & Sizes> {
     const { of } = this
     for (const [unit, sizes] of this.#sizes) yield { of, site: { role: this.role, path: this.path }, unit, ...sizes }
@@ -91,7 +91,9 @@ export class Growth {
   /** Time on the clock of the node that is examined, in milliseconds since the start. */
   #now = 0
 
-  /** @param onRecord for the contexts of a single run, which its steps may change in place */
+  /**
+   * @param onRecord called for each new maximum. Pass it when measuring a single run, whose contexts may be mutated.
+   */
   constructor(
     readonly model: Model,
     readonly onRecord?: (rise: Rise) => void,
@@ -114,13 +116,13 @@ export class Growth {
     this.#mailbox = mailboxes.size
   }
 
-  /** @param passed microseconds on the node's clock that the local state does not show */
+  /** @param passed microseconds that have elapsed on the node's clock beyond what the local state records */
   measureLocal({ node, context, up, timerList }: Model['localStates']['all'][number], passed = 0): void {
     this.#now = (timerList.clock + passed) / 1000
     if (up) this.#value(this.#place(node), context)
   }
 
-  /** A counter may live in messages alone. */
+  /** Messages are measured too, because a counter may exist only in messages. */
   measureMessage(message: { readonly type: string }): void {
     this.#value(
       getOrMake(this.#messages, message.type, () => new Place(message.type, '', true)),
@@ -128,7 +130,7 @@ export class Growth {
     )
   }
 
-  /** A value as reports name it. */
+  /** Converts a growing value to the form used in reports. */
   shown({ of, site, unit, largest }: Growing): Growing {
     const isOfDate = unit === 'age' && this.model.datesMatter
     return {
@@ -145,8 +147,7 @@ export class Growth {
   }
 
   /**
-   * The values that grow, those with the most records first. Numbers of messages come last, because a bound on another
-   * value often bounds them, too.
+   * The growing values, fastest first. Message counts come last, because bounding another value often bounds them too.
    */
   get all(): Growing[] {
     const growing = [...this.#roles.values()]
@@ -169,7 +170,7 @@ export class Growth {
     this.onRecord({ of, site: { role, path }, unit, largest: size, key: `${isInMessage} ${unit} ${of}`, isInMessage })
   }
 
-  /** Is each age a state of its own? */
+  /** Whether timestamps of different ages always give different states, with no horizon to merge old ones. */
   get #agesCount(): boolean {
     return this.model.times!.horizon === Number.POSITIVE_INFINITY || this.model.datesMatter
   }
@@ -195,12 +196,12 @@ export class Growth {
     else if (typeof value !== 'object' || value === null || isOpaque(value)) return
     else if (value instanceof Set || value instanceof Map) {
       this.#note(place, 'entries', value.size)
-      // A search may ignore the order of a collection, and reading that would make it begin again.
+      // Iterate only in a single run: a search may be ignoring insertion order, and iterating would force a restart.
       if (this.onRecord && depth < deepest && value.size <= maxFields)
         for (const each of value.values()) this.#value(place.part('[]'), each, depth + 1)
     } else if (Array.isArray(value)) {
       this.#note(place, 'entries', value.length)
-      // The entries of a list are alike, so two are enough.
+      // List entries are usually alike, so sample the last two.
       if (depth < deepest) for (const each of value.slice(-2)) this.#value(place.part('[]'), each, depth + 1)
     } else if (depth < deepest) {
       const keys = Object.keys(value)

@@ -1,4 +1,4 @@
-/** A loop in which counters rise may end at a limit that the code computes, and that no probe meets. */
+/** Looks for conditions in the user's code that may cap a rising counter at a value that no probe reaches. */
 import type { Protocol } from '../../../../protocols/model/index.js'
 import type { Growing } from '../../../common/report/estimate.js'
 import { getOrMake } from '../../../common/util/collections.js'
@@ -9,20 +9,20 @@ import { makerOf } from '../../code/graph/makers.js'
 import { memoize } from '../../code/syntax.js'
 import { stateNodes, transitionsOf } from '../../confinement/index.js'
 
-/** A guessed loop is really taken for so many rounds. Each condition that computes with a counter demands steps, too. */
+/** How long to execute a suspected infinite loop: in rounds, or in steps if a condition computes with a counter. */
 const taken = { rounds: 200, relativeSteps: 2500, steps: 20_000 }
 
-/** @param length of one round, in steps */
+/** @param length number of steps in one round of the loop */
 export function roundsToTake(protocol: Protocol, keys: readonly string[], length: number): number {
   const steps = computingWith(protocol, keys).map(({ isRelative }) => (isRelative ? taken.relativeSteps : taken.steps))
   return Math.max(taken.rounds, Math.max(...steps) / length)
 }
 
-/** Does a condition compute with one of these counters, other than to compare it with another one? */
+/** Whether a condition computes with one of these counters, other than to compare it with another counter. */
 export const mayHaveLimit = (protocol: Protocol, keys: readonly string[]): boolean =>
   computingWith(protocol, keys).some(({ isRelative }) => !isRelative)
 
-/** May the code limit a value that seems to grow? */
+/** Whether the user's code may cap a value that appears to grow. */
 export function mayBeLimited(protocol: Protocol, { site, unit }: Growing): boolean {
   const key = site?.path.split(/\W/).findLast(Boolean)
   if (unit !== 'value' || !key) return true

@@ -3,7 +3,7 @@ import { fieldsOf, hasItems, isObject, keysIn, partsOf } from '../../confinement
 import type { Model } from '../../semantics/index.js'
 import { eachEntry, stepsOf } from './sites.js'
 
-/** Calls `visit` for each whole number in a value, with the innermost key that could name a counter in `growing`. */
+/** Calls `visit` for each integer in a value, with the innermost key that could name a counter in `growing`. */
 export function visitNumbers(
   model: Model,
   value: unknown,
@@ -18,22 +18,22 @@ export function visitNumbers(
   }
   const fields = fieldsOf(value) ?? value
   for (const name of keysIn(fields)) {
-    // Keys with a `$` are the library's own.
+    // Keys that start with `$` are internal to the library.
     if (name.startsWith('$')) continue
     visitNumbers(model, fields[name as never], visit, isOfTable(model, name) ? key : name)
   }
 }
 
-/** The key under which {@link visitNumbers} finds the number at a path such as `log[].term`, if it does. */
+/** The key that {@link visitNumbers} reports for a path such as `log[].term`, as a list of at most one. */
 export function keyOf(model: Model, path: string): string[] {
   const names = stepsOf(path).filter((step) => step !== eachEntry && !isOfTable(model, step))
   return names.some((name) => name.startsWith('$')) ? [] : names.slice(-1)
 }
 
-/** Ids and numbers are the keys of a table, which its own key names. */
+/** Whether a key is a node id or an index. Such entries are named after the object that contains them. */
 const isOfTable = ({ nodes }: Model, name: string): boolean => /^\d/.test(name) || nodes.some(({ id }) => id === name)
 
-/** Has a search seen two numbers under one key? Otherwise no counter can rise. */
+/** Whether the search has seen two different integers under one key. If not, no counter can be rising. */
 export function hasCounters(model: Model): boolean {
   const first = new Map<string, number>()
   let varies = false

@@ -1,31 +1,31 @@
 import type { Growing } from '../../../common/report/estimate.js'
 
-/** What random runs have shown of the values in a protocol's nodes and messages. */
+/** What random runs have revealed about the growth of values in nodes and messages. */
 export interface Rises {
   /**
-   * - `unknown`: no run has been taken.
-   * - `bounded`: none keeps rising.
-   * - `rising`: one does, but a bound or a condition in the code may end that.
-   * - `endless`: one does, and nothing is in sight that would end it.
+   * - `unknown`: no run has been made yet.
+   * - `bounded`: no value keeps rising.
+   * - `rising`: a value keeps rising, but a bound or a condition in the code may cap it.
+   * - `endless`: a value keeps rising, and nothing appears to cap it.
    */
   readonly values: 'unknown' | 'bounded' | 'rising' | 'endless'
-  /** Does none rise yet, although further runs still raise a counter? One that rises only in a race takes long. */
+  /** No value counts as rising yet, but new runs still raise a counter, perhaps one that only a race increments. */
   readonly isClimbing: boolean
-  /** What keeps growing in the nodes, the value that has risen most often first. */
+  /** The values that keep growing in the nodes, most frequently raised first. */
   readonly growing: readonly Growing[]
-  /** The names of those among them that only take over the values of others. */
+  /** Names of the growing values that are only copied from other values. */
   readonly copies: readonly string[]
-  /** The names of the values that have risen for long, but only up to a ceiling. */
+  /** Names of values that rose for a long time, but then hit a ceiling. */
   readonly capped: readonly string[]
-  /** How often one run has raised one value, at most. */
+  /** The most times that a single run has raised a single value. */
   readonly records: number
-  /** The rising numbers, as `growing` would name them. */
+  /** The rising counters, named as the `growing` option would name them. */
   readonly counters: RisingCounters | undefined
 }
 
 export interface RisingCounters {
   readonly keys: readonly string[]
-  /** Does one of the keys have the value 0 at the start? */
+  /** Whether one of the counters starts at 0. */
   readonly hasZero: boolean
 }
 
@@ -41,7 +41,7 @@ export const unknownRises: Rises = {
 
 export const doValuesRise = ({ values }: Rises): boolean => values === 'rising' || values === 'endless'
 
-/** A bound on the other values also bounds the copies. @param copies see {@link Rises.copies} */
+/** Omits copied values, since bounding their sources bounds them too. @param copies see {@link Rises.copies} */
 export function withoutCopies(growing: readonly Growing[], copies: readonly string[]): readonly Growing[] {
   const others = growing.filter(({ of }) => !copies.includes(of))
   return others.some(({ unit }) => unit === 'value') ? others : growing

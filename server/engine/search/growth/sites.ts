@@ -1,13 +1,13 @@
-/** Reads the places in a context at which `Growth` measures sizes. */
+/** Helpers for paths into a context, such as `log[].term`, at which `Growth` measures sizes. */
 import { isPlainObject } from '../../code/objects.js'
 
-/** The step of a path that leads to each entry of a list. */
+/** The path segment that stands forevery entry of a list. */
 export const eachEntry = '[]'
 
-/** `log[].term` has the steps `log`, `[]` and `term`. */
+/** Splits a path into segments: `log[].term` gives `log`, `[]` and `term`. */
 export const stepsOf = (path: string): string[] => path.match(/\[\]|[^.[]+/g) ?? []
 
-/** The values at the end of some steps. Where an object on the way is missing, the value is `undefined`. */
+/** All values at a path. A missing object along the path gives `undefined`. */
 export const valuesAt = (context: unknown, steps: readonly string[]): unknown[] =>
   steps.reduce<unknown[]>(
     (values, step) =>
@@ -15,13 +15,13 @@ export const valuesAt = (context: unknown, steps: readonly string[]): unknown[] 
     [context],
   )
 
-/** Is the number anywhere in a message? */
+/** Whether the number occurs in a message, at most `depth` levels deep. */
 export function carries(message: unknown, number: number, depth = 4): boolean {
   if (typeof message !== 'object' || message === null) return message === number
   return depth > 0 && Object.values(message).some((part) => carries(part, number, depth - 1))
 }
 
-/** The number of values in a context, down to some depth. The parts of an instance do not count. */
+/** Counts the values in a context, down to `depth`. A class instance counts as one. */
 export function sizeOf(value: unknown, depth = 6): number {
   if (typeof value !== 'object' || value === null || depth === 0) return 1
   let size = 1
@@ -31,7 +31,7 @@ export function sizeOf(value: unknown, depth = 6): number {
   return size
 }
 
-/** A run ends once a context has so many values, and so many times those of its start. Each step is slow by then. */
+/** A run stops once a context exceeds both this many values and this multiple of its initial size: steps get slow. */
 const overgrown = { values: 1000, factor: 10 }
 
 /** @param size see {@link sizeOf} */

@@ -1,4 +1,4 @@
-/** Conditions for a `within` that lets the growing values rise a given number of times. */
+/** Generates a `within` bound that lets each growing value rise a given number of times. */
 import { compileFunction } from 'node:vm'
 import type { Protocol } from '../../../../protocols/model/index.js'
 import type { Growing } from '../../../common/report/estimate.js'
@@ -12,13 +12,13 @@ import { type Model, Successors } from '../../semantics/index.js'
 import { withoutCopies } from './rises.js'
 import { eachEntry, stepsOf, valuesAt } from './sites.js'
 
-/** A smaller model: the argument of `with`, and its source text without the braces. */
+/** A smaller variant of the model: the argument to `with`, and its source text without the braces. */
 export interface Change {
   readonly fields: object
   readonly code: string
 }
 
-/** A `within` that keeps the author's. The trial runs the very code that is advised. */
+/** Builds a `within` that extends the user's own. It is compiled from the very text that the report suggests. */
 export function withinOf(declared: Protocol, all: readonly Condition[]): Change | undefined {
   if (all.length === 0) return undefined
   const tests = (owner: string) => all.map(({ member, test }) => `${owner}${member}${test}`).join(' && ')
@@ -31,7 +31,7 @@ export function withinOf(declared: Protocol, all: readonly Condition[]): Change 
   return within && { fields: { within }, code: `within: ${source('!')}` }
 }
 
-/** A part of a `within`. Its code is `member` followed by `test`. */
+/** One conjunct of a `within`. Its source text is `member` followed by `test`. */
 export interface Condition {
   /** A role, or `messages`. */
   readonly member: string
@@ -42,7 +42,7 @@ export class ValueBounds {
   readonly #sites: readonly Site[]
   readonly #given: readonly string[]
 
-  /** @param model one whose tables have some sizes of each value @param copies see `Rises.copies` */
+  /** @param model must already have seen several sizes of each value @param copies see `Rises.copies` */
   constructor(model: Model, copies: readonly string[], growing: readonly Growing[]) {
     const sources = withoutCopies(growing, copies)
     const start = new Successors(model)
@@ -51,7 +51,7 @@ export class ValueBounds {
     this.#sites = sources.flatMap((each) => siteOf(model, start.configuration, copies, each) ?? [])
   }
 
-  /** Was it made for all these values? */
+  /** Whether these bounds were built for all the given values. */
   covers(growing: readonly Growing[], copies: readonly string[]): boolean {
     return withoutCopies(growing, copies).every(({ of }) => this.#given.includes(of))
   }
@@ -60,12 +60,12 @@ export class ValueBounds {
     return this.#sites.length
   }
 
-  /** Do nodes begin with different values, such as ballots? Then they compete even if no value rises. */
+  /** Whether nodes start with different values, such as ballots, and so compete even if no value rises. */
   get differAtStart(): boolean {
     return this.#sites.some(({ differsAtStart }) => differsAtStart)
   }
 
-  /** One for each role. */
+  /** One condition per role, which allows each value to rise `rises` times. */
   conditions(rises: number): Condition[] {
     return [...Map.groupBy(this.#sites, ({ role }) => role)].map(([role, own]) => ({
       member: role,
@@ -77,7 +77,7 @@ export class ValueBounds {
     return this.#byName((site) => this.#limitOf(site, rises), Math.min)
   }
 
-  /** How far the values rise in some runs. @returns `undefined` if one of the values is in none of them */
+  /** The bounds that the given traces need. @returns `undefined` if a value occurs in none of them */
   neededBy(runs: readonly Trace[], rises: number): Required<Pick<TriedBound, 'needed' | 'includesBug'>> | undefined {
     const largest = new Map(this.#sites.map((site) => [site, Math.max(...runs.flatMap((run) => sizesIn(run, site)))]))
     if (![...largest.values()].every(Number.isFinite)) return undefined
@@ -87,7 +87,7 @@ export class ValueBounds {
     }
   }
 
-  /** Terms are compared with each other, so a lower bound in one role would keep the others from using theirs. */
+  /** Related counters share a limit: terms are compared across roles, so the lowest limit would cap them all. */
   #limitOf({ family }: Site, rises: number): number {
     const related = this.#sites.filter((each) => !family || each.family === family)
     return Math.max(...related.map(({ first, by }) => first + rises * by))
@@ -111,10 +111,10 @@ function sizesIn({ nodes, initial, steps }: Trace, { role, steps: path }: Site):
 
 interface Site {
   readonly role: string
-  /** Its path in the context, and what a reader calls its size. */
+  /** Path to the value in the context, and the name of its size in reports. */
   readonly steps: readonly string[]
   readonly name: string
-  /** Counters of the same name get the same limit. A copy has no family, because it may be of any counter. */
+  /** Counters with the same name share a limit. A copied value has no family: it could come from any counter. */
   readonly family: string | undefined
   /** The largest size in the initial state, and the smallest difference between two sizes. */
   readonly first: number
@@ -125,7 +125,7 @@ interface Site {
 
 const isIdentifier = (name: string): boolean => /^[a-z_$][\w$]*$/i.test(name)
 
-/** @returns `undefined` if no condition can be written for it */
+/** @returns `undefined` if no `within` condition can be written for the value */
 function siteOf(
   model: Model,
   start: Int32Array,
@@ -135,7 +135,7 @@ function siteOf(
   if (!site?.path || unit === 'age' || !isIdentifier(site.role)) return undefined
   const { role } = site
   const steps = stepsOf(site.path)
-  // The parts of a handler's runs are not for properties to read.
+  // Properties may not read the internals of a handler's runs.
   if (steps.length > 1 && model.nodes.some((node) => node.role === role && node.kind.isReplayed)) return undefined
   const contextsIn = (locals: typeof model.localStates.all) =>
     locals.filter(({ node }) => model.nodes[node].role === role).map(({ context }) => context)
@@ -176,7 +176,7 @@ function siteOf(
 }
 
 function sizeOf(value: unknown): number | undefined {
-  // -1 often means "none yet", and is then no size.
+  // -1 usually means "none yet", so it does not count as a size.
   if (value === -1) return undefined
   if (typeof value === 'number' || typeof value === 'bigint')
     return Number.isFinite(Number(value)) ? Math.abs(Number(value)) : undefined
@@ -185,7 +185,7 @@ function sizeOf(value: unknown): number | undefined {
   return typeof value === 'object' && value !== null ? Object.keys(value).length : undefined
 }
 
-/** The code for {@link sizeOf}. @param values those that the expression has had */
+/** Source text that computes {@link sizeOf} for an expression. @param values the expression's observed values */
 function sizeText(expression: string, values: readonly unknown[], isOptional: boolean): string {
   const value = values.at(-1)
   if (typeof value === 'number' || typeof value === 'bigint') {

@@ -1,6 +1,7 @@
 /**
- * An end component knows random delays only as whole ticks, and each a tick ahead. Real delays have values between the
- * ticks, which may be the luck that ends it. Here are two ways to stay in it whatever these are; see `search.md`.
+ * End components model random delays in whole ticks, known one tick ahead. Real delays fall between ticks, which may
+ * force a run out of the component. This file has two sufficient conditions for staying in it regardless; see
+ * docs/internals/search.md.
  */
 
 import { getOrMake } from '../../../common/util/collections.js'
@@ -8,30 +9,30 @@ import { type Draws, endComponentsIn, type Fork, type Passage } from './endCompo
 import type { FairComponents, SetTest } from './fairComponents.js'
 import { type FairGraph, isSettled, Level, type StateTest } from './fairGraph.js'
 
-/** What a scheduler can do in a state if it knows neither the delays, nor where in a tick the timers are due. */
+/** The options of a scheduler that knows neither the random delays nor when within a tick each timer is due. */
 export interface Waiting {
-  /** What may come first if it waits: each timer that may fire, and the tick. */
+  /** What may happen first if the scheduler waits: each timer that may fire, and the tick. */
   readonly ends: readonly Fork[]
-  /** Edges that it cannot count on. */
+  /** Edges that the scheduler cannot rely on taking. */
   readonly barred: readonly number[]
 }
 
 export interface TimedDraws extends Draws {
-  /** Are there delays between two ticks? */
+  /** Whether real delays can fall between two ticks. */
   readonly areRounded: boolean
-  /** What is waiting in the state that the graph has expanded last. @param edges number of its edges */
+  /** The waiting options of the state that the graph expanded last. @param edges its number of edges */
   waitingIn(state: number, edges: number): Waiting
 }
 
 type Components = FairComponents<FairGraph>
 
 const possible: Passage = { due: 0, notDue: 0, carried: [] }
-/** This passage needs a timer to be due, and the draws below have no open timers. */
+/** Disables an edge: it requires a due timer, and the draws below have no open timers. */
 const impossible: Passage = { due: 1, notDue: 0, carried: [] }
 
 const edgesOf = (fork: Fork): number[] => (typeof fork === 'number' ? [fork] : fork.branches.flatMap(edgesOf))
 
-/** The end components in which each random timer is cancelled or set again before its delay matters. */
+/** The end components in which every random timer is cancelled or reset before its delay matters. */
 export const withoutDelays = (ends: Components, draws: Draws, isWanted: SetTest): Generator<void, Components> =>
   endComponentsIn(
     ends,
@@ -46,10 +47,10 @@ export const withoutDelays = (ends: Components, draws: Draws, isWanted: SetTest)
   )
 
 /**
- * The end components in which the scheduler stays, and is fair, whichever timer comes first when it waits.
+ * The end components in which a fair scheduler can stay whichever timer fires first while it waits.
  *
- * @param isWantedStep a run is wanted if it has such steps again and again
- * @returns the test of their states
+ * @param isWantedStep the run must take such steps infinitely often
+ * @returns a membership test for their states
  */
 export function* despiteDelays(
   ends: Components,
@@ -82,7 +83,7 @@ interface Move {
   readonly settled: readonly number[]
 }
 
-/** A state with the edges that stay in its component: the scheduler's own, and those that end its waiting. */
+/** A state and its edges inside its component: those that the scheduler picks, and those that end a wait. */
 interface Place {
   readonly state: number
   readonly owed: readonly number[]
@@ -90,7 +91,7 @@ interface Place {
   readonly awaited: Move[]
 }
 
-/** By component. Yields often. */
+/** The states of each component with their internal edges, by component id. Yields often. */
 function* placesOf({ graph, of }: Components, draws: TimedDraws): Generator<void, Map<number, Place[]>> {
   const places = new Map<number, Place[]>()
   for (const [state, component] of of.entries()) {
@@ -109,7 +110,7 @@ function* placesOf({ graph, of }: Components, draws: TimedDraws): Generator<void
   return places
 }
 
-/** Can no order of the timers keep the scheduler from settling what it owes? Yields often. */
+/** Whether the scheduler can meet its fairness obligations forevery order of the timers. Yields often. */
 function* isSurelyFair(graph: FairGraph, places: readonly Place[]): Generator<void, boolean> {
   const debtors = new Map<number, Place[]>()
   for (const place of places) for (const label of place.owed) getOrMake(debtors, label, () => []).push(place)
@@ -121,7 +122,7 @@ function* isSurelyFair(graph: FairGraph, places: readonly Place[]): Generator<vo
   return true
 }
 
-/** The states from which the order of the timers can keep a run among `places`, and away from a goal. Yields often. */
+/** The states from which some order of the timers keeps a run inside `places` and away from a goal. Yields often. */
 function* avoiding(
   places: readonly Place[],
   isGoal: (from: Place, move: Move) => boolean,
@@ -130,7 +131,7 @@ function* avoiding(
   const isKept = (place: Place) => {
     const avoids = (move: Move) => kept.has(move.to) && !isGoal(place, move)
     const { state, own, awaited } = place
-    // Without an edge, a run stays where it is.
+    // A state without edges stutters forever.
     if (own.length + awaited.length === 0) return avoids({ to: state, settled: [] })
     return own.every(avoids) && (awaited.length === 0 || awaited.some(avoids))
   }

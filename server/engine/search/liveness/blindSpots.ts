@@ -1,4 +1,4 @@
-/** Parts of a complete state space from which there is no way to what a safety property judges. */
+/** Finds regions of the state space where a safety property goes untested, because time stops or runs never quiesce. */
 
 import { guaranteesOf } from '../../../common/report/guarantees.js'
 import type { CheckReport } from '../../../common/report/report.js'
@@ -10,9 +10,9 @@ import { testOf } from './liveness.js'
 import { findTrap } from './traps.js'
 
 /**
- * Yields often. A question that this search cannot answer gives an `openTrap`; see `seekTraps.ts`.
+ * Reports an `openTrap` if this search lacks the graph to decide; see `seekTraps.ts`. Yields often.
  *
- * @returns the findings for each property that holds in all runs
+ * @returns the untested regions for each property that holds in all runs
  */
 export function* blindSpotsOf(search: Search, report: CheckReport): Generator<void, Map<string, Untested[]>> {
   const holding = propertiesOf(search.model.protocol).filter(
@@ -39,17 +39,17 @@ export function* blindSpotsOf(search: Search, report: CheckReport): Generator<vo
   return found
 }
 
-/** Orbits keep the way from each state to a goal, if no renaming changes the goal. */
+/** Whether the search has the full state graph. Symmetry is fine: it preserves reachability of symmetric goals. */
 const hasAllSteps = ({ store, reductions, distributedResult }: Search): boolean =>
   store.isIndexed && !distributedResult && guaranteesOf({ reductions }).hasAllSteps
 
-/** Is there a state after which the predicate can never be true? It may rely on quiescence, and throw in other states. */
+/** Whether the predicate is unreachable from some state. A throw counts as true: it may assume a quiescent state. */
 function* staysFalse(search: Search, predicate: StatePredicate): Generator<void, boolean> {
   const isGoal = testOf(search, predicate)
   return (yield* findTrap(search, (state) => unlessFailing(() => isGoal(state)) ?? true, undefined)) !== undefined
 }
 
-/** If every run can come to rest, the predicate of `quiescent` need not be called in any other state. */
+/** Whether some state cannot reach quiescence. If none, `quiescent` predicates need not run in other states. */
 function* mayNeverRest(search: Search): Generator<void, boolean> {
   const isStuck = (state: number) => {
     search.load(state)
@@ -58,14 +58,14 @@ function* mayNeverRest(search: Search): Generator<void, boolean> {
   return (yield* findTrap(search, isStuck, undefined)) !== undefined
 }
 
-/** Can a step cause another one at the same moment? If not, only finitely many keep time from passing. */
+/** Whether a step can trigger another at the same instant. If not, time always passes after finitely many steps. */
 export function hasInstantSteps({ model: { clock, localStates }, hasInstantStepsElsewhere }: Search): boolean {
   if (!clock) return false
   if (clock.delta === 0 || hasInstantStepsElsewhere) return true
   return localStates.all.some(({ timers }) => timers.some(({ delay }) => delay === 0))
 }
 
-/** Steps that take no time can keep time from passing, for all nodes. Then a check never gets to what is due later. */
+/** Detects a timelock: a state from which instantaneous steps stop time forever, hiding everything due later. */
 function* hasTimelock(search: Search): Generator<void, boolean> {
   const { model, successors } = search
   const mayPass = (state: number) => {

@@ -1,4 +1,4 @@
-/** Judges `noDeadEnd`: looks for a trap in each state of each node's machine. */
+/** Checks `noDeadEnd`: looks for machine states that a node can enter but then never leave. */
 import type { DeadEndOptions } from '../../../../protocols/model/index.js'
 import { isListed } from '../../../../protocols/model/roles/stateEntries.js'
 import { type AnyStateNode, stateNodes } from '../../confinement/index.js'
@@ -21,7 +21,7 @@ export interface StateOfNode {
   readonly state: AnyStateNode
 }
 
-/** A state that cannot be left. With `cannotFinish`, one in which the run ends. */
+/** A machine state that cannot be left. With `cannotFinish`, the state in which the node is stuck before finishing. */
 export interface DeadEnd extends StateOfNode {
   readonly cannotFinish: boolean
   readonly run: RunToTrap
@@ -29,7 +29,7 @@ export interface DeadEnd extends StateOfNode {
 
 export interface DeadEnds {
   readonly found: DeadEnd[]
-  /** States whose way out may lie beyond a cut. A root stands for the way to a final state. */
+  /** States whose exit may lie beyond a bound or limit. A machine's root stands for reaching a final state. */
   readonly undecided: StateOfNode[]
 }
 
@@ -50,7 +50,7 @@ export function* findDeadEnds(
     const isNamed = ({ path }: AnyStateNode) =>
       isListed(except, role, path.join('.')) || reported.some((other) => other.path.join() === path.join())
     const stops = all.filter(isNamed)
-    // Inner states come first, because a dead end also holds the node in all states around it.
+    // Check inner states first, because a dead end also keeps the node in all enclosing states.
     const asked = all.filter((state) => needsWayOut(state) && !stops.includes(state)).reverse()
     for (const state of finishes && hasEnd(root) ? [...asked, root] : asked) {
       const way = new WayOut(graph, node, state, stops)
@@ -68,21 +68,21 @@ export function* findDeadEnds(
   return ends
 }
 
-/** A region, and the only state of its parent, can be left only together with the state around it. */
+/** Exempts parallel regions and only children, which can be left only together with their parent. */
 const needsWayOut = (state: AnyStateNode): boolean =>
   state.parent?.type === 'compound' &&
   state.type !== 'final' &&
   state.type !== 'history' &&
   Object.values<AnyStateNode>(state.parent.states).some((other) => other !== state && other.type !== 'history')
 
-/** After a limit, most stored states may still wait in the queue. To expand them would take longer than the search. */
+/** After a limit, most stored states may still be queued. Expanding them would take longer than the search did. */
 const isExpanded = ({ done, shortest, states, schedule }: Search, state: number): boolean =>
   done || (shortest && state < states.size - schedule.queue)
 
-/** The part of the state graph in which one node stays in one state of its machine. The root is left by finishing. */
+/** The subgraph in which one node stays in one machine state. The root state is left by finishing. */
 class WayOut {
   readonly #locals: Int32Array
-  /** The states inside that are ends themselves. */
+  /** Descendant states that count as exits: they are exempt, or already reported as dead ends. */
   readonly #stops: readonly AnyStateNode[]
 
   constructor(
@@ -96,8 +96,8 @@ class WayOut {
   }
 
   /**
-   * @param trustsCuts true if any step that is cut counts as a way out. Otherwise it must leave the state itself.
-   * @returns `undefined` if the node is outside, or one step takes it there
+   * @param trustsCuts whether any step truncated by a bound counts as an exit, even if it stays in the state
+   * @returns the successors of `from`; `undefined` if the node is outside the state or can leave it in one step
    */
   targetsOf(from: number, trustsCuts: boolean): number[] | undefined {
     if (this.#isOutside(this.#localAt(from))) return undefined
@@ -120,7 +120,7 @@ class WayOut {
     return this.#locals[this.node]
   }
 
-  /** A step that ends in an error is no way out, even if the error is accepted. */
+  /** A step that ends in an error is not an exit, even if the error is accepted. */
   #hasFailed(local: number): boolean {
     return this.graph.search.model.localStates.all[local].chart?.status === 'error'
   }
@@ -131,7 +131,7 @@ class WayOut {
     return !chart._nodes.includes(this.state) || this.#stops.some((stop) => chart._nodes.includes(stop))
   }
 
-  /** The stored states show neither a step that is cut, nor one that comes back at once through `always`. */
+  /** Detects exits that the stored states miss: a truncated step, or one that re-enters at once through `always`. */
   #leaves(from: number, action: CodedAction): boolean {
     const { search } = this.graph
     if (actorOf(search.model, action.kind, action.a) !== this.node) return false

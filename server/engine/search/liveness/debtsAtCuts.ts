@@ -1,4 +1,4 @@
-/** Does a bound cut a run that still owes the goal of `eventually` or `leadsTo`? If not, it hides nothing from that run. */
+/** Finds out whether a bound truncates a run in which an `eventually` or `leadsTo` goal is still pending. */
 
 import { unlessThrown } from '../../../common/util/errors.js'
 import { Views } from '../../semantics/index.js'
@@ -7,14 +7,13 @@ import type { PendingGoalCuts } from '../parts.js'
 import type { Forbidden } from './forbidden.js'
 import type { StateGraph } from './stateGraph.js'
 
-/** Number of states between two yields. */
 const stride = 512
 
 /**
- * Visits the states in which some run owes the goal: it has been in a state of `entered`, and has stayed `among` the
- * states without the goal. Any step that is cut there counts, be it a fault, unfair, or a step to the goal. Yields often.
+ * Visits every state in which the goal is pending: reached from `entered` without leaving `among`. Any truncated step
+ * from such a state counts, even a fault, an unfair step or a step to the goal. Yields often.
  *
- * @param graph of a complete search, with all its steps
+ * @param graph the unreduced graph of a complete search
  */
 export function* debtsAtCuts(
   graph: StateGraph,
@@ -49,7 +48,7 @@ export function* debtsAtCuts(
   return debts
 }
 
-/** Is some state left out only for its number of messages? Yields often. */
+/** Whether `within` excludes some state solely for its number of messages in flight. Yields often. */
 export function* isCutByCount({ search, size }: StateGraph): Generator<void, boolean> {
   const { model, successors, border } = search
   if (border.facts.read !== 'count') return false

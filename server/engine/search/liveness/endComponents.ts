@@ -1,9 +1,8 @@
 /**
- * Fair end components: sets of states in which a fair scheduler can stay whatever is drawn. A property holds with
- * probability 1 if no such set violates it (Baier, Katoen, "Principles of Model Checking", 2008, section 10.6).
- *
- * Each lies inside a fair component. So these are copied, and then refined: an edge is dropped if its draw may also
- * leave the component, and what is left is decomposed again, until nothing changes.
+ * Fair end components: sets of states in which a fair scheduler can stay forevery random outcome. A property holds
+ * with probability 1 if no such set violates it (Baier, Katoen, "Principles of Model Checking", 2008, section 10.6).
+ * Each lies inside a fair component, so those are copied and refined: drop every edge whose random choice may also
+ * leave the component, decompose the rest again, and repeat until nothing changes.
  */
 
 import { getOrMake } from '../../../common/util/collections.js'
@@ -11,40 +10,39 @@ import { grown } from '../../interning/index.js'
 import { FairComponents, type SetTest } from './fairComponents.js'
 import type { FairGraph, LabelledGraph } from './fairGraph.js'
 
-/** The outcomes of a step from one of its choices on. A number is the index of an edge. */
+/** Tree of a step's outcomes, with a branch point for each random or scheduler choice. A leaf is an edge index. */
 export type Fork = number | { readonly isChance: boolean; readonly branches: readonly Fork[] }
 
-/** How an edge treats the open timers of its state; see {@link Draws}. Sets of timers are bits. */
+/** How an edge affects the open timers of its state; see {@link Draws}. Sets of timers are bit masks. */
 export interface Passage {
-  /** Timers that must have been drawn to fire in this tick, and timers that must not. */
+  /** Timers that must be due in this tick for the edge to be enabled, and timers that must not be. */
   readonly due: number
   readonly notDue: number
-  /** Index of each timer among those of the target; -1 if its draw ends here. */
+  /** Each timer's index among the target state's open timers; -1 if it is no longer open. */
   readonly carried: readonly number[]
 }
 
 /**
- * What chance decides in a graph: the outcomes of coins, and random delays. A timer is *open* if it may fire in the
- * present tick or in a later one. Chance decides which as soon as the timer is open, and the scheduler knows the result.
+ * The random choices in a graph: coin flips and random delays. A timer is *open* if it may fire either in this tick or
+ * in a later one. That is decided at random as soon as it opens, and the scheduler sees the result.
  */
 export interface Draws {
-  /** Number of the open timers of a state. */
+  /** Number of open timers in a state. */
   openIn(state: number): number
-  /** The draws of the state that the graph has expanded last. @param edges number of its edges */
+  /** The random choices of the state that the graph expanded last. @param edges its number of edges */
   at(state: number, edges: number): { readonly forks: readonly Fork[]; readonly passages: readonly Passage[] }
-  /** Names of the results that an edge of that state stands for, such as heads at one node. Empty if it draws nothing. */
+  /** Names of the random results that an edge of that state represents, such as heads at one node. May be empty. */
   resultsOf(state: number, edge: number): readonly string[]
 }
 
-/** Number of states between two yields. */
 const stride = 256
 
 /**
- * Yields often.
+ * Finds the fair end components. Yields often.
  *
- * @param fair the fair components in which to search
- * @param isWanted test of the states of a component. It must accept each superset of a set that it accepts.
- * @returns the components, in a graph that has only their edges. Those that share a state count as one.
+ * @param fair the fair components to refine
+ * @param isWanted filters components by their states. Must be monotone: it accepts supersets of what it accepts.
+ * @returns the components, in a graph restricted to their edges. Components that share a state are merged.
  */
 export function* endComponentsIn(
   fair: FairComponents<FairGraph>,
@@ -64,14 +62,14 @@ export function* endComponentsIn(
   return components
 }
 
-/** A measure of the work of {@link endComponentsIn}. */
+/** Estimates the cost of {@link endComponentsIn}, as the number of positions in its graph. */
 export const positionsIn = ({ of }: FairComponents, draws: Draws): number =>
   of.reduce((sum, component, state) => (component === 0 ? sum : sum + 2 ** draws.openIn(state)), 0)
 
 /** Copy of a state of a fair component. */
 interface Copy {
   readonly state: number
-  /** Number of its first position, and of its open timers. */
+  /** Index of its first position, and its number of open timers. */
   readonly first: number
   readonly open: number
   /** Index of its first edge among those of all copies. */
@@ -82,12 +80,12 @@ interface Copy {
 }
 
 /**
- * Graph of positions: a position is a state with the set of its open timers that fire in this tick. It has only the
- * edges with which the scheduler is sure to stay in the same part.
+ * Graph of positions: pairs of a state and the subset of its open timers that fire in this tick. It keeps only the
+ * edges that stay in the same candidate component forevery random outcome.
  */
 class Positions implements LabelledGraph {
   size = 0
-  /** Number of the part that each position is in; 0 if it is in none. */
+  /** The candidate component of each position; 0 for none. */
   parts: Int32Array = new Int32Array(0)
   targets = new Int32Array(64)
   readonly settled: (readonly number[])[] = []
@@ -97,13 +95,13 @@ class Positions implements LabelledGraph {
   /** Index of the copy of each state, and of each position. */
   readonly #copyOfState: Int32Array
   #copyOf = new Int32Array(0)
-  /** For the edges of all copies: the state to which each leads inside its component or -1, and what it does. */
+  /** Per edge: its target state (-1 if outside the component), the labels it discharges, and its effect on timers. */
   readonly #to: number[] = []
   readonly #settles: (readonly number[])[] = []
   readonly #passages: Passage[] = []
   /** Equal lists and passages are stored once. */
   readonly #shared = new Map<string, unknown>()
-  /** Is each edge of the state that was expanded last sure to stay? */
+  /** For each edge of the last expanded state, whether it surely stays in the component. */
   readonly #stays: boolean[] = []
 
   private constructor(readonly fair: FairComponents) {
@@ -152,7 +150,7 @@ class Positions implements LabelledGraph {
     return this.#copies[this.#copyOf[position]].state
   }
 
-  /** Makes the components the parts. @returns are they the same as before? */
+  /** Adopts a finer decomposition. @returns `true` if nothing changed */
   refine({ of, count }: FairComponents): boolean {
     const isSame = count === this.#partCount && this.parts.every((part, position) => part === 0 || of[position] !== 0)
     this.parts = of
@@ -160,7 +158,7 @@ class Positions implements LabelledGraph {
     return isSame
   }
 
-  /** The states that have a position in a part, each with the edges that stay from one of them. Yields often. */
+  /** The surviving states, each with the edges that stay in the component from some position. Yields often. */
   *keptEdges(): Generator<void, Map<number, Set<number>>> {
     const kept = new Map<number, Set<number>>()
     for (let position = 0; position < this.size; position++) {
@@ -203,7 +201,7 @@ class Positions implements LabelledGraph {
     return copy
   }
 
-  /** Tests the positions to which an edge may lead: one for each draw of the timers that it opens. */
+  /** Whether every position that an edge may lead to passes a test. There is one per subset of newly open timers. */
   #everyTarget(edge: number, firing: number, test: (position: number) => boolean): boolean {
     const { first, open } = this.#copies[this.#copyOfState[this.#to[edge]]]
     const { carried } = this.#passages[edge]
@@ -228,8 +226,8 @@ class Positions implements LabelledGraph {
 }
 
 /**
- * The scheduler needs one branch of its own choice that stays, and all branches of a coin. Drops the edges of a coin that
- * may leave. @returns can the scheduler stay?
+ * To stay in the component, one branch of a scheduler choice must stay, but every branch of a random choice. Drops the
+ * edges of a random choice that may leave. @returns whether the scheduler can stay
  */
 function prune(fork: Fork, stays: boolean[]): boolean {
   if (typeof fork === 'number') return stays[fork]
@@ -244,7 +242,7 @@ function drop(fork: Fork, stays: boolean[]): void {
   else for (const branch of fork.branches) drop(branch, stays)
 }
 
-/** A graph in which only some edges lead somewhere. The others still count as possible. */
+/** A graph restricted to some edges. The others get the target -1, but still count as enabled for fairness. */
 class Subgraph implements FairGraph {
   readonly size: number
   targets = new Int32Array(0)

@@ -1,10 +1,9 @@
 /**
- * Fair components of a graph: sets of states in which a fair path can stay for ever.
- *
- * Tarjan's algorithm (SIAM J. Comput. 1, 1972) finds the strongly connected components, with stacks of its own in place
- * of recursion. If a strongly fair label is owed in some states of a component, but never settled inside the
- * component, these states are removed, and the rest is decomposed again (Emerson, Lei, "Modalities for model checking",
- * Sci. Comput. Program. 8, 1987; Streett acceptance).
+ * Fair components of a graph: sets of states in which a fair path can stay forever.
+ * An iterative version of Tarjan's algorithm (SIAM J. Comput. 1, 1972) finds the strongly connected components. If a
+ * strongly fair label is enabled in some states of a component but never discharged inside it, those states are removed
+ * and the rest is decomposed again (Emerson, Lei, "Modalities for model checking", Sci. Comput. Program. 8, 1987;
+ * Streett acceptance).
  */
 
 import { grown } from '../../interning/index.js'
@@ -13,26 +12,22 @@ import { isSettled, type LabelledGraph, Level, type StateTest } from './fairGrap
 /** Value in `#part` for a state that is excluded from the search, or whose component is already judged. */
 const out = 0
 
-/** Number of visits to states and edges between two yields. */
 const stride = 1024
 
-/** Test of a set of states. */
+/** A predicate on a set of states. */
 export type SetTest = (states: ArrayLike<number> & Iterable<number>) => boolean
 
-/** Finds the fair components of a graph, and gives each a number. */
+/** Finds and numbers the fair components of a graph. */
 export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
   /** Number of fair components. */
   count = 0
-  /** Number of visited states whose component is not complete yet. */
+  /** Size of Tarjan's stack: the visited states whose component is not complete yet. */
   open = 0
-  /** Number of each state's component, from 1 on; 0 if the state is in none. */
+  /** Component id of each state, from 1; 0 if it is in no fair component. */
   readonly of: Int32Array
-  /**
-   * Number of the part to which each state belongs during the search; {@link out} if to none. One part is decomposed at
-   * a time.
-   */
+  /** The subgraph that each state belongs to, or {@link out}. Subgraphs are decomposed one at a time. */
   readonly #part: Int32Array
-  /** Position of each state in the order of visits, from 1 on; 0 if it is not visited. */
+  /** Depth-first visit index of each state, from 1; 0 if unvisited. */
   readonly #index: Int32Array
   /** Tarjan's low links: lowest `#index` that is known to be reachable from each state in its component. */
   readonly #low: Int32Array
@@ -51,8 +46,8 @@ export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
   /**
    * Finds the fair components. Yields often.
    *
-   * @param inside test of the states in which the path stays
-   * @param isWanted test of the states of a component. Components that it refuses are left out.
+   * @param inside restricts the search to these states
+   * @param isWanted filters components by their states
    */
   *find(inside: StateTest, isWanted: SetTest): Generator<void, void> {
     const { size } = this.graph
@@ -74,10 +69,10 @@ export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
   }
 
   /**
-   * Finds the strongly connected components of a part, and judges them.
+   * Finds the strongly connected components of a subgraph, and tests each for fairness.
    *
-   * @param states states of the part; `undefined` for all states of the graph
-   * @param work receives the sets of states that have to be decomposed again
+   * @param states the subgraph's states; `undefined` for the whole graph
+   * @param work receives the sets of states that must be decomposed again
    */
   *#decompose(
     states: Int32Array | undefined,
@@ -105,7 +100,7 @@ export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
       open.push(state)
       this.open = open.size
     }
-    // Most edges lead to later states. So, from the last state backwards, most lead to components that are complete.
+    // Start from the last state: most edges point to later states, whose components are then already complete.
     for (let next = count - 1; next >= 0; next--) {
       if (++this.#worked % stride === 0) yield
       const root = states ? states[next] : next
@@ -116,7 +111,7 @@ export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
         const state = path.at(path.size - 1)
         if (edges.size > starts.at(path.size - 1)) {
           const target = edges.pop()
-          // States whose component is already complete have left the part.
+          // Skip states whose component is already complete.
           if (inPart[target] !== part) continue
           if (index[target] === 0) enter(target)
           else if (index[target] < low[state]) low[state] = index[target]
@@ -138,7 +133,7 @@ export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
     }
   }
 
-  /** Expands a state, and pushes the other states of the part to which it leads. @returns the number of all its edges */
+  /** Expands a state and pushes its successors in the subgraph, except itself. @returns its total number of edges */
   #pushEdges(state: number, part: number, edges: NumberStack): number {
     const count = this.graph.expand(state)
     const { targets } = this.graph
@@ -149,7 +144,7 @@ export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
     return count
   }
 
-  /** Judges the expanded state as a component. It is fair if the edges to itself settle all that it owes. */
+  /** Tests a single-state component. It is fair if its self-loops discharge all its enabled labels. */
   #single(state: number, edges: number, isWanted: SetTest): void {
     this.#part[state] = out
     if (this.graph.mustLeave) return
@@ -165,13 +160,13 @@ export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
   }
 
   /**
-   * Judges a component with edges between its states.
+   * Tests a component of several states for fairness.
    *
-   * @param work receives the rest of the component, if only a part of it can be fair
+   * @param work receives the remaining states, if only a subset can be fair
    */
   *#judge(states: Int32Array, isWanted: SetTest, work: Int32Array[]): Generator<void, void> {
     const component = ++this.#parts
-    // States with near numbers share their memory, and many successors.
+    // Sort for locality: states with nearby numbers are close in memory and share many successors.
     states.sort()
     for (const state of states) this.#part[state] = component
     const { graph } = this
@@ -206,11 +201,11 @@ export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
   }
 }
 
-/** Counts for each label how many states of a component owe it, and notes whether an edge inside the component settles it. */
+/** For each label, counts the states of a component that enable it, and notes whether an inner edge discharges it. */
 class LabelCounts {
   #component = 0
   #owed: number[] = []
-  /** By label: the number of states that owe it, and the last component that settles it. */
+  /** By label: the number of states that enable it, and the last component that discharged it. */
   readonly #counts: number[] = []
   readonly #settledIn: number[] = []
 
@@ -235,11 +230,10 @@ class LabelCounts {
   }
 
   /**
-   * Strongly fair labels that some state of the component owes, but that are never settled inside it.
+   * Strongly fair labels that are enabled somewhere in the component, but never discharged inside it.
    *
    * @param states number of states in the component
-   * @returns `undefined` if all states owe a weakly fair label that is never settled inside. Then no part of the
-   * component is fair.
+   * @returns `undefined` if a weakly fair label is enabled throughout and never discharged, so that no subset is fair
    */
   missing(states: number): Set<number> | undefined {
     const { graph } = this

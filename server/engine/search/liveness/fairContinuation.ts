@@ -1,6 +1,6 @@
 /**
- * Does a fair run go on from every state? Fairness owes a timer that `prematureTimeouts` holds back. So if the network
- * never comes to rest, no run is fair, and every liveness property would hold.
+ * Checks that every state has a fair continuation. A timer held back by `prematureTimeouts` must still fire in a fair
+ * run. So if the network never drains, no run is fair, and every liveness property would hold vacuously.
  */
 import { ActionKind, isKeptOut } from '../../semantics/index.js'
 import { isSettled } from './fairGraph.js'
@@ -8,11 +8,11 @@ import type { StateGraph } from './stateGraph.js'
 import { markStates, trapped } from './traps.js'
 
 /**
- * The run must not depend on a step that need not happen, such as a restart, because the runs without that step would
- * then be missing. The other steps lead into a bottom component. A run that takes all of its edges is fair, unless all
- * its states owe something that none of them settles. Yields often.
+ * Follows only steps that fairness forces: relying on an optional one, such as a restart, would ignore the runs without
+ * it. Forced steps lead into a bottom component. A run over all its edges is fair, unless some label is enabled in all
+ * its states and discharged in none. Yields often.
  *
- * @param graph of a complete search
+ * @param graph the graph of a complete search
  */
 export function* hasFairContinuations(graph: StateGraph): Generator<void, boolean> {
   const { model, successors } = graph.search
@@ -30,7 +30,7 @@ export function* hasFairContinuations(graph: StateGraph): Generator<void, boolea
   }
   const targetsOf = (state: number): number[] | undefined => {
     const targets = edgesOf(state).map((edge) => graph.targets[edge])
-    // What another bound cuts is judged by `debtsAtCuts`.
+    // Runs truncated by other bounds are handled by `debtsAtCuts`.
     const isCut = targets.includes(-1) || model.timerBudgets.overdrawn(successors.configuration).length > 0
     return isCut ? undefined : targets
   }

@@ -6,7 +6,7 @@ import { getOrMake } from '../../../common/util/collections.js'
 import { ActionKind, isAboutMessage, isOwed, type Model, timerIdentity } from '../../semantics/index.js'
 import { type Labels, Level } from './fairGraph.js'
 
-/** Kinds of actions that have a level of fairness. */
+/** The kinds of actions whose fairness can be configured. */
 export type FairKind = Exclude<keyof Fairness, 'rejections' | 'chance'>
 
 /** Default fairness of each kind of action. */
@@ -18,17 +18,17 @@ export const defaultFairness = {
   heals: 'none',
 } as const satisfies { [K in FairKind]: FairnessLevel }
 
-/** An event whose growing numbers are rewritten so that they are the same in all states; see `Shifts`. */
+/** An event whose growing counters are normalised, so that it looks the same in every state; see `Shifts`. */
 export interface Unshifted {
   readonly event: EventObject
-  /** Newest block of growing numbers that occurs in the event. */
+  /** The newest block of counter values that occurs in the event. */
   readonly block: number
 }
 
-/** Converts the events of one state. @returns `undefined` if the event has no numbers that shift */
+/** Normalises an event of one state. @returns `undefined` if it has no growing counters or times */
 export type Unshift = (event: EventObject) => Unshifted | undefined
 
-/** A cache of labels for each way to unshift, because they depend on it. Many states share one way. */
+/** Keeps a separate label cache for each normaliser, because labels depend on it. Many states share a normaliser. */
 export class ByUnshift<Cache> {
   readonly #plain: Cache
   readonly #others = new WeakMap<Unshift, Cache>()
@@ -45,7 +45,7 @@ export class ByUnshift<Cache> {
 
 type NamedTimer = Model['localStates']['all'][number]['timers'][number]
 
-/** Gives numbers to the labels of fair actions. `Fairness` in the library says which actions have a label. */
+/** Interns the fairness labels of actions. `Fairness` in the library defines which actions have one. */
 export class FairLabels implements Labels {
   readonly #levels: number[] = []
   readonly #groups: number[] = []
@@ -56,8 +56,8 @@ export class FairLabels implements Labels {
   readonly #ofOthers: (readonly number[])[][] = []
 
   /**
-   * @param fairness assumptions of the property that is judged
-   * @param inputLevels the fairness that each of `model.inputs` has by itself
+   * @param fairness the fairness assumptions of the property being checked
+   * @param inputLevels the fairness declared on each of `model.inputs`
    */
   constructor(
     readonly model: Model,
@@ -84,8 +84,8 @@ export class FairLabels implements Labels {
   }
 
   /**
-   * Labels of a message. Equal messages share them, because a state cannot tell which of them is the oldest. A duplicate
-   * has none.
+   * Labels of a message. Equal messages share labels, because a state does not record which is older. A duplicate has
+   * none.
    */
   ofMessage(envelope: number, unshift?: Unshift): readonly number[] {
     const { envelopes, values } = this.model
@@ -100,17 +100,17 @@ export class FairLabels implements Labels {
     return labels
   }
 
-  /** Labels of a pending timer. They are never strong, because a timer that is set again is another timer. */
+  /** Labels of a pending timer. They are never strong, because a timer that is reset counts as a new timer. */
   ofTimer(node: number, timer: NamedTimer, unshift?: Unshift): readonly number[] {
     if (timer.held !== undefined) return this.ofSending(node)
-    // A timer that XState remembers is known by its id alone.
+    // A timer that XState tracks by id is identified by that id alone, so its event needs no normalising.
     const own = timer.id === undefined || timer.forgotten ? unshift : undefined
     const key = timer.number * this.model.nodes.length + node
     const known = this.#ofTimers.of(own)
     if (known[key]) return known[key]
     const unshifted = own?.(timer.event)
     const name = `timer ${node} ${timerIdentity({ ...timer, event: unshifted?.event ?? timer.event }, this.model.values)}`
-    // A promise settles whatever the fairness of timers is.
+    // A promise settles regardless of the timers' fairness.
     const isFair = timer.outcome ? isOwed(timer.outcome) : this.declaredFor('timers', timer.name) !== 'none'
     const level = isFair ? 'weak' : 'none'
     const labels = this.#timed(name, level, timer.left?.latest === 0, unshifted)
@@ -118,12 +118,12 @@ export class FairLabels implements Labels {
     return labels
   }
 
-  /** Labels of a node in the middle of a step. It always continues, whatever the fairness of timers is. */
+  /** Labels of a node in the middle of a step. It always finishes the step, regardless of the timers' fairness. */
   ofSending(node: number): readonly number[] {
     return this.ofOther(ActionKind.timer, node, 0)
   }
 
-  /** Labels that an action owes and settles in any state. Those of timers and losses depend on the state, and are left out. */
+  /** State-independent labels of an action. Empty for timers and losses, whose labels depend on the state. */
   ofAction(kind: number, a: number, b: number, unshift?: Unshift): readonly number[] {
     if (kind === ActionKind.deliver) return this.ofMessage(a, unshift)
     return isAboutMessage(kind) || kind === ActionKind.timer ? none : this.ofOther(kind, a, b)
@@ -150,8 +150,8 @@ export class FairLabels implements Labels {
   }
 
   /**
-   * Labels of a message or timer. One that is due has a second label, whatever its fairness is, because time waits for
-   * it. Equal ones that are not due do not settle this label.
+   * Labels of a message or timer. One that is due gets a second, weak label even if it has no fairness, because time
+   * cannot pass until it is handled. Equal ones that are not due do not discharge that label.
    */
   #timed(name: string, level: FairnessLevel, isDue: boolean, unshifted: Unshifted | undefined): readonly number[] {
     const group = unshifted && this.ofBlock(unshifted.block)

@@ -1,4 +1,4 @@
-/** Search for fair paths that a property forbids, in any {@link FairGraph}. */
+/** Finds fair paths that violate a liveness property, in any {@link FairGraph}. */
 
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { pathTo } from '../vectorPairs.js'
@@ -15,7 +15,7 @@ interface Stems {
   of(forbidden: Forbidden, isEnd: StateTest, length: number): Generator<void, LeastStem | undefined>
 }
 
-/** What chance decides in a graph, and whether only the violations count that have a positive probability. */
+/** A graph's random choices, and whether only violations with a positive probability count. */
 interface Chance {
   readonly draws: TimedDraws
   readonly isFair: boolean
@@ -31,20 +31,19 @@ function hasOne(states: Iterable<number>, test: StateTest): boolean {
   return false
 }
 
-/** Number of states between two yields. */
 const stride = 512
-/** A large component has at least this number of states, and this share of all. */
+/** A component counts as large above both this many states and this fraction of the graph. */
 const large = { least: 2048, share: 1 / 32 }
-/** Nobody has asked whether a loop needs bad luck, so the answer may cost little. */
+/** Cost limit for testing whether a loop has probability 0. It is low because the answer is only a hint. */
 const maxPositionsForAdvice = 500_000
 
-/** Fair paths of a graph. */
+/** Searches a graph for fair lassos. */
 export class FairPaths {
   #core: Components | 'large' | undefined
 
   /**
-   * @param stems chooses one of several shortest stems. Default: any of them.
-   * @param whole `graph` with the edges that only a stem may take
+   * @param stems chooses among the shortest stems. By default, any of them is taken.
+   * @param whole `graph` plus the edges that only a stem may take
    */
   constructor(
     readonly graph: FairGraph,
@@ -87,7 +86,7 @@ export class FairPaths {
     return isExact ? lasso : { ...lasso, mayRestOnTicks: true }
   }
 
-  /** Does a forbidden path end in a part of the end components that no delay between two ticks can end? */
+  /** Whether a violating path can stay in the end components even if random delays fall between ticks. */
   *#staysBetweenTicks(forbidden: Forbidden, ends: Components, isWanted: SetTest): Generator<void, boolean> {
     const { draws } = this.chance!
     const { visiting = all, valueIn } = forbidden
@@ -105,7 +104,7 @@ export class FairPaths {
     return pathTo(this.graph, components.of.findIndex(Boolean))
   }
 
-  /** @param components those in which the loop was found */
+  /** Tests whether a loop with random choices has probability 0. @param components those in which it was found */
   *#badLuckOf(
     loop: readonly Edge[],
     components: Components,
@@ -131,7 +130,7 @@ export class FairPaths {
     }
   }
 
-  /** Fair components among some states. */
+  /** The fair components within a set of states. */
   *#components(among: StateTest, isWanted: SetTest): Generator<void, Components> {
     this.#core ??= yield* this.#fairCore(Math.max(large.least, this.graph.size * large.share))
     const core = this.#core
@@ -142,16 +141,16 @@ export class FairPaths {
       return components
     } catch (error) {
       if (core !== 'large') throw error
-      // A predicate may fail outside the core. That must not depend on a guess, which depends on the numbers of states.
+      // A predicate may throw outside all fair components. Retry on those alone: the size estimate varies by run.
       this.#core = yield* this.#fairCore(Number.POSITIVE_INFINITY)
       return yield* this.#components(among, isWanted)
     }
   }
 
   /**
-   * Fair components of the whole graph. They serve all properties, because every fair path ends in one of them.
+   * Fair components of the whole graph. All properties share them, because every fair path ends in one.
    *
-   * @returns `large` if a component seems to have more than `most` states. Such a core costs more than it saves.
+   * @returns `large` if a component seems to exceed `most` states, in which case sharing costs more than it saves
    */
   *#fairCore(most: number): Generator<void, Components | 'large'> {
     const core = new FairComponents(this.graph)
@@ -165,10 +164,7 @@ export class FairPaths {
   /** Shortest path to a fair component that enters `among` in a state of `entered`, and then does not leave `among`. */
   *#stemWithin(among: StateTest, entered: StateTest, components: Numbered): Generator<void, number[] | undefined> {
     const graph = this.whole
-    /**
-     * Predecessor of each state on the path inside `among`; its own number if the path enters there; -1 if it is not
-     * reached.
-     */
+    /** Predecessor of each state inside `among`: itself where the path enters, and -1 if unreached. */
     const before = new Int32Array(graph.size).fill(-1)
     let level: number[] = []
     let entry = 0
@@ -208,10 +204,10 @@ export class FairPaths {
 }
 
 /**
- * The results that are drawn in an end component. The shortest loop would look like mere bad luck. One with all results
- * shows what goes wrong after good luck. Yields often.
+ * Collects the random results in an end component, so that the reported loop can show each one. The shortest loop would
+ * look like mere bad luck. Yields often.
  *
- * @returns `undefined` if nothing is drawn
+ * @returns `undefined` if the component has no random choices
  */
 function* tourOf(graph: FairGraph, inside: StateTest, draws: Draws): Generator<void, Tour | undefined> {
   const results = new Set<string>()

@@ -1,13 +1,13 @@
-/** Paths that a property of infinite paths forbids. */
+/** Translates a liveness property into the set of infinite paths that violate it. */
 import type { PathDemand } from '../../../common/report/propertyKinds.js'
 import { type KnownProperty, noValue } from '../../properties/index.js'
 import type { StateTest } from './fairGraph.js'
 
-/** Set of paths that, from some moment on, stay in a set of states. */
+/** The paths that violate a liveness property: those that eventually stay in a set of states forever. */
 export interface Forbidden {
   /** States in which the path stays. */
   readonly among: StateTest
-  /** States in which the path enters `among` for good. Default: any state. */
+  /** States through which the path may enter `among` for the last time. Default: any state. */
   readonly entered?: StateTest
   /** States of which the path visits at least one infinitely often. Default: any state. */
   readonly visiting?: StateTest
@@ -20,7 +20,7 @@ export interface Forbidden {
 
 /** Tests of the state of a property's observer. */
 export interface ObserverTests {
-  /** Is the monitor in a state tagged `pending`? */
+  /** Whether the monitor is in a state tagged `pending`. */
   readonly isPending: StateTest
   /** A marker that changes with each wrong answer to a client. Its only other change is a reset to 0. */
   readonly mistake: (state: number) => number
@@ -39,9 +39,9 @@ export const isOneValue = (states: Iterable<number>, valueIn: (state: number) =>
 
 /**
  * @param holds turns a predicate into a test of state numbers
- * @param numberOf makes a function that numbers the values of a function of the state
- * @param observed tests of the state of the property's observer
- * @param isOwed does a path that begins in this state owe the predicate from the start?
+ * @param numberOf turns a state function into one from state numbers to value ids
+ * @param observed tests on the state of the property's observer
+ * @param isOwed whether the goal is already pending when a path starts in this state
  */
 export function forbiddenBy(
   property: Extract<KnownProperty, { readonly demand: Exclude<PathDemand, 'possible'> }>,
@@ -68,7 +68,7 @@ export function forbiddenBy(
     case 'not pending':
       return { among: observed.isPending }
     case 'right answers':
-      // The mark goes on changing if and only if the mistakes never stop.
+      // The marker changes infinitely often if and only if the wrong answers never stop.
       return { among: () => true, visiting: () => false, valueIn: observed.mistake }
   }
 }

@@ -13,15 +13,15 @@ export interface Goal {
   readonly instance: number
   readonly fairness: Fairness
   readonly labels: FairLabels
-  /** The tests in `forbidden` read the state that the run is judging. */
+  /** The tests in `forbidden` read the run's current state. */
   readonly forbidden: Forbidden
   readonly isOwedAtStart: boolean
 }
 
 /**
- * @param holds turns a predicate of a property into a test
- * @param numberOf makes a function that numbers the values of a function of the state
- * @param configuration gives that of the state that is being judged
+ * @param holds turns a property's predicate into a test
+ * @param numberOf turns a state function into one that returns value ids
+ * @param configuration returns the configuration of the current state
  */
 export function goalsOf(
   model: Model,
@@ -47,7 +47,7 @@ export function goalsOf(
   })
 }
 
-/** Does a state have to stay right, as for `stabilizes`? Other goals only have to be met. */
+/** Whether the goal must eventually hold forever, as for `stabilizes`, rather than just be reached. */
 export const mustLast = ({ forbidden }: Goal): boolean => forbidden.visiting !== undefined
 
 /** The indices of the goals that are pending before a run begins. @param start one of `Successors.starts` */
@@ -59,9 +59,9 @@ export function owedAt({ prefixRuns }: Model, goals: readonly Goal[], start: num
 }
 
 /**
- * Is a goal pending once a run has entered a state? One that {@link mustLast} is so from a wrong state on.
+ * Whether a goal is pending after a run enters a state. If it {@link mustLast}, any bad state leaves it pending.
  *
- * @param hasChanged has the step changed a value that has to settle?
+ * @param hasChanged whether the step changed a value that has to converge
  */
 export function isPendingAfter(forbidden: Forbidden, wasPending: boolean, state: number, hasChanged: boolean): boolean {
   const { among, entered, visiting } = forbidden
@@ -69,7 +69,7 @@ export function isPendingAfter(forbidden: Forbidden, wasPending: boolean, state:
   return among(state) && (wasPending || !entered || entered(state))
 }
 
-/** The actions beside deliveries and timers that a fair run owes to a goal, whenever they are possible. */
+/** The actions, other than deliveries and timers, that the goal's fairness assumptions force when enabled. */
 export function fairActionsOf(model: Model, { labels }: Goal): { kind: number; a?: number; b?: number }[] {
   const { nodes, inputs, protocol, partitions } = model
   const { stabilise, heal, restart, join, input } = ActionKind

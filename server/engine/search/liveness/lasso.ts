@@ -9,33 +9,33 @@ export interface Edge {
   readonly to: number
 }
 
-/** Infinite path: a stem, and then a loop that repeats for ever. */
+/** Infinite path: a stem, and then a loop that repeats forever. */
 export interface Lasso {
   /** States from the initial state to the one in which the loop starts. */
   readonly stem: readonly number[]
   /** Edges of the loop, back to the state in which it starts. Empty if the path stays in the last state of the stem. */
   readonly loop: readonly Edge[]
-  /** Is it known that no fair loop from the end of the stem has fewer steps? */
+  /** Whether it is known that no fair loop from the end of the stem is shorter. */
   readonly isLeastLoop: boolean
   /** The stem with its steps. `undefined` if another stem of its length may have fewer faults or nodes. */
   readonly least?: LeastStem
-  /** `undefined` if nothing is drawn in the loop, or if it is not known whether luck could end it. */
+  /** `undefined` if the loop has no random choices, or if it is unknown whether they could end it. */
   readonly luck?: Luck | undefined
-  /** With probability 1: might random delays between two ticks end every such path? */
+  /** For a check with probability 1: the violation may exist only because random delays are rounded to ticks. */
   readonly mayRestOnTicks?: boolean
 }
 
-/** What chance has to do with a loop that has draws. */
+/** How a loop with random choices depends on their outcomes. */
 export type Luck =
-  /** Whatever is drawn, the scheduler can stay among this number of states. The loop shows each result drawn there. */
+  /** For any outcomes, the scheduler can stay within this many states. The loop shows each outcome once or more. */
   | { readonly kind: 'no help'; readonly states: number }
-  /** The loop needs bad luck each time. If that is the only cause, all violations in the graph need it. */
+  /** The loop has probability 0. `isOnlyCause` means that so does every other violation in the graph. */
   | { readonly kind: 'bad'; readonly isOnlyCause: boolean }
 
-/** Things that a loop must show, each by one of its edges. */
+/** Random results that a loop must cover, each with at least one edge. */
 export interface Tour {
   readonly all: Iterable<string>
-  /** What an edge of the state that the graph expanded last shows. */
+  /** The results covered by an edge of the state that the graph expanded last. */
   shownBy(edge: Edge): readonly string[]
 }
 
@@ -50,12 +50,12 @@ export class Loops {
   }
 
   /**
-   * Returns a short fair loop. It is built from shortest paths, each of which leads to the nearest edge or state that
-   * fulfils one of the open demands. So it is not always the shortest loop.
+   * Builds a short fair loop greedily, from shortest paths to the nearest edge or state that meets an open requirement.
+   * The result is not always the shortest loop.
    *
    * @param start state in which the loop starts
-   * @param inside test of the states of its fair component
-   * @param visited test of the states of which the loop must visit at least one
+   * @param inside membership test for its fair component
+   * @param visited the loop must visit at least one of these states
    */
   from(start: number, inside: StateTest, visited: StateTest, tour?: Tour): Edge[] {
     const { graph } = this
@@ -78,7 +78,7 @@ export class Loops {
         walk(this.#shortest(here, inside, edge, () => demands.settledByVisiting()))
       }
       if (here === start) return loop
-      // On the way back, a strongly fair action may become possible for the first time, which is a new demand.
+      // The way back may enable a strongly fair action for the first time, which adds a requirement.
       walk(this.#shortest(here, inside, ({ to }) => to === start))
       if (!demands.open) return loop
     }
@@ -123,7 +123,7 @@ export class Loops {
   }
 }
 
-/** Labels that a loop still has to settle, and what it still has to show. */
+/** What a loop under construction still lacks: labels to discharge, and random results to cover. */
 class Demands {
   readonly #settled: number[] = []
   #open: readonly number[]
@@ -143,13 +143,13 @@ class Demands {
     return this.#open.length > 0 || this.#unshown.size > 0
   }
 
-  /** Does taking the edge settle an open label? Its source must be the state that the graph expanded last. */
+  /** Whether taking the edge meets an open requirement. Its source must be the state that the graph expanded last. */
   settledByTaking(step: Edge): boolean {
     if (this.tour?.shownBy(step).some((each) => this.#unshown.has(each))) return true
     return this.#open.some((label) => isSettled(this.graph, label, this.graph.settled[step.edge]))
   }
 
-  /** Does visiting the state that the graph expanded last discharge an open label? */
+  /** Whether the last expanded state disables a weak label that is still open. */
   settledByVisiting(): boolean {
     return this.#open.some((label) => this.#isInterrupted(label))
   }
@@ -172,43 +172,41 @@ class Demands {
     this.#open = [...new Set([...this.#open.filter((label) => !this.#isInterrupted(label)), ...strong])]
   }
 
-  /** A weakly fair label need not be settled if some state of the loop does not owe it. */
+  /** A weakly fair label need not be discharged if some state of the loop does not enable it. */
   #isInterrupted(label: number): boolean {
     return this.graph.levelOf(label) === Level.weak && !this.graph.owed.includes(label)
   }
 }
 
-// Search for the fair loop with the fewest steps from a state back to itself. It goes breadth-first through pairs of a
-// state and the demands that the loop still has to fulfil. Of several shortest loops it finds the first in an order
-// that does not depend on the numbers of states.
+// Finds the shortest fair loop through a state, by breadth-first search over pairs of a state and the loop's unmet
+// requirements. Ties are broken in an order that does not depend on state numbers.
 
-/** A partial loop: its current state and its open fairness demands. Sets of labels are sorted lists. */
+/** A partial loop: its current state and its unmet fairness requirements. Sets of labels are sorted lists. */
 interface Place {
   readonly state: number
-  /** Has the loop visited one of the states that it must visit? */
+  /** Whether the loop has visited one of its required states. */
   readonly met: boolean
-  /** Weakly fair labels that all states so far have owed, and that are not settled. */
+  /** Weakly fair labels that have been enabled in every state so far, and not discharged. */
   readonly weak: readonly number[]
-  /** Strongly fair labels that some state so far has owed. */
+  /** Strongly fair labels that have been enabled in some state so far. */
   readonly strong: readonly number[]
-  /** Strongly fair labels and groups that are settled. */
+  /** Strongly fair labels and groups that have been discharged. */
   readonly taken: readonly number[]
   readonly before?: { readonly place: Place; readonly edge: Edge }
 }
 
 /** Limit on the partial loops examined. A count, not a time, so that every computer gives the same result. */
 const maxPlaces = 20_000
-/** Number of places between two yields. */
 const stride = 64
 
 /**
  * Finds the shortest fair loop. Yields often.
  *
  * @param start state in which the loop starts
- * @param inside test of the states of its fair component
- * @param visited test of the states of which the loop must visit at least one
- * @param length length of a loop that is already known
- * @returns `undefined` if no loop is shorter than the known one; `'unknown'` if there are too many places to examine
+ * @param inside membership test for its fair component
+ * @param visited the loop must visit at least one of these states
+ * @param length length of the best loop known
+ * @returns `undefined` if no loop is shorter; `'unknown'` if the search exceeds its limit
  */
 export function* leastLoop(
   graph: FairGraph,
@@ -251,7 +249,7 @@ export function* leastLoop(
 
 const keyOf = ({ state, met, weak, strong, taken }: Place): string => `${state} ${met} ${weak} ${strong} ${taken}`
 
-/** Is a loop that ends in this place fair? */
+/** Whether a partial loop would be fair if it closed here. */
 const isFair = (graph: FairGraph, { met, weak, strong, taken }: Place): boolean =>
   met && weak.length === 0 && strong.every((label) => isSettled(graph, label, taken))
 
@@ -281,7 +279,7 @@ function after(graph: FairGraph, place: Place, { settled, ...edge }: Labelled, v
   }
 }
 
-/** Labels that a state owes, sorted. */
+/** The labels enabled in a state, sorted. */
 function owedIn(graph: FairGraph, state: number): number[] {
   graph.expand(state)
   return inOrder(graph.owed)

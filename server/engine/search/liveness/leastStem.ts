@@ -1,9 +1,8 @@
 /**
- * Search for the best of the shortest stems: the one with the fewest faults, and then with the fewest acting nodes. The
- * result does not depend on the numbers of the states. `explain/minimise.ts` does the same for runs.
- *
- * The search goes level by level from the initial state. If a property says where the path enters the set of states
- * that it must not leave, a state can occur twice: before the path has entered the set, and after.
+ * Picks the best of a lasso's shortest stems: fewest faults, then fewest acting nodes. The result does not depend on
+ * state numbers. `explain/minimise.ts` does the same for finite traces.
+ * The search is breadth-first. If the property restricts where a path enters the set that it must stay in, each state
+ * can occur twice: before and after entering.
  */
 
 import { type CodedAction, mapSteps } from '../../semantics/index.js'
@@ -32,18 +31,17 @@ export interface LeastStem {
   readonly nodes: number
 }
 
-/** Largest number of states that are examined. A number, not a time, so that every computer gives the same result. */
+/** Limit on the states examined. A count, not a time, so that every computer gives the same result. */
 const maxStates = 50_000
-/** Number of states between two yields. */
 const stride = 64
 
 /** Finds the best stems in the states of a breadth-first search. */
 export class LeastStems {
   readonly #order: ContentOrder
-  /** Number of initial states. They have the first numbers. */
+  /** Number of initial states. They are numbered first. */
   readonly #initialStates: number
 
-  /** @param size number of the first states that a stem may visit */
+  /** @param size stems may only visit states numbered below this */
   constructor(
     readonly search: Search,
     readonly size = search.states.size,

@@ -1,4 +1,4 @@
-/** Judges the liveness properties of a protocol in the states of a search, or in the first of them. */
+/** Checks a protocol's liveness properties on the state graph of a search, or on a prefix of its states. */
 
 import { instancesOf } from '../../../../protocols/model/forEach.js'
 import type { Fairness } from '../../../../protocols/model/index.js'
@@ -37,12 +37,9 @@ export interface FairViolation {
   readonly instance: number
   readonly stem: readonly number[]
   readonly loop: readonly LoopStep[]
-  /** Has the states, if they are not those of the search. */
+  /** Holds the path's states, if they are not in the search's store. */
   readonly run?: StoredRun
-  /**
-   * Steps of the stem. `undefined` if it is not known that no other stem of its length has fewer faults, or the same
-   * number of faults and fewer nodes.
-   */
+  /** Steps of the stem; `undefined` unless it is known to be minimal in faults, and then in nodes, for its length. */
   readonly least?: LeastStem | undefined
   readonly luck?: Luck | undefined
   readonly mayRestOnTicks?: boolean | undefined
@@ -50,8 +47,8 @@ export interface FairViolation {
 }
 
 /**
- * Judges the liveness properties in the states of a search, and collects the violations. A step that leaves these states
- * stays possible and leads nowhere. So a violation is real, however few they are.
+ * Checks the liveness properties on a search's states, and collects the violations. An action that leaves these states
+ * still counts as enabled for fairness, so a violation is real even in a partial graph.
  */
 export class Liveness {
   readonly violations: FairViolation[] = []
@@ -60,20 +57,22 @@ export class Liveness {
   /** Results of `noDeadEnd`, by property. */
   readonly deadEnds = new Map<string, DeadEnds>()
   /**
-   * Properties that fail only in loops that take no time while a timer waits. Such a loop is not fair. But there may be
-   * no way out of it, and then the lack of a fair violation proves nothing.
+   * Properties violated only by loops that take no time while a timer is pending. Such a loop is unfair, but it may be
+   * inescapable (a timelock), so the absence of a fair violation proves nothing.
    */
   readonly timelocked: string[] = []
-  /** Properties without a violation that do not hold either, because `prematureTimeouts` holds a timer back for ever. */
+  /** Properties that are neither violated nor proved, because `prematureTimeouts` holds a timer back forever. */
   readonly heldUp: string[] = []
-  /** Properties that fail with a positive probability if random delays are whole ticks, but perhaps not otherwise. */
+  /** Properties that fail with positive probability if random delays are whole ticks, but perhaps not otherwise. */
   readonly drawnInTicks: string[] = []
-  /** By property, for those that a bound may leave true: `eventually` and `leadsTo`. Only in a complete search. */
+  /**
+   * For each `eventually` and `leadsTo`, the bounds that truncate a run with a pending goal. Needs a complete search.
+   */
   readonly debts: Map<string, PendingGoalCuts>
-  /** Are all liveness properties judged? */
+  /** Whether all liveness properties have been checked. */
   finished = false
 
-  /** @param size number of the first states that are judged */
+  /** @param size only states numbered below this are checked */
   constructor(
     readonly search: Search,
     readonly size = search.states.size,
@@ -87,10 +86,10 @@ export class Liveness {
     return this.undecided.length > 0
   }
 
-  /** Names of the properties to judge. Once all states are known, an early violation may give way to a shorter one. */
+  /** Properties still to check. Once the search is complete, violated ones are rechecked for a shorter lasso. */
   get undecided(): string[] {
     const { model, findings, violatedOnPaths, done, schedule } = this.search
-    // Beside other searches, one for bugs judges only its own runs.
+    // A bug-finding search that takes turns with other searches checks liveness only on its own runs.
     if (schedule.takesTurns || schedule.debts) return []
     return propertiesOf(model.protocol).flatMap(([name, { kind, decidedBy }]) => {
       const isOfPaths = decidedBy === 'path' ? kind !== 'noUnreachableState' : mayPend(model, name)
@@ -164,10 +163,10 @@ export class Liveness {
     if (!forbidden.entered || !search.done || !mayBeCut || isViolated) return
     const graph = new StateGraph(search, {}, undefined, false)
     const debts = yield* debtsAtCuts(graph, forbidden)
-    // A bound on the number of messages excuses no run, and beyond it the condition of a `leadsTo` may come again.
+    // A bound on the message count always counts as truncating: beyond it, the `leadsTo` trigger may occur again.
     if (propertyOf(model.protocol, name)!.demand === 'each') debts.isOutside ||= yield* isCutByCount(graph)
     if (search.hasStartOutside && isOwedAtStart(model, name)) debts.isOutside = true
-    // A `forEach` is cut in debt if any of its instances is.
+    // A `forEach` is truncated with a pending goal if any of its instances is.
     const { isOutside = false, timers = [] } = this.debts.get(name) ?? {}
     this.debts.set(name, { isOutside: isOutside || debts.isOutside, timers: new Set([...timers, ...debts.timers]) })
   }
@@ -182,7 +181,7 @@ export class Liveness {
 
 type Stem = Pick<FairViolation, 'stem' | 'least'>
 
-/** Compares by steps, then by faults, then by nodes. True if there is no other. */
+/** Compares stems by steps, then faults, then nodes. True if `other` is `undefined`. */
 function isShorter(one: Stem, other: Stem | undefined): boolean {
   if (!other) return true
   const [a, b] = [one.least, other.least]
@@ -200,7 +199,7 @@ const withActions = (graph: StateGraph, { stem, loop, least, luck, mayRestOnTick
   loop: loop.map(({ from, edge, to }) => ({ from, action: graph.actionOf(from, edge), to })),
 })
 
-/** The predicates that must stay possible, by property. */
+/** The goal predicates of the `alwaysPossible` properties, one per instance. */
 const goalsOf = (search: Search): [name: string, isGoal: StateTest, instance: number][] =>
   propertiesOf(search.model.protocol).flatMap(([name, property]) =>
     property.kind === 'alwaysPossible'
@@ -214,7 +213,7 @@ const goalsOf = (search: Search): [name: string, isGoal: StateTest, instance: nu
 
 type ForbiddenPath = [name: string, Forbidden, Fairness, instance: number]
 
-/** Paths that the properties forbid, and which of them are fair. Empty if no property is about infinite paths. */
+/** The violating paths and the fairness assumptions of each instance of a liveness property. */
 const forbiddenPaths = (search: Search): ForbiddenPath[] =>
   propertiesOf(search.model.protocol).flatMap(([name, property]): ForbiddenPath[] => {
     if (!property.demand || property.demand === 'possible') return []
@@ -229,7 +228,7 @@ const forbiddenPaths = (search: Search): ForbiddenPath[] =>
     })
   })
 
-/** Tests whether a run begins in a state, or its prefix ends there, with the predicate of the property owed. */
+/** Returns a test for the states in which a run starts, or its `from` prefix ends, with the goal already pending. */
 function owedFromStart(search: Search, name: string, { demand }: KnownProperty, instance: number): StateTest {
   if (!search.model.prefixRuns) return (state) => demand === 'once' && search.isInitial(state)
   let runs: ReadonlyMap<number, PrefixRun> | undefined
@@ -266,7 +265,7 @@ function testsOf({ states, configurations, model }: Search, observer: number): O
   }
 }
 
-/** The graph in which loops are sought under `rejections: 'finite'`: a rejection leads nowhere, so no loop has one. */
+/** The graph for loops under `rejections: 'finite'`. Rejection edges are cut, so that no loop contains one. */
 class LoopGraph extends StateGraph {
   override expand(state: number): number {
     const count = super.expand(state)

@@ -1,7 +1,7 @@
 /**
- * What a state owes, and what each of its actions settles. A state owes the fair actions that are possible in it. An
- * obligation belongs to one message or one timer, so it also ends when the message is lost or the timer is cancelled,
- * even if an equal one takes its place.
+ * Computes the fairness labels that a state enables, and those that each of its actions discharges. An obligation
+ * belongs to one message or timer, so losing the message or cancelling the timer also discharges it, even if an equal
+ * one takes its place.
  */
 import { getOrMake } from '../../../common/util/collections.js'
 import { codeOf } from '../../properties/index.js'
@@ -22,24 +22,24 @@ import { Level } from './fairGraph.js'
 import { ByUnshift, type FairLabels, type Unshift } from './fairLabels.js'
 
 export class Obligations implements SuccessorSink {
-  /** Labels owed by the state that was expanded last, without duplicates. */
+  /** Labels enabled in the state that was expanded last, without duplicates. */
   owed: number[] = []
   /** Local states and mailboxes of the state that is expanded. */
   readonly #configuration: Int32Array
   readonly #network: Int32Array
   /** Cache of the labels of the timers that each step ends. */
   readonly #ended = new ByUnshift(() => new Map<Step, readonly number[]>())
-  /** The same by the local state and the code of the action, for {@link label}. */
+  /** The same labels, cached by local state and action code, for {@link label}. */
   readonly #endedByAction: Map<number, readonly number[]>[] = []
   readonly #mayHold: boolean
-  /** Links of a fifo network whose first message is owed. */
+  /** FIFO links whose first message must eventually be delivered. */
   #moving: number[] = []
   #unshift: Unshift | undefined
   #onEdge: OnEdge | undefined
 
   /**
-   * @param owesEveryTimer does a timed state also owe timers that cannot fire yet? This excludes loops that take no time
-   *   and so keep a timer waiting.
+   * @param owesEveryTimer whether timers that cannot fire yet count as enabled in a timed model. This rules out loops
+   * that take no time and so starve a timer.
    */
   constructor(
     readonly successors: Successors,
@@ -59,10 +59,10 @@ export class Obligations implements SuccessorSink {
   }
 
   /**
-   * Does the same as {@link expand} for a state whose actions are known, without computing successors.
+   * Like {@link expand}, for a state whose actions are already known. Computes no successors.
    *
    * @param actions `kind`, `a` and `b` of each of the `count` actions
-   * @param settled receives the labels that each action settles
+   * @param settled receives the labels that each action discharges
    */
   label(actions: Int32Array, count: number, settled: (readonly number[])[]): void {
     this.#begin()
@@ -80,7 +80,7 @@ export class Obligations implements SuccessorSink {
     const { configuration, network, model } = this.successors
     const isSending = (node: number) => model.localStates.all[configuration[node]].isSending
     if (!model.nodes.some((_, node) => isSending(node))) return
-    // A state in the middle of a step owes whatever is enabled after the step, so weak fairness is not interrupted.
+    // Mid-step, whatever is enabled after the step counts as enabled, so that weak fairness is not interrupted.
     const sending = [...model.nodes.keys()].filter(isSending)
     const [locals, mailboxes] = [configuration.slice(), network.slice()]
     for (const node of sending) this.successors.finishStep(node)
@@ -111,7 +111,7 @@ export class Obligations implements SuccessorSink {
     const { clock, nodes, localStates, timerBudgets, premature } = this.successors.model
     for (const { node, timer } of timerBudgets.overdrawn(this.successors.configuration))
       this.#owe(this.labels.ofTimer(node, timer, this.#unshift))
-    // A timer that would be premature is owed, too. So each fair run is also fair without that budget.
+    // Premature timers count as enabled too, so that every fair run is also fair without `prematureTimeouts`.
     if (!premature && (!clock || !this.owesEveryTimer)) return
     for (const node of nodes.keys()) {
       const { timers, isSending } = localStates.all[this.#configuration[node]]
@@ -132,7 +132,7 @@ export class Obligations implements SuccessorSink {
     return true
   }
 
-  /** Owes what an action makes the state owe. @returns the labels that it settles, apart from the timers that it ends */
+  /** Marks an action's labels as enabled. @returns the labels it discharges, except those of timers that it ends */
   #own(kind: number, a: number, b: number): readonly number[] {
     const { labels } = this
     const { localStates, mailboxes, envelopes } = this.successors.model
@@ -141,13 +141,13 @@ export class Obligations implements SuccessorSink {
     if (kind === ActionKind.lose) return this.#lost(a, index)
     if (kind === ActionKind.timer)
       return this.#owe(labels.ofTimer(a, localStates.all[this.#configuration[a]].timers[index], this.#unshift))
-    // Overlapping connections must hide no fair run, so what they add is never owed.
+    // Deliveries that only overlapping connections allow are never forced, so that they cannot hide a fair run.
     if (kind === ActionKind.deliver && this.#isOptional(a, index)) return this.#settledByOptional(a, index)
     if (kind === ActionKind.deliver && mailboxes.discipline === 'fifo' && labels.levelOfMessage(a) !== 'none')
       this.#moving.push(this.#linkOf(a))
     const own = this.#owe(labels.ofAction(kind, a, index, this.#unshift))
     if (kind !== ActionKind.deliver || !envelopes.all[a].isNotice) return own
-    // A notice loses the messages that it overtakes. Only the first of them was owed.
+    // A disconnect notice drops the messages that it overtakes. Only the first of them had an enabled label.
     const mailbox = this.#network[envelopes.all[a].to]
     const positions = mailboxes.positionsFrom(mailbox, envelopes.all[a].from)
     const first = positions[currentStart(mailboxes.envelopesAt(mailbox, positions))]
@@ -159,7 +159,7 @@ export class Obligations implements SuccessorSink {
     return connections !== undefined && mailboxes.isOptional(this.#network[envelopes.all[envelope].to], position)
   }
 
-  /** A message that opens a new connection also settles the notice of the old one, and what was owed on it. */
+  /** A message that opens a new connection also discharges the old one's disconnect notice and first message. */
   #settledByOptional(envelope: number, position: number): readonly number[] {
     const { mailboxes, envelopes } = this.successors.model
     const mailbox = this.#network[envelopes.all[envelope].to]
@@ -176,14 +176,16 @@ export class Obligations implements SuccessorSink {
     return labels
   }
 
-  /** Labels that a loss settles: the weak ones. Strong fairness asks that one of the equal messages arrives. */
+  /**
+   * A loss discharges only a message's weak labels. Strong fairness requires that one of the equal messages arrives.
+   */
   #lost(envelope: number, position: number): readonly number[] {
     const { envelopes, mailboxes, localStates, protocol } = this.successors.model
     const { to } = envelopes.all[envelope]
     const labels = this.labels.ofMessage(envelope, this.#unshift)
     const isStrong = (label: number) => this.labels.levelOf(label) === Level.strong
     if (mailboxes.deliverable(this.#network[to], position)) return labels.filter((label) => !isStrong(label))
-    // Strong fairness also owes a message that is always lost before its turn, if its queue moves and it is accepted.
+    // Strong fairness also covers a message always lost before its turn, if its queue advances and it is accepted.
     const isTaken = protocol.network.unhandled !== 'keep' && localStates.all[this.#configuration[to]].isReachable
     if (isTaken && this.#moving.includes(this.#linkOf(envelope))) this.#owe(labels.filter(isStrong))
     return none
@@ -210,7 +212,7 @@ export class Obligations implements SuccessorSink {
 
   /** Labels of the timers that a step removes, or whose id it gives to a newer timer. */
   #timersEndedBy(step: Step, node: number): readonly number[] {
-    // Ended timers need settling only if the step sets a new timer, which could have the same label.
+    // Ended timers need discharging only if the step sets a new timer, which could have the same label.
     if (step.timers.put.length === 0) return none
     return getOrMake(this.#ended.of(this.#unshift), step, () => {
       const { all } = this.successors.model.localStates
@@ -231,7 +233,7 @@ export class Obligations implements SuccessorSink {
   }
 }
 
-/** Receives an action and the labels that it settles, while the vectors of `successors` hold the state after it. */
+/** Receives an action and the labels it discharges, while `successors` holds the resulting state. */
 type OnEdge = (kind: number, a: number, b: number, settled: readonly number[]) => void
 
 const joined = (own: readonly number[], ended: readonly number[]): readonly number[] =>

@@ -1,4 +1,4 @@
-/** Which liveness goals a run of a search has left pending. */
+/** Tracks which liveness goals are pending along a run. */
 
 import type { VectorPair } from '../../semantics/index.js'
 import type { Search } from '../search.js'
@@ -8,9 +8,9 @@ import { type Goal, goalsOf, isPendingAfter } from './goals.js'
 export type Pending = readonly number[]
 
 export class Goals {
-  /** The tests of these goals take the id of a configuration. */
+  /** The goals. Their tests take a configuration id. */
   readonly all: readonly Goal[]
-  /** Has a goal read the messages in flight? */
+  /** Whether any goal has read the messages in flight. */
   readsMessages = false
   #state: VectorPair
 
@@ -29,11 +29,11 @@ export class Goals {
   }
 
   /**
-   * The goals that are pending once a run has entered a state. One that has to last is so from a wrong state on,
-   * until {@link afterWaiting}.
+   * The goals pending after a run enters a state. A goal that must hold forever stays pending from any bad state until
+   * {@link afterWaiting}.
    *
-   * @param id of the state's configuration
-   * @param before the state before the step
+   * @param id id of the state's configuration
+   * @param before returns the state before the step
    */
   after(pending: Pending, state: VectorPair, id: number, before: () => VectorPair): Pending {
     let next = pending
@@ -53,7 +53,7 @@ export class Goals {
     return pending.filter((index) => this.all[index].forbidden.visiting?.(this.#load(state)) ?? true)
   }
 
-  /** Would these states violate a pending goal if they repeated for ever? */
+  /** Whether repeating these states forever would violate a pending goal. */
   isMissedIn({ forbidden: { among, visiting, valueIn } }: Goal, loop: readonly VectorPair[]): boolean {
     const valuesOf = <T>(test: (id: number) => T) => new Set(loop.map((state) => test(this.#load(state))))
     if (!visiting) return !valuesOf(among).has(false)
@@ -65,7 +65,7 @@ export class Goals {
     return this.search.configurations.intern(state.configuration)
   }
 
-  /** @param known the value, if the configuration decides it */
+  /** Wraps a state function to track reads of messages. @param known its value, if the configuration decides it */
   #reading<T>(of: { at(id: number, locals: Int32Array, network: Int32Array): T }, known: (id: number) => unknown) {
     return (id: number): T => {
       const value = of.at(id, this.#state.configuration, this.#state.network)

@@ -1,24 +1,21 @@
 /**
- * Fairness where a stored state stands for all states with shifted numbers (`growing`, clocks). One message may have
- * other numbers in two stored states, and two messages may have the same.
- *
- * So each state gets a base: the lowest value that its least number has in any run. Labels name messages and timers by
- * the numbers that they have on this base. An edge either keeps all numbers, or leads to numbers above the base of its
- * target; it never leads below it. So a loop without an edge of the second kind repeats the same messages. In any other
- * loop the numbers grow for ever, and no message with numbers stays or comes again: such an edge settles them all.
- *
- * With a `horizon`, old times may stay while the clocks go on. The numbers then fall into blocks with long gaps between
- * them. The oldest block has the base, and an edge that changes the start of another block settles this block and the
- * newer ones. The same goes for counters that stay behind (`WideGaps`).
+ * Fairness when a stored state represents all states with shifted numbers (`growing` counters, clocks). The same
+ * message may then carry different numbers in two stored states, and different messages the same numbers.
+ * So each state gets a base: the lowest value that its smallest number has in any run. Labels identify messages and
+ * timers by their numbers relative to this base. An edge either lands exactly on its target's base or above it, never
+ * below. A loop with only the first kind of edge repeats the same messages. In any other loop the numbers grow forever,
+ * so no numbered message stays or recurs, and an edge of the second kind discharges them all.
+ * With a `horizon`, old timestamps may stay while the clocks advance. The numbers then form blocks separated by wide
+ * gaps. The oldest block has the base, and an edge that moves the start of another block discharges that block and all
+ * newer ones. The same goes for counters that lag behind (`WideGaps`).
  */
 import { getOrMake } from '../../../common/util/collections.js'
 import { mapSteps, type Relative, type VectorPair } from '../../semantics/index.js'
 import type { Search } from '../search.js'
 import type { Unshift } from './fairLabels.js'
 
-/** Distance between the numbers of two blocks in labels. It is larger than any block. */
+/** Offset between consecutive blocks of numbers in labels. It exceeds the width of any block. */
 const blockDistance = 1e11
-/** Number of states between two yields. */
 const stride = 256
 
 /** Rounds to microseconds, so that sums of times do not depend on their order. */
@@ -28,10 +25,10 @@ const rounded = (number: number): number => Math.round(1000 * number) / 1000
 export interface Frame {
   readonly unshift: Unshift
   /**
-   * Blocks that an edge settles.
+   * The blocks whose labels an edge discharges.
    *
-   * @param after state after the edge, with its real numbers
-   * @param target number of the stored state that stands for it
+   * @param after state after the edge, with its unshifted numbers
+   * @param target the stored state that represents it
    */
   settledBlocks(after: VectorPair, target: number): readonly number[]
 }
@@ -41,7 +38,7 @@ export class Shifts {
   /** Largest number of blocks in a state. */
   #blocks = 1
   readonly #blocksFrom: (readonly number[])[] = []
-  /** For states with one block, by their shift. */
+  /** Cached normalisers for states with a single block, by shift. */
   readonly #evenUnshifts = new Map<number, Unshift>()
 
   private constructor(
@@ -53,9 +50,9 @@ export class Shifts {
   }
 
   /**
-   * Yields often.
+   * Computes the bases. Yields often.
    *
-   * @param size number of the first states that get a base
+   * @param size only states numbered below this get a base
    * @returns `undefined` if no message or timer has numbers that shift
    */
   static *of(search: Search, size = search.states.size): Generator<void, Shifts | undefined> {
@@ -101,7 +98,7 @@ export class Shifts {
     }
   }
 
-  /** Least number of each block of a state, the oldest first. */
+  /** The smallest number in each block of a state, oldest block first. */
   #startsOf(state: VectorPair): readonly number[] {
     const { least } = this.relative.shifts.measure(state)
     const starts = [least === Number.POSITIVE_INFINITY ? 1 : rounded(least)]
@@ -110,11 +107,11 @@ export class Shifts {
     return starts
   }
 
-  /** Lowers the bases until no edge leads below one (Bellman and Ford). */
+  /** Relaxes the bases, as in Bellman-Ford, until no edge leads below its target's base. */
   *#findBases(): Generator<void, void> {
     const { search } = this
     const bases = this.#bases
-    /** Lower bound on the bases. Without it, a loop in which numbers decrease would lower them for ever. */
+    /** Lower bound on the bases. Without it, a loop in which numbers decrease would lower them forever. */
     let lowest = Number.POSITIVE_INFINITY
     for (let state = 0; state < bases.length; state++) {
       if (state % stride === 0) yield

@@ -1,4 +1,4 @@
-/** What chance decides in the states of a search: coins, and the timers with a random delay. */
+/** The random choices in a search's states: coin flips, and timers with a random delay. */
 
 import { getOrMake } from '../../../common/util/collections.js'
 import { codeOf } from '../../properties/index.js'
@@ -20,7 +20,7 @@ import type { TimedDraws, Waiting } from './betweenTicks.js'
 import type { Draws, Fork, Passage } from './endComponents.js'
 import type { StateGraph } from './stateGraph.js'
 
-/** An open timer: its node, its index among the node's timers, and its index among the open ones of the node. */
+/** A timer that may fire in this tick or later: its index among its node's timers (`place`) and open ones (`rank`). */
 interface Open {
   readonly node: number
   readonly place: number
@@ -68,7 +68,7 @@ export class StateDraws implements TimedDraws {
     return [...fired.map(({ name }) => `${node} fires ${name}`), ...coins.map(({ index }) => `${node} draws ${index}`)]
   }
 
-  /** Real timers count whole milliseconds. */
+  /** Real timers have millisecond resolution, so only a longer tick rounds their delays. */
   get areRounded(): boolean {
     return (this.#model.clock?.tick ?? 1) > 1
   }
@@ -86,7 +86,7 @@ export class StateDraws implements TimedDraws {
     const firings = timers.filter(({ held }) => held === undefined).map((timer) => edgesWith((it) => fires(it, timer)))
     const ticks = edgesWith(({ kind }) => kind === ActionKind.tick)
     const awaited = [...firings.flat(), ...ticks]
-    // A paused deadline goes on, and a copy expires, at an unknown point of a tick.
+    // A paused deadline resumes, and a duplicate expires, at an unknown point within a tick.
     const untimely = edgesWith(({ kind, a }) =>
       isDelivery(kind)
         ? envelopes.all[a].left === 0 && !envelopes.isDue(a)
@@ -94,7 +94,7 @@ export class StateDraws implements TimedDraws {
     )
     const isPressed =
       firings.length < timers.length || actions.some(({ kind, a }) => isDelivery(kind) && envelopes.isDue(a))
-    // The graph lacks the readings of clocks between two ticks, and the firing of a timer out of its turn.
+    // The graph models neither clock readings between ticks, nor timers that fire out of order.
     const areAllEndsKnown =
       !times && firings.every(({ length }) => length > 0) && (ticks.length > 0 || timers.some(({ isLast }) => isLast))
     if (isPressed || !areAllEndsKnown) return { ends: [], barred: [...untimely, ...awaited] }
@@ -131,7 +131,7 @@ export class StateDraws implements TimedDraws {
     return { due: fired < 0 ? 0 : 1 << fired, notDue: 0, carried }
   }
 
-  /** Rank of an open timer after an action of its node; `undefined` if the step ends the timer or sets it again. */
+  /** An open timer's rank after an action of its node; `undefined` if the step ends or resets the timer. */
   #rankAfter(state: number, action: CodedAction, { node, place, rank }: Open): number | undefined {
     const step = this.#stepOf(state, action)
     if (!step) return rank
@@ -169,7 +169,7 @@ export class StateDraws implements TimedDraws {
 const fires = ({ kind, a, b }: CodedAction, { node, place }: Pick<Open, 'node' | 'place'>): boolean =>
   kind === ActionKind.timer && a === node && indexIn(b) === place
 
-/** @param depth number of the choices that all these outcomes share */
+/** Builds the tree of a step's outcomes. @param depth number of leading choices that they all share */
 export function forkOf(outcomes: readonly Outcome[], depth: number): Fork {
   const [{ edge, choices }] = outcomes
   if (depth === choices.length) return edge
@@ -178,13 +178,13 @@ export function forkOf(outcomes: readonly Outcome[], depth: number): Fork {
 }
 
 /**
- * Are the ranges of a node's timers those of random delays? Not if they also stand for drift, which is not chance.
- * Stabilisation widens them too, but only once, so no loop has such a timer.
+ * Whether a node's timer ranges represent random delays only. Clock drift also widens them, and is not random. So does
+ * stabilisation, but only once, so that no loop contains such a timer.
  */
 export const drawsDelays = ({ clock, protocol, nodes }: Model, node: number): boolean =>
   clock !== undefined && (clock.timing.skew !== undefined || driftOf(protocol, nodes[node]) === 0)
 
-/** In an order that does not depend on their events, whose numbers may shift from one stored state to the next. */
+/** A local state's open timers, sorted without regard to their events, whose numbers may shift between states. */
 function openTimersOf(model: Model, local: number): Open[] {
   const { node, timers } = model.localStates.all[local]
   if (!drawsDelays(model, node)) return []

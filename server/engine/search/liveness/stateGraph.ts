@@ -10,8 +10,8 @@ import { Obligations } from './obligations.js'
 import type { Frame, Shifts } from './shifts.js'
 
 /**
- * Graph of the states that a search has found. Successors are computed again, by the core if possible. If a limit or
- * `within` has excluded a successor, the edge to it has the target -1, but its action still counts as possible.
+ * The graph of a search's stored states. Successors are recomputed on demand, by the core if possible. An edge to a
+ * state excluded by a limit or `within` has the target -1, but its action still counts as enabled.
  */
 export class StateGraph implements FairGraph {
   targets: Int32Array
@@ -22,9 +22,9 @@ export class StateGraph implements FairGraph {
   readonly #obligations: Obligations
   readonly #order: ContentOrder
   readonly #recorded: RecordedEdges | undefined
-  /** Room for the edges that `Successors` computes. */
+  /** Buffers for the edges that `Successors` computes. */
   readonly #computed = { targets: new Int32Array(64), actions: new Int32Array(192) }
-  /** The expanded state while its labels are not computed; otherwise -1. Most expansions need only the targets. */
+  /** The expanded state if its labels are not computed yet, otherwise -1. Most expansions need only the targets. */
   #unlabelled = -1
   /** Frame of the state that is expanded; `undefined` if no numbers shift. */
   #frame: Frame | undefined
@@ -32,7 +32,7 @@ export class StateGraph implements FairGraph {
 
   /**
    * @param owesEveryTimer see {@link Obligations}
-   * @param size number of the first states that belong to the graph. An edge to a later one counts as cut.
+   * @param size the graph has the states numbered below this. Edges to later states count as truncated.
    */
   constructor(
     readonly search: Search,
@@ -46,7 +46,7 @@ export class StateGraph implements FairGraph {
     this.#labels = new FairLabels(search.model, fairness)
     this.#order = new ContentOrder(search.model)
     this.#obligations = new Obligations(search.successors, this.#labels, owesEveryTimer)
-    // The core's records do not lead to representatives.
+    // The core's recorded edges lead to actual successors, not to the representatives that a reduction stores.
     this.#recorded = search.reductions ? undefined : search.expander.recordedEdges?.()
   }
 
@@ -84,7 +84,7 @@ export class StateGraph implements FairGraph {
     return this.#labels.ofAction(actions[3 * edge], actions[3 * edge + 1], indexIn(actions[3 * edge + 2]))
   }
 
-  /** Must the action of an edge happen in the end? The vectors must hold the state that was expanded last. */
+  /** Whether fairness forces the action of an edge. `successors` must hold the state that was expanded last. */
   isOwed(edge: number): boolean {
     const { kind, a, b } = this.actionAt(edge)
     if (kind !== ActionKind.timer) return this.#plainLabelsOf(edge).length > 0

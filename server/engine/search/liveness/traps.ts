@@ -1,4 +1,4 @@
-/** Judges `alwaysPossible`. A trap is a state from which no steps without faults lead to the goal. */
+/** Checks `alwaysPossible`. A trap is a state from which no fault-free path leads to the goal. */
 import { maxFailuresOf } from '../../../../protocols/model/roles/asyncRoles.js'
 import {
   ActionKind,
@@ -23,16 +23,15 @@ export interface RunToTrap {
   readonly least: LeastStem | undefined
 }
 
-/** Marks of states. A state that is still open has a positive one: its place among the open states, from 1. */
+/** State marks. A state on the search stack has a positive mark instead: its position there, from 1. */
 const [unvisited, free] = [0, -1]
 export const trapped = -2
-/** Number of states between two yields. */
 const stride = 256
 
 /**
- * Yields often.
+ * Finds a shortest run into a trap. Yields often.
  *
- * @param trustsTimeouts may a timer that `prematureTimeouts` holds back lead to the goal?
+ * @param trustsTimeouts whether to assume that a timer held back by `prematureTimeouts` may lead to the goal
  * @returns `undefined` if no stored state is known to be a trap
  */
 export function* findTrap(
@@ -46,7 +45,7 @@ export function* findTrap(
   return yield* firstTrap(graph, (state) => (isGoal(state) ? undefined : graph.targetsOf(state)), stems)
 }
 
-/** As {@link findTrap}. @param targetsOf returns `undefined` for a state that is free by itself */
+/** Like {@link findTrap}. @param targetsOf returns a state's successors, or `undefined` if it counts as a goal */
 export function* firstTrap(
   { search, size }: FaultlessGraph,
   targetsOf: (state: number) => number[] | undefined,
@@ -62,11 +61,12 @@ export function* firstTrap(
 }
 
 /**
- * Gabow's search for strongly connected components, which expands each state once and needs no reversed edges. All open
- * states lead to the current one, so they are free as soon as it is. A component that closes before that is trapped.
+ * Marks each state by whether it can reach a goal. Uses Gabow's algorithm for strongly connected components, which
+ * expands each state once and needs no reverse edges. Every state on the stack leads to the current one, so all of them
+ * reach a goal once it does. A component that completes before that is trapped.
  *
- * @param targetsOf returns `undefined` for a state that is free by itself
- * @param isFree is a component that leads to no free state free by itself?
+ * @param targetsOf returns a state's successors, or `undefined` if it counts as a goal
+ * @param isFree whether a component that reaches no goal counts as one itself
  */
 export function* markStates(
   size: number,
@@ -104,7 +104,7 @@ export function* markStates(
   return marks
 }
 
-/** The steps that are no faults. */
+/** The state graph without its fault edges. */
 export class FaultlessGraph extends StateGraph {
   constructor(
     search: Search,
@@ -114,14 +114,14 @@ export class FaultlessGraph extends StateGraph {
     super(search, {}, undefined, false, size)
   }
 
-  /** `undefined` if a bound, a limit or a timer's budget cuts one of the steps, because the goal may lie beyond it. */
+  /** A state's successors; `undefined` if a bound, limit or timer budget cuts one off, since it may reach the goal. */
   targetsOf(state: number): number[] | undefined {
     if (this.isOverdrawn(state)) return undefined
     const found = this.edgesOf(state).map(({ target }) => target)
     return found.includes(-1) ? undefined : found
   }
 
-  /** True if a timer could fire in the state, but for a budget. */
+  /** Whether only a budget keeps some timer from firing in the state. */
   isOverdrawn(state: number): boolean {
     const { model, successors } = this.search
     const premature = this.trustsTimeouts ? model.premature : undefined
@@ -133,7 +133,7 @@ export class FaultlessGraph extends StateGraph {
     )
   }
 
-  /** A step that a bound or a limit cuts has the target -1. */
+  /** The fault-free edges of a state. One truncated by a bound or limit has the target -1. */
   edgesOf(state: number): { action: CodedAction; target: number }[] {
     const found = []
     for (let edge = this.expand(state) - 1; edge >= 0; edge--) {
@@ -162,7 +162,7 @@ export class FaultlessGraph extends StateGraph {
   }
 
   #choosesFault(state: number, action: CodedAction): boolean {
-    // The first outcome has no fault.
+    // Outcome 0 of a step is never a fault.
     if (outcomeIn(action.b) === 0) return false
     const { model, successors } = this.search
     const node = actorOf(model, action.kind, action.a)

@@ -1,7 +1,7 @@
 /**
- * Hash compaction (Wolper, Leroy, "Reliable Hashing without Collision Detection", 1993): only a fingerprint of 64 bits
- * is kept of each visited state. Two states with the same fingerprint are taken for one, so that the search misses the
- * second state and all states that are reached only through it.
+ * Hash compaction (Wolper, Leroy, "Reliable Hashing without Collision Detection", 1993): only a 64-bit fingerprint of
+ * each visited state is kept. On a collision, the search misses the second state and every state that is reachable only
+ * through it.
  */
 
 import { sumOf } from '../../../common/util/collections.js'
@@ -9,7 +9,7 @@ import { mix } from '../../interning/index.js'
 
 export const fingerprintBits = 64
 
-/** Fingerprint of a state, in two halves of 32 bits. */
+/** A state's 64-bit fingerprint, as two 32-bit halves. */
 export class Fingerprint {
   high = 0
   low = 0
@@ -32,28 +32,27 @@ export class Fingerprint {
     high = mix(high ^ (low >>> 16))
     low = mix(low + high)
     this.high = high
-    // A slot of zeros is free, so no fingerprint may be stored as zeros.
+    // An all-zero slot means empty, so no fingerprint may be stored as zero.
     this.low = low === 0 && (high & storedOfHigh) === 0 ? 1 : low
   }
 }
 
-/** Number of the first bits of a fingerprint, which select the part of the set. They are not stored. */
+/** The top bits of a fingerprint select a segment of the set, and are not stored. */
 const partBits = 10
-/** Mask of the other bits of the first half. They fit into three bytes. */
+/** Mask for the remaining bits of the high half, which fit into three bytes. */
 const storedOfHigh = 2 ** (32 - partBits) - 1
-/** Initial capacity of a part. Capacities differ, so that the parts do not all grow at the same time. */
+/** Initial capacity of a segment. Capacities differ, so that the segments do not all grow at the same time. */
 const firstCapacity = (part: number): number => 16 + (part % 16)
 /**
- * Share of a part's slots that may be used, and factor by which a fuller part grows. At least 85% of the slots stay in
- * use, so that a fingerprint takes 7.6 to 8.2 bytes.
+ * Maximum load factor of a segment, and its growth factor. The load stays above 85%, so a fingerprint takes 7.6 to 8.2
+ * bytes.
  */
 const fullest = 0.92
 const growth = 1.08
 
 /**
- * Set of fingerprints. It consists of many small hash tables with open addressing, so that each can grow a little,
- * alone and quickly. The fingerprints in a table are in order, except for collisions, so that one pass copies them into
- * a larger table.
+ * A set of fingerprints, split into many small open-addressing hash tables (segments) that resize independently and
+ * cheaply. Entries are sorted except for collisions, so a resize is one sequential pass.
  */
 export class FingerprintSet {
   readonly #parts = Array.from({ length: 1 << partBits }, (_, part) => new Part(firstCapacity(part)))
@@ -82,7 +81,7 @@ export class FingerprintSet {
   }
 }
 
-/** Hash table of a set. A slot has three bytes of the first half of a fingerprint and the whole second half. */
+/** One hash table of a fingerprint set. A slot holds three bytes of the high half, and the whole low half. */
 class Part {
   count = 0
   readonly #highs: Uint8Array
@@ -141,8 +140,8 @@ class Part {
 }
 
 /**
- * Probability that two of `states` states have the same fingerprint, if fingerprints are random. Only then can the
- * search have missed a state.
+ * Probability of a fingerprint collision among `states` states, assuming random fingerprints. Without a collision, the
+ * search cannot have missed a state.
  */
 export const missProbability = (states: number): number =>
   -Math.expm1(-(states * (states - 1)) / 2 / 2 ** fingerprintBits)

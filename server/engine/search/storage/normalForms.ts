@@ -1,6 +1,6 @@
 /**
- * The index of a store whose states are equal if their normal forms are: see `Relative`. A search meets few
- * configurations and networks, in many combinations. So each is shifted once, and the result is kept by its number.
+ * Indexes a store's states by their normal form, in which counters and times are shifted; see `Relative`. A search sees
+ * few configurations and networks in many combinations, so each is shifted once and cached by id.
  */
 import { grown, StateTable, TupleTree } from '../../interning/index.js'
 import { copyInto, copyOf, type Relative, type VectorPair } from '../../semantics/index.js'
@@ -8,12 +8,12 @@ import { copyInto, copyOf, type Relative, type VectorPair } from '../../semantic
 /** Look-ups in `Math` are slow while `pure()` replaces `Math.random`. */
 const { min, max } = Math
 
-/** Places in a row of {@link Rows}: the least and largest number, the slowest clock, the last distance, its vector. */
+/** Columns of {@link Rows}: smallest and largest number, slowest clock, last shift, and id of the shifted vector. */
 const [leastAt, mostAt, clockAt, byAt, movedAt, rowWidth] = [0, 1, 2, 3, 4, 5]
 
-/** What is known of the store's configurations, or of its networks: a row for each. */
+/** Cached shift data for the store's configurations or networks, one row each. */
 class Rows {
-  /** NaN where nothing is known. */
+  /** NaN marks a cell that has not been computed. */
   cells = new Float64Array(0)
 
   /** Index of a vector's row. The call may replace `cells`. */
@@ -30,21 +30,21 @@ class Rows {
 }
 
 export class NormalForms {
-  /** Normal form of the loaded state, and the number of its configuration. */
+  /** Normal form of the loaded state, and the id of its configuration. */
   readonly loaded: VectorPair
   loadedConfiguration = -1
-  /** The normal forms of the stored states, under the numbers of these states. */
+  /** The normal forms of the stored states, indexed by state number. */
   #table = new StateTable()
   readonly #configurations: TupleTree
   #networks: TupleTree
   #ofConfigurations = new Rows()
   #ofNetworks = new Rows()
   readonly #room: VectorPair
-  /** Numbers of the vectors of the last normal form. */
+  /** Configuration and network ids of the last normal form computed. */
   #configuration = -1
   #network = -1
 
-  /** @param like any state */
+  /** @param like any state of the model, to give the vector sizes */
   constructor(
     readonly relative: Relative,
     like: VectorPair,
@@ -65,7 +65,7 @@ export class NormalForms {
     return this.relative.normal(state, this.#room)
   }
 
-  /** Loads the normal form of a stored state. @param number the store's number for it */
+  /** Loads the normal form of a stored state. @param number its state number */
   load(state: VectorPair, number: number): void {
     const { configuration, network } = this.loaded
     if (number < this.#table.size) {
@@ -78,13 +78,13 @@ export class NormalForms {
     }
   }
 
-  /** Forgets the states. Normal configurations keep their numbers. */
+  /** Drops the state index. Normalised configurations keep their ids. */
   dropIndex(): void {
     this.#table = new StateTable()
     this.#networks = new TupleTree(this.#networks.width)
   }
 
-  /** Called when the store has given its configurations and networks new numbers. */
+  /** Clears the caches after the store has renumbered its configurations and networks. */
   forgetVectors(): void {
     this.#ofConfigurations = new Rows()
     this.#ofNetworks = new Rows()
@@ -93,7 +93,7 @@ export class NormalForms {
   /**
    * Number of the stored state with the same normal form; -1 if there is none.
    *
-   * @param configuration, network the store's numbers for the vectors of the state
+   * @param configuration, network the store's ids for the state's vectors
    */
   find(state: VectorPair, configuration: number, network: number): number {
     this.#normalise(state, configuration, network)
@@ -107,7 +107,7 @@ export class NormalForms {
   }
 
   #normalise(state: VectorPair, configuration: number, network: number): void {
-    // Which messages are dead letters depends on both vectors.
+    // Dead letters (messages to a permanently crashed node) depend on both vectors, so the caches do not apply.
     if (this.relative.parts.compared(state) !== state) {
       this.#internWhole(state)
       return
@@ -148,7 +148,7 @@ export class NormalForms {
 
   #shiftConfiguration(state: VectorPair, row: number, by: number): void {
     const { cells } = this.#ofConfigurations
-    // The mailboxes are shifted too, because the ids of the parts depend on this order.
+    // Shift the mailboxes too, because interned ids depend on the order in which values are first seen.
     cells[row + movedAt] = this.#configurations.intern(this.relative.shifts.shift(state, by, this.#room).configuration)
     cells[row + byAt] = by
   }

@@ -13,15 +13,15 @@ interface OpenFile {
 }
 
 export class RecordFiles {
-  /** Largest size of all files together, in bytes. Tests set a smaller one to see what happens when the disk is full. */
+  /** Limit on the total size of the files. Tests lower it to simulate a full disk. */
   static roomBytes = Number.POSITIVE_INFINITY
-  /** Largest size that the files have had together, in bytes. */
+  /** Peak total size of the files. */
   peakBytes = 0
   readonly folder = new TemporaryFolder()
   readonly #files = new Map<number, OpenFile>()
   #bytes = 0
 
-  /** Writes the record with an index. @returns `false` if the disk has no room */
+  /** Writes the fixed-size record at `index`. @returns `false` if the disk is full */
   write(file: number, index: number, record: Uint8Array): boolean {
     const position = index * record.length
     return this.folder.tryToWrite(() => {
@@ -37,7 +37,7 @@ export class RecordFiles {
     })
   }
 
-  /** Reads the record with an index. @throws if it cannot be read */
+  /** Reads the fixed-size record at `index`. @throws if it cannot be read */
   read(file: number, index: number, record: Uint8Array): void {
     const { descriptor, path } = this.#open(file)
     if (readSync(descriptor, record, 0, record.length, index * record.length) < record.length)
@@ -48,9 +48,9 @@ export class RecordFiles {
   keepOnly(kept: readonly number[]): void {
     for (const [file, { descriptor, path, bytes }] of this.#files) {
       if (kept.includes(file)) continue
-      // A network file system may report a failed write only now.
+      // A network file system may not report a failed write until the file is closed.
       this.folder.tryToWrite(() => closeSync(descriptor))
-      // A file that stays is removed with the folder.
+      // If this fails, the file is removed later with the folder.
       tryToRemove(path)
       this.#files.delete(file)
       this.#bytes -= bytes
@@ -71,7 +71,7 @@ export class RecordFiles {
   }
 }
 
-/** Temporary folder of a search, in the system's folder for temporary files. */
+/** A search's folder in the system's temporary directory. */
 class TemporaryFolder {
   #created: { readonly path: string; readonly unmark: () => void } | undefined
   #unwritten: string | undefined
@@ -92,7 +92,7 @@ class TemporaryFolder {
     return this.#unwritten !== undefined
   }
 
-  /** What has failed, one sentence each. */
+  /** One message for each operation that failed. */
   get warnings(): string[] {
     return [this.#unwritten, this.#unremoved].filter((warning) => warning !== undefined)
   }
@@ -130,7 +130,7 @@ class TemporaryFolder {
 
 const chunkWords = 1 << 12
 
-/** A growing list of 32-bit words in a temporary file. Chunks for which the disk has no room stay in memory. */
+/** An append-only list of 32-bit words in a temporary file. Chunks stay in memory if the disk is full. */
 export class Spool {
   length = 0
   readonly #inMemory = new Map<number, Int32Array>()
@@ -161,7 +161,7 @@ export class Spool {
     return this.#chunk(Math.floor(position / chunkWords))[position % chunkWords]
   }
 
-  /** All words. A piece is valid until the next one is asked for. */
+  /** Iterates over all words in chunks. Each chunk is valid only until the next is requested. */
   *pieces(): Iterable<Int32Array> {
     for (let at = 0; at < this.length; at += chunkWords)
       yield this.#chunk(at / chunkWords).subarray(0, this.length - at)

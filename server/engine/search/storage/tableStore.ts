@@ -7,10 +7,9 @@ import { Fingerprint, FingerprintSet } from './fingerprints.js'
 import { NormalForms } from './normalForms.js'
 import { RecordFiles, Spool } from './recordFiles.js'
 
-/** Number of states that are compacted between two yields. */
 const stride = 4096
 
-/** Stores states in TypeScript: as pairs of numbers in a hash table or, once compact, as whole vectors on disk. */
+/** State store in TypeScript: a hash table of (configuration, network) ids or, once compacted, vectors on disk. */
 export class TableStore implements StateStore {
   /** Bytes that a compact store may use to cache vectors, or 5% of its fingerprints' size if more. Tests lower it. */
   cacheBytes = 2 ** 19
@@ -19,7 +18,7 @@ export class TableStore implements StateStore {
   configurations: TupleTree
   networks: TupleTree
   onRenumber?: () => void
-  /** The normal forms of a relative reduction, if there is one. They then hold the index of the states. */
+  /** Normal forms, if states are compared up to a shift of counters and times. They then serve as the state index. */
   readonly normal: NormalForms | undefined
   #table = new StateTable()
   /** After {@link compact}: the predecessor and the vectors of each state, and the fingerprints. */
@@ -27,12 +26,12 @@ export class TableStore implements StateStore {
   readonly #recordWords: number
   readonly #vectors: VectorPair
   readonly #fingerprint = new Fingerprint()
-  /** The selected state, and the numbers of its vectors; that of the network is -1 until it is needed. */
+  /** The selected state, and the ids of its vectors. The network id is computed lazily, and is -1 until then. */
   #selected: VectorPair
   #configuration = -1
   #network = -1
 
-  /** @param relative makes states with the same normal form one: the first that is found stands for all */
+  /** @param relative merges states with the same normal form, keeping the first one found */
   constructor(
     readonly successors: Successors,
     relative?: Relative,
@@ -91,7 +90,7 @@ export class TableStore implements StateStore {
     }
   }
 
-  /** Copies a state into the vectors of `successors`. {@link select} then only looks at what a step has changed. */
+  /** Copies a state into `successors`, so that {@link select} only has to intern what a step changes. */
   load(state: number): void {
     const { configuration, network } = this.successors
     const isDue = this.#disk && state % 256 === 0
@@ -104,7 +103,7 @@ export class TableStore implements StateStore {
     this.networks.load(this.network(state), network)
   }
 
-  /** Makes a successor of the loaded state, or any other vectors, the selected state. @returns its configuration */
+  /** Selects a state, usually a successor of the loaded one, for look-up or insertion. @returns its configuration id */
   select(state: VectorPair): number {
     const changed = state === this.successors ? this.successors.changedLocals : -1
     this.#selected = state
@@ -149,7 +148,7 @@ export class TableStore implements StateStore {
     return this.selectedNumber
   }
 
-  /** A state with the id of its configuration, as a judge takes it. */
+  /** Pairs a state with the id of its configuration, as a `Judge` expects. */
   numbered({ configuration: locals, network }: VectorPair): StateVectors {
     return { configuration: this.configurations.intern(locals), locals, network }
   }
@@ -160,7 +159,7 @@ export class TableStore implements StateStore {
     return this.addSelected(predecessor)
   }
 
-  /** Adds states that follow each other, after the state `from`. @returns the number of the last one */
+  /** Adds a path of consecutive states after the state `from`. @returns the number of the last one */
   addPath(path: readonly VectorPair[], from = -1): number {
     return path.reduce((before, state) => (this.add(state, before) ? this.size - 1 : this.selectedNumber), from)
   }
@@ -216,11 +215,11 @@ function append(records: Spool, predecessor: number, { configuration, network }:
   for (const words of [[predecessor], configuration, network]) records.push(words)
 }
 
-/** Frees dropped tables at once. Left to V8, their replacements would exceed the memory limit first. */
+/** Forces a garbage collection. Otherwise new tables would hit the memory limit before V8 frees the old ones. */
 export function collectGarbage(): void {
   const isExposed = runInNewContext('typeof gc') === 'function'
   setFlagsFromString('--expose-gc')
   runInNewContext('gc')()
-  // Otherwise each later context of the host would have a global `gc`.
+  // Reset the flag, or every later VM context in this process would get a global `gc`.
   if (!isExposed) setFlagsFromString('--no-expose-gc')
 }

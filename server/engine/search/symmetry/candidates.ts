@@ -1,8 +1,8 @@
-/** Which roles a check tries to treat as symmetric. */
+/** Chooses the roles for which a check tries symmetry reduction. */
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { severalOf } from '../reductions/refusal.js'
 
-/** Beyond this, a single step or predicate may have to be compared under so many renamings that no turn ends. */
+/** Limit on the size of the symmetry group. Beyond it, verifying one step or predicate could block the check. */
 const maxRenamings = 5040
 
 export const factorial = (n: number): number => (n < 2 ? 1 : n * factorial(n - 1))

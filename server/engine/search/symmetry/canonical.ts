@@ -1,17 +1,12 @@
 /**
- * Finds the representative of an orbit. An orbit consists of a state and all its renamings; each of them gives the same
- * representative.
- *
- * Each node gets a colour: a number that depends on its local state and mailbox without ids, and on how it occurs in
- * the local states and mailboxes of the other nodes. The colours are refined by the colours of the other nodes until
- * they distinguish no more nodes. Colours do not depend on names. So if the nodes of each role have different colours,
- * sorting the nodes by colour gives the same vectors for all states of the orbit.
- *
- * Nodes of the same colour may stay in any order if exchanging them does not change the state. Otherwise each of them
- * is tried as the first one, with a colour of its own, and the smallest of the resulting vectors is taken. This is the
- * search tree of McKay, "Practical Graph Isomorphism" (1981). A node is skipped if exchanging it with one that was
- * tried does not change the state. Colours and skipped nodes are the same for all states of an orbit, and so is the
- * smallest vector.
+ * Computes the representative of an orbit: the canonical form shared by a state and all its renamings.
+ * Each node gets a colour, which depends on its local state and mailbox with ids erased, and on how other nodes refer
+ * to it. Colours are refined by the other nodes' colours until they are stable. They do not depend on names, so if the
+ * nodes of each role have distinct colours, sorting by colour gives the same vectors forevery state of the orbit.
+ * Nodes of equal colour may stay in any order if swapping them leaves the state unchanged. Otherwise each in turn is
+ * given a colour of its own, and the smallest resulting vector wins. This is the search tree of McKay, "Practical Graph
+ * Isomorphism" (1981). A node is skipped if swapping it with one already tried leaves the state unchanged. Colours and
+ * skipped nodes are the same throughout an orbit, and so is the smallest vector.
  */
 import { PairMemo } from '../../interning/index.js'
 import { type Model, slot, type VectorPair } from '../../semantics/index.js'
@@ -25,11 +20,10 @@ interface Own {
   /** Id of the node's local state and mailbox with node ids erased. */
   readonly colour: number
   /**
-   * Nodes whose ids occur in the local state or the mailbox, as bits. The node itself counts if its mailbox has
-   * messages.
+   * Bit set of the nodes whose ids occur in the local state or mailbox. Includes the node itself if it has messages.
    */
   readonly known: number
-  /** For each node, a number for the places in which its id occurs; 0 if it does not occur. */
+  /** For each node, an id for the pattern in which its name occurs; 0 if it does not occur. */
   readonly relations: Int32Array
 }
 
@@ -37,10 +31,7 @@ export class Canonical {
   /** Vectors of the representative that {@link of} has found. */
   readonly configuration: Int32Array
   readonly network: Int32Array
-  /**
-   * Nodes of the representative, as bits, that can be exchanged with the node before them in their class without
-   * changing the state.
-   */
+  /** Bit set of the representative's nodes that can be swapped with the previous node of their role without effect. */
   alike = 0
   /** The renaming that leads to the representative. */
   readonly permutation: number[] = []
@@ -50,7 +41,7 @@ export class Canonical {
   readonly #all: Own[] = []
   readonly #count: number
   readonly #observers: number
-  /** Own properties of each node in the current state. */
+  /** Name-independent description of each node in the current state. */
   readonly #own: Own[]
   /** Nodes whose local state or mailbox contains ids of other nodes. */
   readonly #referring: number[] = []
@@ -58,7 +49,7 @@ export class Canonical {
   readonly #terms: Int32Array
   /** Nodes sorted by colour, one class after the other. */
   readonly #order: Int32Array
-  /** Index of the first node of each class in `#order`. */
+  /** Index in `#order` at which each class of symmetric nodes starts. */
   readonly #starts: readonly number[]
   readonly #to: number[]
   /** Nodes whose role is not symmetric. */
@@ -108,7 +99,7 @@ export class Canonical {
     }
     if (inForce !== 0) this.#cut(this.model.partitions[inForce - 1].links)
     const colours = this.#colours()
-    // Often the first colours are enough, so that they need not be refined.
+    // The initial colours often suffice, which saves the refinement.
     const open = this.#openClass(colours)
     if (open) this.#descend(this.#refine(colours))
     else this.#leaf(colours)
@@ -129,7 +120,7 @@ export class Canonical {
     this.#imageOfOthers(configuration, to, into)
   }
 
-  /** Renames the surroundings and the states of the observers. */
+  /** Renames the environment's state and the states of the observers. */
   #imageOfOthers(configuration: Int32Array, to: Permutation, into: VectorPair): void {
     into.configuration[this.#count] = this.renaming.environment(configuration[this.#count], to)
     for (let observer = 0; observer < this.#observers; observer++) {
@@ -138,7 +129,7 @@ export class Canonical {
     }
   }
 
-  /** Renames the current state node by node. Checkpoints rely on this order, in which new parts get their numbers. */
+  /** Renames the current state node by node. Checkpoints depend on the order in which this interns new values. */
   #imageOfOwn(to: Permutation, into: VectorPair): void {
     for (let node = 0; node < this.#count; node++) {
       into.configuration[to[node]] = this.renaming.local(this.#locals[node], to)
@@ -156,7 +147,7 @@ export class Canonical {
         const fixed = this.#fixed[i]
         const there = relations[fixed]
         const back = this.#own[fixed].relations[node]
-        // Numbers of pairs are not negative, so `-1 - n` keeps these pairs apart from other pairs.
+        // Pair ids are never negative, so encoding `n` as `-1 - n` avoids clashes with other pairs.
         if (there !== 0) colours[node] = this.#pairs.of(-1 - colours[node], this.#pairs.of(-1 - there, -1 - back))
         else if (back !== 0) colours[node] = this.#pairs.of(-1 - colours[node], -1 - back)
       }
@@ -296,15 +287,15 @@ export class Canonical {
     }
   }
 
-  /** Does exchanging two nodes of the same colour leave the state unchanged? */
+  /** Whether swapping two nodes of the same colour leaves the state unchanged. */
   #isAutomorphism(a: number, b: number): boolean {
     const { renaming } = this
     const locals = this.#locals
     const mailboxes = this.#mailboxes
     const to = this.nodes.exchange(a, b)
     const moved = (1 << a) | (1 << b)
-    // If no other node occurs in `a` and `b`, the same colour means that they are equal except for ids. Otherwise it is
-    // enough to rename `a`, because an exchange is its own inverse.
+    // If `a` and `b` mention no other node, equal colours mean that they are equal up to ids. Otherwise it suffices to
+    // rename `a`, because a swap is its own inverse.
     const { known } = this.#own[a]
     if ((known & ~(1 << a)) !== 0) {
       if (renaming.local(locals[a], to) !== locals[b] || renaming.mailbox(mailboxes[a], to) !== mailboxes[b])
@@ -325,10 +316,7 @@ export class Canonical {
     return renaming.environment(environment, to) === environment
   }
 
-  /**
-   * Renames the state by the sorted order of the nodes. The result replaces the current representative if it is
-   * smaller.
-   */
+  /** Handles a leaf of the search tree: renames the state by the node order, and keeps it if it is the smallest yet. */
   #leaf(colours: Int32Array): void {
     const to = this.#to
     const order = this.#order

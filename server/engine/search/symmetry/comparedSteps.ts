@@ -1,6 +1,6 @@
 /**
- * Full comparison of local steps with their renamings. It produces the message that explains a difference.
- * `equivariance.ts` has a faster comparison, which only tells that there is a difference.
+ * Compares local steps with their renamings in full, and explains any difference in an error message. `equivariance.ts`
+ * has a faster comparison, which only detects differences.
  */
 import { errorMessage } from '../../../common/util/errors.js'
 import { fullEventText, stateText, valueText } from '../../../common/wording/values.js'
@@ -13,7 +13,7 @@ import type { RenamedObservers } from './renamedObservers.js'
 import type { Renaming } from './renaming.js'
 import { moved, type Permutation, type SymmetricNodes } from './symmetricNodes.js'
 
-/** Largest number of outcomes of a step that a message names. */
+/** An error message lists at most this many outcomes of a step. */
 const maxShown = 4
 
 export class ComparedSteps {
@@ -25,10 +25,10 @@ export class ComparedSteps {
   ) {}
 
   /**
-   * Compares the step of a local state on a message or an input with the renamed step.
+   * Compares a local state's step on a message or an input with the renamed step.
    *
-   * @param at number of the local state
-   * @param by number of the envelope, or -1 minus the number of the input
+   * @param at id of the local state
+   * @param by the envelope's id, or -1 minus the input's index
    * @throws ReductionRefused if the steps differ
    */
   compare(at: number, by: number, to: Permutation): void {
@@ -50,12 +50,11 @@ export class ComparedSteps {
   }
 
   /**
-   * Looks for an exchange of two nodes that explains a difference, because it makes a clearer message than a renaming
-   * of many nodes. A renaming is a sequence of exchanges, and one of them makes a difference.
+   * Narrows a difference down to a swap of two nodes, which gives a clearer message than a full permutation. Every
+   * permutation is a sequence of swaps, and one of those must cause the difference.
    *
-   * @param occasion number of the envelope that is delivered, or -1 minus the number of the input. For steps without
-   * either, a boolean: does time pass?
-   * @param error thrown if no exchange makes a difference
+   * @param occasion the envelope's id, or -1 minus the input's index. For other steps, whether time passes.
+   * @param error thrown if no swap causes a difference
    */
   #explain(to: Permutation, local: number, occasion: number | boolean, error: unknown): never {
     let at = local
@@ -80,7 +79,7 @@ export class ComparedSteps {
   /**
    * Compares the steps that a local state takes without a message or an input: timers, crash and restart.
    *
-   * @param isTimed does time pass in the state?
+   * @param isTimed whether time passes in the state
    * @throws ReductionRefused if a renamed step differs
    */
   compareOwn(local: number, to: Permutation, isTimed: boolean): void {
@@ -163,7 +162,7 @@ export class ComparedSteps {
     return renamed.size === others.size && [...renamed].every((key) => others.has(key))
   }
 
-  /** Text that is the same for outcomes with the same result. @param to renaming that is applied first */
+  /** Comparison key for the outcome of a step. @param to renaming to apply first */
   #key({ handled, silent, next, observations, sent }: Step, to: Permutation | undefined): string {
     const { renaming, observers } = this
     const messages = Int32Array.from(sent, (envelope) => (to ? renaming.envelope(envelope, to) : envelope))
@@ -172,8 +171,8 @@ export class ComparedSteps {
   }
 
   /**
-   * Runs a renamed step. If it fails, the reduction is refused, but the error is not reported as a fault of the
-   * machine, because the machine may never reach the renamed state.
+   * Runs a renamed step. If it throws, the reduction is refused rather than the machine blamed, because the renamed
+   * state may be unreachable.
    */
   #safely<T>(local: number, to: Permutation, occasion: () => string, run: () => T): T {
     try {
@@ -241,9 +240,9 @@ export class ComparedSteps {
   }
 
   /**
-   * Text about the result of a step.
+   * Describes the result of a step for an error message.
    *
-   * @param before number of the local state before the step. If given, the text says whether nothing changes.
+   * @param before id of the local state before the step. If given, the text says when nothing changes.
    */
   #stepText(step: Step, before: number | undefined): string {
     const texts = [...new Set(outcomesOf(step).map((outcome) => this.#outcomeText(outcome, before)))]
@@ -257,7 +256,7 @@ export class ComparedSteps {
       (message) => `${fullEventText(message.sent)} to ${nodes[message.to].id}`,
     )
     messages.push(...heldIn(timers).map(({ event, to }) => `${fullEventText(event)} to ${to}`))
-    // The context of an async function is our record of its calls, which means nothing to its author.
+    // A handler's context is the library's log of its calls, which would mean nothing to the user.
     const values = nodes[node].kind.isGenerated ? '' : ` ${valueText(context)}`
     const state = next === before ? 'nothing changes' : `${stateText(snapshot?.value ?? 'down')}${values}`
     const sends = messages.length ? `, sends ${messages.join(', ')}` : ''

@@ -23,7 +23,7 @@ export class Constants {
   readonly #keys: readonly ReadonlySet<string>[]
 
   /**
-   * @param initial number of the initial local state of each node
+   * @param initial id of each node's initial local state
    * @throws ReductionRefused if the nodes of a role start with different data
    */
   constructor(
@@ -68,10 +68,7 @@ export class Constants {
     }
   }
 
-  /**
-   * Finds the constants of each node: keys whose renamed initial value differs from that of the other node in the order
-   * of ids.
-   */
+  /** Finds each node's constants: keys whose initial value matches a peer's after renaming, except for the id order. */
   #found(names: Names): ReadonlySet<string>[] {
     const { model, nodes } = this
     const found = model.nodes.map(() => new Set<string>())

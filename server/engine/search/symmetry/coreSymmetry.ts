@@ -1,7 +1,7 @@
 /**
- * Symmetry for a search in the core. The core finds representatives by itself, in all threads. The conditions of
- * {@link Symmetry} are verified when the core asks for something new: a step when its moves are recorded, and a predicate
- * when it is evaluated. The core skips both only where their results are the same as before.
+ * Symmetry reduction for the WebAssembly core, which computes representatives itself, in all threads. The conditions of
+ * {@link Symmetry} are verified on the core's cache misses: for a step when its moves are recorded, and for a predicate
+ * when it is evaluated. A cache hit needs no verification, since its result is unchanged.
  */
 
 import type { ReductionReport } from '../../../common/report/report.js'
@@ -24,7 +24,7 @@ import type { Symmetry } from './symmetry.js'
 export class CoreSymmetry implements Reduction, Orbits, StepListener {
   readonly report: ReductionReport
   readonly finishesLevels = true
-  /** Views for the judge, which also notice what a predicate reads in the other states of an orbit. */
+  /** State views for the judge, which also track what a predicate reads in the other states of an orbit. */
   readonly views: RoleViews
   readonly #shapes: Shapes
   readonly #recordStep: ReturnType<Journal['kind']>
@@ -37,7 +37,7 @@ export class CoreSymmetry implements Reduction, Orbits, StepListener {
     this.report = { symmetry: symmetry.report }
     this.#shapes = new Shapes(symmetry, moves)
     moves.listener = this
-    // Journal uncached comparisons: they rename values, and so may number new ones, which a checkpoint must repeat.
+    // Journal uncached comparisons: renaming may intern new values, which a restored checkpoint must intern too.
     const record = moves.journal.kind((words) => properties.compareOne(words[0], pairIn(model, words, 1)))
     this.#recordStep = moves.journal.kind((words) => {
       const [kind, a, b] = words
@@ -56,7 +56,7 @@ export class CoreSymmetry implements Reduction, Orbits, StepListener {
     return this.symmetry.bytes
   }
 
-  /** Unlike the error of a machine, a refusal counts even if its level decides all properties: the level may be wrong. */
+  /** Unlike a machine's error, an asymmetry is reported even if the level decides all properties: it may be wrong. */
   verifySlice(depth: number): void {
     const { refusal } = this.symmetry
     if (refusal instanceof ReductionRefused) refusal.depth = depth
@@ -124,8 +124,8 @@ export class CoreSymmetry implements Reduction, Orbits, StepListener {
 }
 
 /**
- * Views that have each evaluation of a predicate compared with those in the renamed states. What it reads there counts as
- * read, so a value is remembered for a configuration, an excerpt or a number of messages only if no renaming reads more.
+ * State views that compare each evaluation of a predicate with its value in the renamed states. Reads made there count
+ * too, so a result is cached by configuration, projection or message count only if no renaming reads more.
  */
 class ComparingViews extends RoleViews {
   #network: Int32Array = new Int32Array(0)

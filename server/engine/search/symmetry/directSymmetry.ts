@@ -26,7 +26,7 @@ interface Representative extends VectorPair {
 export class DirectSymmetry implements Reduction {
   readonly report: ReductionReport
   readonly #actions: LikeActions
-  /** May actions be skipped that are renamings of another one? Not with step properties, `within` or `inFlight`. */
+  /** Whether to skip actions that are renamings of others. Not with step properties, `within` or `inFlight`. */
   readonly #skipsLikeActions: boolean
   readonly #before: VectorPair
 
@@ -93,13 +93,12 @@ export class DirectSymmetry implements Reduction {
 }
 
 /**
- * Finds actions that lead to the same orbit as another action of the same state. If nodes can be exchanged without
- * changing the state, an action of one is a renamed action of the other. So the actions of the first of these nodes are
- * enough. In the same way, of the messages to a node that differ only in the ids of such nodes, the message with the
- * first of them is enough.
+ * Identifies actions that lead to the same orbit as another action of the same state. If swapping two nodes leaves the
+ * state unchanged, their actions are renamings of each other, so only the first node's need exploring. Likewise for
+ * messages to one node that differ only in the ids of such nodes.
  */
 class LikeActions {
-  /** Nodes whose actions are not needed, as bits: each can be exchanged with an earlier node. */
+  /** Bit set of the nodes whose actions are redundant, because each can be swapped with an earlier node. */
   others = 0
   /** Size of each group of interchangeable nodes, indexed by its first node. */
   readonly #sizes: number[]
@@ -138,7 +137,7 @@ class LikeActions {
   }
 
   /**
-   * Number of actions of {@link others} that an action stands for, because they differ from it only in names.
+   * How many skipped actions this one represents, because they differ from it only in names.
    *
    * @param a see `SuccessorSink`
    */

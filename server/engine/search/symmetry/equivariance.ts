@@ -1,11 +1,9 @@
 /**
- * Verifies that machines treat ids as mere names: if a local state and a message are renamed, the step must give the
- * renamed result. This is verified for every local step that a search meets, and for all renamings of it.
- *
+ * Verifies that machines treat ids as opaque names: renaming a local state and a message must rename the step's result
+ * in the same way. This is checked forevery local step that a search takes, under all renamings.
  * Not every renaming has to be computed. Let x be a local state and a message, f(x) the result of the step, and P the
- * group of the permutations that leave x unchanged. It is enough to verify that each p in P leaves f(x) unchanged, too,
- * and that f(c x) = c f(x) for one member c of each coset of P. Every other renaming is a product cp, and
- * `f(cp x) = f(c x) = c f(x) = cp f(x)`.
+ * stabiliser of x. It suffices to verify that each p in P also fixes f(x), and that f(c x) = c f(x) for one member c of
+ * each coset of P. Every other renaming is a product cp, and `f(cp x) = f(c x) = c f(x) = cp f(x)`.
  */
 
 import { eventText } from '../../../common/wording/values.js'
@@ -19,10 +17,7 @@ import type { Renaming } from './renaming.js'
 import { arrange, moved, type Permutation, type SymmetricNodes, setsOf } from './symmetricNodes.js'
 
 export class Equivariance {
-  /**
-   * Local states whose timers, crashes and restarts are compared: in states in which time does not pass, and in those
-   * in which it does.
-   */
+  /** Local states whose timer, crash and restart steps are verified, separately for whether time passes. */
   readonly #locals: readonly [untimed: boolean[], timed: boolean[]] = [[], []]
   /** Local states whose steps on inputs have been compared with their renamings. */
   readonly #given: boolean[] = []
@@ -63,9 +58,9 @@ export class Equivariance {
   }
 
   /**
-   * Compares what a node does by itself in a local state with all renamings.
+   * Verifies a local state's timer, crash, restart and input steps under all renamings.
    *
-   * @param surroundings they say whether time passes. Default: it does not
+   * @param environment the environment's state, which says whether time passes. By default it does not.
    * @throws ReductionRefused as {@link verify}
    */
   verifyOwn(local: number, environment?: number): void {
@@ -76,13 +71,13 @@ export class Equivariance {
     if (!this.#given[local]) this.#verifyInputs(local)
   }
 
-  /** Compares what a node does with a message with all renamings. @throws ReductionRefused as {@link verify} */
+  /** Verifies the delivery of a message under all renamings. @throws ReductionRefused as {@link verify} */
   verifyDelivery(local: number, envelope: number): void {
     const { localStates, envelopes } = this.model
     if (localStates.all[local].isReachable) this.#verifyDelivery(local, envelopes.all[envelope].content)
   }
 
-  /** @throws ReductionRefused if a renamed message of a byzantine node is not among those that it may send */
+  /** @throws ReductionRefused if the messages that Byzantine nodes may send are not closed under renaming */
   #verifyLies(): void {
     const { lies, nodes, envelopes } = this.model
     const all = new Set(lies.map(({ envelope }) => envelope))
@@ -117,10 +112,7 @@ export class Equivariance {
     }
   }
 
-  /**
-   * Compares the inputs of a local state. Its renamings accept the same inputs, because that depends only on the type
-   * of the input.
-   */
+  /** Verifies a local state's inputs. Its renamings accept the same inputs, since that depends only on their type. */
   #verifyInputs(local: number): void {
     this.#given[local] = true
     const { inputs, nodes, localStates } = this.model
@@ -135,14 +127,13 @@ export class Equivariance {
   #verifyDelivery(local: number, envelope: number): void {
     const { localStates, envelopes } = this.model
     if (this.#occasions.get(local, envelope) >= 0) return
-    // If a local state ignores a message, its renamings ignore the renamed message, unless the type of the message is
-    // an id.
+    // Renamings of an ignored delivery are ignored too, unless the message type is itself a node id.
     if (
       localStates.ignores(local, envelope) &&
       this.renaming.numberOf(envelopes.all[envelope].event.type) === undefined
     )
       return
-    // The step is computed once more by `#verifyOrbit`, because the identity is one of the renamings.
+    // One run suffices here: `#verifyOrbit` repeats the step, because the identity is one of the renamings.
     const step = localStates.runs.once(() => localStates.onMessage(local, envelope))
     this.#verifyOrbit(local, envelope, step)
   }
@@ -150,7 +141,7 @@ export class Equivariance {
   /**
    * Compares a step with all its renamings.
    *
-   * @param cause number of the envelope, or -1 minus the number of the input
+   * @param cause the envelope's id, or -1 minus the input's index
    */
   #verifyOrbit(local: number, cause: number, step: StepOutcome | Step): void {
     const { next, observations, handled, silent } = step

@@ -1,6 +1,6 @@
 /**
- * Projection of states onto what a predicate reads. A predicate that reads nothing else has one value in all states with
- * the same projection. If two states have the same projection, so have their renamings.
+ * Projects states onto what a predicate reads. A predicate that reads nothing else has the same value in all states
+ * with the same projection. If two states have the same projection, so do their renamings.
  */
 import type { Action } from '../../../../protocols/model/index.js'
 import { sumOf } from '../../../common/util/collections.js'
@@ -13,10 +13,10 @@ export interface Subject {
   readonly action?: Action
 }
 
-/** What evaluations of a predicate have read. */
+/** The read set of a predicate, over one or more evaluations. */
 export interface Reads {
   readonly facts: ReadonlySet<RoleFact>
-  /** Were the messages in flight read, if only to count them? `contents` is set if they were inspected, too. */
+  /** `network`: the messages in flight were at least counted. `contents`: they were also inspected. */
   readonly network: boolean
   readonly contents: boolean
   readonly action: boolean
@@ -27,7 +27,7 @@ export class Projection {
   readonly #texts = new NumberedTexts()
   /** For each local state, an id for the values of the facts that are read in it. */
   readonly #signatures: (number | undefined)[] = []
-  /** Nodes of which a fact is read, and those whose context is. */
+  /** Nodes from which any fact is read, and those whose context object itself is read. */
   readonly #nodes: readonly number[]
   readonly #withContext: readonly number[]
 
@@ -47,7 +47,7 @@ export class Projection {
     return this.#keys.bytes
   }
 
-  /** Does the projection keep all that was read? */
+  /** Whether this projection includes all the given reads. */
   covers({ facts, network, contents, action }: Reads): boolean {
     const { reads } = this
     if ((network && !reads.network) || (contents && !reads.contents) || (action && !reads.action)) return false
@@ -55,7 +55,7 @@ export class Projection {
     return true
   }
 
-  /** Projection that keeps what this one keeps, and more. */
+  /** Returns this projection extended by further reads. */
   with({ facts, network, contents, action }: Reads): Projection {
     const { reads } = this
     const joined = {
@@ -67,7 +67,7 @@ export class Projection {
     return new Projection(joined, this.views)
   }
 
-  /** A number that two subjects share if and only if they have the same projection. */
+  /** An id that is equal for two sets of predicate arguments if and only if their projections are. */
   keyOf({ states, action }: Subject): number {
     const { reads } = this
     const { localStates, mailboxes, environment, nodes, values } = this.views.model
@@ -88,7 +88,7 @@ export class Projection {
       if (!reads.network) continue
       if (reads.contents) network.forEach(add)
       else add(sumOf(network, (mailbox) => mailboxes.count(mailbox)))
-      // Predicates also see the messages that wait to leave a node in the middle of a step.
+      // Predicates also see the unsent messages of a node in the middle of a step.
       for (const local of configuration.subarray(0, nodes.length)) add(localStates.all[local].isSending ? local : -1)
     }
     // A step property can compare the two views of a node with `===`, which cannot be recorded.
@@ -110,8 +110,8 @@ export class Projection {
 }
 
 /**
- * The value of a key is in a list, which is empty if the key is missing. Stored checkpoints rely on these lists: the
- * choice of representatives depends on how many values have been interned before it.
+ * Wraps a key's value in a list, which is empty if the key is missing. Existing checkpoints rely on these lists,
+ * because the choice of representatives depends on how many values have been interned.
  */
 function dataOf({ fact }: RoleFact, node: ReturnType<Views['node']>): unknown {
   if (fact.kind !== 'key') return fact.dataIn(node)

@@ -1,9 +1,7 @@
 import { heldIn, type Model } from '../../semantics/index.js'
 import { ReductionRefused } from '../reductions/refusal.js'
 
-/**
- * With `crash.midStep`, the order of a broadcast tells its receivers apart: the first may be the only one to get it.
- */
+/** With `crash.midStep`, the order of a broadcast breaks symmetry: a crash may let only the first message out. */
 export class SendOrderMatters extends ReductionRefused {}
 
 /** @throws SendOrderMatters if two local states of a node are about to send to the same nodes, but in another order */

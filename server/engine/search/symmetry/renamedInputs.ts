@@ -1,6 +1,6 @@
 /**
  * Renames inputs that name nodes, and their budgets. The inputs of a role and a type are renamed if each has a
- * counterpart for every renaming, with the same `max` and `when`. Otherwise their ids are constants, which is symmetric
+ * counterpart forevery renaming, with the same `max` and `when`. Otherwise their ids are constants, which is symmetric
  * only if machines and properties ignore them.
  */
 import type { EventObject } from 'xstate'
@@ -8,13 +8,13 @@ import { getOrMake } from '../../../common/util/collections.js'
 import type { Model } from '../../semantics/index.js'
 import type { Permutation, SymmetricNodes } from './symmetricNodes.js'
 
-/** The part of `Renaming` that works on plain values. */
+/** The methods of `Renaming` that work on plain values. */
 interface Values {
   value(value: unknown, to: Permutation): unknown
   nodesIn(value: unknown): number[]
 }
 
-/** A bounded budget of an input whose declaration names nodes. */
+/** The finite budget of an input whose declaration mentions nodes. */
 interface NamedBudget {
   readonly input: number
   readonly slot: number
@@ -28,7 +28,7 @@ export class RenamedInputs {
   /** Inputs that name nodes, by {@link #keyOf}. An input may be declared several times. */
   readonly #byKey: ReadonlyMap<string, number[]>
   readonly #isRenamed: readonly boolean[]
-  /** Renamed inputs, by the input and the new names of its nodes. */
+  /** Cache of renamed inputs, keyed by the input and the new names of its nodes. */
   readonly #images = new Map<string, number>()
 
   constructor(
@@ -53,7 +53,7 @@ export class RenamedInputs {
       )
   }
 
-  /** Number of the renamed input. */
+  /** Index of the renamed input. */
   of(input: number, to: Permutation): number {
     if (!this.#isRenamed[input]) return input
     const key = `${input} ${this.named[input].map((node) => to[node])}`
@@ -68,12 +68,12 @@ export class RenamedInputs {
     return inputs[this.of(own, to)].event
   }
 
-  /** Does the input name a node, although it is not renamed with the nodes? */
+  /** Whether the input mentions a node, but lacks a counterpart under some renaming. */
   isLopsided(input: number): boolean {
     return this.named[input].length > 0 && !this.#isRenamed[input]
   }
 
-  /** The surroundings in which each renamed input has the budget of its original. */
+  /** Returns the environment's state with each input's remaining budget moved to its renamed counterpart. */
   environment(environment: number, to: Permutation): number {
     if (this.budgets.length === 0) return environment
     const moves = this.budgets.map(({ input, slot }) => [slot, this.model.inputs[this.of(input, to)].budget] as const)
@@ -85,7 +85,7 @@ export class RenamedInputs {
     return this.#byKey.get(this.#keyOf(input, to))?.[equal.indexOf(input)]
   }
 
-  /** Text that is equal for equal inputs. @param to renaming that is applied first */
+  /** Comparison key for an input. @param to renaming to apply first */
   #keyOf(input: number, to?: Permutation): string {
     const { inputs, values } = this.model
     const { role, event, when, declared } = inputs[input]

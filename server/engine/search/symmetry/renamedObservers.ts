@@ -1,9 +1,7 @@
 /**
- * Renames the states of observers (monitors and histories), and verifies that observers treat ids as mere names: if the
- * state and the observation are renamed, the next state must be the renamed one. This is verified for every observation
- * that a search meets.
- *
- * Lists of nodes in the initial context of a monitor are constants, like those of nodes; see `constants.ts`.
+ * Renames the states of observers (monitors and histories), and verifies that observers treat ids as opaque names:
+ * renaming a state and an observation must rename the next state. This is checked forevery observation in a search.
+ * Lists of nodes in a monitor's initial context are constants, like those of nodes; see `constants.ts`.
  */
 
 import { sumOf } from '../../../common/util/collections.js'
@@ -25,7 +23,7 @@ interface Known {
   readonly support: readonly number[]
   /** The nodes of `support`, as a bit set. */
   readonly bits: number
-  /** For each node, a number for the places in which its id occurs; 0 if it does not occur. */
+  /** For each node, an id for the pattern in which its name occurs; 0 if it does not occur. */
   readonly relations: Int32Array
 }
 
@@ -34,17 +32,14 @@ type Context = Readonly<Record<string, unknown>>
 export class RenamedObservers {
   /** Nodes in each state, by observer and state. */
   readonly #known: Known[][]
-  /**
-   * Renamed states of each observer. The key is the number of a sequence in `chains`: the state, and the new names of
-   * the nodes that occur in it.
-   */
+  /** Per observer, a cache of renamed states. `chains` interns its key: the state, and the new names of its nodes. */
   readonly #images: readonly { readonly chains: NumberedPairs; readonly states: number[] }[]
   readonly #observations: RenamedParts
   /** For each observer, the pairs of a state and observations that are verified. */
   readonly #compared: readonly PairMemo[]
   /** Keys of the constants in each observer's context. */
   readonly #constants: readonly ReadonlySet<string>[]
-  /** Texts of the numbers in `Known.relations`. */
+  /** Interns the occurrence patterns whose ids are in `relations`. */
   readonly texts = new NumberedTexts()
 
   constructor(
@@ -111,9 +106,9 @@ export class RenamedObservers {
   }
 
   /**
-   * Verifies the observations of a step in the current states of all observers.
+   * Verifies that every observer handles a step's observations symmetrically.
    *
-   * @param number number of the observations
+   * @param number id of the observations
    * @throws ReductionRefused if an observer distinguishes nodes
    */
   verify(configuration: Int32Array, number: number): void {
@@ -123,7 +118,7 @@ export class RenamedObservers {
     }
   }
 
-  /** Does the same as {@link verify} for one state of one observer. */
+  /** Like {@link verify}, for one state of one observer. */
   verifyIn(observer: number, first: number, number: number): void {
     const { observers } = this.model
     const compared = this.#compared[observer]

@@ -1,12 +1,10 @@
 /**
- * Renames the parts of a state, and remembers the results. There is one instance for each kind of part: local states,
+ * Renames the parts of a state, and caches the results. There is one instance for each kind of part: local states,
  * contexts, envelopes, mailboxes.
- *
- * The nodes that occur in a part are divided into *cells*: largest sets of nodes that can be exchanged without changing the
- * part. So the renamed part depends only on the sets to which the cells are renamed, and these sets are the cells of
- * the renamed part. The first part that is met of all its renamings is their *root*. A renamed part is found by its
- * root and its cells, without renaming any value. Example: a machine that collects votes in a Set has one root for each
- * number of votes.
+ * The nodes that occur in a part are divided into *cells*: maximal sets of nodes that can be swapped without changing
+ * the part. A renamed part depends only on the images of the cells, which are its own cells. The first part seen among
+ * all its renamings is their *root*. So a renamed part can be looked up by root and cells, without renaming any value.
+ * For example, a machine that collects votes in a Set has one root per vote count.
  */
 import { NumberedPairs } from '../reductions/numbered.js'
 import type { Permutation, SymmetricNodes } from './symmetricNodes.js'
@@ -22,14 +20,14 @@ export interface PartKind {
    * compared.
    */
   label(part: number, node: number): string | number
-  /** Computes the renamed part. @returns its number */
+  /** Computes the renamed part. @returns its id */
   renamed(part: number, to: Permutation): number
   /** The part's sets of interchangeable nodes, if they are known from a part of another kind; otherwise `undefined`. */
   cells?(part: number): readonly number[] | undefined
 }
 
 export class RenamedParts {
-  /** For each part (a local state, a mailbox, ...), the first of its renamings that the search met. */
+  /** For each part (a local state, a mailbox, ...), the first of its renamings that the search saw. */
   readonly #roots: number[] = []
   /** For each part, its sets of interchangeable nodes (see {@link cells}), in the same order as in its {@link root}. */
   readonly #cells: (readonly number[] | undefined)[] = []
@@ -47,7 +45,7 @@ export class RenamedParts {
     return this.#chains.bytes + 8 * this.#images.length
   }
 
-  /** Renames a part. @returns the number of the renamed part */
+  /** Renames a part. @returns the id of the renamed part */
   of(part: number, to: Permutation): number {
     const cells = this.cells(part)
     const moved = this.#moved
@@ -58,7 +56,7 @@ export class RenamedParts {
     }
     if (stays) return part
     const root = this.#roots[part]
-    // The first cell is 0 for all renamings of a root or for none, so it can be left out of the sequence.
+    // The owner's cell is 0 either for all renamings of a root or for none, so a 0 can be left out of the cache key.
     const first = cells[0] === 0 ? 1 : 0
     let chain = this.#chains.of(root, -1 - moved[first])
     for (let i = first + 1; i < cells.length; i++) chain = this.#chains.of(-1 - chain, moved[i])
@@ -82,7 +80,7 @@ export class RenamedParts {
     return this.#cells[part] ?? this.#found(part)
   }
 
-  /** Root of a part: the first part that was met of all its renamings. */
+  /** The first part seen among all renamings of this one. */
   root(part: number): number {
     this.cells(part)
     return this.#roots[part]
@@ -124,14 +122,14 @@ export class RenamedParts {
   }
 }
 
-/** Renames a set of nodes, given as bits. */
+/** Renames a bit set of nodes. */
 export function renamedBits(bits: number, to: Permutation): number {
   let renamed = 0
   for (let rest = bits; rest !== 0; rest &= rest - 1) renamed |= 1 << to[31 - Math.clz32(rest & -rest)]
   return renamed
 }
 
-/** Numbers of the nodes in a set that is given as bits, in increasing order. */
+/** The nodes in a bit set, in increasing order. */
 export function nodesOf(bits: number): number[] {
   const found: number[] = []
   for (let rest = bits; rest !== 0; rest &= rest - 1) found.push(31 - Math.clz32(rest & -rest))

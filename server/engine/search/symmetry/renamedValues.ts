@@ -1,4 +1,4 @@
-/** Functions for ids in plain values. Every string can be an id: a value, an item of a list, or a key. */
+/** Renames and erases node ids in plain values. Any string can be an id: a value, a list item or a key. */
 import { type Fields, instanceOf, isOpaque, opaqueName } from '../../../common/util/instances.js'
 import { withFields } from '../../confinement/index.js'
 
@@ -17,10 +17,10 @@ export function renameIds(value: unknown, rename: (text: string) => string): unk
 }
 
 /**
- * Text of a value with marks in place of ids. Two values have the same text if and only if they are equal, or differ
- * only in ids with the same mark.
+ * Serialises a value with placeholders for ids. Two values give the same text if and only if they are equal, or differ
+ * only in ids with the same placeholder.
  *
- * @param erase returns the mark of an id, and `undefined` for other strings. A mark must not begin like a JSON value.
+ * @param erase returns an id's placeholder, which must not begin like a JSON value; `undefined` for other strings
  */
 export function erasedKey(value: unknown, erase: (text: string) => string | undefined): string {
   const text = (string: string) => erase(string) ?? JSON.stringify(string)

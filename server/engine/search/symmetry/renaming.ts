@@ -1,6 +1,6 @@
 /**
  * Renames the parts of a global state. Every string that equals an id is renamed: in contexts, outputs, timers and
- * messages, as a value and as a key. `renamedParts.ts` remembers the results. `constants.ts` describes the exceptions.
+ * messages, as a value and as a key. `renamedParts.ts` caches the results, and `constants.ts` has the exceptions.
  */
 
 import type { EventObject } from 'xstate'
@@ -25,9 +25,9 @@ export class Renaming {
    */
   readonly #contexts: RenamedParts
   readonly #allContexts: { readonly node: number; readonly context: Context }[] = []
-  /** Number of each context in `#allContexts`, by node. */
+  /** Per node, the index of each context in `#allContexts`. */
   readonly #contextNumbers: readonly Map<object, number>[]
-  /** Number of the context of each local state; -1 if the local state is not plain. */
+  /** Context index of each local state; -1 if the local state is not plain. */
   readonly #contextOf: number[] = []
   readonly envelopes: RenamedParts
   readonly mailboxes: RenamedParts
@@ -37,16 +37,16 @@ export class Renaming {
   readonly #erasedNumbers: (number | undefined)[] = []
   readonly #texts = new NumberedTexts()
   readonly #textHashes: (number | undefined)[] = []
-  /** Hash of each envelope without ids, by the marked node plus 1. */
+  /** Cached hash of each envelope with ids erased, indexed by the marked node plus 1. */
   readonly #envelopeHashes: ((number | undefined)[] | undefined)[] = []
-  /** Number of each symmetric node, by id. */
+  /** Index of each symmetric node, by id. */
   readonly #numbers: ReadonlyMap<string, number>
   readonly #constants: Constants
-  /** Number of each partition, by a key for the links that it cuts. */
+  /** Index of each network partition plus 1, keyed by the links that it cuts. */
   readonly #partitions: ReadonlyMap<string, number>
 
   /**
-   * @param initial number of the initial local state of each node
+   * @param initial id of each node's initial local state
    * @throws ReductionRefused if the nodes of a role start with different data
    */
   constructor(
@@ -123,7 +123,7 @@ export class Renaming {
     })
   }
 
-  /** Number of the symmetric node with an id; `undefined` if there is none. */
+  /** Index of the symmetric node with this id; `undefined` if there is none. */
   numberOf(text: string): number | undefined {
     return this.#numbers.get(text)
   }
@@ -143,7 +143,7 @@ export class Renaming {
     return this.locals.of(local, to)
   }
 
-  /** Renames the cause of a step: the number of an envelope, or -1 minus the number of an input. */
+  /** Renames the trigger of a step: an envelope's id, or -1 minus an input's index. */
   cause(cause: number, to: Permutation): number {
     return cause < 0 ? -1 - this.inputs.of(-1 - cause, to) : this.envelope(cause, to)
   }
@@ -156,7 +156,7 @@ export class Renaming {
     return mailbox === 0 ? 0 : this.mailboxes.of(mailbox, to)
   }
 
-  /** Renames the surroundings: the budgets of inputs that name nodes, the nodes that are down, and the links of a partition. */
+  /** Renames the environment's state: budgets of inputs that name nodes, crashed nodes, and the active partition. */
   environment(original: number, to: Permutation): number {
     const { partitions, environment: all, nodes } = this.model
     let environment = this.inputs.environment(original, to)
@@ -180,9 +180,7 @@ export class Renaming {
     return nodesOf(othersOf(this.locals.cells(local)))
   }
 
-  /**
-   * Symmetric nodes that occur in a local state or a mailbox, as bits. The receiver counts if the mailbox has messages.
-   */
+  /** Bit set of the symmetric nodes in a local state or mailbox. Includes the receiver of a non-empty mailbox. */
   knownIn(local: number, mailbox: number): number {
     const inLocal = othersOf(this.locals.cells(local))
     return mailbox === 0 ? inLocal : this.mailboxes.cells(mailbox).reduce((bits, cell) => bits | cell, inLocal)
@@ -208,7 +206,7 @@ export class Renaming {
     return this.#erasedNumber(this.locals, local, marked)
   }
 
-  /** Does the same as {@link erasedLocal} for a mailbox. */
+  /** Like {@link erasedLocal}, for a mailbox. */
   erasedMailbox(mailbox: number, marked: number): number {
     return mailbox === 0 ? 0 : this.#erasedNumber(this.mailboxes, mailbox, marked)
   }
@@ -259,7 +257,7 @@ export class Renaming {
     return localStates.table.withContext(local, to[node], values.of(context))
   }
 
-  /** Number of the context of a local state; -1 if the local state is not plain. */
+  /** Index of a local state's context; -1 if the local state is not plain. */
   #contextNumber(local: number): number {
     const known = this.#contextOf[local]
     if (known !== undefined) return known
@@ -339,7 +337,7 @@ export class Renaming {
 
   #erasedMailbox(mailbox: number, marked: number): string {
     const { envelopes, mailboxes } = this.model
-    // In other networks than fifo, each message is a queue of its own.
+    // Unless the network is FIFO, each message is a queue of its own.
     const queues: string[] = []
     for (const [position, envelope] of envelopesIn(this.model, mailbox).entries()) {
       const queue = mailboxes.discipline === 'fifo' ? envelopes.all[envelope].from : position

@@ -13,7 +13,7 @@ import type { Permutation } from './symmetricNodes.js'
 import type { Symmetry } from './symmetry.js'
 
 export class Shapes {
-  /** The symmetric nodes, by the core's number. */
+  /** The symmetric nodes, in the core's numbering. */
   readonly #nodes: readonly number[]
   readonly #parts: readonly ValueParts[]
   readonly #hashes: ValueHashes
@@ -66,7 +66,7 @@ export class Shapes {
     const parts = this.#parts[component]
     const owner = this.#nodes.indexOf(parts.own)
     const cells = parts.cells(value).filter((cell) => cell !== 0)
-    // The hashes that order nodes must not reveal which node owns a value, unless that node is never renamed.
+    // These hashes sort the nodes, so they must not reveal a value's owner, unless that node is never renamed.
     const place = owner < 0 ? component : -1 - parts.kind
     const weightOf = (cell: number, at: number) =>
       mixPair(place, parts.weight(value, at === 0 && owner >= 0 ? -1 : 31 - Math.clz32(cell)))
@@ -90,7 +90,7 @@ export class Shapes {
     return this.moves.record(place, image, [this.#images, family, low, high])
   }
 
-  /** @returns the component of the renamed value, and its number in the model */
+  /** @returns the component that holds the renamed value, and the value's id in the model */
   #renamed(component: number, number: number, toLow: number, toHigh: number): { place: number; image: number } {
     const { own, renamed } = this.#parts[component]
     const to = this.symmetry.model.nodes.map((_, node) => node)
@@ -109,31 +109,28 @@ export class Shapes {
   }
 }
 
-/** The two words of a list with 4 bits for each item. */
+/** Packs up to 16 items of 4 bits each into two 32-bit words. */
 function listOf(items: readonly number[]): readonly [low: number, high: number] {
   const wordOf = (half: readonly number[]) => half.reduce((word, item, at) => word | (item << (4 * at)), 0)
   return [wordOf(items.slice(0, 8)), wordOf(items.slice(8))]
 }
 
-/** Values of a component. */
+/** Renaming operations for the values of one state component. */
 interface ValueParts {
   /** Node to which the values belong; -1 if there is none. */
   readonly own: number
-  /** Components that can have renamings of each other's values have the same kind. */
+  /** Equal for components whose values can be renamings of each other. */
   readonly kind: number
   /** The sets of nodes that can be swapped without changing the value, as bit masks. See {@link RenamedParts.cells}. */
   cells(value: number): readonly number[]
   /** The value that represents all renamings of this one. See {@link RenamedParts.root}. */
   root(value: number): number
-  /** Hash of a value without ids. @param marked node that gets a mark of its own; -1 for none */
+  /** Hash of a value with ids erased. @param marked node whose id gets a distinct placeholder; -1 for none */
   weight(value: number, marked: number): number
   renamed(value: number, to: Permutation): number
 }
 
-/**
- * The values of all components of a state as parts that can be renamed: one kind for each sort of component.
- * Parts of each component: local states, surroundings, observers, mailboxes.
- */
+/** Renaming operations for each component of a state: local states, environment, observers and mailboxes. */
 function valuePartsOf(symmetry: Symmetry): readonly ValueParts[] {
   const { nodes, observers } = symmetry.model
   return [
@@ -158,7 +155,7 @@ const localStates = ({ renaming }: Symmetry, own: number): ValueParts => ({
 const mailboxes = ({ renaming, nodes }: Symmetry, own: number): ValueParts => ({
   own,
   kind: kinds.mailbox,
-  // All nodes have the same empty mailbox, but each has its own number for it in the core.
+  // All nodes share the empty mailbox, but the core gives it a separate id for each node.
   cells: (mailbox) =>
     mailbox === emptyMailbox ? [nodes.classOf[own] < 0 ? 0 : 1 << own] : renaming.mailboxes.cells(mailbox),
   root: (mailbox) => (mailbox === emptyMailbox ? mailbox : renaming.mailboxes.root(mailbox)),
@@ -166,7 +163,7 @@ const mailboxes = ({ renaming, nodes }: Symmetry, own: number): ValueParts => ({
   renamed: (mailbox, to) => renaming.mailbox(mailbox, to),
 })
 
-/** Renaming of the surroundings, in which nodes occur as down, in the links of a partition and in budgets of inputs. */
+/** Renames the environment's state, which mentions nodes as crashed, in a partition's links and in input budgets. */
 function environment(symmetry: Symmetry): ValueParts {
   const { model, nodes, renaming } = symmetry
   const linksOf = (value: number) => model.partitions[model.environment.at(value, slot.partition) - 1]?.links ?? []

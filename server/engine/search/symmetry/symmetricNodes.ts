@@ -1,9 +1,9 @@
-/** Nodes that can be exchanged with each other: the nodes of each symmetric role. */
+/** The symmetry group of a model: all permutations of the nodes within each symmetric role. */
 import type { Model } from '../../semantics/index.js'
 import { symmetricRoles } from '../reductions/refusal.js'
 import { factorial } from './candidates.js'
 
-/** Renaming of the nodes: for each node, the number of the node to which it is renamed. */
+/** A renaming of the nodes: maps each node's index to its new index. */
 export type Permutation = readonly number[]
 
 export class SymmetricNodes {
@@ -12,14 +12,11 @@ export class SymmetricNodes {
   readonly roles: readonly string[]
   /** Index of each node's class; -1 if its role is not symmetric. */
   readonly classOf: readonly number[]
-  /** Exchanges of neighbours in a class. They generate every permutation. */
+  /** Swaps of adjacent nodes in a class. They generate every permutation. */
   readonly generators: readonly Permutation[]
-  /**
-   * Smallest set that generates every permutation: for each class, the exchange of its first two nodes and the rotation
-   * of all its nodes.
-   */
+  /** A smaller set of generators: for each class, the swap of its first two nodes and the rotation of all its nodes. */
   readonly fewest: readonly Permutation[]
-  /** Number of permutations. */
+  /** Order of the group. */
   readonly size: number
   readonly #exchanges: (Permutation | undefined)[] = []
 
@@ -49,12 +46,12 @@ export class SymmetricNodes {
     return this.#exchanges[pair]
   }
 
-  /** Sequence of exchanges of neighbours that gives a permutation. */
+  /** Decomposes a permutation into swaps of adjacent nodes. */
   exchangesOf(to: Permutation): readonly Permutation[] {
     const found: Permutation[] = []
     for (const nodes of this.classes) {
       const places = nodes.map((node) => to[node])
-      // Sorts `places` by exchanges. In reverse order, these exchanges give the permutation.
+      // Bubble-sort `places`. Applied in reverse order, the swaps give the permutation.
       for (let sorted = false; !sorted;) {
         sorted = true
         for (let i = 1; i < nodes.length; i++) {
@@ -69,7 +66,7 @@ export class SymmetricNodes {
     return found
   }
 
-  /** Permutation that renames each node of a class to the next one. */
+  /** Permutation that rotates the nodes of a class by one. */
   #turn(nodes: readonly number[]): Permutation {
     const to = this.model.nodes.map((_, node) => node)
     for (const [place, node] of nodes.entries()) to[node] = nodes[(place + 1) % nodes.length]
@@ -80,8 +77,7 @@ export class SymmetricNodes {
 /** Nodes that a permutation renames. */
 export const moved = (to: Permutation): number[] => to.flatMap((other, node) => (other === node ? [] : [node]))
 
-// Enumerates permutations of the nodes up to the order inside given sets of nodes. The nodes of one set may be
-// exchanged without effect, so that one order of them is enough.
+// Enumerates permutations modulo given sets of interchangeable nodes, whose internal order does not matter.
 
 /**
  * Divides the nodes of each class into sets. Two nodes are in the same set if each part has both in the same cell, or
@@ -134,7 +130,7 @@ export function arrange(
   place(0, 0)
 }
 
-/** Number of permutations that {@link arrange} visits. */
+/** Number of permutations that {@link arrange} visits: a product of multinomial coefficients. */
 export function countArrangements(sets: readonly (readonly (readonly number[])[])[]): number {
   const ofClass = (all: readonly (readonly number[])[]) =>
     all.reduce((count, { length }) => count / factorial(length), factorial(all.flat().length))

@@ -1,10 +1,9 @@
 /**
- * Establishes that a predicate has the same value in all renamings of a state.
- *
- * Trying the generators of the group would prove nothing, because only representatives are tried. But a predicate
- * reads a part of the state, and this {@link Projection} has few different renamings. So the predicate is evaluated once
- * for each of them, and again with a finer projection if it reads more in one of them. The projections that are done are
- * remembered, so a search without symmetry would need at least as many evaluations.
+ * Verifies that a predicate has the same value in all renamings of a state.
+ * Testing the group's generators would prove nothing, because only representatives are visited. But a predicate reads
+ * only part of the state, and that {@link Projection} has few distinct renamings. So the predicate is evaluated once
+ * for each, and again with a finer projection if it reads more in one of them. Verified projections are cached, so a
+ * search without symmetry would need at least as many evaluations.
  */
 import { type Action, idsByRole } from '../../../../protocols/model/index.js'
 import { number } from '../../../common/util/amounts.js'
@@ -26,9 +25,9 @@ import type { Canonical } from './canonical.js'
 import { Projection, type Reads, type Subject } from './projection.js'
 import { arrange, countArrangements, moved, type Permutation } from './symmetricNodes.js'
 
-/** Largest number of evaluations for one state. They take a few seconds, in which the check cannot be interrupted. */
+/** Limit on evaluations for one state. This many take a few seconds, during which the check cannot be interrupted. */
 const maxArrangements = 500_000
-/** Limits on the remembered projections. They only save evaluations. */
+/** Limits on the cache of verified projections. Clearing it only costs evaluations. */
 const maxRemembered = { projections: 64, bytes: 64 * 2 ** 20 }
 
 class SymmetricPredicate {
@@ -37,7 +36,7 @@ class SymmetricPredicate {
   /** Vectors of the renamed states. */
   readonly #renamed: readonly VectorPair[]
 
-  /** @param name names the predicate in a refusal */
+  /** @param name how error messages refer to the predicate */
   constructor(
     readonly name: string,
     readonly predicate: (...subject: never[]) => unknown,
@@ -70,7 +69,7 @@ class SymmetricPredicate {
     }
   }
 
-  /** @returns reads in a renaming that the projection does not cover; `undefined` if the subject is verified */
+  /** @returns the reads of a renaming that go beyond the projection; `undefined` if all renamings agree */
   #tryRenamings(subject: Subject, value: Value, projection: Projection): Reads | undefined {
     const { nodes } = this.canonical
     const key = projection.keyOf(subject)
@@ -96,7 +95,7 @@ class SymmetricPredicate {
     return undefined
   }
 
-  /** Divides each class into sets of nodes that can be exchanged without changing the projection, whose key is given. */
+  /** Splits each class into sets of nodes that can be swapped without changing the projection's `key`. */
   #setsOf(subject: Subject, projection: Projection, key: number): number[][][] {
     const { nodes } = this.canonical
     return nodes.classes.map((members) => {
@@ -112,7 +111,7 @@ class SymmetricPredicate {
     })
   }
 
-  /** Renames a subject, but its messages and its action only if the projection keeps them. The next call overwrites it. */
+  /** Renames the predicate's arguments, skipping messages and action if unread. The next call overwrites the result. */
   #rename({ states, action }: Subject, { reads }: Projection, to: Permutation): Subject {
     const renamed = states.map(({ configuration, network }, index) => {
       const into = this.#renamed[index]
@@ -130,7 +129,7 @@ class SymmetricPredicate {
       const event = renaming.inputs.event(action.node, action.event, to)
       return { ...action, event, node: renaming.value(action.node, to) as typeof action.node }
     }
-    // All nodes have the same timers, also if their names contain an id.
+    // Timer names are not renamed: all nodes of a role have the same timers, even if a name contains an id.
     if (action.type === 'timer') return { ...action, node: renaming.value(action.node, to) as typeof action.node }
     if (action.type === 'disconnect') {
       const ends = renaming.value(action.between, to) as readonly string[]
@@ -181,7 +180,7 @@ class SymmetricPredicate {
 
 type Value = boolean | 'throws'
 
-/** An error counts as a value, because the search may never judge this state. Only a difference between renamings matters. */
+/** Treats a throw as a third truth value: the search may never reach this state, and only differences matter. */
 export function truthOf(evaluate: () => unknown): Value {
   try {
     return inAnyOrder(() => Boolean(evaluate()))
@@ -197,7 +196,7 @@ export function truthOf(evaluate: () => unknown): Value {
  * search judges and in all their renamings; see {@link SymmetricPredicate}.
  */
 export class SymmetricProperties {
-  /** Predicates of a state. `settled`: numbers of the configurations in which it is verified and reads no messages. */
+  /** State predicates. `settled` marks the configurations in which one is verified and reads no messages. */
   readonly #predicates: {
     readonly symmetric: SymmetricPredicate
     readonly action?: Action
@@ -233,7 +232,7 @@ export class SymmetricProperties {
           if (property.judges === 'pairs') {
             throw new ReductionRefused('symmetry', `"${name}" compares what single nodes observed.`)
           }
-        // `RenamedObservers` verifies that the monitor treats ids as mere names.
+        // `RenamedObservers` verifies that the monitor treats ids as opaque names.
       }
     }
     const ids = idsByRole(model.protocol)
@@ -260,8 +259,8 @@ export class SymmetricProperties {
   /**
    * Compares the predicates in a state and in its renamings.
    *
-   * @param number number of the configuration
-   * @throws ReductionRefused if a predicate has another value in a renaming of the state
+   * @param number id of the configuration
+   * @throws ReductionRefused if a predicate has a different value in a renaming of the state
    */
   compare(number: number, state: VectorPair): void {
     for (const { symmetric, action, settled } of this.#predicates) {
@@ -278,7 +277,7 @@ export class SymmetricProperties {
     return this.#predicates.findIndex(({ symmetric }) => symmetric.predicate === predicate)
   }
 
-  /** Does the same as {@link compare} for one predicate. @returns what it reads in the renamings */
+  /** Like {@link compare}, for one predicate. @returns what it reads in the renamings */
   compareOne(index: number, state: VectorPair): Reads | undefined {
     return this.#predicates[index]?.symmetric.verify({ states: [state] })
   }

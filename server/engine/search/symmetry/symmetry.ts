@@ -1,10 +1,9 @@
 /**
  * Symmetry of a protocol (Ip, Dill, "Better Verification Through Symmetry", 1996; Clarke, Enders, Filkorn, Jha,
  * "Exploiting Symmetry in Temporal Logic Model Checking", 1996). An orbit is a set of states that differ only in the
- * names of nodes. A search may store and expand only one state of each orbit, its representative. This is sound if
- * renaming nodes changes neither the set of initial states nor the values of properties, and if each local step of a
- * renamed node gives the renamed result. The first condition is verified here. The search has the others verified in
- * what it meets, and ends with the reason if one does not hold.
+ * names of nodes. A search may store and expand just one state of each orbit, its representative. This is sound if
+ * renaming preserves the set of initial states and the values of properties, and commutes with every local step. The
+ * first condition is verified here. The others are verified on the fly, and a failure ends the search with the reason.
  */
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import type { ReductionReport } from '../../../common/report/report.js'
@@ -56,7 +55,7 @@ export class Symmetry {
     return this.renaming.bytes + this.canonical.bytes + this.observers.bytes + this.properties.bytes
   }
 
-  /** Runs a verification. An error is also kept in {@link refusal}, because no condition is verified twice. */
+  /** Runs a verification. Its error is also kept in {@link refusal}, because a second attempt would hit the cache. */
   verifying<T>(work: () => T): T {
     try {
       return work()
@@ -114,6 +113,6 @@ export class Symmetry {
   }
 }
 
-/** @throws ReductionRefused if the symmetry is clearly unsound */
+/** @throws ReductionRefused if the protocol is visibly asymmetric before the search begins */
 export const symmetryOf = (successors: Successors, plan: Partial<SearchPlan>): Symmetry | undefined =>
   plan.symmetry && new Symmetry(new SymmetricNodes(successors.model, plan.symmetry), successors)

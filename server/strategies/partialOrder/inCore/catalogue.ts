@@ -10,11 +10,11 @@ import { ActionKind, isAboutNode, type Model } from '../../../engine/semantics/i
 import type { AmpleSet } from '../ampleSets.js'
 import type { Region } from '../reach.js'
 
-/** Offsets of the words of an ample set, in bytes, and values of its status; as in assembly/order/ampleSets.ts. */
+/** Byte offsets and status codes of an ample set; must match assembly/order/ampleSets.ts. */
 const ofAmpleSet = { number: 0, status: 4, size: 8, entries: 12, end: 16, region: 20, bytes: 24 } as const
 const status = { sound: 0, overturned: 1, withdrawn: 2 } as const
 const any = -1
-/** Factor of the envelope in the first word of a message; as in assembly/tables/moveLists.ts. */
+/** A message's first word is its envelope id times this; must match assembly/tables/moveLists.ts. */
 const envelopeFactor = 4
 
 /** An ample set that has been written into the core's memory. */
@@ -28,7 +28,7 @@ interface Entry extends Listed {
   readonly address: number
   /** Id of the active partition and exhausted budgets for which the ample set is valid; see `ValueFacts.classOf`. */
   readonly environment: number
-  /** First state that may have taken the ample set. */
+  /** First state that may have used the ample set. */
   readonly since: number
   /** Address and size of the block with its entries and its region. */
   block?: readonly [address: number, bytes: number]
@@ -36,7 +36,7 @@ interface Entry extends Listed {
 
 export class Catalogue extends ContentIndex {
   readonly #anchors: number
-  /** A bit for each state in which actions were postponed. */
+  /** Bit set of the states that were expanded with an ample set. */
   readonly reduced: Numbers
   readonly #entries: Entry[] = []
   #overturned: Entry[] = []
@@ -54,13 +54,15 @@ export class Catalogue extends ContentIndex {
     return hashOf(this.#overturned.map(({ number }) => number))[0] | 0
   }
 
-  /** Drops the ample sets of a restored memory, but keeps {@link reduced}. @param room its length and capacity */
+  /**
+   * Drops the ample sets in a restored memory, but keeps {@link reduced}. @param room that array's length and capacity
+   */
   restore(room: readonly number[]): void {
     this.reduced.room = room
     this.memory.core.forgetAll(this.#anchors)
   }
 
-  /** @param end number after the last state of the level */
+  /** @param end end of the level's states (exclusive) */
   beginLevel(end: number): void {
     this.memory.put(this.address + word.levelEnd, end)
     this.reduced.set(end >>> 5, this.reduced.get(end >>> 5))
@@ -70,8 +72,8 @@ export class Catalogue extends ContentIndex {
   /**
    * Adds an ample set.
    *
-   * @param surroundings class of the surroundings
-   * @param since first state that may take it
+   * @param environment class of the environment states in which it is valid
+   * @param since first state that may use it
    */
   add(ample: AmpleSet, environment: number, since: number): Listed {
     const address = this.memory.allocateWords(ofAmpleSet.bytes / 4)
@@ -93,11 +95,11 @@ export class Catalogue extends ContentIndex {
   }
 
   /**
-   * Withdraws the ample sets that were overturned last time, and overturns others. While some are overturned, the core
-   * postpones no actions.
+   * Retires the ample sets invalidated by the previous call, and invalidates the newly unsound ones. While any are
+   * invalidated, the core expands states in full.
    *
    * @param isUnsound test of an ample set; `undefined` if all are sound
-   * @returns the first state that may have taken an overturned ample set; `undefined` if there is none
+   * @returns the first state that may have used an invalidated ample set; `undefined` if there is none
    */
   overturn(isUnsound: ((ample: AmpleSet) => boolean) | undefined): number | undefined {
     const { memory } = this
@@ -108,7 +110,7 @@ export class Catalogue extends ContentIndex {
     return this.#overturned[0]?.since
   }
 
-  /** Ample set that the core would take in a state. Pauses while keys have to be repacked. */
+  /** The ample set that the core would use in a state. Yields while the stored states must be repacked. */
   *ampleSetIn(state: number): Generator<void, AmpleSet | undefined> {
     for (;;) {
       try {
@@ -121,7 +123,7 @@ export class Catalogue extends ContentIndex {
     }
   }
 
-  /** @param anchored local states under which the ample set is listed already */
+  /** @param anchored local states under which the ample set is already indexed */
   #write(entry: Entry, ample: AmpleSet, anchored: readonly number[]): void {
     const { memory } = this
     const { set } = ample
@@ -162,7 +164,7 @@ export class Catalogue extends ContentIndex {
   }
 }
 
-/** Words of a region: a hash table that is at most half full. */
+/** Encodes a region as an open-addressing hash set that is at most half full. */
 function slotsOf({ locals, messages }: Region): number[] {
   const items = [...locals.flat().map((local) => 2 * local + 1), ...messages.flat().map((envelope) => 2 * envelope + 2)]
   const mask = 2 ** Math.ceil(Math.log2(2 * items.length)) - 1

@@ -12,22 +12,21 @@ import { LevelSampler } from './levelSampler.js'
 const readers = ['bound', 'properties'] as const
 
 /**
- * Partial-order reduction in the core. The proofs stay in TypeScript (`../ampleSets.ts`). Each holds in a whole region
- * of states, so few of them are enough, and the core only tests which one fits.
- *
- * A level has three phases. Only the second has threads, and nothing that decides about an ample set changes during it.
- * So the states of each level are the same for any number of threads.
+ * Partial-order reduction in the core. Ample sets are proved in TypeScript (`../ampleSets.ts`), each for a whole region
+ * of states, so few are needed, and the core only tests which one applies.
+ * A level has three phases. Only the second is parallel, and nothing that affects ample sets changes during it. So each
+ * level has the same states for any number of threads.
  *
  * 1. {@link LevelSampler} adds ample sets to the {@link Catalogue}.
  * 2. The core expands the states.
- * 3. New reads and links take effect. States whose ample sets they overturn are expanded again, in full.
+ * 3. New reads and links take effect. States whose ample sets they invalidate are re-expanded in full.
  */
 export class CorePartialOrder implements Reduction {
   readonly report = { partialOrder: { reduced: 0 } }
   readonly finishesLevels = true
   readonly #sampler: LevelSampler
   readonly #record: Record<'reads' | 'revision', ReturnType<Journal['kind']>>
-  /** The current level: its first state, and the number after its last one. */
+  /** The current level, as a half-open range of states. */
   #level = { from: 0, to: 0 }
   /** Remaining work of sampling the level for ample sets (phase 1). */
   #preparation: Iterator<void, void> | undefined
@@ -79,11 +78,11 @@ export class CorePartialOrder implements Reduction {
       this.#preparation = this.#sampler.of(cursor, store.size)
     }
     if (this.#preparation) {
-      // Without a state to expand, the expander only repacks the keys.
+      // Given an empty range, the expander only repacks the stored states.
       if (!expander.isConsistent || store.memory.get(field.outgrown)) expander.advance(cursor, cursor)
       else if (this.#preparation.next().done) this.#preparation = undefined
     } else if (this.#isRepeating) this.#repeat(to)
-    // Without an index the cycle proviso asks whether a state is new, and with threads the answer would vary.
+    // Use one thread: without an index, the cycle proviso tests whether a state is new, which would be racy.
     else if (!store.isIndexed) expander.advance(to, cursor)
     else return false
     return true
@@ -102,7 +101,7 @@ export class CorePartialOrder implements Reduction {
     this.report.partialOrder.reduced--
   }
 
-  /** @throws Restart if the reduction is not worth its effort */
+  /** @throws Restart if the reduction is not worth its cost */
   afterLevel(): void {
     const { expander } = this
     const { from, to } = this.#level
@@ -123,7 +122,7 @@ export class CorePartialOrder implements Reduction {
     else if (!search.done) this.assumptions.ampleSets.assertWorth(partialOrder.reduced, this.#sampler.followed, to)
   }
 
-  /** Lets new reads and links take effect. @returns the first state that may have taken an overturned ample set */
+  /** Applies the new reads and links. @returns the first state that may have used an invalidated ample set */
   #revise(findings: readonly Finding[]): number | undefined {
     const { assumptions } = this
     return this.catalogue.overturn(

@@ -1,8 +1,7 @@
 /**
- * Finds ample sets before a level is expanded, in states in which the catalogue has none with a single action. It looks
- * at all states of a small level. Of a large one it takes a sample, and larger ones as long as it finds enough ample
- * sets. Samples are chosen and ordered by the contents of states, so the ample sets are the same for any number of
- * threads.
+ * Looks for ample sets before a level is expanded, in states for which the catalogue has no single-action set. A small
+ * level is examined in full. A large one is sampled, with growing samples while they yield enough new sets. Samples are
+ * chosen and ordered by state contents, so the result is the same for any number of threads.
  */
 
 import { ProtocolError } from '../../../../protocols/model/index.js'
@@ -17,30 +16,29 @@ import type { NodeAction } from '../reach.js'
 import type { Catalogue, Listed } from './catalogue.js'
 
 /**
- * Sizes of samples. The first one of a level has `most` states, and half as many after each level without a new ample
- * set, down to `least`. The next one is `growth` times as large, and is taken if one of `enough` states had a new ample
- * set.
+ * Sample sizes. A level's first sample has `most` states, halved after each level without a new ample set, down to
+ * `least`. If at least one in `enough` states gave a new set, a sample `growth` times as large follows.
  */
 const sample = { most: 1024, least: 64, growth: 4, enough: 256 }
-/** After an action has failed to start an ample set this often in a local state, it is tried ever less often. */
+/** After this many failures to seed an ample set in a local state, an action is tried with exponential backoff. */
 const freeTries = 4
 /** In this many states per level that lack an ample set, all actions are tried: a miss in a narrow level is costly. */
 const thorough = 8
-/** Number of the latest ample sets with the same actions that a new one may join. */
+/** A new ample set tries to merge with at most this many recent ones that have the same actions. */
 const maxJoined = 3
 /** Stands for the size of a state's ample set if it has none; larger than any real size. */
 const noAmpleSet = 2 ** 30
 
 export class LevelSampler {
   sampleSize = sample.most
-  /** Number of states of the level in which a first ample set was looked for. */
+  /** Number of states in this level that had no ample set when they were examined. */
   #asked = 0
-  /** Number of sampled states with an ample set that does not come from `UsedLinks`. Each allows more effort. */
+  /** Number of sampled states with an ample set not from `UsedLinks`. Each one raises the effort budget. */
   followed = 0
-  /** For each pair of a local state and an action, how often it has occurred since it last started an ample set. */
+  /** For each pair of a local state and an action, its occurrences since it last seeded an ample set. */
   readonly #failures: number[] = []
   readonly #pairs = new NumberedPairs()
-  /** The latest ample sets, the newest first, by their actions, their leader and their surroundings. */
+  /** Recent ample sets, newest first, keyed by their actions, proviso action and environment class. */
   readonly #alike = new Map<string, Listed[]>()
   readonly #record: ReturnType<Journal['kind']>
 
@@ -56,7 +54,7 @@ export class LevelSampler {
     })
   }
 
-  /** Samples the level from `from` to `to` (not included). Yields often. */
+  /** Samples the level [`from`, `to`). Yields often. */
   *of(from: number, to: number): Generator<void, void> {
     let size = this.sampleSize
     this.#asked = 0
@@ -87,7 +85,7 @@ export class LevelSampler {
       if (best && !best.set.isOfLinks) this.followed++
       return better !== undefined
     } catch (error) {
-      // The core meets the same fault when it takes the step, and the search reports it then.
+      // The core hits the same error when it takes the step, and the search reports it then.
       if (error instanceof ProtocolError) return false
       throw error
     }
@@ -116,7 +114,7 @@ export class LevelSampler {
     return ampleSets.bestAround(firsts, possible, Math.min(size, possible.length), followed, isAhead)
   }
 
-  /** Counts a failure of an action in advance. @returns `true` if the action is worth another try */
+  /** Counts an attempt as failed until it succeeds. @returns whether the action is due for another try */
   #isDue(action: NodeAction): boolean {
     const key = this.#keyOf(action)
     const failures = this.#failures[key] ?? 0

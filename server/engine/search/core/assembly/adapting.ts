@@ -1,7 +1,4 @@
-/**
- * Changes the bit layout of packed states, and repacks all tables and buffered successors. Only while no other thread
- * works.
- */
+/** Changes the bit layout of packed states, and repacks all tables and buffered successors. Single-threaded. */
 import { layOutAnew } from './grouping'
 import { field_outgrown, field_words, get, header } from './memory'
 import { beginRepack, repackKeys } from './repack'
@@ -28,7 +25,7 @@ function begin(mayBegin: bool): void {
   beginRepack(words)
 }
 
-/** Repacks a piece of the tables. @returns `true` if it was the last one */
+/** Repacks the next piece of the tables. @returns `true` once everything is repacked */
 export function repackPiece(): bool {
   if (!repackKeys()) return false
   // Repack the buffered successors last, because their hashes depend on the new length of the states' keys.

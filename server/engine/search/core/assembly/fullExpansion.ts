@@ -8,17 +8,15 @@ import { settle } from './settling'
 import { alone, interrupted, leaveStuck, stopAt } from './thread'
 
 /**
- * Expands states with all their actions. Leaves an incomplete batch of rows, which the next call continues.
+ * Fully expands the states in [`from`, `to`). May leave successors in the buffer, for the next call to continue.
  *
- * @param to end of the states (not included)
- * @returns the first state that is not expanded
+ * @returns the first state that was not expanded
  */
 export function expandInFull(from: u32, to: u32): u32 {
   furnishRows()
   for (let number = from; number < to; number++) {
     expand(number)
-    // If other threads work, a state whose successors do not fit into the keys is postponed, so that only the end of a
-    // round stops a thread.
+    // In a parallel round, a state whose successors overflow the key layout is deferred instead of stopping here.
     if (alone && (get(field_stopped) | get(field_outgrown))) return number
     if (rowCount >= batch) {
       settle()

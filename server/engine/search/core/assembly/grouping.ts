@@ -1,20 +1,17 @@
-/** Chooses a new layout for keys. Small components are grouped if only few combinations of their values occur. */
+/** Chooses a new bit layout for packed states. Groups small components if few combinations of their values occur. */
 import { keyOfState } from './storage/disk'
 import { addCombination, beginCombinations, combinationOf, endCombinations, freeCombinations, group, group_bits, group_bit, group_byte, group_count, group_meant, group_saved, groupBefore } from './tables/combinations'
 import { size } from './tables/keys'
 import { fitGroup, groupFrom, layOut, noKey, repackKey, smallBits, smallTotal, ungroup, ungroupedBytes } from './tables/layout'
 import { allocate, field_components, field_configuration, field_keyBytes, field_states, field_words, get } from './memory'
 
-/**
- * Largest number of states for which a grouping may begin, because the combinations of all states have to be counted
- * first.
- */
+/** Grouping starts only up to this many states, because it first has to scan them all for their combinations. */
 const maxStates: u32 = 1 << 19
 
-/** Address of two keys that this thread uses temporarily. */
+/** Address of this thread's two scratch keys. */
 let scratch: u32 = 0
 
-/** Allocates the memory of this thread. */
+/** Allocates this thread's scratch memory. */
 export function prepareGrouping(): void {
   scratch = allocate(8192 + 16)
 }
@@ -24,15 +21,15 @@ export function mayBeginGrouping(): bool {
   return load<u32>(group, group_saved) === 0 && isWorthwhile(smallTotal()) && size(get(field_states)) <= maxStates
 }
 
-/** Chooses the new layout. @param mayBegin may a grouping begin? Only if all keys are in the table of states. */
+/** Chooses the new layout. @param mayBegin whether grouping may start, which needs all keys in the state table */
 export function layOutAnew(mayBegin: bool): void {
   layOut()
   if (load<u32>(groupBefore, group_saved) !== 0) {
     // If regrouping fails, try no other group: each would lack the current state's new combinations, and fail again.
     if (beginGroup() && endGroup(areFewOfBefore())) return
   } else if (mayBegin && size(get(field_states)) <= maxStates) {
-    // If all small components have too many combinations, the smallest ones may have few. So may the mailboxes of nodes
-    // that act independently, for example because they get the same broadcasts.
+    // If all small components together have too many combinations, try only the smallest, then only the mailboxes.
+    // Mailboxes are often correlated even if nodes act independently, for example through broadcasts.
     if (tryGroup(1, smallBits) || tryGroup(1, smallBits >> 1) || tryGroup(get(field_configuration), smallBits)) return
   }
   ungroup()
@@ -59,7 +56,7 @@ function isWorthwhile(bits: u32): bool {
   return bits >= 8 && ungroupedBytes() > 4
 }
 
-/** Ends the counting. @param areFew have all combinations got a number? @returns `true` if the group saves bytes */
+/** Finishes counting. @param areFew whether all combinations got an id @returns `true` if the group saves bytes */
 function endGroup(areFew: bool): bool {
   if (areFew) endCombinations(fitGroup(load<u32>(group, group_count)))
   const saves = areFew && load<u32>(group, group_saved) !== 0 && get(field_keyBytes) < ungroupedBytes()
@@ -67,7 +64,7 @@ function endGroup(areFew: bool): bool {
   return saves
 }
 
-/** Counts the combinations of all states, whose keys have no group. @returns `false` if there are too many */
+/** Counts the combinations in all states, which must be ungrouped. @returns `false` if there are too many */
 function areFewOfStates(): bool {
   const count = size(get(field_states))
   for (let id: u32 = 0; id < count; id++) {
@@ -94,7 +91,7 @@ function areFewOfBefore(): bool {
   return true
 }
 
-/** Adds the combination of a key that is packed by the layout before. @returns `false` if there are too many */
+/** Adds the combination of a key packed in the previous layout. @returns `false` if there are too many */
 function isAdded(key: u32): bool {
   repackKey(key, get(field_components), get(field_words), scratch)
   return addCombination(combinationOf(scratch))

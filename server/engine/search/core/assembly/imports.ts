@@ -1,12 +1,11 @@
 /**
- * Functions of the checker that the core calls if it needs a machine, a property or a file. Only the first thread may call
- * them. Other threads postpone the state, and the first thread expands it later.
- *
- * While other threads work, the first thread only requests moves, and judgements of configurations and states. If a
- * machine or predicate fails then, the answer is that nothing is known.
+ * Callbacks into the checker (the TypeScript side), for machines, properties and files. Only the main thread may call
+ * them. A worker thread defers the state instead, and the main thread expands it later.
+ * During a parallel round, the main thread only requests moves, and judgements of configurations and states. If a
+ * machine or predicate throws then, the callback answers "unknown".
  */
 
-/** Values of `what` in {@link fill}; as in `moveLists.ts`. */
+/** Values of `what` in {@link fill}; must match `moveLists.ts`. */
 export namespace what {
   /** Contents of a node's mailbox. */
   export const contents: u32 = 0
@@ -15,13 +14,13 @@ export namespace what {
   /** Mailbox after the message at a position is delivered, and after it is lost. */
   export const delivered: u32 = 2
   export const lost: u32 = 3
-  /** Moves of a node that need no message. If `node` is the number of nodes, the moves of the surroundings. */
+  /** A node's moves that need no message. If `node` equals the node count, the environment's moves. */
   export const own: u32 = 4
   /** Moves that depend on the whole mailbox of a node. */
   export const mailboxMoves: u32 = 5
-  /** Moves behind the open gate `position`; see `isGate`. */
+  /** The conditional moves behind gate `position`; see `isGate`. */
   export const gated: u32 = 8
-  /** Messages that the full queue of a node may turn away, with their moves. */
+  /** Messages that a node's full queue may reject, with their moves. */
   export const rejections: u32 = 9
 }
 
@@ -33,9 +32,9 @@ export declare function putIn(mailbox: u32, envelope: u32): u32
 export declare function observe(observer: u32, state: u32, observations: u32): u32
 /** Evaluates the condition of an input in the state in `shown`. @returns an answer of `tables/conditions.ts`; 0 after a failure */
 export declare function judgeCondition(condition: u32): u32
-/** Is a timer premature in the state in `shown`? @returns the same as {@link judgeCondition} */
+/** Whether a timer is premature in the state in `shown`. @returns the same as {@link judgeCondition} */
 export declare function isPremature(node: u32, timer: u32): u32
-/** Records the shape of a value; see `symmetry/shapes.ts`. @returns its address; 0 after a failure */
+/** Records how node ids occur in a value; see `symmetry/shapes.ts`. @returns the record's address; 0 after a failure */
 export declare function describe(component: u32, value: u32): u32
 /**
  * Records and returns a value after a renaming; -1 after a failure. The renaming (`to`) and the result's cells are
@@ -53,9 +52,9 @@ export declare function isInside(configuration: u32): bool
 /** Judges the new state in `shown`. Can stop the search. */
 export declare function judgeState(state: u32, configuration: u32): void
 /**
- * Judges the new state in `shown`, while other threads work.
+ * Judges the new state in `shown` during a parallel round.
  *
- * @returns `false` if it has to be judged again after the round
+ * @returns `false` if it must be judged again after the round
  */
 export declare function judgeInRound(configuration: u32): bool
 /**
@@ -64,10 +63,10 @@ export declare function judgeInRound(configuration: u32): bool
  * @returns `true` if the same action need not be judged again
  */
 export declare function judgeStep(parent: u32, kind: u32, a: u32, b: u32, configuration: u32): bool
-/** Judges a state in which only faults can happen. Can stop the search. */
+/** Judges a deadlocked state, in which only faults are enabled. Can stop the search. */
 export declare function judgeStuck(state: u32): void
 
-/** Reads a record of a file into memory: `bytes` bytes, from the position `index * bytes` on. */
+/** Reads record `index` of a file of `bytes`-sized records into memory. */
 export declare function readFile(file: u32, index: u32, into: u32, bytes: u32): void
-/** Writes a record of a file; see {@link readFile}. @returns `false` if the disk has no room */
+/** Writes a record of a file; see {@link readFile}. @returns `false` if the disk is full */
 export declare function writeFile(file: u32, index: u32, from: u32, bytes: u32): bool

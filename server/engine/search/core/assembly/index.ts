@@ -57,7 +57,7 @@ export { revisited } from './storage/visited'
 /** Address of a scratch key for the functions that the checker calls. */
 let key: u32 = 0
 
-/** Allocates the memory of this thread. @returns the address of its report */
+/** Allocates this thread's scratch memory. @returns the address of its report */
 export function prepare(): u32 {
   prepareTables()
   prepareCombinations()
@@ -73,11 +73,11 @@ export function prepare(): u32 {
 }
 
 /**
- * Runs this thread's part of a round. It enlarges tables, and then expands states until no states of the round are
- * left, or until the first thread has to do something alone.
+ * Runs this thread's share of a parallel round: enlarges tables, then expands states until none are left, or until the
+ * main thread needs exclusive access.
  *
- * @param isFirst is this the first thread? Only the first thread may call the checker. So it also expands the states
- * that other threads have postponed because they need the checker.
+ * @param isFirst whether this is the main thread. Only it may call the checker, so it also takes the states that
+ * workers have deferred.
  */
 export function work(isFirst: bool): void {
   shareMakingRoom()
@@ -85,8 +85,7 @@ export function work(isFirst: bool): void {
   beginPortions()
   while (!interrupted()) {
     if (isFirst) help()
-    // If another thread has ended while states are left, it was interrupted. Stop this one too, because finishing the
-    // round with fewer threads would be slow.
+    // A worker that quits while states remain was interrupted. Stop too: finishing with fewer threads would be slow.
     if (haveOthersEnded() || !takePortion()) break
     const to = portionTo
     const end = expandAll(portionFrom, to)
@@ -97,10 +96,10 @@ export function work(isFirst: bool): void {
   leaveOthers()
 }
 
-/** Interval at which the first thread polls for states that other threads have postponed, in nanoseconds. */
+/** How often the main thread polls for states that workers have deferred. */
 const betweenLooks: i64 = 50_000
 
-/** Takes postponed work until all other threads end. Sleeps between polls, because they may be waiting for a CPU. */
+/** Takes deferred work until all workers finish. Sleeps between polls, because they may be waiting for a CPU. */
 function helpUntilOthersEnd(): void {
   while (!interrupted()) {
     const done = atomic.load<u32>(header + field_done)
@@ -110,13 +109,13 @@ function helpUntilOthersEnd(): void {
   }
 }
 
-/** Has any thread but the first ended its part of the round? */
+/** Whether any worker thread has finished its share of the round. */
 @inline
 function haveOthersEnded(): bool {
   return atomic.load<u32>(header + field_done) !== 0
 }
 
-/** Judges and expands states that other threads have left because they may not call the checker. */
+/** Judges and expands the states that workers have deferred because they may not call the checker. */
 function help(): void {
   const others = get(field_threads) - 1
   for (let other: u32 = 0; other < others; other++) {
@@ -144,7 +143,7 @@ export function readState(number: u32): void {
   show(key)
 }
 
-/** Number of a state; -1 if it is not known, or if the table is compact. @param vector address of its components */
+/** Number of a state; -1 if it is unknown or the table is compacted. @param vector address of its components */
 export function findState(vector: u32): i32 {
   const states = get(field_states)
   packAll(vector, get(field_components))
@@ -152,20 +151,20 @@ export function findState(vector: u32): i32 {
   return stored === 0 || isCompact() ? -1 : find(states, stored, hashOf(states, stored))
 }
 
-/** Adds the initial state. At this time, no components are grouped. */
+/** Adds an initial state. No components are grouped yet at this point. */
 export function addState(vector: u32): void {
   const states = get(field_states)
   packAll(vector, get(field_components))
   intern(states, key, hashOf(states, key), 0xffffffff)
 }
 
-/** Number of a configuration. A new one gets a number. @param vector address of its components */
+/** Interns a configuration, and returns its id. @param vector address of its components */
 export function internConfiguration(vector: u32): u32 {
   packAll(vector, get(field_configuration))
   return numberOf(key, true)
 }
 
-/** Number of a state's configuration, which gets one if it has none. */
+/** Interns a state's configuration, and returns its id. */
 export function configurationOf(state: u32): u32 {
   readKey(state, key)
   return numberOf(key, true)
@@ -176,7 +175,7 @@ export function readConfiguration(number: u32): void {
   unpack(keyOfConfiguration(number), get(field_configuration), shown)
 }
 
-/** Records that the excerpt of a configuration is harmless; see tables/harmless.ts. */
+/** Records that a configuration's projection decides no property; see tables/harmless.ts. */
 export function markHarmless(configuration: u32): void {
   addHarmless(keyOfConfiguration(configuration))
 }

@@ -1,7 +1,4 @@
-/**
- * Cache of the judged transitions, by the configuration before the transition and a code for the action. It has a fixed
- * size, and a new entry replaces the old one in its place.
- */
+/** Direct-mapped cache of the transitions already judged, keyed by source configuration and action code. */
 import { field_steps, get } from './memory'
 import { unknown } from './tables/configurations'
 

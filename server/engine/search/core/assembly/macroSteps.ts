@@ -1,13 +1,10 @@
 /**
  * Expands a state in macro steps, which `strategies/macroSteps/macroLists.ts` records.
- *
- * The block has a memo for each request. A *slice* is the local state and the mailbox of a node,
- * and the surroundings. A *question* is an envelope and a bit; see `questionOf`.
- *
- * The macro steps of a slice depend on which of their messages are dead on arrival, so they are a tree. A branch is
- * [question + 1, the tree if the message is live, the tree if it is dead], and a leaf is [0, its size, moves...]. A move
- * is like those of `tables/moveLists.ts`, but has the node's mailbox and a gate for `a` and `b`, and questions for
- * envelopes.
+ * There is one memo per kind of request. A *slice* is a node's local state and mailbox, plus the environment's state. A
+ * *question* is an envelope and a bit; see `questionOf`.
+ * A slice's macro steps depend on which of their messages are dead on arrival, so they form a decision tree. A branch
+ * is [question + 1, subtree if live, subtree if dead], and a leaf is [0, its size, moves...]. Moves are laid out as in
+ * `tables/moveLists.ts`, except that `a` is the node's mailbox, `b` is a gate, and envelopes are questions.
  */
 import { field_configuration, field_macroSteps, field_receivers, get } from './memory'
 import { askedAbout, begin, kept, miss, missing, moveObservers, send } from './moves'
@@ -18,7 +15,7 @@ import { remembered } from './tables/memo'
 import { move_local, move_mailbox, move_observations, moveBytes, nodesBits } from './tables/moveLists'
 import { stateKey } from './thread'
 
-/** Requests, as in `macroLists.ts`. */
+/** Kinds of requests; must match `macroLists.ts`. */
 const asked_macroSteps: u32 = 0
 const asked_isDead: u32 = 1
 const asked_forcedMove: u32 = 2
@@ -27,11 +24,11 @@ const asked_mayBeEager: u32 = 4
 
 const no: u32 = 1
 const yes: u32 = 2
-/** Offset of the input whose condition has to be true, plus 1; 0 if there is none. */
+/** Byte offset of a move's gate: the input whose `when` must hold, plus 1; 0 if there is none. */
 const move_gate: u32 = 8
 /** Bit of a forced move that only drops dead messages. */
 const isCleaning: u32 = 0x200
-/** As in `reducedSteps.ts`. */
+/** Limit on the forced moves after one macro step; must match `reducedSteps.ts`. */
 const maxForcedMoves: u32 = 32
 
 /** Adds the successors of the current state, until it must be deferred or the search stops. */
@@ -77,7 +74,7 @@ function applyMacroStep(move: u32, node: u32, nodes: u32): void {
   applyMove(move, node)
   const observations = load<u32>(move, move_observations)
   if (observations !== 0 && !missing) moveObservers(nodes, observations)
-  // Once the last crash is spent, more messages may be dead at any node.
+  // Spending the last crash can make messages dead at any node.
   const isEverywhere = component(row + row_key, nodes) !== component(stateKey, nodes)
   for (let moves: u32 = 0; moves < maxForcedMoves && !missing && applyForcedMove(nodes, isEverywhere); moves++);
 }
@@ -93,7 +90,9 @@ function applyMove(move: u32, node: u32): void {
   }
 }
 
-/** Drops the dead messages of the first node whose slice has changed, or takes its eager step. @returns `false` if none */
+/**
+ * Drops the dead messages, or takes the eager step, of the first changed node that has any. @returns `false` if none
+ */
 function applyForcedMove(nodes: u32, isEverywhere: bool): bool {
   const first = get(field_configuration)
   for (let node: u32 = 0; node < nodes; node++) {
@@ -121,7 +120,7 @@ function isUnchanged(at: u32): bool {
   return component(row + row_key, at) === component(stateKey, at)
 }
 
-/** Can a node in the row have an eager step with some mailbox? Also `false` if the answer is missing. */
+/** Whether a node in the successor can have an eager step with any mailbox. `false` if the answer is missing. */
 @inline
 function mayBeEager(node: u32, nodes: u32): bool {
   const local = component(row + row_key, node)
@@ -132,7 +131,7 @@ function mayBeEager(node: u32, nodes: u32): bool {
   return answer === yes
 }
 
-/** May a request of a node in the row still get a reply that it heeds? Also `true` if the answer is missing. */
+/** Whether a node in the successor may still get a reply that it reacts to. `true` if the answer is missing. */
 function mayBeAnswered(node: u32, nodes: u32): bool {
   const local = component(row + row_key, node)
   for (let other: u32 = 0; other < nodes; other++) {
@@ -147,7 +146,7 @@ function mayBeAnswered(node: u32, nodes: u32): bool {
   return false
 }
 
-/** Is a message dead for its receiver, in the row or else in the current state? */
+/** Whether a message is dead for its receiver, in the successor (`isOfRow`) or in the current state. */
 @inline
 function isDeadIn(isOfRow: bool, question: u32): bool {
   const receiver = load<u32>(get(field_receivers) + ((question >> 1) << 2))

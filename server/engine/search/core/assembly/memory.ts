@@ -1,14 +1,13 @@
 /**
- * Memory of the core. Threads share it, so all data are at addresses, and none in objects: a block of numbers that all
- * threads know (`header`), tables and memos. A block is only replaced by a larger one if no other thread can be reading
- * it.
+ * The core's shared memory. Threads share it, so all data lives at raw addresses rather than in objects: a fixed
+ * `header`, tables and memos. A block is reallocated only when no other thread can be reading it.
  */
 import { firstWith, give, sumOf, take } from './storage/freeBlocks'
 
-/** Address of the header. Its offsets are also in `coreMemory.ts`; both files must have the same ones. */
+/** Address of the header. Its field offsets must match those in `coreMemory.ts`. */
 export const header: u32 = 1024
 
-/** Offsets of 32-bit numbers in the header, in bytes. */
+/** Byte offsets of the header's 32-bit fields. */
 export const field_top: u32 = 0
 export const field_stopped: u32 = 4
 export const field_states: u32 = 8
@@ -46,7 +45,7 @@ export const field_mailboxMoves: u32 = 524
 export const field_contents: u32 = 528
 export const field_threads: u32 = 532
 export const field_layouts: u32 = 540
-/** Largest number of states that the current round is expected to find. */
+/** Upper estimate of the number of new states in the current parallel round. */
 export const field_expected: u32 = 544
 export const field_outgrown: u32 = 548
 /** Size of a message in the contents of a mailbox, in bytes; see `moves.ts`. */
@@ -55,13 +54,13 @@ export const field_keyBytes: u32 = 560
 export const field_configurationBytes: u32 = 564
 export const field_maxCombinations: u32 = 568
 /**
- * Address of the parts with the fingerprints of the states, number of bits in a fingerprint, and 1 if two keys could ever
- * have the same one; see `tables/fingerprints.ts`. All are 0 unless the table of states is compact.
+ * The fingerprint set's address, the bits per fingerprint, and 1 if two states could collide; see
+ * `tables/fingerprints.ts`. All are 0 unless the state table is compacted.
  */
 export const field_fingerprints: u32 = 572
 export const field_fingerprintBits: u32 = 576
 export const field_mayMiss: u32 = 580
-/** Address of the set of harmless excerpts; 0 if there is none. See `tables/harmless.ts`. */
+/** Address of the set of projections that decide no property; 0 if there is none. See `tables/harmless.ts`. */
 export const field_harmless: u32 = 584
 /** Address of the block for the conditions of inputs; see `tables/conditions.ts`. */
 export const field_conditions: u32 = 588
@@ -69,7 +68,7 @@ export const field_conditions: u32 = 588
 export const field_queues: u32 = 592
 /** Address of the block of a search in macro steps; 0 in other searches. See `macroSteps.ts`. */
 export const field_macroSteps: u32 = 596
-/** In such a search, a memo from a node and its local state to its projection; see `tables/harmless.ts`. */
+/** With macro steps, a memo from a node and its local state to its projection; see `tables/harmless.ts`. */
 export const field_projections: u32 = 600
 /** Address of the catalogue for partial-order reduction, and 1 while the search may postpone actions; see `order/`. */
 export const field_catalogue: u32 = 700
@@ -78,26 +77,21 @@ export const field_postpones: u32 = 704
 export const field_symmetry: u32 = 708
 /** Address of the first free page; see `tables/pages.ts`. */
 export const field_freePages: u32 = 840
-/**
- * Number of other threads that have ended their part of the round, and addresses of their reports; as in `threads.ts`.
- */
+/** Number of workers that have finished the round, and the addresses of their reports; must match `threads.ts`. */
 export const field_done: u32 = 136
 export const field_reports: u32 = 160
-/**
- * First state of a round, and address of the marks that say which portions of the round are taken. The end of the round
- * is `field_to`.
- */
+/** First state of the parallel round, and address of the marks that claim its portions. It ends at `field_to`. */
 export const field_from: u32 = 88
 export const field_portions: u32 = 556
 /**
- * Part of an index that is enlarged next, and number of parts that have room. These words are far from the
- * others, because all threads write them, which slows down reading the words beside them.
+ * Next hash index segment to enlarge, and the number already handled. All threads write these two words, so they are
+ * kept apart from the others to avoid false sharing.
  */
 export const field_nextPart: u32 = 832
 export const field_madeRoom: u32 = 836
-/** 64-bit mask of the parts of the state index to enlarge early; see `chooseEarlyParts` in `tables/parts.ts`. */
+/** 64-bit mask of the state index's segments to enlarge early; see `chooseEarlyParts` in `tables/parts.ts`. */
 export const field_earlyParts: u32 = 848
-/** Address of the block that says how a table is repacked; see `repack.ts`. It has 28 bytes. */
+/** Address of the 28-byte block that tracks the repacking of a table; see `repack.ts`. */
 export const repacking: u32 = header + 960
 /**
  * May the core abandon the current state and expand it later? Kept apart from the other fields to avoid false sharing,
@@ -111,11 +105,11 @@ export function get(offset: u32): u32 {
 }
 
 /**
- * Allocates a block of zeros, from freed blocks or from the end of the memory. A block never moves, and 16 bytes after
- * it may be read.
+ * Allocates a zeroed block, from the free blocks or the end of the memory. Blocks never move, and reading up to 16
+ * bytes past one is safe.
  *
  * @returns the address of the block
- * @throws (a trap) if there is no more memory
+ * @throws (a trap) if memory is exhausted
  */
 export function allocate(bytes: u32): u32 {
   const size = (bytes + 15) & ~15
@@ -127,7 +121,7 @@ export function allocate(bytes: u32): u32 {
     const end = <u64>at + <u64>size + 16
     if (end > (<u64>memory.size()) << 16) {
       const missing = <u32>((end - ((<u64>memory.size()) << 16) + 0xffff) >> 16)
-      // The memory grows by a quarter, or 128 MiB at most. If that is too much, it grows by the missing pages only.
+      // Grow by a quarter, up to 128 MiB. If that fails, grow by just the missing pages.
       if (memory.grow(max(missing, min(memory.size() >> 2, 2048))) === -1 && memory.grow(missing) === -1) exhaust()
     }
     store<u32>(header + field_top, <u32>end - 16)
@@ -145,13 +139,13 @@ export function unlock(): void {
   atomic.store<u32>(header + field_allocating, 0)
 }
 
-/** Ends this thread with a trap, and makes the others end, too, so that they do not wait for it. */
+/** Traps on out-of-memory, and sets a flag so that other threads do not wait for this one. */
 function exhaust(): void {
   atomic.store<u32>(header + field_exhausted, 1)
   unreachable()
 }
 
-/** Frees a block, and joins it with free blocks beside it. No thread may read the block afterwards. */
+/** Frees a block, and coalesces it with adjacent free blocks. No thread may read it afterwards. */
 export function free(at: u32, bytes: u32): void {
   if (bytes === 0) return
   const size = (bytes + 15) & ~15
@@ -161,7 +155,7 @@ export function free(at: u32, bytes: u32): void {
   unlock()
 }
 
-/** Size of all free blocks, in bytes. Only while no other thread works. */
+/** Size of all free blocks, in bytes. Single-threaded. */
 export function freeBytes(): u32 {
   return sumOf(get(field_free))
 }

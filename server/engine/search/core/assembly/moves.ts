@@ -1,4 +1,6 @@
-/** Computes the successors of a state, by applying the recorded moves of its messages, nodes and surroundings. */
+/**
+ * Computes a state's successors by applying the recorded moves (cached steps) of its messages, nodes and environment.
+ */
 import { adapt } from './adapting'
 import { addCombination, combinationOf } from './tables/combinations'
 import { numberOf, unknown } from './tables/configurations'
@@ -16,23 +18,20 @@ import { representative, representKey } from './symmetry/representative'
 import { crowded } from './tables/table'
 import { alone, mayAsk, putOff, setState, state, stateKey } from './thread'
 
-/**
- * Addresses of the lists of moves in the current state, for each node: its own moves, and those that depend on its
- * whole mailbox.
- */
+/** Per node, the addresses of the current state's move lists: its own moves, and those that depend on its mailbox. */
 let ownLists: u32 = 0
 let mailboxLists: u32 = 0
 /** How many parts of the nodes' own move lists must be applied in the current state; the later parts are empty. */
 let usedParts: u32 = 0
-/** Number of the current state's configuration; {@link unknown} if no transition has to be judged. */
+/** Id of the current state's configuration; {@link unknown} if no transition has to be judged. */
 let configuration: u32 = 0
-/** Can anything but a fault happen in the current state? */
+/** Whether any action other than a fault is enabled in the current state. */
 export let progress: bool = false
-/** Can a message be delivered in the current state? Then every timeout is premature. */
+/** Whether a message is deliverable in the current state, which makes every timeout premature. */
 let delivers: bool = false
 /**
- * Must the expansion of the current state be deferred? That happens if this thread may not request a missing move, or
- * if a value's number does not fit into the keys.
+ * Whether the current state must be deferred: it needs a move that this thread may not request, or a value's id
+ * overflows the key layout.
  */
 export let missing: bool = false
 
@@ -54,7 +53,7 @@ export function applyAllMoves(nodes: u32): void {
   if (findLists(nodes)) applyLists(nodes)
 }
 
-/** Makes a state the current one. */
+/** Loads a state for expansion. */
 @inline
 export function enter(number: u32): void {
   setState(number)
@@ -70,7 +69,7 @@ export function enter(number: u32): void {
 /**
  * Ends the expansion of the current state.
  *
- * @param rowsBefore number of rows that waited before it
+ * @param rowsBefore number of successors that were buffered before it
  * @returns `false` if the state must be deferred
  */
 @inline
@@ -95,7 +94,7 @@ function applyMessages(nodes: u32): bool {
   return true
 }
 
-/** Does the same for the deliveries, duplicates and losses at the nodes from `from` to `to` (not included). */
+/** Adds the successors from deliveries, duplicates and losses at the nodes in [`from`, `to`). */
 @inline
 function applyMessagesTo(from: u32, to: u32, nodes: u32): bool {
   return hasQuiet() ? applyUnlessQuiet(from, to, nodes) : applyEach(from, to, nodes)
@@ -109,7 +108,7 @@ function applyEach(from: u32, to: u32, nodes: u32): bool {
   return applyMailboxes(from, to, nodes, false)
 }
 
-/** Does the same for the messages that a node's full queue turns away. The contents of its mailbox must be recorded. */
+/** Adds the successors in which a node's full queue rejects a message. Its mailbox contents must be recorded. */
 function applyRejections(node: u32, nodes: u32): bool {
   const first = get(field_configuration)
   const messageBytes = get(field_messageBytes)
@@ -223,7 +222,7 @@ function applyMailboxes(from: u32, to: u32, nodes: u32, isCached: bool): bool {
   return true
 }
 
-/** Counts the self-loops in an entry of the quiet-message cache. @returns `false` if they still need rows */
+/** Counts the self-loops in an entry of the no-op message cache. @returns `false` if they must be buffered */
 @inline
 function skipQuiet(entry: u32): bool {
   const loops = load<u32>(entry, quiet_loops)
@@ -232,7 +231,7 @@ function skipQuiet(entry: u32): bool {
   return skipLoops(loops)
 }
 
-/** Does a move leave all components as they are, apart from the mailbox of its message? */
+/** Whether a move leaves the state unchanged, apart from the mailbox that holds its message. */
 @inline
 function changesNothing(move: u32, node: u32, nodes: u32): bool {
   return (
@@ -252,7 +251,7 @@ export function asked(what: u32, node: u32, position: u32): bool {
   return askedAbout(stateKey, what, node, position)
 }
 
-/** Does the same about the state with a key. */
+/** Like {@link asked}, for the state with the given key. */
 export function askedAbout(key: u32, what: u32, node: u32, position: u32): bool {
   if (mayAsk) {
     noteRequest(what)
@@ -263,10 +262,7 @@ export function askedAbout(key: u32, what: u32, node: u32, position: u32): bool 
   return false
 }
 
-/**
- * Is there no room for the answer of the checker: in the keys or, while other threads work, in a memo? Then the current
- * state is deferred until there is room.
- */
+/** Defers the current state if the checker's answer does not fit: into the key layout or, in a round, into a memo. */
 @inline
 function hasNoRoom(): bool {
   if (get(field_outgrown) === 0 && load<u32>(header + field_crowded) !== crowded) return false
@@ -346,7 +342,7 @@ function applyPart(lists: u32, part: u32, parts: u32, nodes: u32): bool {
   return true
 }
 
-/** Adds the successors from the moves that a move with `isGate` stands for. @returns the same as {@link applyPart} */
+/** Evaluates a gate's condition, and adds the successors from the moves behind it. @returns as {@link applyPart} */
 function applyGate(at: u32, node: u32, nodes: u32): bool {
   const isTimer = (load<u32>(at) & 0xff) === timer
   if (load<u32>(at) & isProgress) progress = true
@@ -368,7 +364,7 @@ function applyGate(at: u32, node: u32, nodes: u32): bool {
   return true
 }
 
-/** Few states are at rest, and most of those are met once, so the answers are not remembered. */
+/** Whether a timer is premature. Not cached: few states have no deliverable message, and those rarely recur. */
 @inline
 function prematurityOf(node: u32, place: u32): u32 {
   if (delivers) return answer_true
@@ -377,7 +373,7 @@ function prematurityOf(node: u32, place: u32): u32 {
   return isPremature(node, place)
 }
 
-/** Address of the move that the next time step applies to a node; 0 if time has to wait for the node. */
+/** Address of the move that the next time step applies to a node; 0 if the node blocks time from passing. */
 @inline
 function timeOf(node: u32): u32 {
   const list = load<u32>(mailboxLists + (node << 2))
@@ -385,7 +381,7 @@ function timeOf(node: u32): u32 {
   return from < load<u32>(list + (timePart << 2)) ? list + from : 0
 }
 
-/** Is the next step of time an action in the current state? A tick that changes nothing is not. */
+/** Whether the next time step is enabled in the current state. A tick that changes nothing is not. */
 function mayPass(isTick: bool, nodes: u32): bool {
   const first = get(field_configuration)
   let changes = !isTick
@@ -400,7 +396,7 @@ function mayPass(isTick: bool, nodes: u32): bool {
   return changes
 }
 
-/** Applies the next step of time to all nodes and mailboxes of the row. */
+/** Applies the next time step to all nodes and mailboxes of the successor. */
 function pass(nodes: u32): void {
   const first = get(field_configuration)
   for (let node: u32 = 0; node < nodes; node++) {
@@ -411,7 +407,7 @@ function pass(nodes: u32): void {
 }
 
 /**
- * Queues the current row for look-up, and makes room for the next one.
+ * Buffers the finished successor for look-up, and makes room for the next one.
  *
  * @returns `false` if the state must be deferred, or if the search has stopped
  */
@@ -422,7 +418,7 @@ export function kept(): bool {
   return rowCount < room || makeRoomForRows() || settled()
 }
 
-/** With symmetry, replaces the row's key by its representative's. @returns `false` if the state must be deferred */
+/** With symmetry, replaces the successor by its representative. @returns `false` if the state must be deferred */
 @inline
 export function represented(): bool {
   return get(field_symmetry) === 0 || replacedByRepresentative()
@@ -437,7 +433,7 @@ function replacedByRepresentative(): bool {
   return true
 }
 
-/** Numbers the current row's combination of grouped components. @returns `false` if the state must be deferred */
+/** Interns the successor's combination of grouped components. @returns `false` if the state must be deferred */
 function isAdded(): bool {
   if (mayAsk) {
     if (addCombination(combinationOf(row + row_key))) return true
@@ -452,7 +448,7 @@ function isAdded(): bool {
 }
 
 /**
- * Looks up the waiting rows to make room for more.
+ * Flushes the full successor buffer in the middle of an expansion.
  *
  * @returns `false` if the state must be deferred, or if the search has stopped
  */
@@ -467,7 +463,7 @@ function settled(): bool {
   return !get(field_stopped)
 }
 
-/** Begins a row with a copy of the current state and the surroundings of the move. */
+/** Starts a successor as a copy of the current state, with the move's environment state. */
 @inline
 export function begin(move: u32, nodes: u32): void {
   const bytes = get(field_words) << 2
@@ -483,7 +479,7 @@ export function begin(move: u32, nodes: u32): void {
   setComponent(row + row_key, nodes, load<u32>(move, move_surroundings))
 }
 
-/** Applies a move to the row: to its node, to the mailboxes of the messages that it sends, and to the observers. */
+/** Applies a move to the successor: to its node, to the receivers' mailboxes, and to the observers. */
 @inline
 export function apply(move: u32, node: u32, nodes: u32): void {
   setComponent(row + row_key, node, load<u32>(move, move_local))

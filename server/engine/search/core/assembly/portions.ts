@@ -1,8 +1,7 @@
 /**
- * Distributes the states of a round (a batch that all threads expand in parallel) in small portions. A thread first
- * takes portions of states that it has found itself. States that were found together have many successors in common, so
- * these are mostly in the thread's own caches. A thread without such portions takes those of other threads, starting at
- * the end of the batch.
+ * Work stealing for a parallel round, in small portions of states. A thread first takes portions of states that it
+ * found itself: they share many successors, which are likely still in its caches. It then steals other threads'
+ * portions, starting from the end of the round.
  */
 import { chunkBits, predecessorChunkOf } from './tables/keys'
 import { allocate, field_from, field_portions, field_states, field_threads, field_to, get, header } from './memory'
@@ -10,16 +9,10 @@ import { makerOf, thisThread } from './predecessors'
 
 /** Binary logarithm of the number of states that a thread takes at a time (a portion). */
 const portionBits: u32 = 6
-/**
- * Mark of a portion that a thread has taken. The mark of any other portion is the number of its states that are already
- * expanded.
- */
+/** Marks a claimed portion. An unclaimed portion's mark is the number of its states that are already expanded. */
 const taken: u32 = 0xffffffff
 
-/**
- * Index of the portion that this thread has taken last, its first state that is not expanded, and its end (not
- * included).
- */
+/** The portion that this thread claimed last: its index, and the half-open range of its unexpanded states. */
 let portion: u32 = 0
 export let portionFrom: u32 = 0
 export let portionTo: u32 = 0
@@ -43,14 +36,12 @@ export function preparePortions(maxStates: u32): void {
   store<u32>(header + field_portions, allocate(((maxStates >> portionBits) + 2) << 2))
 }
 
-/** Marks all states of a parallel batch as not yet taken. The first thread calls it before the others begin. */
+/** Marks all states of a parallel batch as not yet taken. The main thread calls it before the others begin. */
 export function openRound(): void {
   memory.fill(get(field_portions), 0, (endOfPortions() - firstPortion()) << 2)
 }
 
-/**
- * Are all states of the parallel batch expanded or postponed? The first thread calls it after the others have ended.
- */
+/** Whether every state of the round is expanded or deferred. The main thread calls it after the workers finish. */
 export function isRoundOver(): bool {
   for (let index = firstPortion(); index < endOfPortions(); index++) if (load<u32>(markOf(index)) !== taken) return false
   return true
@@ -73,14 +64,14 @@ export function takePortion(): bool {
   return false
 }
 
-/** Thread that should expand a state. If the predecessors are on disk, the threads take the chunks in turns. */
+/** The thread that should preferably expand a state: the one that found it, or round-robin if that data is on disk. */
 @inline
 function ownerOf(state: u32): u32 {
   const chunk = predecessorChunkOf(get(field_states), state)
   return chunk === 0 ? (state >> chunkBits) % get(field_threads) : makerOf(chunk)
 }
 
-/** Gives back the rest of the portion that was taken last. @param from its first state that is not expanded */
+/** Releases the rest of the portion that was claimed last. @param from its first unexpanded state */
 export function leavePortion(from: u32): void {
   store<u32>(markOf(portion), from - (portion << portionBits))
 }

@@ -1,17 +1,14 @@
 /**
- * Predecessors of the states in a chunk, with about half a byte for each. States are found nearly in the order of their
- * predecessors, and each state is the predecessor of one on average. So most predecessors are a small step after the
- * one before, and 4 bits hold that step. Any other difference is a jump, which takes a word in a second block.
- *
- * The predecessors are a stack: only the last one is stored as it is, and the others are found backwards from it. During
- * a round, only one thread adds to a chunk; see `reserveOfRun` in tables/keys.ts.
- *
- * A chunk is a block [last predecessor, number of predecessors, number of the thread that made it, address of the jumps,
- * number of jumps, capacity for jumps, steps...].
+ * Delta-encoded predecessors of a chunk of states, at about half a byte each. States are found almost in the order of
+ * their predecessors, and each state is the predecessor of one state on average. So most deltas fit into 4 bits. Any
+ * other delta is a *jump*, which takes a word in a second block.
+ * Only the last predecessor is stored in full, and the others are decoded backwards from it. During a parallel round,
+ * only one thread appends to a chunk; see `reserveOfRun` in tables/keys.ts.
+ * A chunk is [last predecessor, count, creating thread, address of the jumps, jump count, jump capacity, deltas...].
  */
 import { allocate, free } from './memory'
 
-/** Number of states in a chunk; as in tables/keys.ts. */
+/** Number of states in a chunk; must match tables/keys.ts. */
 const states: u32 = 1 << 10
 const chunk_last: u32 = 0
 const chunk_count: u32 = 4
@@ -25,7 +22,7 @@ export const predecessorChunkBytes: u32 = chunk_steps + (states >> 1)
 const jump: u32 = 15
 const jumpsAtFirst: u32 = 4
 
-/** Number of this thread; 0 for the first one. */
+/** Index of this thread; 0 for the main thread. */
 export let thisThread: u32 = 0
 
 export function setThread(number: u32): void {
@@ -54,7 +51,7 @@ export function movePredecessors(chunk: u32): u32 {
   return moved
 }
 
-/** Number of the thread that has found most of the states in a chunk. */
+/** Index of the thread that found most of the states in a chunk. */
 @inline
 export function makerOf(chunk: u32): u32 {
   return load<u32>(chunk, chunk_thread)
@@ -88,10 +85,9 @@ export function popPredecessor(chunk: u32): u32 {
 }
 
 /**
- * Predecessor of a state in a chunk.
+ * Decodes the predecessor of one state in a chunk.
  *
- * @param later address of a word for each state of the chunk, to which the predecessors of all later states are written;
- * 0 if they are not needed
+ * @param later if not 0, an array with a word per state that receives the predecessors of all later states
  */
 export function readPredecessor(chunk: u32, index: u32, later: u32 = 0): u32 {
   let predecessor = load<u32>(chunk, chunk_last)
@@ -109,7 +105,7 @@ function stepAt(chunk: u32, index: u32): u32 {
   return (<u32>load<u8>(chunk + (index >> 1), chunk_steps) >> ((index & 1) << 2)) & 15
 }
 
-/** XORs a step into its 4-bit slot, which fills an empty slot or clears one that holds this step. */
+/** XORs a delta into its 4-bit slot, which fills an empty slot or clears one that holds this delta. */
 @inline
 function flipStep(chunk: u32, index: u32, step: u32): void {
   const place = chunk + (index >> 1)

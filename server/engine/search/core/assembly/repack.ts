@@ -1,7 +1,7 @@
 /**
- * Repacks the keys of all tables by a new layout, and rebuilds the indexes and fingerprints, because the hashes change.
- * That takes seconds for a large table, so it is done piece by piece, and all threads can share a piece. Until the last
- * piece is done, no table can be searched for a key.
+ * Repacks the keys of all tables into a new layout, and rebuilds the indexes and fingerprints, because the hashes
+ * change. That takes seconds for a large table, so it runs in pieces, which all threads can share. No table supports
+ * look-ups until the last piece is done.
  */
 import { beginFingerprints, fingerprintPiece } from './storage/compacting'
 import { fetchKeys, spillKeys } from './storage/disk'
@@ -13,18 +13,18 @@ import { allocate, field_components, field_configuration, field_configurationByt
 import { clearPart, indexKeys, partCount } from './tables/parts'
 import { thisThread } from './predecessors'
 
-/** Number of keys that each thread gets in a piece, and number of index parts that it empties in one. */
+/** Work per thread in one piece: keys to repack or index, or hash index segments to clear. */
 const keysOfPiece: u32 = 32 << chunkBits
 const partsOfPiece: u32 = 4
 
 /**
- * Words of the block `repacking`, which all threads read: the current table, the size of its keys by the layout before,
- * in bytes, and the number of words in a state's key by that layout.
+ * Byte offsets in the shared block `repacking`: the current table, its previous key size in bytes, and the previous
+ * size of a state's key in words.
  */
 const repacking_table: u32 = 0
 const repacking_bytes: u32 = 4
 const repacking_words: u32 = 8
-/** The current piece: its stage, its first key or part, their end (not included), and the number of its threads. */
+/** The current piece: its stage, its half-open range of keys or segments, and its number of threads. */
 const piece_stage: u32 = 12
 const piece_from: u32 = 16
 const piece_to: u32 = 20
@@ -35,25 +35,25 @@ const packing: u32 = 0
 const emptying: u32 = 1
 const indexing: u32 = 2
 
-/** Address of two keys that this thread uses temporarily. */
+/** Address of this thread's two scratch keys. */
 let scratch: u32 = 0
 
-/** Allocates the memory of this thread. */
+/** Allocates this thread's scratch memory. */
 export function prepareRepack(): void {
   scratch = allocate(8192 + 16)
 }
 
 /**
- * Begins with the table of configurations; that of the states follows.
+ * Starts repacking with the configuration table; the state table follows.
  *
- * @param words number of words in a state's key by the layout before
+ * @param words size of a state's key in the previous layout
  */
 export function beginRepack(words: u32): void {
   store<u32>(repacking, words, repacking_words)
   beginTable(get(field_configurations), get(field_configurationBytes))
 }
 
-/** @param bytes size of a key by the new layout */
+/** @param bytes size of a key in the new layout */
 function beginTable(table: u32, bytes: u32): void {
   store<u32>(repacking, table, repacking_table)
   store<u32>(repacking, load<u32>(table), repacking_bytes)
@@ -87,7 +87,7 @@ export function repackKeys(): bool {
 /**
  * Chooses the next piece for several threads, all of which then have to call {@link sharePiece}.
  *
- * @returns `false` if the next step is {@link repackKeys}, for example because only the first thread reads the disk
+ * @returns `false` if the next step is {@link repackKeys}, for example because only the main thread reads the disk
  */
 export function chooseSharedPiece(threads: u32): bool {
   return !hasFingerprints() && size(currentTable()) > keysOfPiece && choosePiece(threads)
@@ -125,7 +125,7 @@ export function sharePiece(): void {
   } else indexKeys(table, from, to, thisThread, threads)
 }
 
-/** Goes on with the next table. @returns `true` if there is none */
+/** Moves on to the next table. @returns `true` if there is none */
 function endTable(): bool {
   if (currentTable() === get(field_states)) {
     freeCombinations(groupBefore)

@@ -1,7 +1,6 @@
 /**
- * The successor buffer. Each *row* is a successor that waits to be looked up in the table of states. A batch of them is
- * looked up at once, so that the processor can load the memory for all of them at the same time. Their order does not
- * change.
+ * The successor buffer. Successors are looked up in the state table in batches, so that their cache misses overlap.
+ * Their order is preserved.
  */
 import { storedKey } from './tables/combinations'
 import { foundFlags, isOutside, lookUp, unknown } from './tables/configurations'
@@ -12,12 +11,12 @@ import { forgetQuiet } from './tables/quiet'
 import { countForRecent, forgetRecent, isEnough, isRecent, refreshRecent } from './tables/recent'
 import { alone, countGenerated, countOutside, generated, stateKey } from './thread'
 
-/** Byte offsets in the record of a buffered successor (a row). The successor's key follows, and one more word. */
+/** Byte offsets in the record of a buffered successor. Its key follows, and then one word of padding. */
 export const row_parent: u32 = 0
 export const row_kind: u32 = 4
 export const row_a: u32 = 8
 export const row_b: u32 = 12
-/** Numbers of the parent's and of the successor's configuration; {@link unknown} if they are not looked up. */
+/** Configuration ids of the parent and of the successor; {@link unknown} if they have not been looked up. */
 export const row_before: u32 = 16
 export const row_configuration: u32 = 20
 export const row_hash: u32 = 24
@@ -30,7 +29,7 @@ export const row_skipped: u32 = 32
 export const row_skippedOutside: u32 = 36
 /** Flags of the successor's configuration; 0 if it is not judged. */
 export const row_flags: u32 = 40
-/** Address of the slot in which the look-up begins, and later of the key that is compared first; 0 if there is none. */
+/** Address to prefetch: first the hash slot, then the first key to compare; 0 if there is none. */
 export const row_place: u32 = 44
 export const row_key: u32 = 48
 
@@ -53,7 +52,7 @@ export let settling: u32 = 0
 /** Number of the current state's successors that were not buffered; see {@link row_skipped}. */
 let skipped: u32 = 0
 let skippedOutside: u32 = 0
-/** Address of a key that this thread uses temporarily. */
+/** Address of this thread's scratch key. */
 export let spareKey: u32 = 0
 
 export function prepareRows(): void {
@@ -91,7 +90,7 @@ export function forgetRows(): void {
 
 /**
  * Adds the successor that was just written to the buffer, unless its look-up is unnecessary.
- * @returns `false` if the combination of its grouped components has no number yet (see tables/combinations.ts)
+ * @returns `false` if the combination of its grouped components has no id yet (see tables/combinations.ts)
  */
 @inline
 export function keepRow(): bool {
@@ -150,8 +149,8 @@ export function beginState(): void {
  */
 export function endState(first: u32): void {
   if ((skipped | skippedOutside) === 0) return
-  // If the state is postponed later, the first thread counts all its successors. So store these counts with the first
-  // buffered successor, which is dropped in that case.
+  // If the state is deferred later, the main thread counts all its successors again. So store these counts with the
+  // first buffered successor, which is dropped in that case.
   if (alone || rowCount <= first) countSkipped(skipped, skippedOutside)
   else {
     store<u32>(rows + first * rowBytes, skipped, row_skipped)
@@ -191,7 +190,7 @@ export function repackRows(): void {
     memory.copy(to, from, row_key)
     memory.copy(spareKey, from + row_key, oldBytes - row_key)
     repackKey(spareKey, components, words, to + row_key)
-    // Only the successor that is being written can have grouped components whose combination has no number yet.
+    // Only the successor that is being written can have a combination of grouped components without an id.
     const stored = storedKey(to + row_key)
     if (stored !== 0) store<u32>(to, hashOf(get(field_states), stored), row_hash)
   }

@@ -1,6 +1,6 @@
 /**
- * Looks up rows in the table of states, adds the new states, and has them judged. The first thread does what only it
- * may do; other threads postpone the parents of such rows.
+ * Looks up the buffered successors in the state table, adds the new ones, and has them judged. If a successor needs the
+ * checker, a worker thread defers its parent to the main thread.
  */
 import { keyOfState } from './storage/disk'
 import { group, storedKey, takeKey } from './tables/combinations'
@@ -31,7 +31,7 @@ const byCount_inside: u32 = 2
  */
 export let asked: u32 = 0
 
-/** Looks up all waiting rows, adds the new states, and has them judged. */
+/** Looks up all buffered successors, adds the new states, and has them judged. */
 export function settle(): void {
   const count = takeRows()
   if (!alone && (get(field_bounded) | get(field_stepsReadNetwork))) putOffThoseThatWait(count)
@@ -50,7 +50,7 @@ export function settle(): void {
   leaveRows()
 }
 
-/** Postpones the parents of rows that only the first thread can handle. */
+/** Defers the parents of successors that only the main thread can handle. */
 function putOffThoseThatWait(count: u32): void {
   for (let i: u32 = 0; i < count; i++) {
     const flags = load<u32>(rows + i * rowBytes, row_flags)
@@ -59,7 +59,7 @@ function putOffThoseThatWait(count: u32): void {
   }
 }
 
-/** Postpones the parent of a row, and marks all rows of that parent. */
+/** Defers a successor's parent, and marks all buffered successors of that parent. */
 function putOffParent(index: u32): void {
   if (load<u32>(rows + index * rowBytes, row_putOff)) return
   const parent = load<u32>(rows + index * rowBytes, row_parent)
@@ -71,19 +71,19 @@ function putOffParent(index: u32): void {
   }
 }
 
-/** True if the successor stored at `at` must wait for the first thread. */
+/** True if the successor stored at `at` must wait for the main thread. */
 function mustWait(at: u32): bool {
   if (load<u32>(at, row_putOff)) return false
   if (get(field_stepsReadNetwork)) return true
   const configuration = load<u32>(at, row_configuration)
   const flags = flagsOfRow(at)
-  // The configuration is not judged, and this thread cannot have it judged.
+  // The configuration has not been judged, and this thread may not ask the checker.
   if (flags === 0) return true
   if ((flags & flag_depends) === 0) return false
   return remembered(get(field_insideByCount), configuration, messagesIn(at + row_key), 0) === 0
 }
 
-/** Flags of a row's configuration, which is judged if necessary; 0 if this thread cannot have it judged. */
+/** Flags of a successor's configuration, which is judged on demand; 0 if this thread may not ask the checker. */
 function flagsOfRow(at: u32): u32 {
   let flags = load<u32>(at, row_flags)
   if (flags !== 0) return flags
@@ -99,8 +99,8 @@ function flagsOfRow(at: u32): u32 {
 }
 
 /**
- * Prefetches the memory that the look-ups of all rows will need. The loops do nothing else, so that the processor can
- * overlap many cache misses.
+ * Prefetches the memory that the buffered successors' look-ups will need. The loops do nothing else, so that the
+ * processor can overlap many cache misses.
  */
 export function askForStates(count: u32): void {
   const table = get(field_states)
@@ -120,14 +120,14 @@ export function askForStates(count: u32): void {
   asked += ask(end)
 }
 
-/** Address at which the look-up of a row begins. */
+/** Address at which a successor's look-up begins. */
 @inline
 function firstPlace(table: u32, at: u32): u32 {
   if (isCompact()) return placeOfFingerprint(fingerprintOfState(storedKey(at + row_key)))
   return placeIn(table, load<u32>(at, row_hash))
 }
 
-/** Prefetches the word at each row's `row_place`. Rows without one read address 0, which is harmless. */
+/** Prefetches each successor's `row_place`. Those without one read address 0, which is harmless. */
 @inline
 function ask(end: u32): u32 {
   const bytes = rowBytes
@@ -149,7 +149,7 @@ export function messagesIn(key: u32): u32 {
   return sum
 }
 
-/** Looks up a row. Counts its successor, adds it if it is new, and has it judged. */
+/** Processes one buffered successor: counts it, stores it if it is new, and has it judged. */
 function settleRow(index: u32): void {
   const states = get(field_states)
   let at = rows + index * rowBytes
@@ -174,7 +174,7 @@ function settleRow(index: u32): void {
   }
   const most = get(field_maxInFlight)
   if (most !== 0xffffffff && messagesIn(at + row_key) > most) {
-    // A state that the user's bound `within` excludes anyway is not cut: a cut would turn `holds` into `unknown`.
+    // A state that `within` excludes anyway does not count as cut, which would turn `holds` into `unknown`.
     if (doubtful && !isInsideHere(at)) dropOutside(at)
     else countCut()
     return
@@ -209,7 +209,7 @@ function settleRow(index: u32): void {
   else if (!mayAsk || !judgeInRound(configurationOf(at))) leaveUnjudged(number)
 }
 
-/** Judges a state that another thread has found. If it decides a property, it is judged again after the round. */
+/** Judges a state that a worker thread found. If it decides a property, it is judged again after the round. */
 export function judgeFound(number: u32): void {
   readState(number, spareKey)
   if (isPlainlySound(spareKey)) return
@@ -219,7 +219,7 @@ export function judgeFound(number: u32): void {
   if (!judgeInRound(configuration)) leaveUnjudged(number)
 }
 
-/** Number of a row's configuration, which is looked up if necessary. */
+/** Id of a successor's configuration, which is interned on demand. */
 function configurationOf(at: u32): u32 {
   let configuration = load<u32>(at, row_configuration)
   if (configuration === unknown) {
@@ -229,7 +229,7 @@ function configurationOf(at: u32): u32 {
   return configuration
 }
 
-/** Asks the checker whether the successor of a row is inside `within`. */
+/** Asks the checker whether a buffered successor is inside `within`. */
 function isInsideHere(at: u32): bool {
   show(at + row_key)
   return isInside(load<u32>(at, row_configuration))
@@ -245,12 +245,12 @@ export function readState(number: u32, into: u32): void {
   takeKey(group, keyOfState(number), load<u32>(get(field_states)), get(field_words), into)
 }
 
-/** Fast test that needs no configuration number: is a new state already known to decide no property? */
+/** Fast test that needs no configuration id: is a new state already known to decide no property? */
 export function isPlainlySound(key: u32): bool {
   return (!get(field_judgesNodes) || isHarmless(key)) && areObserversSound(key)
 }
 
-/** Is it known that no state with a configuration decides a property? */
+/** Whether a configuration is known to decide no property, whatever messages are in flight. */
 @inline
 export function decidesNothing(configuration: u32): bool {
   return (flagsOf(configuration) & flag_decidesNothing) !== 0
@@ -277,7 +277,7 @@ function dropOutside(at: u32): void {
   if (get(field_steps)) judgeTransition(at, unknown, leaving)
 }
 
-/** @param mark `leaving`, or 0 */
+/** Judges a transition, unless it is cached. @param mark `leaving` if the successor is outside `within`, otherwise 0 */
 function judgeTransition(at: u32, number: u32, mark: u32): void {
   const parent = load<u32>(at, row_parent)
   const kind = load<u32>(at, row_kind)
@@ -295,8 +295,7 @@ function judgeTransition(at: u32, number: u32, mark: u32): void {
     show(at + row_key)
     if (!judgeStep(parent, kind, a, b, configuration)) return
   } else {
-    // The first thread judges the transition after the round. It stands for all transitions with the same configuration
-    // and action.
+    // The main thread judges it after the round, on behalf of all transitions with this configuration and action.
     leaveStep(parent, kind, a, b, number)
   }
   if (isCached) noteStepAt(place, before, code)

@@ -1,5 +1,5 @@
 /**
- * Data of one thread: the state that it expands, its counts, and its report to the first thread about a round (a batch
+ * Data of one thread: the state that it expands, its counts, and its report to the main thread about a round (a batch
  * of states that all threads expand in parallel).
  */
 import { leftOfRun } from './tables/keys'
@@ -12,18 +12,18 @@ import { add, hasEnough, ring, take } from './unjudged'
 /** Largest number of components in a state. */
 const maxComponents: u32 = 1024
 
-/** Number of the state that is expanded, and address of its key. */
+/** The state being expanded: its number, and the address of its key. */
 export let state: u32 = 0
 export let stateKey: u32 = 0
-/** Address of the components that are shown to the checker: those of the expanded state or of a successor. */
+/** Address of the unpacked state that the checker reads during a callback: the current state or a successor. */
 export let shown: u32 = 0
 
-/** Does this thread work alone? */
+/** Whether this is the only thread running. */
 export let alone: bool = true
-/** May this thread call the checker? Only the first thread may. */
+/** May this thread call the checker? Only the main thread may. */
 export let mayAsk: bool = true
 
-/** Number of successors, of those outside `within`, and of those with too many messages in flight. */
+/** Successor counts: total, outside `within`, and over the in-flight limit. */
 export let generated: f64 = 0
 export let outside: f64 = 0
 export let cutByInFlight: f64 = 0
@@ -33,8 +33,8 @@ export let stoppedAt: u32 = 0
 
 /**
  * Address of the thread's report. It consists of:
- * - the addresses of five lists: postponed states, states to judge, transitions to judge, stuck states, and unused
- *   numbers of states. A list is [count, items...], but the second one is a ring buffer; see `unjudged.ts`;
+ * - the addresses of five lists: deferred states, states to judge, transitions to judge, deadlocked states, and unused
+ *   state numbers. A list is [count, items...], but the second one is a ring buffer; see `unjudged.ts`;
  * - the counts `generated`, `outside` and `cutByInFlight`, as 64-bit floats;
  * - the capacity of each list, in items.
  */
@@ -44,35 +44,33 @@ const report_unjudgedStates: u32 = 4
 const report_unjudgedSteps: u32 = 8
 const report_stuck: u32 = 12
 const report_gaps: u32 = 16
-/** Address of counters: for each other thread, the number of its postponed states that this thread has examined. */
+/** Address of the main thread's read position in each worker's list of deferred states. */
 let looked: u32 = 0
 const report_counts: u32 = 24
 const report_rooms: u32 = 48
-/** Largest number of threads; as in `threads.ts`. */
+/** Largest number of threads; must match `threads.ts`. */
 const maxThreads: u32 = 32
-/** Mark in the list of postponed states, in place of a state that the first thread has taken. */
+/** Replaces an entry in the list of deferred states once the main thread has taken it. */
 const taken: u32 = 0xffffffff
 const stepWords: u32 = 5
-/**
- * Largest number of unused state numbers: spare ones (see tables/table.ts), and the rest of a run (see tables/keys.ts).
- */
+/** Upper bound on unused state numbers: spares (tables/table.ts) and the rest of a reserved range (tables/keys.ts). */
 const maxGaps: u32 = 1152
 /**
- * Capacity of the list of postponed states, and length at which the thread stops. The list cannot be enlarged, because
- * the first thread reads it during the round. Between two checks of its length, a thread adds fewer than three batches
- * of states: those of the waiting rows, of one portion, and one single state. So the reserve of 256 is enough.
+ * Capacity of the list of deferred states, and the length at which the thread stops. The list cannot grow, because the
+ * main thread reads it during the round. Between two length checks, a thread adds at most the parents of its buffered
+ * successors, one portion and one more state, so a reserve of 256 is enough.
  */
 const maxPutOff: u32 = 8192
 const putOffEnough: u32 = maxPutOff - 256
 /**
- * Initial capacity of the lists of unjudged transitions and stuck states. Their thread can enlarge them, because no
+ * Initial capacity of the lists of unjudged transitions and deadlocked states. Their thread can enlarge them, because no
  * other thread reads them during the round.
  */
 const listedAtFirst: u32 = 64
-/** A thread stops expanding its batch once it has listed more than this many unjudged transitions, or stuck states. */
+/** A thread stops expanding its batch once it has listed more than this many unjudged transitions, or deadlocked states. */
 const listedEnough: u32 = 10000
 
-/** Allocates the memory of this thread. @returns the address of its report */
+/** Allocates this thread's scratch memory. @returns the address of its report */
 export function prepareThread(): u32 {
   stateKey = allocate(4 * maxComponents + 8)
   shown = allocate(4 * maxComponents)
@@ -119,7 +117,7 @@ export function leaveOthers(): void {
   mayAsk = true
 }
 
-/** Takes a state that another thread has postponed. @returns -1 if there is none */
+/** Takes a state that a worker thread has deferred. @returns -1 if there is none */
 export function takePutOff(other: u32): i32 {
   const list = load<u32>(get(field_reports + (other << 2)))
   const place = looked + (other << 2)
@@ -132,7 +130,7 @@ export function takePutOff(other: u32): i32 {
   return number
 }
 
-/** Must this thread stop taking states? */
+/** Whether this thread must stop claiming states, because a table, a list or the key layout is full. */
 export function interrupted(): bool {
   return (
     load<u32>(header + field_crowded) === crowded ||
@@ -172,8 +170,8 @@ function append(list: u32, number: u32): void {
 }
 
 /**
- * Postpones a state, which the first thread then expands during the round or after it. The number is written before the
- * count grows, so that the first thread never reads an unwritten item.
+ * Defers a state to the main thread, which expands it during or after the round. The item is written before the count,
+ * so that the main thread never reads an unwritten item.
  */
 export function putOff(number: u32): void {
   const list = load<u32>(report + report_putOff)

@@ -1,17 +1,17 @@
 /**
- * States that a thread has found and that may decide a property. The first thread judges them, mostly during the round.
- * They are in a ring buffer: [number of added items; number of taken items; items...]. The second number is far from
- * the first one, because another thread writes it.
+ * Single-producer, single-consumer ring buffer of new states that may decide a property. The main thread judges them,
+ * mostly during the round. The layout is [items added; items taken; items...], with the counts apart to avoid false
+ * sharing.
  */
 import { allocate } from './memory'
 
 const takenOf: u32 = 64
 const itemsOf: u32 = 128
-/** Capacity of a ring buffer, in items; as in `rounds.ts`. */
+/** Capacity of a ring buffer, in items; must match `rounds.ts`. */
 const room: u32 = 1 << 14
 /**
- * Number of items at which the thread stops. The ring buffer has room for what one more state can add: a full successor
- * buffer plus one batch (see `rows.ts`).
+ * The producer stops above this many items. That leaves room for what one more state can add: a full successor buffer
+ * plus one batch (see `rows.ts`).
  */
 const enough: u32 = 10000
 
@@ -20,7 +20,7 @@ export function ring(): u32 {
   return allocate(itemsOf + (room << 2))
 }
 
-/** Adds a state. It is written before the count grows, so that the first thread never reads an unwritten item. */
+/** Adds a state. It is written before the count grows, so that the main thread never reads an unwritten item. */
 export function add(ring: u32, number: u32): void {
   const count = load<u32>(ring)
   store<u32>(itemAt(ring, count), number)

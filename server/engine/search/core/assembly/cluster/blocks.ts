@@ -1,10 +1,10 @@
-/** Blocks that grow. A block is described by two words: its address, and its size in bytes. */
+/** Growable buffers. Each has a two-word descriptor: its address, and its size in bytes. */
 import { allocate, free } from '../memory'
 
 const block_bytes: u32 = 4
 export const descriptionBytes: u32 = 8
 
-/** Enlarges a block if it has fewer than `bytes` bytes. The new part has zeros. @returns its address */
+/** Grows a buffer to at least `bytes` bytes, filling with zeros. @returns its address */
 @inline
 export function reach(block: u32, bytes: u32): u32 {
   if (bytes > load<u32>(block, block_bytes)) enlarge(block, bytes + (bytes >> 1))
@@ -19,13 +19,13 @@ function enlarge(block: u32, bytes: u32): void {
   store<u32>(block, bytes, block_bytes)
 }
 
-/** Makes a block empty. */
+/** Frees a buffer's memory, and leaves it empty. */
 export function release(block: u32): void {
   if (load<u32>(block) !== 0) free(load<u32>(block), load<u32>(block, block_bytes))
   store<u64>(block, 0)
 }
 
-/** Pair of words at an index of a block; 0 beyond its end. */
+/** The 64-bit entry at an index of a buffer; 0 beyond its end. */
 @inline
 export function pairAt(block: u32, index: u32): u64 {
   return index < load<u32>(block, block_bytes) >> 3 ? load<u64>(load<u32>(block) + (index << 3)) : 0

@@ -1,17 +1,14 @@
-/** Finds the components in which two keys differ, from the bits in which they differ. */
+/** Maps the bits of a packed state (a key) to its components, to find quickly where two keys differ. */
 import { allocate, field_components, field_layouts, field_nodes, field_words, get } from '../memory'
 import { setComponent } from '../tables/layout'
 import { descriptionBytes, reach } from './blocks'
 
-/**
- * Address of 16 bytes for each bit of a key: the other bits of its 64-bit word that do not belong to its component, and
- * the index of that component.
- */
+/** Table with 16 bytes per key bit: a mask that clears the bit's component from its word, and the component's index. */
 let owners: u32 = 0
-/** Addresses of two bit masks for keys: one of all components, and one of the nodes and the surroundings. */
+/** Addresses of two key masks: one for all components, and one for the nodes and the environment. */
 export let usedBits: u32 = 0
 export let nodeBits: u32 = 0
-/** Block that holds `owners`, `usedBits` and `nodeBits`, and the number of the layout that they describe, plus 1. */
+/** Buffer that holds `owners`, `usedBits` and `nodeBits`, and the layout version that they describe, plus 1. */
 let block: u32 = 0
 let layout: u32 = 0
 
@@ -33,7 +30,7 @@ export function without(owner: u32, bits: u64): u64 {
   return bits & load<u64>(owner)
 }
 
-/** Finds the bits of each component, if the layout has changed. */
+/** Rebuilds the masks if the layout has changed. */
 export function refreshBits(): void {
   if (layout === get(field_layouts) + 1) return
   layout = get(field_layouts) + 1

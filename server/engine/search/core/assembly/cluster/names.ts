@@ -1,18 +1,18 @@
 /**
- * Names of values that are the same on every host: the entry of a value in the dictionary, and the hash of its
- * content. The hashes give the partition of a state.
+ * Host-independent identities of values: their id in the cluster's dictionary, and their content hash. The hashes
+ * determine which partition owns a state.
  */
 import { allocate, field_components, field_layouts, field_nodes, field_words, get } from '../memory'
 import { component } from '../tables/layout'
 import { descriptionBytes, pairAt, release, setPair } from './blocks'
 import { indexOf, nodeBits, ownerOf, refreshBits, without } from './keyBits'
 
-/** For each component, a block with a pair for each value: its entry plus 1, and its hash. */
+/** For each component, a buffer with a pair per value: its dictionary id plus 1, and its hash. */
 let names: u32 = 0
-/** Address of the key that was hashed last, and the number of its layout plus 1; 0 if there is none. */
+/** Address of the key that was hashed last, and its layout version plus 1; 0 if there is none. */
 let latest: u32 = 0
 let latestLayout: u32 = 0
-/** Address of the hashes of the nodes and surroundings in the key `latest`, and the sum of those hashes. */
+/** Address of the component hashes of the last hashed key, and their sum, which is updated incrementally. */
 let hashes: u32 = 0
 let sum: u32 = 0
 
@@ -43,8 +43,8 @@ function nameOf(index: u32, value: u32): u64 {
 }
 
 /**
- * Partition of a state; -1 if one of its values has no name. It depends on the nodes and the surroundings only, so that
- * one partition judges all states of a configuration, and evaluates most predicates once for all of them.
+ * The partition that owns a state; -1 if a value has no dictionary id. Only the nodes and the environment count, so one
+ * partition gets all states of a configuration, and evaluates most predicates just once for them.
  */
 @inline
 export function partitionOf(key: u32, partitions: u32): i32 {

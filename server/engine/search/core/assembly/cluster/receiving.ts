@@ -8,22 +8,21 @@ import { setComponent } from '../tables/layout'
 import { stateKey } from '../thread'
 import { descriptionBytes, pairAt, reach, setPair } from './blocks'
 
-/** Number of states that were received in the level. Each one is stored with this number in place of a predecessor. */
+/** Number of states received in this level. Each is stored with its index here in place of a predecessor. */
 export let received: u32 = 0
-/** Number of bytes of the shard that are not read. */
+/** Bytes of the current shard that remain to be read. */
 export let unread: u32 = 0
-/** Block with the shard, and the address of the next byte. */
+/** Buffer with the current shard, and the read position. */
 let inbox: u32 = 0
 let at: u32 = 0
-/** Block that has a pair for each entry of the dictionary: the number of its value plus 1, and its component. */
+/** Buffer with a pair per dictionary entry: the value's local id plus 1, and its component. */
 let meanings: u32 = 0
 /** How to renumber the dictionary entries in the shard being read; see `PagePlace` in `cluster/dictionary.ts`. */
 let first: u32 = 0
 let shift: u32 = 0
-/** Number of states after which {@link receive} returns. */
 const stride: u32 = 4096
 
-/** Begins with the next shard. @returns the address to which the caller has to copy it */
+/** Starts reading a shard. @returns the address to which the caller must copy it */
 export function beginShard(bytes: u32, firstOfPage: u32, shiftOfPage: u32): u32 {
   if (inbox === 0) {
     inbox = allocate(descriptionBytes)
@@ -37,15 +36,15 @@ export function beginShard(bytes: u32, firstOfPage: u32, shiftOfPage: u32): u32 
   return at
 }
 
-/** Says which value of which component an entry of the dictionary means. */
+/** Maps a dictionary entry to a component and a local value id. */
 export function defineEntry(entry: u32, component: u32, value: u32): void {
   setPair(meanings, entry, value + 1, component)
 }
 
 /**
- * Adds some states of the shard to the table, and has the new ones judged.
+ * Adds the shard's next states to the state table, and has the new ones judged.
  *
- * @returns an entry that has to be defined before the next call; -1 if there is none
+ * @returns a dictionary entry that must be defined before the next call; -1 if there is none
  */
 export function receive(): i32 {
   furnishRows()
@@ -73,7 +72,7 @@ export function receive(): i32 {
   return undefinedEntry
 }
 
-/** Makes the next state of the shard the current one. @returns as {@link receive} */
+/** Decodes the shard's next state into `stateKey`. @returns as {@link receive} */
 @inline
 function readState(): i32 {
   // Skip the parent's position, which is only needed for a trace.
@@ -87,7 +86,7 @@ function readState(): i32 {
   return -1
 }
 
-/** Reads a number; see `cluster/varints.ts`. */
+/** Reads a varint; see `cluster/varints.ts`. */
 @inline
 function read(): u32 {
   let byte = <u32>load<u8>(at++)

@@ -1,6 +1,6 @@
 /**
- * Sends states to other hosts; see `cluster/partition.ts`. While the core sends, it does not look successors up. It
- * writes them into shards, and the partitions to which they belong receive them.
+ * Sends states to other hosts; see `cluster/partition.ts`. In this mode, successors are not looked up, but written into
+ * shards for the partitions that own them.
  */
 import { what } from '../imports'
 import { allocate, field_components, field_layouts, field_words, free, get } from '../memory'
@@ -13,8 +13,8 @@ import { write } from './shards'
 export let isSending: bool = false
 
 /**
- * Address of the outbox, and number of its used bytes. A record is the number of a state, and the components of one of
- * its successors that has a value without a name. The checker names the values, and calls {@link sendRecord}.
+ * Address and used size of the outbox. A record is a parent's number and the components of a successor with a value
+ * that has no dictionary id yet. The checker assigns the ids, then calls {@link sendRecord}.
  */
 export let outbox: u32 = 0
 export let outboxBytes: u32 = 0
@@ -29,7 +29,7 @@ const hasNewMove: u32 = 0x80000000
 let sent: u32 = 0
 let sentBytes: u32 = 0
 const maxSentBytes: u32 = 1 << 24
-/** Number of keys that the cache has room for, and number of the layout to which they belong. */
+/** Capacity of the cache in keys, and the layout version of those keys. */
 let sentKeys: u32 = 0
 let sentLayout: u32 = 0
 
@@ -51,7 +51,7 @@ export function endSending(): void {
   forgetRecent()
 }
 
-/** Empties the cache, by filling it with a value with which no key begins. */
+/** Empties the cache by filling it with a word that no key starts with. */
 function forgetSent(): void {
   memory.fill(sent, 0xff, sentBytes)
   sentKeys = sentBytes / (get(field_words) << 2)
@@ -75,7 +75,7 @@ export function askForSent(count: u32): u32 {
   return sum
 }
 
-/** Sends a successor, unless the cache knows that it was sent. */
+/** Sends a successor, unless the cache shows that it was already sent. */
 export function send(parent: u32, key: u32, hash: u32): void {
   if (sentLayout !== get(field_layouts)) forgetSent()
   const bytes = get(field_words) << 2
@@ -98,7 +98,7 @@ function isSame(one: u32, other: u32, bytes: u32): bool {
   return true
 }
 
-/** Notes that the current state needs a move that is not recorded. Moves of mailboxes alone run no machine. */
+/** Notes that the current state needs a machine to run. Requests that only concern mailboxes do not count. */
 export function noteRequest(request: u32): void {
   if (isSending && (request === what.effects || request === what.own)) record(state | hasNewMove)
 }

@@ -7,17 +7,17 @@ import { reach } from './blocks'
 import { indexOf, ownerOf, usedBits, without } from './keyBits'
 import { entryOf, forgetNames, partitionOf } from './names'
 
-/** Offsets of the words of a shard, in bytes; as in `cluster/outbox.ts`. They follow the description of its block. */
+/** Byte offsets in a shard's header, after its buffer descriptor; must match `cluster/outbox.ts`. */
 const shard_length: u32 = 8
 const shard_states: u32 = 12
 /** Position (see {@link positionOf}) of the parent of the state that was written last. */
 const shard_parent: u32 = 16
-/** Number of the layout of the latest state's key, plus 1; 0 if the next state needs all components. */
+/** Layout version of the last key written, plus 1; 0 if the next state must be written in full. */
 const shard_layout: u32 = 20
 const shard_key: u32 = 24
 
 let partitions: u32 = 0
-/** Address of the first shard, and the distance between two. */
+/** Address of the first shard header, and the size of each. */
 let shards: u32 = 0
 let shardBytes: u32 = 0
 /** Are the parents initial states? Then a shard identifies them by state number instead of {@link positionOf}. */
@@ -26,7 +26,7 @@ let isFirstLevel: bool = false
 let positions: u32 = 0
 let positionsChunk: u32 = 0
 
-/** Begins the shards of a level. @param count number of partitions */
+/** Prepares the shards for a level. @param count number of partitions */
 export function beginShards(count: u32, level: u32): void {
   partitions = count
   shardBytes = shard_key + ((4 * get(field_components) + 15) & ~7)
@@ -55,7 +55,7 @@ export function write(parent: u32, key: u32): bool {
   const position = isFirstLevel ? parent : positionOf(parent)
   const shard = shardOf(partition)
   const length = load<u32>(shard, shard_length)
-  // A number takes five bytes at most. A component that has bits in two words may be written twice.
+  // A varint takes at most five bytes. A component that spans two words may be written twice.
   const bytes = reach(shard, length + 10 * (get(field_components) + 1))
   const layout = get(field_layouts) + 1
   const latest = shard + shard_key
@@ -81,9 +81,9 @@ function positionOf(state: u32): u32 {
 }
 
 /**
- * Writes the entries of the components in which a key differs from the latest one, and makes it the latest one.
+ * Delta-encodes a key: writes the dictionary ids of the components that differ from `latest`, and updates it.
  *
- * @returns the address after them; 0 if a value has no name
+ * @returns the address after them; 0 if a value has no dictionary id
  */
 @inline
 function putChanges(to: u32, key: u32, latest: u32): u32 {
@@ -101,7 +101,7 @@ function putChanges(to: u32, key: u32, latest: u32): u32 {
   return to
 }
 
-/** Does the same as {@link putChanges} for all components. */
+/** Like {@link putChanges}, for all components. */
 function putAll(to: u32, key: u32, latest: u32): u32 {
   for (let index: u32 = 0; index < get(field_components); index++) {
     const entry = entryOf(index, component(key, index))
@@ -112,7 +112,7 @@ function putAll(to: u32, key: u32, latest: u32): u32 {
   return to
 }
 
-/** Writes a number; see `cluster/varints.ts`. @returns the address after it */
+/** Writes a varint; see `cluster/varints.ts`. @returns the address after it */
 @inline
 function put(to: u32, number: u32): u32 {
   for (; number > 0x7f; number >>= 7) store<u8>(to++, number | 0x80)

@@ -1,9 +1,8 @@
 /**
- * Finds the ample sets that fit the current state. An ample set has actions that are enough in all states of a region:
- * states whose local states and messages are all in a set, and in which the ample set's messages can be delivered.
- *
- * An ample set is listed under its anchors: its first action with each local state that the node of this action has in
- * the region. A list is the address of its newest link, and a link is [next link, ample set].
+ * Finds the ample sets that apply to the current state. Each is valid in a region: the states whose local states and
+ * messages all come from given sets, and in which its own messages are deliverable.
+ * An ample set is indexed by its *anchors*: its first action, paired with each local state that the acting node has in
+ * the region. Each anchor has a linked list of [next link, ample set], newest first.
  */
 import { field_configuration, field_messageBytes, field_nodes, get } from '../memory'
 import { contentsOf, deliver, envelopeShift } from '../tables/moveLists'
@@ -11,7 +10,7 @@ import { remembered } from '../tables/memo'
 import { stateKey } from '../thread'
 import { catalogue_anchors, inCatalogue, meaningOf } from './catalogue'
 
-/** Offsets of the words of an ample set, in bytes. Its status is {@link sound}, {@link overturned}, or neither. */
+/** Byte offsets in an ample set. Its status is {@link sound}, {@link overturned}, or retired. */
 export const ample_number: u32 = 0
 const ample_status: u32 = 4
 /** Number of actions. */
@@ -20,13 +19,13 @@ export const ample_size: u32 = 8
 export const ample_entries: u32 = 12
 export const ample_end: u32 = 16
 /**
- * Address of the region: [number of slots - 1, slots...]. A slot has 2 * local state + 1, 2 * envelope + 2, or 0. The
- * address is 0 if the ample set demands nothing of other nodes and of other messages.
+ * Address of the region's hash set: [slot count - 1, slots...]. A slot holds 2 * local state + 1, 2 * envelope + 2, or
+ * 0. The address is 0 if the ample set does not constrain other nodes and messages.
  */
 const ample_region: u32 = 20
 
 const sound: u32 = 0
-/** Status of an ample set that is not sound any more, while the states that may have taken it are expanded again. */
+/** Status of an ample set that proved unsound, while the states that may have used it are being re-expanded. */
 const overturned: u32 = 1
 
 /** Byte offsets in an entry of an ample set. Each entry selects the moves of one action. */
@@ -34,7 +33,7 @@ export const entry_node: u32 = 0
 export const entry_kind: u32 = 4
 /** Envelope of a delivery, otherwise `b` of the move, or {@link any}. */
 export const entry_of: u32 = 8
-/** Local state in which the entry counts, or {@link any}. The index of a timer depends on the local state. */
+/** Local state to which the entry applies, or {@link any}. Needed because a timer's index varies by local state. */
 export const entry_local: u32 = 12
 /** Kind of the move that must lead to a later level (the cycle proviso); {@link any} if the entry has none. */
 export const entry_leader: u32 = 16
@@ -51,7 +50,7 @@ export function rankOf(ample: u32): u64 {
   return (<u64>load<u32>(ample, ample_size) << 40) | (<u64>node << 32) | <u64>~load<u32>(ample, ample_number)
 }
 
-/** First sound ample set that fits, of those with a rank above `after`; 0 if there is none. */
+/** The best sound ample set that applies to the current state and ranks after `after`; 0 if there is none. */
 export function firstSound(after: u64): u32 {
   return firstWith(sound, after, maxTried)
 }
@@ -72,7 +71,7 @@ function firstWith(status: u32, after: u64, most: u32): u32 {
     const local = meaningOf(stateKey, node)
     const contents = contentsOf(node, first)
     const end = contents + 4 + load<u32>(contents) * messageBytes
-    // The action of an anchor is the first word of a message, or `any` for the node's own actions.
+    // An anchor's action is a message's first word, or `any` for the node's own actions.
     for (let message = contents + 4; message <= end; message += messageBytes) {
       const list = remembered(anchors, local, message < end ? load<u32>(message) : any, environment)
       if (list !== 0) best = firstIn(list, best, status, after, most)

@@ -1,22 +1,22 @@
 /**
- * Catalogue for partial-order reduction: ample sets, and facts about values and states. The checker writes it between
- * levels (`reductions/partialOrder/inCore/catalogue.ts`), so all threads see the same one.
+ * Catalogue for partial-order reduction: ample sets, and facts about values and states. The checker writes it only
+ * between levels (`strategies/partialOrder/inCore/catalogue.ts`), so all threads see the same contents.
  */
 import { field_catalogue, get } from '../memory'
 import { component } from '../tables/layout'
 
-/** Hash table from a local state, an action and a class of surroundings to a list of ample sets; see `ampleSets.ts`. */
+/** Hash table from (local state, action, environment class) to a list of ample sets; see `ampleSets.ts`. */
 export const catalogue_anchors: u32 = 0
-/** Number after the last state of the current level. */
+/** End of the current level's states (exclusive). */
 export const catalogue_levelEnd: u32 = 4
 /** Address of the states that `contentIndex.ts` has selected. */
 export const catalogue_selected: u32 = 8
-/** Address of a bit for each state, which is set if actions were postponed in the state. */
+/** Address of the bit set of the states that were expanded with an ample set. */
 const catalogue_reduced: u32 = 12
 /**
- * For each component, the address of its values. A value is [meaning, hash (two words), summary]. The summary of a
- * local state is a hash of the parts that time does not change, that of the surroundings is the number of faults that
- * are left, and that of a mailbox has one bit for each message.
+ * For each component, the address of its values, each [model id, hash (two words), summary]. The summary is, for a
+ * local state, a hash of its time-independent parts; for the environment, the remaining fault budget; and for a
+ * mailbox, a Bloom filter of its messages.
  */
 const catalogue_values: u32 = 16
 export const valueBytes: u32 = 16
@@ -33,7 +33,7 @@ function valueOf(key: u32, index: u32): u32 {
   return inCatalogue(catalogue_values + (index << 2)) + component(key, index) * valueBytes
 }
 
-/** The model's number of a node's local state, or the class of the surroundings. */
+/** The model's id of a node's local state, or the class of the environment's state. */
 @inline
 export function meaningOf(key: u32, index: u32): u32 {
   return load<u32>(valueOf(key, index))
@@ -69,7 +69,7 @@ export function unmarkReduced(state: u32): void {
   atomic.and<u32>(wordOf(state), ~(1 << (state & 31)))
 }
 
-/** Number of states in which actions were postponed. @param to end of the states (not included) */
+/** Number of states in [`from`, `to`) that were expanded with an ample set. */
 export function countReduced(from: u32, to: u32): u32 {
   let count: u32 = 0
   for (let state = from; state < to; state++) if (isReduced(state)) count++

@@ -57,14 +57,14 @@ function leadsOn(ample: u32): bool {
 function isRowAhead(): bool {
   const states = get(field_states)
   const stored = storedKey(row + row_key)
-  // Fingerprints do not record a state's level, so only an unvisited state is known to be in a later one.
+  // Fingerprints do not record a state's level, so only an unvisited state is known to be in a later level.
   if (stored !== 0 && isCompact()) return !isVisited(stored, 0)
   return stored === 0 || <u32>find(states, stored, hashOf(states, stored)) >= inCatalogue(catalogue_levelEnd)
 }
 
 /**
- * Are more than `count` actions of nodes possible? `false` also if the state must be deferred. It looks at all messages
- * of a node or at none, because their order depends on the threads, and the recorded steps must not.
+ * Whether more than `count` node actions are enabled; `false` if the state must be deferred. It examines all of a
+ * node's messages or none, because their order depends on thread timing, and the set of recorded steps must not.
  */
 function hasMoreActions(count: u32): bool {
   let found: u32 = 0
@@ -121,7 +121,7 @@ function findOwnMoves(node: u32): bool {
   return true
 }
 
-/** Does a move of the list belong to an entry? The loss and the copy of a message belong to its delivery. */
+/** Whether a move belongs to an ample set's entry. A message's loss and duplication belong to its delivery. */
 function isOf(entry: u32, move: u32): bool {
   const kind = load<u32>(entry, entry_kind)
   if (kind === deliver) return true

@@ -1,7 +1,4 @@
-/**
- * Answers to the checker about the states of a search with a catalogue, while no other thread works. A range of states
- * is given by `from` and `to` (not included).
- */
+/** Queries on stored states, for a search with a catalogue. They run single-threaded. Ranges are [`from`, `to`). */
 import { field_components, field_configuration, field_mayWait, field_nodes, field_symmetry, get, header } from '../memory'
 import { enter, missing } from '../moves'
 import { furnishRows } from '../rows'
@@ -11,7 +8,7 @@ import { catalogue_selected, contentHashOf, inCatalogue, isReduced, summaryOf, v
 import { chooseAmpleSet } from './choosing'
 import { doesOverturnedFit, ample_number } from './ampleSets'
 
-/** Number of the ample set that a state would take; -1 if it would take none; -2 if keys have to be repacked first. */
+/** Id of the ample set that a state would use; -1 for none; -2 if the stored states must be repacked first. */
 export function ampleSetIn(state: u32): i32 {
   furnishRows()
   enter(state)
@@ -39,13 +36,13 @@ export function fractionOf(state: u32): f64 {
   return <f64>(hash >> 11) / 9007199254740992.0
 }
 
-/** The {@link fractionOf} a state, minus the number of faults that are left in it. */
+/** Sort key that prefers states with fewer faults: {@link fractionOf} minus the remaining fault budget. */
 export function rankOf(state: u32): f64 {
   const fraction = fractionOf(state)
   return fraction - <f64>(<i32>summaryOf(stateKey, get(field_nodes)))
 }
 
-/** Selects the states whose {@link fractionOf} is from `low` to `high` (not included). @returns their number */
+/** Selects the states whose {@link fractionOf} is in [`low`, `high`). @returns their count */
 export function selectByFraction(from: u32, to: u32, low: f64, high: f64): u32 {
   let count: u32 = 0
   for (let state = from; state < to; state++) {
@@ -56,10 +53,10 @@ export function selectByFraction(from: u32, to: u32, low: f64, high: f64): u32 {
 }
 
 /**
- * Selects the states from which one action may lead to a target.
+ * Selects the states that may be predecessors of a target.
  *
  * @param target address of the values of its components; see `catalogue.ts`
- * @returns their number
+ * @returns their count
  */
 export function selectNear(from: u32, to: u32, target: u32, hasClock: bool): u32 {
   let count: u32 = 0

@@ -1,6 +1,6 @@
 /**
- * Successors of stored states, after the search. Only recorded moves are applied and no state is added, so the tables
- * cannot outgrow their keys or fill up.
+ * Recomputes the successors of stored states after the search. It only applies recorded moves and adds no state, so the
+ * tables can neither fill up nor overflow the key layout.
  */
 import { field_bounded, field_maxInFlight, field_maxStates, field_states, field_steps, field_stopped, field_symmetry, get, header } from '../memory'
 import { expandInFull } from '../fullExpansion'
@@ -14,14 +14,14 @@ import { allowAsking } from '../thread'
 const none: u32 = 0xffffffff
 
 /**
- * Fills the rows with the successors of a state. Sets `missing` if a move is not recorded.
+ * Fills the successor buffer for one state. Sets `missing` if a move is not recorded.
  *
- * @param needsEveryStep `false` if self-loops and recent states may be left out
- * @returns the number of rows
+ * @param needsEveryStep `false` if self-loops and recently seen states may be left out
+ * @returns the number of successors
  */
 export function fillRows(state: u32, needsEveryStep: bool): u32 {
-  // `stopped` keeps the rows from being looked up. Clearing `bounded` and `steps` avoids numbering configurations. A
-  // limit on states forces a row for every step. Clearing `symmetry` keeps the actual successor in the row.
+  // Setting `stopped` prevents look-ups. Clearing `bounded` and `steps` avoids interning configurations. A state limit
+  // forces every step to be buffered. Clearing `symmetry` keeps actual successors rather than representatives.
   const stopped = exchange(field_stopped, 1)
   const bounded = exchange(field_bounded, 0)
   const steps = exchange(field_steps, 0)
@@ -44,11 +44,11 @@ export function fillRows(state: u32, needsEveryStep: bool): u32 {
 }
 
 /**
- * Writes the edges of a state, in the order of their actions. The table of states must have its index.
+ * Writes a state's edges, in action order. The state table must still have its index.
  *
- * @param targets address for the number of each successor; -1 if it is not stored
- * @param actions address for `kind`, `a` and `b` of each action
- * @returns the number of edges; -1 if a move is not recorded, or if they are more than `most`
+ * @param targets receives the number of each successor, or -1 if it is not stored
+ * @param actions receives `kind`, `a` and `b` of each action
+ * @returns the number of edges; -1 if a move is not recorded, or if there are more than `most`
  */
 export function writeEdges(state: u32, targets: u32, actions: u32, most: u32): i32 {
   const count = fillRows(state, true)

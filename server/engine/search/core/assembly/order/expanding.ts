@@ -9,11 +9,9 @@ import { markReduced } from './catalogue'
 import { applyAmpleSet, chooseAmpleSet } from './choosing'
 
 /**
- * Expands states.
+ * Expands the states in [`from`, `to`), and flushes the successor buffer.
  *
- * @param from first state
- * @param to end of the states (not included)
- * @returns the first state that is not expanded
+ * @returns the first state that was not expanded
  */
 export function run(from: u32, to: u32): u32 {
   const end = expandAll(from, to)

@@ -13,27 +13,27 @@ import { forgetRecent } from '../tables/recent'
 import { stateKey } from '../thread'
 import { fractionOf, rankOf } from './contentIndex'
 
-/** Things that can decide a property, apart from a state (0); as in `contentRuns/runChooser.ts`. */
+/** What a property is evaluated on, other than a state (0); must match `contentRuns/runChooser.ts`. */
 const subject_step: u32 = 1
 const subject_stuckState: u32 = 2
 
 let subject: u32 = 0
-/** Address of a key whose bits are 0 in the components that the property reads. */
+/** Address of a key mask that is 0 in the components that the property reads. */
 let unread: u32 = 0
-/** Address of the cache with the hashes of harmless rows, and its number of entries. */
+/** Address and size of the cache of hashes of successors that do not decide the property. */
 let cache: u32 = 0
 let entries: u32 = 0
-/** Address of the candidate's next row, and the address after its last one. */
+/** Address range of the candidate's remaining buffered successors. */
 let nextRow: u32 = 0
 let endOfRows: u32 = 0
 /** Are some successors of the candidate unknown, because a move is not recorded? */
 export let lacksMoves: bool = false
 
 /**
- * Begins with a property that reads nothing, and with an empty cache.
+ * Starts the search for candidates, with an empty read set and an empty cache.
  *
  * @param block address of the cache
- * @param size number of its entries, which have 8 bytes each
+ * @param size its number of 8-byte entries
  */
 export function beginCandidates(decidedBy: u32, block: u32, size: u32): void {
   subject = decidedBy
@@ -46,7 +46,7 @@ export function beginCandidates(decidedBy: u32, block: u32, size: u32): void {
   forgetRecent()
 }
 
-/** Notes that the property reads a component. Cached rows stay harmless: they were judged without reading it. */
+/** Adds a component to the property's read set. Cached results stay valid: they were reached without reading it. */
 export function noteRead(component: u32): void {
   setComponent(unread, component, 0)
 }
@@ -66,7 +66,7 @@ export function nextCandidate(from: u32, to: u32, low: f64, high: f64, most: f64
   return state
 }
 
-/** Shows the checker the candidate's next successor that is not known to be harmless. @returns its row; 0 if there is none */
+/** Shows the checker the candidate's next successor that may decide the property. @returns its address; 0 if none */
 export function showDoubtful(): u32 {
   if (!hasDoubtful()) return 0
   show(nextRow + row_key)
@@ -74,7 +74,7 @@ export function showDoubtful(): u32 {
   return nextRow - rowBytes
 }
 
-/** Notes that a row of the candidate does not decide the property. */
+/** Caches that a successor of the candidate does not decide the property. */
 export function noteHarmlessRow(row: u32): void {
   const hash = hashOfRow(row)
   store<u64>(entryOf(hash), hash)
@@ -88,7 +88,7 @@ function isCandidate(state: u32): bool {
   return lacksMoves || (subject === subject_stuckState ? !progress : hasDoubtful())
 }
 
-/** Skips harmless rows. @returns `false` if no other row is left */
+/** Skips the successors that are cached as deciding nothing. @returns whether any other is left */
 function hasDoubtful(): bool {
   for (; nextRow < endOfRows; nextRow += rowBytes) {
     const hash = hashOfRow(nextRow)
@@ -97,12 +97,12 @@ function hasDoubtful(): bool {
   return false
 }
 
-/** Hash of all that the property reads of a row; never 0. A collision can only make the checker show another run. */
+/** Nonzero hash of what the property reads of a successor. A collision can only change which trace is shown. */
 function hashOfRow(row: u32): u64 {
   let hash: u64 = 1
   if (subject === subject_step) {
     const kind = load<u32>(row, row_kind)
-    // The position of a message in its mailbox has no influence on the step. The sign marks one that is turned away.
+    // A message's position in its mailbox does not affect the step. Keep only the sign bit, which marks a rejection.
     const operand = kind <= lose ? load<u32>(row, row_b) >> 31 : load<u32>(row, row_b)
     hash = withKey(mixed(mixed(hash, kind), ((<u64>operand) << 32) | load<u32>(row, row_a)), stateKey)
   }

@@ -1,6 +1,6 @@
 /**
- * Makes the table of states compact: its keys and predecessors go to disk (`disk.ts`), and fingerprints replace its
- * index (`tables/fingerprints.ts`). Only while no other thread works.
+ * Compacts the state table: its keys and predecessors go to disk (`disk.ts`), and fingerprints replace its index
+ * (`tables/fingerprints.ts`). Single-threaded.
  */
 import { prepareDisk } from './disk'
 import { forgetSteps } from '../judgedSteps'
@@ -16,7 +16,7 @@ import { revisit } from './visited'
 /** Number of states that one call of {@link fingerprintPiece} handles. */
 const statesOfPiece: u32 = 32 << chunkBits
 
-/** Progress of {@link fingerprintPiece}: number of parts that are renewed, and of states that are back in them. */
+/** Progress of {@link fingerprintPiece}: the number of segments reallocated, and of states reinserted. */
 let renewed: u32 = 0
 let added: u32 = 0
 
@@ -50,8 +50,8 @@ export function fingerprintPiece(): u32 {
 }
 
 /**
- * Empties the table of configurations, and all caches with their numbers. The numbers only save judging a configuration
- * twice. The successor buffer must be empty.
+ * Empties the configuration table, and all caches keyed by its ids. That is safe: the ids only avoid judging a
+ * configuration twice. The successor buffer must be empty.
  */
 export function emptyConfigurations(): void {
   const table = get(field_configurations)
@@ -60,7 +60,7 @@ export function emptyConfigurations(): void {
   provideParts(table)
   forgetAll(get(field_insideByCount))
   if (get(field_steps)) forgetSteps()
-  // Counting up the layout number makes the other threads empty their caches.
+  // Incrementing the layout version makes the other threads clear their caches.
   store<u32>(header + field_layouts, get(field_layouts) + 1)
   forgetRecent()
 }

@@ -1,8 +1,7 @@
 /**
- * Chunks of a compact table of states that are on disk. Such a chunk has the address 0 in its directory. Only complete
- * chunks go to disk, and only the first thread moves or reads them, while no other thread works.
- *
- * Keys come back to memory to be expanded. Predecessors never come back: they are read one at a time, for a run.
+ * Moves chunks of a compacted state table to and from disk. A chunk on disk has the address 0 in its directory. Only
+ * full chunks are spilled, and only by the main thread while no other thread runs.
+ * Keys are loaded back to be expanded. Predecessors never are: they are read one at a time, to build a trace.
  */
 import { readFile, writeFile } from '../imports'
 import { allocate, field_states, free, get } from '../memory'
@@ -14,9 +13,9 @@ const predecessorFile: u32 = 0
 const chunkSize: u32 = 1 << chunkBits
 const none: u32 = 0xffffffff
 
-/** Address of a chunk of predecessors in the form that they have on disk. */
+/** Address of a buffer for one chunk of predecessors in their on-disk form. */
 let predecessors: u32 = 0
-/** Address and size of a copy of a chunk of keys that is on disk, and the number of its first state. */
+/** Read cache for one chunk of keys from disk: its address, its size, and its first state. */
 let copy: u32 = 0
 let copyBytes: u32 = 0
 let firstOfCopy: u32 = none
@@ -55,7 +54,7 @@ export function predecessorOf(state: u32): u32 {
   return load<u32>(predecessors)
 }
 
-/** Moves the complete chunks between two states to disk. Chunks for which the disk has no room stay in memory. */
+/** Moves the full chunks in a range of states to disk. They stay in memory if the disk is full. */
 export function spillStates(from: u32, to: u32): void {
   const states = get(field_states)
   const end = min(to, size(states))
@@ -64,7 +63,7 @@ export function spillStates(from: u32, to: u32): void {
   }
 }
 
-/** Brings the keys of the states from `from` to `to` (not included) into memory. */
+/** Loads the keys of the states in [`from`, `to`) into memory. */
 export function fetchStates(from: u32, to: u32): void {
   const states = get(field_states)
   const end = min(to, size(states))
@@ -87,7 +86,7 @@ export function fetchKeys(first: u32, bytes: u32): bool {
   return true
 }
 
-/** Moves a chunk of keys to disk; see {@link fetchKeys}. @returns `false` if the disk has no room */
+/** Moves a chunk of keys to disk; see {@link fetchKeys}. @returns `false` if the disk is full */
 export function spillKeys(first: u32, bytes: u32): bool {
   const place = placeOfKeys(get(field_states), first)
   const chunk = load<u32>(place)

@@ -1,10 +1,8 @@
 /**
- * Free blocks of the memory, as a search tree by address. A hash of the address gives each block a rank, and no block
- * has a higher rank than its parent, which keeps the tree shallow (a treap; Seidel, Aragon 1996). A large table leaves
- * thousands of small blocks, so a list would be slow.
- *
- * A free block is [bytes, tree of the blocks before it, tree of the blocks after it, bytes of the largest block in its
- * own tree], and then zeros. A tree is the address of its root; 0 if it is empty.
+ * The allocator's free blocks, as a treap ordered by address, with a hash of the address as the priority (Seidel,
+ * Aragon 1996). A large table leaves thousands of small blocks, so a free list would be slow.
+ * A free block is [size, left subtree, right subtree, size of the largest block in its tree], followed by zeros. A tree
+ * is the address of its root, or 0 if it is empty.
  */
 const block_bytes: u32 = 0
 const block_before: u32 = 4
@@ -23,7 +21,7 @@ export function sumOf(tree: u32): u32 {
   return sumOf(load<u32>(tree, block_before)) + load<u32>(tree, block_bytes) + sumOf(load<u32>(tree, block_after))
 }
 
-/** The block with the lowest address that has at least `bytes` bytes; 0 if there is none. */
+/** First fit: the lowest-addressed block with at least `bytes` bytes; 0 if there is none. */
 export function firstWith(tree: u32, bytes: u32): u32 {
   if (largestOf(tree) < bytes || tree === 0) return 0
   const before = firstWith(load<u32>(tree, block_before), bytes)
@@ -32,10 +30,10 @@ export function firstWith(tree: u32, bytes: u32): u32 {
 }
 
 /**
- * Takes the first bytes of a block, which are all zeros then. Blocks are mostly freed in the order in which they were
- * allocated, so the rest can soon be joined with the block after it.
+ * Allocates the first `bytes` of a free block, leaving them zeroed. Blocks tend to be freed in allocation order, so the
+ * remainder soon coalesces with the next block.
  *
- * @returns the tree afterwards
+ * @returns the new tree
  */
 export function take(tree: u32, block: u32, bytes: u32): u32 {
   const rest = load<u32>(block, block_bytes) - bytes
@@ -43,7 +41,7 @@ export function take(tree: u32, block: u32, bytes: u32): u32 {
   return rest === 0 ? tree : insert(tree, block + bytes, rest)
 }
 
-/** Adds a block of zeros, and joins it with the blocks beside it. @returns the tree afterwards */
+/** Adds a zeroed block, and coalesces it with its neighbours. @returns the new tree */
 export function give(tree: u32, block: u32, bytes: u32): u32 {
   let previous: u32 = 0
   let next: u32 = 0
@@ -63,7 +61,7 @@ export function give(tree: u32, block: u32, bytes: u32): u32 {
   return insert(tree, block, bytes)
 }
 
-/** Adds a block as a leaf, and lifts it above all parents of a lower rank. @returns the tree afterwards */
+/** Inserts a block as a leaf, and rotates it above all ancestors of lower priority. @returns the new tree */
 function insert(tree: u32, block: u32, bytes: u32): u32 {
   if (tree === 0) {
     store<u32>(block, bytes, block_bytes)
@@ -78,7 +76,7 @@ function insert(tree: u32, block: u32, bytes: u32): u32 {
   return block < tree ? link(first, child, link(last, tree, after)) : link(link(before, tree, first), child, last)
 }
 
-/** Removes a block, which is all zeros then. @returns the tree afterwards */
+/** Removes a block, and zeroes its header. @returns the new tree */
 function remove(tree: u32, block: u32): u32 {
   const before = load<u32>(tree, block_before)
   const after = load<u32>(tree, block_after)

@@ -10,9 +10,9 @@ import { forgetAll } from '../tables/memo'
 import { forgetRecent } from '../tables/recent'
 
 /**
- * Empties all caches of what predicates and observers have said.
+ * Clears all cached results of predicates and observers.
  *
- * @param keepsOutside do the configurations outside `within` stay so?
+ * @param keepsOutside whether configurations known to be outside `within` keep that flag
  */
 export function forgetJudgements(keepsOutside: bool): void {
   const table = get(field_configurations)
@@ -28,9 +28,8 @@ export function forgetJudgements(keepsOutside: bool): void {
 }
 
 /**
- * Judges stored states as if they were new, until the search stops.
+ * Judges the stored states in [`from`, `to`) as if they were new, until the search stops.
  *
- * @param to end of the states (not included)
  * @returns `false` if one of them is outside `within`
  */
 export function judgeStored(from: u32, to: u32): bool {

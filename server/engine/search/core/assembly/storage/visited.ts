@@ -1,4 +1,4 @@
-/** Look-ups of states: in the index of their table or, if the table is compact, among their fingerprints. */
+/** The visited set: looks up states in the state table's index or, once it is compacted, in its fingerprints. */
 import { keyOfState } from './disk'
 import { field_crowded, field_states, get, header } from '../memory'
 import { pushPredecessor } from '../predecessors'
@@ -8,7 +8,7 @@ import { isNearEnd, reachFurther } from '../tables/parts'
 import { crowded, find, fresh, intern } from '../tables/table'
 import { alone } from '../thread'
 
-/** Result of {@link visit} for a known state of a compact table, which does not store its number. */
+/** Result of {@link visit} for a known state in a compacted table, which cannot look up state numbers. */
 const unnumbered: u32 = 0xffffffff
 /** Number of states whose fingerprints are added together; see `askForStates` in `settling.ts`. */
 const batch: u32 = 64
@@ -16,12 +16,12 @@ const batch: u32 = 64
 /** Did the last call of {@link visit} add a new state? */
 export let isNew: bool = false
 
-/** Is the state with a stored key in the table? */
+/** Whether a state has been visited. @param key its key in stored form */
 export function isVisited(key: u32, hash: u32): bool {
   return isCompact() ? hasFingerprint(fingerprintOfState(key)) : find(get(field_states), key, hash) >= 0
 }
 
-/** Finds the state with a stored key, or adds it. @returns its number, or {@link unnumbered} */
+/** Looks up a state by its stored key, and adds it if it is new. @returns its number, or {@link unnumbered} */
 @inline
 export function visit(key: u32, hash: u32, parent: u32): u32 {
   if (isCompact()) {
@@ -38,7 +38,7 @@ export function fingerprintOfState(key: u32): u64 {
   return fingerprintOf(key, load<u32>(get(field_states)))
 }
 
-/** Stores a new state in a compact table, and sees to it that there is room for more. @returns its number */
+/** Appends a new state to a compacted table, and ensures room for more. @returns its number */
 function append(key: u32, parent: u32): u32 {
   const states = get(field_states)
   const number = alone ? reserve(states) : reserveOfRun()
@@ -58,7 +58,7 @@ function append(key: u32, parent: u32): u32 {
  */
 export let revisited: u32 = 0
 
-/** Adds the fingerprints of stored states. @param end end of the states (not included) */
+/** Adds the fingerprints of the stored states in [`first`, `end`). */
 export function revisit(first: u32, end: u32): void {
   for (let from = first; from < end; from += batch) {
     const to = min(from + batch, end)

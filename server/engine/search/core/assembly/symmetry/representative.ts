@@ -1,9 +1,8 @@
 /**
- * Finds the representative of an orbit, by the method of `reductions/symmetry/canonical.ts`. Here nodes are ordered by
- * hashes of contents, so the representative does not depend on the numbers of values, and thus not on threads. If hashes
- * collide, more orders are tried: they never decide whether two states are equal.
- *
- * The *rank* of a node is the number of nodes that come before it. Nodes of one rank are not told apart yet.
+ * Computes an orbit's representative, by the method of `search/symmetry/canonical.ts`. Here nodes are ordered by
+ * content hashes, so the result does not depend on value ids, and thus not on thread timing. A hash collision only
+ * means that more orders are tried: hashes never decide whether two states are equal.
+ * A node's *rank* is the number of nodes that sort before it. Nodes of equal rank are still tied.
  */
 import { allocate, field_components, get } from '../memory'
 import { component } from '../tables/layout'
@@ -26,7 +25,7 @@ let lacks: bool = false
 const unchanged: u64 = 0xfedcba9876543210
 const noRank: u32 = 16
 
-/** Finds the representative of the state with a key. @returns `false` if this thread cannot */
+/** Computes the representative of a packed state. @returns `false` if this thread lacks the data */
 export function representKey(key: u32): bool {
   prepare()
   // Unpack the key first, because a call to the checker may change the layout of keys.
@@ -74,7 +73,7 @@ function byWeights(): u64 {
   return ranksOfMarks()
 }
 
-/** Tells nodes apart by the ranks of the nodes with which they occur, until that changes nothing. */
+/** Refines the ranks by those of the nodes that each node occurs with, until they are stable. */
 function refined(ranks: u64): u64 {
   for (;;) {
     beginMarks(ranks)
@@ -154,7 +153,7 @@ function areAlike(a: u32, b: u32): bool {
   return true
 }
 
-/** Renames the nodes in the order of `ranks`, which has no {@link openRank}, and keeps the result if it is best. */
+/** Renames the nodes in rank order, and keeps the result if it is the best so far. Needs no {@link openRank} left. */
 function tryOrder(ranks: u64): void {
   if (lacks) return
   let to: u64 = 0

@@ -1,15 +1,14 @@
 /**
- * What the core knows of a search with symmetry. The checker describes each value of a component once, as a *shape*, and
- * renames it on request (`reductions/symmetry/shapes.ts`). The core remembers both.
- *
- * The symmetric nodes are numbered from 0, one class after the other. A *list* is a number with 4 bits for each of them.
+ * The core's data for symmetry reduction. The checker describes how node ids occur in each value (its *shape*), and
+ * renames values on request (`search/symmetry/shapes.ts`). The core caches both.
+ * The symmetric nodes are numbered from 0, class by class. A *list* is a 64-bit word with 4 bits per node.
  */
 import { describe, rename } from '../imports'
 import { allocate, field_components, field_symmetry, get } from '../memory'
 import { forgetAll, remembered } from '../tables/memo'
 import { mayAsk } from '../thread'
 
-/** Offsets in the block of the symmetry, in bytes. First a list with the first node of each node's class. */
+/** Byte offsets in the symmetry block. It starts with a list of the first node in each node's class. */
 const symmetry_classes: u32 = 0
 const symmetry_count: u32 = 8
 /**
@@ -133,7 +132,7 @@ export function placeOf(component: u32, to: u64): u32 {
   return owner === nobody ? component : componentOf(itemOf(to, owner), load<u32>(shape, shape_isMailbox))
 }
 
-/** Value of a component after a renaming, as a number of the component at {@link placeOf}; or {@link noImage}. */
+/** Id of a component's value after a renaming, in the component given by {@link placeOf}; or {@link noImage}. */
 export function imageOf(component: u32, to: u64): u32 {
   const shape = shapeAt(component)
   const before = load<u64>(shape, shape_cells)

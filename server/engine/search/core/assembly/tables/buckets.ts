@@ -1,15 +1,12 @@
 /**
- * Set of evenly spread numbers that stores only some bits of each (after Cleary, "Compact Hash Tables Using
- * Bidirectional Linear Probing", 1984). The first bits of a number select its home bucket, so only its last bits, the
- * remainder, have to be stored. If the home is full, later attempts try other buckets. An entry is the remainder and the
- * number of the attempt; together with its bucket it gives the whole number. So the set is exact.
- *
- * A number is in the upper bits of 64. A bucket is one cache line: the lowest byte of each entry (its tag), then the
- * other bits of each entry, and in the last byte the count of entries. Several threads can add numbers at the same time:
- * a thread locks the bucket, and writes the entry before it raises the count. Entries never move, so reading needs no
- * lock.
- *
- * A set is a block [number of buckets, bits of a number, bits of a remainder, entries in a bucket, pages...].
+ * A compact hash set of uniformly distributed numbers (after Cleary, "Compact Hash Tables Using Bidirectional Linear
+ * Probing", 1984). A number's top bits select its home bucket, so only the remainder has to be stored. If the home
+ * bucket is full, others are probed. An entry is the remainder and the probe count, which together with its bucket
+ * determine the number. So the set is exact.
+ * Numbers are left-aligned in 64 bits. A bucket is one cache line: the low byte of each entry (its tag), then the other
+ * bits of each entry, then a count byte. Threads can insert concurrently: each locks the bucket, and writes the entry
+ * before it increments the count. Entries never move, so reads need no lock.
+ * A set is a block [bucket count, bits per number, bits per remainder, entries per bucket, pages...].
  */
 import { allocate, free } from '../memory'
 import { freePage, pageBytes, takePage } from './pages'
@@ -33,8 +30,8 @@ const attemptBits: u32 = 6
 /**
  * Allocates an empty set.
  *
- * @param buckets a prime, so that the attempts lead to different buckets
- * @param bits number of bits in a number; at most 58
+ * @param buckets a prime, so that successive probes hit different buckets
+ * @param bits bits per number; at most 58
  */
 export function createSet(buckets: u32, bits: u32): u32 {
   const set = allocate(set_pages + (pagesFor(buckets) << 2))
@@ -61,17 +58,17 @@ function remainderBitsFor(buckets: u32, bits: u32): u32 {
   return bits - (31 - clz<u32>(buckets))
 }
 
-/** Number of entries for which a bucket has room. */
+/** Number of entries that fit into a bucket. */
 function entriesFor(buckets: u32, bits: u32): u32 {
   return min(maxEntries, (8 * bucket_count) / (remainderBitsFor(buckets, bits) + attemptBits))
 }
 
-/** Number of entries for which a set would have room; see {@link createSet}. */
+/** Capacity that a set with these parameters would have; see {@link createSet}. */
 export function capacityFor(buckets: u32, bits: u32): u32 {
   return buckets * entriesFor(buckets, bits)
 }
 
-/** Number of entries for which a set has room. */
+/** Capacity of a set, in entries. */
 export function capacityOf(set: u32): u32 {
   return load<u32>(set, set_buckets) * load<u32>(set, set_entries)
 }
@@ -181,7 +178,7 @@ export function has(set: u32, number: u64): bool {
  * Adds a number.
  *
  * @returns `true` if it is new
- * @throws (a trap) if all attempts find full buckets
+ * @throws (a trap) if every probe finds a full bucket
  */
 @inline
 export function add(set: u32, number: u64): bool {
@@ -202,7 +199,7 @@ export function add(set: u32, number: u64): bool {
   return unreachable()
 }
 
-/** Copies all numbers into an empty set. No other thread may use one of the two sets. */
+/** Copies all numbers into an empty set. No other thread may use either set. */
 export function copySet(from: u32, to: u32): void {
   const buckets = load<u32>(from, set_buckets)
   const remainderBits = <u64>load<u32>(from, set_remainderBits)
@@ -239,7 +236,7 @@ function numberOf(set: u32, first: u64, entry: u64): u64 {
   return first + (((entry << <u64>unused) - first) & lowBits(unused + load<u32>(set, set_remainderBits)))
 }
 
-/** Does the same as {@link add} for a new number, while no other thread uses the set. */
+/** Like {@link add}, but without locking, for a number known to be new. */
 @inline
 function put(set: u32, number: u64): void {
   let index = homeOf(set, number)

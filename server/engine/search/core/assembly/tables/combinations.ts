@@ -1,16 +1,11 @@
 /**
- * Grouping of small components. Many components are small, and only few of the possible combinations of their values
- * occur. These components are side by side in a key. A stored key has the number of their combination in their place,
- * which saves some bytes.
- *
- * Only the first thread gives numbers to combinations. It writes a combination and its number at once, so that other
- * threads see both or none. `layout.ts` selects the components, and `grouping.ts` decides whether grouping is
- * worthwhile.
- *
- * A group is a block [byte and bit at which it begins, number of its bits with unused ones, mask of a combination,
- * number of saved bytes (0 if nothing is grouped), mask of a combination's number, number of combinations, largest
- * number of combinations, the combinations by number, slots, mask of a slot's index]. A slot is
- * [combination, number + 1].
+ * Dictionary compression for small components. Few of the possible combinations of their values occur, so they are
+ * placed side by side in a key, and the stored key holds only the id of their combination.
+ * Only the main thread assigns ids. It writes a combination and its id atomically, so other threads see both or
+ * neither. `layout.ts` selects the components, and `grouping.ts` decides whether grouping is worthwhile.
+ * A group is a block [start byte, start bit, width in bits including padding, combination mask, bytes saved (0 if
+ * nothing is grouped), id mask, combination count, maximum count, combinations by id, slots, slot index mask]. A slot
+ * is [combination, id + 1].
  */
 import { copyKey } from './keys'
 import { allocate, field_keyBytes, field_maxCombinations, field_words, free, get } from '../memory'
@@ -27,24 +22,21 @@ export const group_meant: u32 = 32
 const group_slots: u32 = 36
 const group_slotMask: u32 = 40
 
-/**
- * Addresses of the group of the current layout, and of the layout before it. Each is after the components of its
- * layout.
- */
+/** Addresses of the group descriptors of the current and the previous layout. Each follows its layout's components. */
 export const group: u32 = 20480
 export const groupBefore: u32 = 40960
 
-/** Addresses of two keys of this thread: one in its stored form, and one that was read from a table. */
+/** Addresses of two scratch keys of this thread: one for compressing a key, and one for expanding it. */
 let stored: u32 = 0
 let taken: u32 = 0
 
-/** Allocates the memory of this thread. */
+/** Allocates this thread's scratch memory. */
 export function prepareCombinations(): void {
   stored = allocate(4096 + 16)
   taken = allocate(4096 + 16)
 }
 
-/** Address of a key in its stored form; 0 if its combination has no number. The next call overwrites it. */
+/** Compresses a key into its stored form, valid until the next call. Returns 0 if its combination has no id. */
 @inline
 export function storedKey(key: u32): u32 {
   return load<u32>(group, group_saved) === 0 ? key : shortened(key)
@@ -126,7 +118,7 @@ function placeOf(combination: u32): u32 {
   }
 }
 
-/** Gives a combination a number if it has none. Only for the first thread. @returns `false` if no number is left */
+/** Interns a combination. Main thread only. @returns `false` if no id is left */
 export function addCombination(combination: u32): bool {
   const place = placeOf(combination)
   if (load<u64>(place) !== 0) return true
@@ -138,10 +130,7 @@ export function addCombination(combination: u32): bool {
   return true
 }
 
-/**
- * Begins to count combinations. At this time only half of the largest number is allowed, so that there is room for
- * more.
- */
+/** Starts counting combinations. Only half of the maximum is allowed at this stage, to leave room for new ones. */
 export function beginCombinations(): void {
   const most = get(field_maxCombinations)
   store<u32>(group, 0, group_count)
@@ -156,7 +145,7 @@ function slotsFor(most: u32): u32 {
   return 2 << (32 - clz<u32>(most - 1))
 }
 
-/** Ends the counting. @param numberBits number of bits for the number of a combination */
+/** Finishes counting. @param numberBits width of a combination's id */
 export function endCombinations(numberBits: u32): void {
   store<u32>(group, ((<u32>1) << numberBits) - 1, group_numberMask)
   store<u32>(group, min((<u32>1) << numberBits, get(field_maxCombinations)), group_most)

@@ -1,9 +1,8 @@
 /**
- * Known answers of the conditions of inputs (`when`), which the checker writes; see `core/conditions.ts`.
- *
- * The block is [memo, address of the reads of each condition...]. The reads of a condition are [count, parts...]: the parts
- * of a state that it has read so far, padded to whole pairs. The memo is a trie. From the address of the reads, the
- * values of each pair lead to the next branch, and those of the last pair to the answer.
+ * Cached results of the inputs' `when` conditions, which the checker writes; see `core/conditions.ts`.
+ * The block is [memo, address of each condition's read set...]. A read set is [count, parts...]: the parts of a state
+ * that the condition has read so far, padded to whole pairs. The memo is a trie rooted at the read set's address: the
+ * values of each pair lead to the next branch, and those of the last pair to the result.
  */
 import { judgeCondition } from '../imports'
 import { field_components, field_conditions, get } from '../memory'
@@ -16,7 +15,7 @@ export const answer_unknown: u32 = 0
 const answer_false: u32 = 1
 export const answer_true: u32 = 2
 
-/** Which of the first 64 conditions have an answer in the current state, and which are true. */
+/** Bit sets over the first 64 conditions: those evaluated in the current state, and those that are true. */
 let answered: u64 = 0
 let allowed: u64 = 0
 
@@ -25,7 +24,7 @@ export function forgetAnswers(): void {
   answered = allowed = 0
 }
 
-/** Answer of a condition in the current state, by its number in `Model.conditions`. */
+/** Value of a condition in the current state. @param condition its index in `Model.conditions` */
 export function answerOf(condition: u32): u32 {
   const bit: u64 = condition < 64 ? (<u64>1) << <u64>condition : 0
   if (answered & bit) return allowed & bit ? answer_true : answer_false
@@ -50,7 +49,7 @@ function knownAnswer(condition: u32): u32 {
   return branch
 }
 
-/** @param part a component. The number after the last one is the number of messages in flight, and the next is padding. */
+/** @param part a component's index, or the component count for the number of messages in flight; higher for padding */
 @inline
 function valueOf(part: u32): u32 {
   const components = get(field_components)

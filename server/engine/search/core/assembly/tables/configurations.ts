@@ -24,7 +24,7 @@ const maxWords: u32 = 2
 const place_number: u32 = 8
 const place_flags: u32 = 12
 
-/** Address of a configuration's key that this thread uses temporarily. */
+/** Address of this thread's scratch key for a configuration. */
 let configurationKey: u32 = 0
 
 /** Flags that the last call of {@link lookUp} has found; 0 if the configuration is not judged. */
@@ -42,10 +42,10 @@ export function forgetConfigurations(): void {
 }
 
 /**
- * Finds the configuration of a key, and sets {@link foundFlags}. A new configuration gets a number only if this thread
- * may call the checker.
+ * Looks up a key's configuration, and sets {@link foundFlags}. A new configuration is interned only if this thread may
+ * call the checker.
  *
- * @returns the number of the configuration, or {@link unknown}
+ * @returns the configuration's id, or {@link unknown}
  */
 export function lookUp(key: u32): u32 {
   copyConfiguration(key, configurationKey)
@@ -80,9 +80,9 @@ function note(place: u32, number: u32): u32 {
 }
 
 /**
- * Number of a key's configuration; {@link unknown} if it has none.
+ * Id of a key's configuration; {@link unknown} if it has none.
  *
- * @param mayAdd may a new configuration get a number?
+ * @param mayAdd whether to intern a new configuration
  */
 export function numberOf(key: u32, mayAdd: bool): u32 {
   copyConfiguration(key, configurationKey)

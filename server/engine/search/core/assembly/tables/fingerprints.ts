@@ -1,26 +1,24 @@
 /**
- * Fingerprints of the visited states. They replace the index of a compact table of states: they say whether a state is
- * known without reading any key, so the keys can be on disk.
- *
- * The fingerprint of a key with at most 64 bits is a permutation of these bits, so that different keys have different
- * fingerprints. That of a longer key is a hash of 64 bits (Wolper, Leroy 1993), and two keys may have the same one.
- *
- * The first bits of a fingerprint select one of the parts. Each part is a set (`buckets.ts`) that grows alone, by a
- * sixteenth. All parts get about the same number of fingerprints, so the number of states says how full they are. Their
- * sizes differ, so that they do not all grow at the same time.
+ * Fingerprints of the visited states. They replace the index of a compacted state table: membership tests read no keys,
+ * so the keys can be on disk.
+ * For a key of at most 64 bits, the fingerprint is a bijection, so there are no collisions. For a longer key it is a
+ * 64-bit hash (Wolper, Leroy 1993), which may collide.
+ * A fingerprint's top bits select a segment. Each segment is a set (`buckets.ts`) that grows independently, by a
+ * sixteenth. Fingerprints spread evenly, so the state count tells how full each segment is. Their sizes differ, so that
+ * they do not all grow at the same time.
  */
 import { field_fingerprintBits, field_fingerprints, field_mayMiss, field_spareSlots, get, header } from '../memory'
 import { add, bytesOf, capacityFor, capacityOf, copySet, createSet, freeSet, has, homeBucket } from './buckets'
 
-/** Binary logarithm of the number of parts; as in `parts.ts`. */
+/** Binary logarithm of the number of segments; must match `parts.ts`. */
 const partBits: u32 = 6
 const partCount: u32 = 1 << partBits
-/** Size of the block with the addresses of the parts, in bytes. */
+/** Size of the array of segment addresses, in bytes. */
 export const partsBytes: u32 = partCount << 2
-/** Number of entries in each part that stay free, because a small part may get many more than its share. */
+/** Entries kept free in each segment, because a small segment may get far more than its share. */
 const leeway: u32 = 96
 
-/** Number of states at which a part of the fingerprint set has to grow, as far as this thread knows. */
+/** State count at which some segment of the fingerprint set must grow, as last computed by this thread. */
 export let roomForStates: u32 = 0
 
 /** Do fingerprints replace the index of the states? */
@@ -29,7 +27,7 @@ export function isCompact(): bool {
   return get(field_fingerprints) !== 0
 }
 
-/** Chooses the fingerprint size for keys of `keyBits` bits. All parts have to be renewed afterwards. */
+/** Chooses the fingerprint size for keys of `keyBits` bits. All segments must be reallocated afterwards. */
 export function chooseFingerprints(keyBits: u32): void {
   store<u32>(header + field_fingerprintBits, min(max(keyBits, 32), 64))
   if (keyBits > 64) store<u32>(header + field_mayMiss, 1)
@@ -55,7 +53,7 @@ function mixed(value: u64, bits: u64): u64 {
   return hash ^ (hash >> half)
 }
 
-/** Address of the pointer to one part of the fingerprint set. */
+/** Address of the pointer to one segment of the fingerprint set. */
 @inline
 function placeOfPart(index: u32): u32 {
   return get(field_fingerprints) + (index << 2)
@@ -82,8 +80,8 @@ export function addFingerprint(fingerprint: u64): bool {
 }
 
 /**
- * Replaces one part of the fingerprint set by an empty one.
- * @param states number of states for which all parts together need room
+ * Replaces one segment of the fingerprint set by an empty one.
+ * @param states number of states that all segments together must hold
  */
 export function renewPart(index: u32, states: u32): void {
   const old = load<u32>(placeOfPart(index))
@@ -91,7 +89,7 @@ export function renewPart(index: u32, states: u32): void {
   store<u32>(placeOfPart(index), emptyPart(index, shareOf(states)))
 }
 
-/** Enlarges a part if it has no room for its share of a number of states. No other thread may use the part. */
+/** Enlarges a segment if it cannot hold its share of `states` states. No other thread may use the segment. */
 export function enlargePart(index: u32, states: u32): void {
   const old = load<u32>(placeOfPart(index))
   if (usable(capacityOf(old)) >= shareOf(states)) return
@@ -101,15 +99,15 @@ export function enlargePart(index: u32, states: u32): void {
   freeSet(old)
 }
 
-/** Enlarges all parts that have no room for their share of a number of states. Only while no other thread works. */
+/** Enlarges every segment that cannot hold its share of `states` states. Single-threaded. */
 export function enlargeParts(states: u32): void {
   for (let index: u32 = 0; index < partCount; index++) enlargePart(index, states)
   measureRoom()
 }
 
 /**
- * Sets {@link roomForStates}. A part may become a little fuller than {@link enlargePart} leaves it, because otherwise
- * there would be many short rounds.
+ * Sets {@link roomForStates}. It allows a slightly higher load than {@link enlargePart} does, to avoid many short
+ * parallel rounds.
  */
 export function measureRoom(): void {
   let least: u32 = 0xffffffff
@@ -117,17 +115,17 @@ export function measureRoom(): void {
   roomForStates = (usable(least) + (least >> 6) - leeway - get(field_spareSlots)) << partBits
 }
 
-/** Number of entries that one part needs when the table has `states` states. */
+/** Capacity that one segment needs when the table has `states` states. */
 function shareOf(states: u32): u32 {
   return (states >> partBits) + 1 + leeway + 2 * get(field_spareSlots)
 }
 
-/** Number of entries that may be used: 91%. In a fuller set, a look-up has to try many buckets. */
+/** Applies the maximum load factor of 91%. In a fuller set, a look-up probes too many buckets. */
 function usable(capacity: u32): u32 {
   return capacity - (capacity >> 4) - (capacity >> 5)
 }
 
-/** Allocates an empty part with room for `entries`. Sizes vary with `index`, so that parts grow at different times. */
+/** Allocates an empty segment for `entries` entries. Sizes vary with `index`, so that they grow at different times. */
 function emptyPart(index: u32, entries: u32): u32 {
   const bits = get(field_fingerprintBits) - partBits
   // The size is in 1,024ths of a bucket.

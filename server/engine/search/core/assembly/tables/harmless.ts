@@ -1,12 +1,10 @@
 /**
- * Set of harmless excerpts. An excerpt is the values of those components that predicates have read so far, in 64 bits.
- * It is harmless if a state with it has decided no property. Then no other state with it decides one, so that its
- * configuration needs neither a number nor a judgement. Predicates often read one role only, and then there are far
- * fewer excerpts than configurations. A search in macro steps knows what they read of each node, and has these
- * projections in place of the values.
- *
- * The set is a block [number of components, number of entries, address of the slots, components...]. It has a fixed
- * size. Only the first thread adds entries, and it writes each at once, so that other threads can read at the same time.
+ * Set of harmless projections. A state's projection is the values of the components that predicates have read so far,
+ * packed into 64 bits. Once one state with a projection has decided no property, no other can, so their configurations
+ * need not be interned or judged. Predicates often read only one role, which leaves far fewer projections than
+ * configurations. With macro steps, each value is further reduced to what predicates read of it.
+ * The set has a fixed size, and is a block [component count, entry count, address of the slots, components...]. Only
+ * the main thread adds entries, each atomically, so other threads can read concurrently.
  */
 import { allocate, field_harmless, field_projections, get, header } from '../memory'
 import { component } from './layout'
@@ -21,10 +19,10 @@ const slotBits: u32 = 17
 const maxEntries: u32 = 3 << (slotBits - 2)
 
 /**
- * Replaces the set by an empty one. The old one is not freed, because other threads may read it.
+ * Replaces the set by an empty one. The old one is not freed, because other threads may be reading it.
  *
- * @param components address of the components of an excerpt
- * @param width number of these components
+ * @param components address of the list of projected components
+ * @param width length of that list
  */
 export function beginHarmless(components: u32, width: u32): void {
   const set = allocate(set_components + (width << 2))
@@ -36,7 +34,7 @@ export function beginHarmless(components: u32, width: u32): void {
 
 /**
  * Packs the components of a state that predicates read, after a leading 1 bit; 0 if a value has too many bits. The
- * result (the excerpt) does not depend on the layout of keys.
+ * result does not depend on the key layout.
  */
 function excerptOf(set: u32, key: u32): u64 {
   const width = load<u32>(set, set_width)
@@ -52,7 +50,7 @@ function excerptOf(set: u32, key: u32): u64 {
   return excerpt
 }
 
-/** Address of the slot that has an excerpt, or of a slot that was free for it. */
+/** Address of the slot that holds a projection, or of the empty slot where it belongs. */
 function placeOf(set: u32, excerpt: u64): u32 {
   const slots = load<u32>(set, set_slots)
   const hash = excerpt * 0x9e3779b97f4a7c15
@@ -72,7 +70,7 @@ export function isHarmless(key: u32): bool {
   return excerpt !== 0 && atomic.load<u64>(placeOf(set, excerpt)) === excerpt
 }
 
-/** Records that a state decides no property, if the set has room. Only for the first thread. */
+/** Records that a state decides no property, if the set has room. Main thread only. */
 export function addHarmless(key: u32): void {
   const set = get(field_harmless)
   const count = load<u32>(set, set_count)

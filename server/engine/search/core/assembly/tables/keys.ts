@@ -1,10 +1,8 @@
 /**
- * Storage for the keys of a table, and for an extra number with each key. Both are in chunks.
- *
- * A table is a block [size of a key in bytes (at least 4), kind of its extra numbers, (unused), address of the
- * index, capacity of the directories, directory of the key chunks, directory of the extra chunks]. The number of keys
- * is far from these words, because threads write it while others read the rest, which would slow down the readers. For
- * the same reason, threads that work together reserve numbers by the chunk.
+ * Chunked storage for a table's keys, and for one extra value per key.
+ * A table is a block [key size in bytes (at least 4), kind of extra value, (unused), address of the index, directory
+ * capacity, directory of key chunks, directory of extra chunks]. The key count is kept apart from these words to avoid
+ * false sharing. For the same reason, parallel threads reserve ids a chunk at a time.
  */
 import { allocate, field_exhausted, field_states, free, get } from '../memory'
 import { createPredecessors, freePredecessors, movePredecessors } from '../predecessors'
@@ -16,10 +14,7 @@ const maxChunksOf: u32 = 16
 const directoryOf: u32 = 20
 const extrasOf: u32 = 24
 
-/**
- * Binary logarithm of the number of keys in a chunk. Chunks are small, so that they fit into memory that parts of the
- * index have freed.
- */
+/** Binary logarithm of the keys per chunk. Chunks are small, so that they can reuse memory freed by the index. */
 export const chunkBits: u32 = 10
 export const inChunk: u32 = (1 << chunkBits) - 1
 
@@ -77,8 +72,8 @@ export function predecessorChunkOf(table: u32, id: u32): u32 {
 }
 
 /**
- * Copies a key word by word. If its size is no multiple of 4, the last word overlaps the one before, because the bytes
- * after the key may belong to another thread.
+ * Copies a key word by word. If its size is not a multiple of 4, the last word overlaps the previous one, because the
+ * bytes after the key may belong to another thread.
  */
 @inline
 export function copyKey(from: u32, to: u32, bytes: u32): void {
@@ -113,7 +108,7 @@ export function provideChunks(table: u32): void {
   store<u32>(table, allocate(chunksAtFirst << 2), extrasOf)
 }
 
-/** Enlarges the directories until they have room for a number of keys. Only while no other thread works. */
+/** Enlarges the chunk directories until they can hold `keys` keys. Single-threaded. */
 export function reachKeys(table: u32, keys: u32): void {
   while (load<u32>(table, maxChunksOf) <= keys >> chunkBits) {
     const chunks = load<u32>(table, maxChunksOf)
@@ -123,7 +118,7 @@ export function reachKeys(table: u32, keys: u32): void {
   }
 }
 
-/** Number of keys for which the directories have room. */
+/** Capacity of the chunk directories, in keys. */
 @inline
 export function reachOf(table: u32): u32 {
   return load<u32>(table, maxChunksOf) << chunkBits
@@ -136,7 +131,7 @@ function longer(directory: u32, chunks: u32): u32 {
   return result
 }
 
-/** Next number and end of this thread's run. A run is a range of reserved numbers: a chunk, or the rest of one. */
+/** The range of state numbers that this thread has reserved: a chunk, or the rest of one. */
 let nextOfRun: u32 = 0
 let endOfRun: u32 = 0
 
@@ -168,10 +163,7 @@ export function reserve(table: u32): u32 {
   return id
 }
 
-/**
- * Makes sure that the chunk of a number exists. The thread with the first number of a chunk allocates it; other threads
- * wait for that.
- */
+/** Ensures that an id's chunk exists. The thread that got the chunk's first id allocates it, while others spin. */
 @inline
 function furnishFor(table: u32, id: u32): void {
   if (id >= maxKeys || id >= reachOf(table)) unreachable()
@@ -183,27 +175,24 @@ function furnishFor(table: u32, id: u32): void {
   while (atomic.load<u32>(place) === 0) if (get(field_exhausted)) unreachable()
 }
 
-/** Allocates the chunk that begins with a key, and the chunk of its extra numbers. */
+/** Allocates the chunk that starts at `id`, and the matching chunk of extra values. */
 function provideChunk(table: u32, id: u32): void {
   store<u32>(placeOfExtras(table, id), hasPredecessors(table) ? createPredecessors() : allocate(1 << chunkBits))
   atomic.store<u32>(placeOfKeys(table, id), allocate(load<u32>(table) << chunkBits))
 }
 
-/**
- * Removes the last key of a table with predecessors, and its chunk if that is empty then. Only while no other thread
- * works.
- */
+/** Removes the last key of a table with predecessors, and frees its chunk if it becomes empty. Single-threaded. */
 export function giveBack(table: u32): void {
   const last = size(table) - 1
   store<u32>(table, last, sizeOf)
   if ((last & inChunk) !== 0) return
-  // An empty chunk must not stay, because repacking skips it, and it would be too small for longer keys.
+  // Free the empty chunk: repacking would skip it, leaving it too small for longer keys.
   const offset = (last >> chunkBits) << 2
   free(moveAway(load<u32>(table, directoryOf) + offset), load<u32>(table) << chunkBits)
   freePredecessors(moveAway(load<u32>(table, extrasOf) + offset))
 }
 
-/** Removes all keys of a table without predecessors. Only while no other thread works. */
+/** Removes all keys of a table without predecessors. Single-threaded. */
 export function dropKeys(table: u32): void {
   for (let first: u32 = 0; first < size(table); first += 1 << chunkBits) {
     free(moveAway(placeOfKeys(table, first)), load<u32>(table) << chunkBits)
@@ -234,8 +223,8 @@ export function moveChunk(table: u32, first: u32, bytes: u32): u32 {
 }
 
 /**
- * Frees the old chunk of {@link moveChunk}, and moves the chunk of extra numbers. That chunk is mostly between two
- * chunks of keys, and would keep the freed memory in pieces that are too small for larger chunks.
+ * Frees the old chunk from {@link moveChunk}, and relocates its chunk of extra values. That usually lies between two
+ * key chunks, and would fragment the freed memory.
  */
 export function leaveChunk(table: u32, first: u32, old: u32, bytes: u32): void {
   free(old, bytes << chunkBits)

@@ -1,16 +1,14 @@
 /**
- * Layout of keys: it says how the components of a state are packed into bits. First come the components of the
- * configuration (nodes, surroundings, observers), and then the mailboxes. Each component has as many bits as its
- * largest number needs. These numbers are small, because each component has its own, from 0 on. Small components can be
- * grouped, and stored as one number; see `combinations.ts`.
- *
- * The layout has a block for each component: byte and bit at which it begins, mask of its bits, largest number. After
- * these blocks come the group, and a mark for each component that belongs to the group.
+ * The layout of keys: how a state's components are packed into bits. The configuration (nodes, environment, observers)
+ * comes first, then the mailboxes. Each component is as wide as its largest value id, and ids are small because each
+ * component numbers its values from 0. Small components can be grouped; see `combinations.ts`.
+ * For each component, the layout has its start byte, start bit, mask and largest id. The group's descriptor follows,
+ * and then a flag per component that says whether it is grouped.
  */
 import { forgetCombinations, group, group_bit, group_bits, group_byte, group_mask, group_saved } from './combinations'
 import { field_components, field_configuration, field_configurationBytes, field_configurationMask, field_configurationWords, field_keyBytes, field_words, get, header } from '../memory'
 
-/** Addresses of the current layout, and of the layout before it, which is needed while keys are repacked. */
+/** Addresses of the current layout, and of the previous one, which is needed while keys are repacked. */
 const layout: u32 = 4096
 const before: u32 = 24576
 const blockBytes: u32 = 20480
@@ -66,8 +64,8 @@ const small: u32 = (<u32>1) << smallBits
 export const noKey: u32 = 0xffffffff
 
 /**
- * Chooses a new layout in which the largest numbers of all components fit. Grouped components stay in the group while
- * they are small, and {@link fitGroup} has to follow then.
+ * Chooses a layout in which every component's largest id fits. Grouped components stay grouped while they are small; if
+ * any remain, call {@link fitGroup} next.
  */
 export function layOut(): void {
   memory.copy(before, layout, blockBytes)
@@ -80,17 +78,17 @@ export function ungroup(): void {
 }
 
 /**
- * Chooses the layout again, with a group of the small components from an index on.
+ * Chooses a layout that groups the small components from index `first` on.
  *
- * @param first not 0; see {@link noKey}
- * @param maxBits largest number of bits that a component of the group needs
+ * @param first must not be 0; see {@link noKey}
+ * @param maxBits maximum width of a grouped component
  */
 export function groupFrom(first: u32, maxBits: u32): void {
   for (let i: u32 = 0; i < get(field_components); i++) store<u8>(marks + i, i >= first && leastBitsOf(i) <= maxBits ? 1 : 0)
   sizeGroup()
 }
 
-/** Gives the marked components their bits, and removes the marks of those that are too large for the group. */
+/** Sizes the components flagged for the group, and unflags those that have become too wide. */
 function sizeGroup(): void {
   let total: u32 = 0
   for (let i: u32 = 0; i < get(field_components); i++) {
@@ -106,23 +104,23 @@ function sizeGroup(): void {
 }
 
 /**
- * Makes stored keys have the number of a combination in place of the group. It gets bits for twice as many
- * combinations, unless that takes another byte.
+ * Sizes the combination id that replaces the group in stored keys. Leaves room for twice as many combinations, unless
+ * that costs another byte.
  *
- * @param combinations number of the combinations so far
- * @returns the number of bits for that number
+ * @param combinations number of combinations so far
+ * @returns the width of the id in bits
  */
 export function fitGroup(combinations: u32): u32 {
   return fit(32 - clz<u32>(combinations), 32 - clz<u32>(2 * combinations - 1))
 }
 
 /**
- * Gives the components outside of the group their bits, and places all components. A stored key takes as few bytes as
- * possible. Components that may grow get the bits that are left.
+ * Sizes the ungrouped components, and places all components. A stored key takes as few bytes as possible, and its spare
+ * bits go to components that may grow.
  *
- * @param least number of bits that the group needs in a stored key
- * @param wanted number of bits that it gets if there is room
- * @returns the number of bits that it has got
+ * @param least bits that the group needs in a stored key
+ * @param wanted bits that it gets if there is room
+ * @returns the bits that it got
  */
 function fit(least: u32, wanted: u32): u32 {
   const needed = neededBits(false) + least
@@ -145,10 +143,10 @@ export function ungroupedBytes(): u32 {
 }
 
 /**
- * Number of bits that components need. A component with two values mostly gets a third one soon. So there is room for
- * that, to avoid repacking many keys.
+ * Total bits that the components need. One with two values usually gets a third soon, so it gets an extra bit now, to
+ * avoid repacking later.
  *
- * @param withGroup do the grouped components count?
+ * @param withGroup whether to include the grouped components
  */
 function neededBits(withGroup: bool): u32 {
   let bits: u32 = 0
@@ -184,10 +182,10 @@ function setBits(index: u32, bits: u32): void {
 }
 
 /**
- * Places all components. The grouped ones are around the end of the configuration. Unused bits follow them, so that a
- * stored key is shorter by whole bytes.
+ * Places all components. The group straddles the end of the configuration, and is padded so that compression saves
+ * whole bytes.
  *
- * @param ofGroup number of bits that the group has in a stored key
+ * @param ofGroup width of the group in a stored key
  */
 function place(ofGroup: u32): void {
   const components = get(field_components)
@@ -208,12 +206,10 @@ function place(ofGroup: u32): void {
 }
 
 /**
- * Places components one after the other.
+ * Places the components in [`from`, `to`) consecutively.
  *
- * @param from index of the first component
- * @param to end of the components (not included)
- * @param mark 1 for the grouped components, 0 for the others
- * @param first first bit
+ * @param mark 1 to place the grouped components, 0 for the others
+ * @param first bit at which to start
  * @returns the bit after them
  */
 function placeThose(from: u32, to: u32, mark: u32, first: u32): u32 {
@@ -222,8 +218,7 @@ function placeThose(from: u32, to: u32, mark: u32, first: u32): u32 {
     if (<u32>load<u8>(marks + i) !== mark) continue
     const at = layout + (i << 4)
     const bits = bitsOf(i)
-    // Most components are accessed through the same eight bytes, because the processor quickly reads a value that was
-    // just written as a whole.
+    // Prefer aligned 8-byte accesses, so that the processor can forward a store to the next load.
     const unit: u32 = (bit & 63) + bits <= 64 ? 63 : 31
     store<u32>(at, (bit & ~unit) >> 3, of_byte)
     store<u32>(at, bit & unit, of_bit)
@@ -233,11 +228,11 @@ function placeThose(from: u32, to: u32, mark: u32, first: u32): u32 {
 }
 
 /**
- * Gives one more bit to each ungrouped component whose largest number is between `from` and `to`, and repeats that
- * until each has `most` bits.
+ * Distributes spare bits round-robin among the ungrouped components whose largest id is between `from` and `to`, up to
+ * a width of `most`.
  *
- * @param room number of bits that are left
- * @returns the number of bits that are left afterwards
+ * @param room number of spare bits
+ * @returns the number of spare bits left
  */
 function widen(room: u32, from: u32, to: u32, most: u32): u32 {
   const components = get(field_components)
@@ -283,7 +278,7 @@ export function outgrows(index: u32, value: u32): bool {
 }
 
 /**
- * Repacks a key from the layout before to the current one.
+ * Repacks a key from the previous layout to the current one.
  *
  * @param count number of components
  * @param words number of words in the new key
@@ -291,7 +286,7 @@ export function outgrows(index: u32, value: u32): bool {
  */
 export function repackKey(key: u32, count: u32, words: u32, into: u32): void {
   for (let i: u32 = 0; i <= words; i++) store<u32>(into + (i << 2), 0)
-  // The first eight bytes are collected in a register, because each write to them would wait for the one before.
+  // Collect the first eight bytes in a register, because each store to them would wait for the previous one.
   let first: u64 = 0
   for (let i: u32 = 0; i < count; i++) {
     const at = layout + (i << 4)

@@ -1,10 +1,8 @@
 /**
- * Memo: a hash table from three numbers to one. It is a block [number of entries, address of the slots, number of
- * slots]. A slot is [a + 1, b, c, value].
- *
- * Only the first thread writes, but other threads can read at the same time. So the words of a slot are written in two
- * pairs, each at once. The second pair comes last, and a slot without it counts as free. The data to which a value
- * refers are written before the value.
+ * A memo is a hash table from three numbers to one. It is a block [entry count, address of the slots, slot count], and
+ * a slot is [a + 1, b, c, value].
+ * Only the main thread writes, while others may read. So a slot is written as two 64-bit halves, and counts as empty
+ * until the second is set. The data that a value points to is written before the value.
  */
 const slotsOf: u32 = 4
 const countOf: u32 = 8
@@ -66,7 +64,7 @@ export function rememberAll(memo: u32, oldSlots: u32, oldCount: u32): void {
   }
 }
 
-/** Removes all entries. Only while no other thread works. */
+/** Removes all entries. Single-threaded. */
 export function forgetAll(memo: u32): void {
   memory.fill(load<u32>(memo, slotsOf), 0, load<u32>(memo, countOf) << 4)
   store<u32>(memo, 0)

@@ -15,24 +15,24 @@ export const move_local: u32 = 12
 export const move_surroundings: u32 = 16
 export const move_observations: u32 = 20
 export const moveBytes: u32 = 24
-/** Bits of `b` from here on are the number of the outcome, if the step makes choices. */
+/** Position in `b` of the outcome's index, for a step with several outcomes. */
 export const outcomeShift: u32 = 17
 /** In the move of a time step, the offset of the word with the node's mailbox after the step. */
 export const move_mailbox: u32 = 4
 /** Bit of a move's first word that is set if the move is not a fault. */
 export const isProgress: u32 = 0x100
 /**
- * Bit of a move that stands for those behind the gate `b`, which depend on the whole state.
- * - An input has them if the condition `local` is true, and otherwise none.
- * - The timer `local` has those behind the next gate if it is premature.
+ * Flags a *gate*: a placeholder for moves that depend on the whole state, and are recorded under the gate id `b`.
+ * - An input has these moves if the condition `local` is true, and otherwise none.
+ * - The timer `local` uses those of the next gate if it is premature.
  */
 export const isGate: u32 = 0x200
 /**
- * Number of parts in a list of moves. A list begins with the offset of the end of each part. Actions are ordered by
- * part, and then by node.
- * - A node's own moves have the parts: timers, inputs, crashes and restarts.
- * - Moves that depend on the whole mailbox have the parts: messages from byzantine nodes, and the node's change by the
- *   next step of time. The second part is no action by itself, and is empty if time has to wait for the node.
+ * Number of parts in a move list, which starts with the end offset of each part. Actions are ordered by part, then by
+ * node.
+ * - A node's own moves have three parts: timers; inputs; crashes and restarts.
+ * - Moves that depend on the whole mailbox have two: messages from Byzantine nodes, and the effect of the next time
+ *   step on the node. The latter is not an action by itself, and is empty if the node blocks time from passing.
  */
 export const ownParts: u32 = 3
 export const mailboxParts: u32 = 2
@@ -41,26 +41,25 @@ export const timePart: u32 = 1
 export const deliver: u32 = 0
 export const lose: u32 = 2
 export const timer: u32 = 3
-/** Kinds of moves that are steps of time: the stabilisation, which is the first of them, and the tick. */
+/** Kinds of moves that advance time: network stabilisation, which is the first such kind, and the tick. */
 export const firstOfTime: u32 = 10
 export const tick: u32 = 11
-/** Number of low bits for the node, where a memo's key packs the surroundings and the node into one word. */
+/** Number of low bits for the node, where a memo's key packs the environment's state and the node into one word. */
 export const nodesBits: u32 = 9
 
 /**
- * The contents of a mailbox are a block: the number of messages, and then the words of each message. The first word has
- * the envelope and the bits below. The second word has the number of the mailbox after the delivery, plus 1, and the
- * last word the same after the loss; 0 if it is not recorded yet. Both are the same word, except in a network that is a
- * set, where a delivered message stays in the mailbox.
+ * A mailbox's contents are its message count, followed by the words of each message. The first word has the envelope
+ * and the flags below. The second is the mailbox's id after delivery, and the last its id after loss, each plus 1, or 0
+ * if not recorded yet. These are one word, except in a set network, where a delivered message stays.
  */
 export const message_delivered: u32 = 4
-/** Bit of a message that can only be lost, not delivered, because another one is before it in its queue. */
+/** Flags a message that can be lost but not delivered, because another one is ahead of it in its queue. */
 export const isBehind: u32 = 1
-/** Bit of a message that is equal to the one before it, so that its moves would give the same successors. */
+/** Flags a message that equals the previous one, so that its moves would give the same successors. */
 export const isRepeated: u32 = 2
-/** Both bits, which no message in a mailbox has, find the moves of a message that a full queue turns away. */
+/** No real message has both flags, so this combination is the key for the moves of a rejected message. */
 export const isRejected: u32 = 3
-/** Bit of a message that the crash of its sender cannot lose, because a later one is on its FIFO link. */
+/** Flags a message that a crash of its sender cannot lose, because a later one is on its FIFO link. */
 const isFollowed: u32 = 1 << 30
 export const envelopeShift: u32 = 2
 
@@ -106,8 +105,8 @@ export function fullOf(node: u32): u32 {
 }
 
 /**
- * Address of the list of positions whose messages a node's queue may turn away; 0 if it is not recorded. It depends on
- * the mailbox and on the node's stance, which most local states share; see `Queues.stanceOf`.
+ * Address of the mailbox positions that a node's full queue may reject; 0 if not recorded. They depend on the mailbox,
+ * and on a summary of the local state that most local states share; see `Queues.stanceOf`.
  */
 export function rejectedOf(node: u32, nodes: u32): u32 {
   const memo = load<u32>(get(field_queues))

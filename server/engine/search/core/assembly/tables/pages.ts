@@ -1,6 +1,6 @@
 /**
- * Pages: blocks of one size that begin at a cache line. A table that consists of pages can grow a little at a time,
- * because each page that it gives back fits any later request. Free pages are in a list of their own.
+ * Pool of fixed-size, cache-line-aligned pages. A table built from pages can grow in small increments without
+ * fragmentation, because any freed page fits any later request.
  */
 import { allocate, field_freePages, get, header, lock, unlock } from '../memory'
 

@@ -1,10 +1,8 @@
 /**
- * Index of a table: a hash table with open addressing. The first bits of the hash select one of its parts. A part that
- * is nearly full grows by half, alone, which is quick and needs little extra memory. The parts have different sizes, so
- * that they do not all grow at the same time, and new keys soon use the freed memory.
- *
- * A part is [address of the slots, number of slots, number of slots in use, mask of the bits in a slot that contain the
- * key's number].
+ * A table's hash index, with open addressing. The top bits of a hash select a segment. A nearly full segment grows by
+ * half on its own, which is quick and needs little extra memory. Segments differ in size, so that they do not all grow
+ * at once, and new keys soon reuse the freed memory.
+ * A segment is [address of the slots, slot count, slots in use, mask of the slot bits that hold the key's id].
  */
 import { enlargePart, isCompact, measureRoom } from './fingerprints'
 import { entry, hashOf, partsOf, reachKeys, reachOf, size } from './keys'
@@ -16,21 +14,18 @@ export const part_count: u32 = 4
 const part_taken: u32 = 8
 export const part_numberMask: u32 = 12
 
-/** Binary logarithm of the number of sub-tables (parts) in a hash index. The header of each takes 2^4 bytes. */
+/** Binary logarithm of the number of segments in a hash index. The header of each takes 2^4 bytes. */
 const partBits: u32 = 6
 export const partCount: u32 = 1 << partBits
 const slotsAtFirst: u32 = 32
-/** Largest number of new keys that several threads can add before they notice that there is no more room. */
+/** Upper bound on the keys that parallel threads can add before they notice that a table is full. */
 const numbersAhead: u32 = 1 << 18
-/**
- * Number of slots that are moved together. The memory of their keys is read first, so that the processor loads it at
- * the same time.
- */
+/** Number of slots rehashed together. Their keys are prefetched first, so that the cache misses overlap. */
 const batch: u32 = 64
 
 /**
- * Addresses of this thread's memory: hashes of keys, numbers of keys that are being moved, and for each part of the
- * states' index the number of slots that this thread has filled in the current round.
+ * This thread's scratch arrays: key hashes, ids being rehashed, and the slots that it has filled in each segment of the
+ * state index during this round.
  */
 let hashes: u32 = 0
 let moved: u32 = 0
@@ -52,7 +47,9 @@ export function slotOf(hash: u32, count: u32): u32 {
   return <u32>((<u64>(hash << partBits) * <u64>count) >> 32)
 }
 
-/** Tag of a hash: the upper bits of a slot. It is mixed again, so that keys with the same slot have different tags. */
+/**
+ * A hash's tag, kept in the upper bits of a slot. It is remixed, so that keys with the same slot get different tags.
+ */
 @inline
 export function tagOf(hash: u32, numberMask: u32): u32 {
   return (hash * 0x9e3779b1) & ~numberMask
@@ -79,7 +76,7 @@ export function freeParts(table: u32): void {
   store<u32>(table, 0, partsOf)
 }
 
-/** Allocates `count` empty slots for a part, with enough bits for the key numbers of a table over 50% larger. */
+/** Allocates `count` empty slots for a segment, with enough id bits for a table more than 50% larger. */
 function provide(table: u32, part: u32, count: u32): void {
   const numbers = size(table)
   const slots = allocate(count << 2)
@@ -91,8 +88,7 @@ function provide(table: u32, part: u32, count: u32): void {
 }
 
 /**
- * Writes to each page of a block. If a new page were read first, the system would have to replace it at the first
- * write, which interrupts all processors.
+ * Writes to each page of a new block. Reading it first would cause a copy-on-write fault that stalls all processors.
  */
 function touch(block: u32, bytes: u32): void {
   for (let at = block; at < block + bytes; at += 4096) store<u32>(at, 0)
@@ -128,7 +124,7 @@ export function countRound(): void {
   }
 }
 
-/** Is this sub-table of the hash index so full that it has to grow? */
+/** Whether a segment of the hash index is so full that it must grow. */
 @inline
 function isFull(part: u32): bool {
   const count = load<u32>(part, part_count)
@@ -136,9 +132,9 @@ function isFull(part: u32): bool {
 }
 
 /**
- * Is a part so full that the threads must end their round? In the table of states, the slots of the current round are
- * not counted yet, so it assumes that each thread has filled as many as this one. The limit is higher than that of
- * {@link isFull}, because otherwise there would be many short rounds.
+ * Whether a segment is so full that the parallel round must end. The state table's counts for this round are not merged
+ * yet, so assume that each thread has filled as many slots as this one. The threshold is higher than that of {@link
+ * isFull}, to avoid many short rounds.
  */
 @inline
 function isOverfull(table: u32, part: u32): bool {
@@ -148,10 +144,10 @@ function isOverfull(table: u32, part: u32): bool {
 }
 
 /**
- * Must a part be rebuilt, or the directories be enlarged, before many more keys are added?
+ * Whether a segment must be rebuilt, or the chunk directories enlarged, before many more keys are added.
  *
- * @param id next number
- * @param together do several threads work?
+ * @param id the next key's id
+ * @param together whether several threads are running
  */
 @inline
 export function isCrowded(table: u32, part: u32, id: u32, together: bool): bool {
@@ -159,13 +155,13 @@ export function isCrowded(table: u32, part: u32, id: u32, together: bool): bool 
   return id + numbersAhead >= load<u32>(part, part_numberMask) || isNearEnd(table, id)
 }
 
-/** Must the directories be enlarged before many more keys are added? @param id next number */
+/** Whether the chunk directories must grow before many more keys are added. @param id the next key's id */
 @inline
 export function isNearEnd(table: u32, id: u32): bool {
   return id + numbersAhead >= reachOf(table)
 }
 
-/** Enlarges the directories and rebuilds a part, if {@link isCrowded}. Only while no other thread works. */
+/** Enlarges the chunk directories and rebuilds a segment, once {@link isCrowded}. Single-threaded. */
 export function relieve(table: u32, part: u32): void {
   reachKeys(table, size(table) + 2 * numbersAhead)
   const count = load<u32>(part, part_count)
@@ -177,7 +173,7 @@ function more(count: u32): u32 {
   return count + (count >> 1)
 }
 
-/** Rehashes one sub-table of the hash index. @param slotCount new number of slots */
+/** Rehashes one segment of the hash index. @param slotCount new number of slots */
 function rebuild(table: u32, part: u32, slotCount: u32): void {
   const old = load<u32>(part, part_slots)
   const bytes = load<u32>(part, part_count) << 2
@@ -218,7 +214,7 @@ function put(part: u32, hash: u32, id: u32): void {
   store<u32>(part, load<u32>(part, part_taken) + 1, part_taken)
 }
 
-/** Empties one sub-table of a hash index. */
+/** Empties one segment of a hash index. */
 export function clearPart(table: u32, index: u32): void {
   const part = load<u32>(table, partsOf) + (index << 4)
   memory.fill(slotAt(part, 0), 0, load<u32>(part, part_count) << 2)
@@ -226,12 +222,10 @@ export function clearPart(table: u32, index: u32): void {
 }
 
 /**
- * Adds keys to an emptied index. Several threads can do that at the same time, because each has parts of its own, and
- * skips the keys of other parts.
+ * Inserts the keys in [`first`, `end`) into an emptied index. Threads can do so concurrently, because each owns some
+ * segments and skips the keys of the others.
  *
- * @param first number of the first key
- * @param end end of the keys (not included)
- * @param thread number of this thread, below `threads`
+ * @param thread index of this thread, below `threads`
  */
 export function indexKeys(table: u32, first: u32, end: u32, thread: u32, threads: u32): void {
   for (let from = first; from < end; from += batch) {
@@ -247,7 +241,7 @@ export function indexKeys(table: u32, first: u32, end: u32, thread: u32, threads
   }
 }
 
-/** @param chosen a bit for each key of the batch, which is 1 if the key is added */
+/** @param chosen bit set of the keys in the batch to insert */
 function indexBatch(table: u32, from: u32, chosen: u64): void {
   let sum: u32 = 0
   for (let rest = chosen; rest !== 0; rest &= rest - 1) {
@@ -266,8 +260,8 @@ function indexBatch(table: u32, from: u32, chosen: u64): void {
 }
 
 /**
- * Enlarges a table, so that it has room for all keys that several threads add before they notice that it is full. Only
- * while no other thread works.
+ * Enlarges a table before a parallel round, with room for all keys that threads add before they notice it is full.
+ * Single-threaded.
  */
 export function makeRoom(table: u32): void {
   reachFurther(table)
@@ -280,8 +274,8 @@ export function reachFurther(table: u32): void {
 }
 
 /**
- * Enlarges the index of the states, or their fingerprints, for a round. All threads call it, and share the parts. It
- * returns when all parts have room. The directories must be large enough already.
+ * Enlarges the state index, or the fingerprint set, for a parallel round. All threads call it and share the segments,
+ * and it returns when all have room. The chunk directories must already be large enough.
  */
 export function shareMakingRoom(): void {
   const states = get(field_states)
@@ -293,15 +287,15 @@ export function shareMakingRoom(): void {
     if (isCompact()) enlargePart(index, size(states) + expected)
     else makeRoomIn(states, index, expected >> partBits, hasBit(load<u64>(header + field_earlyParts), index))
   }
-  // Wait for finished parts, not for threads, so that a thread that has not been scheduled yet delays nobody.
+  // Wait for finished segments, not for threads, so that a thread that has not been scheduled yet delays nobody.
   atomic.add<u32>(header + field_madeRoom, made)
   while (atomic.load<u32>(header + field_madeRoom) < partCount) if (get(field_exhausted)) unreachable()
   if (isCompact()) measureRoom()
 }
 
 /**
- * Chooses parts of the states' index that grow in the next round a little before they have to, so that all threads get
- * equally many parts. Otherwise a large part mostly grows alone, while the other threads wait.
+ * Picks segments of the state index to enlarge slightly early, so that every thread gets equally many. Otherwise one
+ * thread would often rehash a large segment while the others wait.
  */
 export function chooseEarlyParts(): void {
   store<u64>(header + field_earlyParts, 0)
@@ -322,7 +316,7 @@ export function chooseEarlyParts(): void {
   store<u64>(header + field_earlyParts, early)
 }
 
-/** The bit of the part that has the least room; 0 if none is nearly full. @param others bits of parts that do not count */
+/** The fullest segment, as a one-bit mask; 0 if none is nearly full. @param others bit set of segments to ignore */
 function fullestPart(parts: u32, others: u64, expected: u32): u64 {
   let fullest: u64 = 0
   let least = i32.MAX_VALUE
@@ -343,18 +337,18 @@ function hasBit(bits: u64, index: u32): bool {
 }
 
 /**
- * Number of keys that a part may get until it has to grow before a round.
+ * A segment's spare capacity for a parallel round. It must grow first unless this is positive.
  *
- * @param count number of its slots
- * @param expected number of keys that the part is expected to get in the round
+ * @param count its number of slots
+ * @param expected number of keys that it is expected to get in the round
  */
 function roomOf(part: u32, count: u32, expected: u32): i32 {
   return count - load<u32>(part, part_taken) - max(max(count >> 3, 2 * get(field_spareSlots)), (count >> 4) + expected)
 }
 
 /**
- * Enlarges a sub-table of the hash index before a parallel batch; see {@link roomOf}.
- * @param isEarly does it grow in any case?
+ * Enlarges a segment of the hash index before a parallel round, if needed; see {@link roomOf}.
+ * @param isEarly whether to enlarge it in any case
  */
 function makeRoomIn(table: u32, index: u32, expected: u32, isEarly: bool): void {
   const part = load<u32>(table, partsOf) + (index << 4)
@@ -364,7 +358,7 @@ function makeRoomIn(table: u32, index: u32, expected: u32, isEarly: bool): void 
   if (count !== load<u32>(part, part_count) || isCrowded(table, part, size(table), false)) rebuild(table, part, count)
 }
 
-/** Address of the slot that has the number of a key. */
+/** Address of the index slot that holds a key's id. */
 export function placeOf(table: u32, hash: u32, id: u32): u32 {
   const part = partOf(table, hash)
   const count = load<u32>(part, part_count)

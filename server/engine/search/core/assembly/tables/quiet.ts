@@ -1,13 +1,12 @@
 /**
- * This thread's cache of quiet messages. A message is quiet if it gives no successor but the state itself: it waits in
- * its mailbox, or its delivery changes nothing. That depends only on the node's local state, its mailbox and the
- * surroundings, which most states share with their neighbours in the queue. So one look-up here saves one for each
- * quiet message.
+ * This thread's cache of no-op messages: those that cannot be delivered yet, or whose delivery changes nothing. That
+ * depends only on the node's local state, its mailbox and the environment's state, which most states share with their
+ * neighbours in the queue. So one look-up here replaces one per no-op message.
  */
 import { allocate } from '../memory'
 import { pairOf } from './memo'
 
-/** Offsets in an entry, in bytes. It begins with the local state, the mailbox, the surroundings, and the node plus 1. */
+/** Byte offsets in an entry. It begins with the local state, the mailbox, the environment, and the node plus 1. */
 const quiet_environment: u32 = 8
 /**
  * A 64-bit mask of the mailbox positions whose messages cannot change the state. Positions past the end are set, too.
@@ -23,7 +22,7 @@ const entryShift: u32 = 5
 /** Largest number of messages in a mailbox that gets an entry. */
 export const maxMessages: u32 = 63
 
-/** Address of the cache; 0 until a message without an effect is met, because many protocols have none. */
+/** Address of the cache; 0 until the first no-op message is seen, because many protocols have none. */
 let entries: u32 = 0
 
 @inline

@@ -1,6 +1,6 @@
 /**
- * This thread's cache of keys that it looked up recently. Several steps in a row often lead to the same state, which
- * need not be looked up again. The cache only contains states that neither `within` nor a limit excludes.
+ * This thread's cache of recently looked-up states. Nearby steps often lead to the same state, whose look-up can then
+ * be skipped. It holds only states that neither `within` nor a limit excludes.
  */
 import { forgetConfigurations } from './configurations'
 import { allocate, field_layouts, field_maxStates, field_steps, field_words, get } from '../memory'
@@ -8,14 +8,14 @@ import { allocate, field_layouts, field_maxStates, field_steps, field_words, get
 let recent: u32 = 0
 const recentBytes: u32 = 1 << 18
 const maxWords: u32 = 4
-/** Number of the layout to which the keys in the cache belong. */
+/** Layout version of the keys in the cache. */
 let layout: u32 = 0
-/** Number of expanded states after which it is decided again whether the cache is used. */
+/** Whether to use the cache is reconsidered after every this many expanded states. */
 const window: u32 = 4096
 /** The cache is used only if states average this many successors. With fewer, most are new, so it would not pay. */
 const fewestSuccessors: u32 = 3
 let isUsed: bool = true
-/** Number of states in the current window, and number of this thread's successors before it. */
+/** States expanded in the current window, and this thread's successor count when the window began. */
 let expanded: u32 = 0
 let generatedBefore: f64 = 0
 
@@ -24,7 +24,7 @@ export function prepareRecent(): void {
   forgetRecent()
 }
 
-/** Empties the cache, by filling it with a value with which no key begins. */
+/** Empties the cache by filling it with a word that no key starts with. */
 export function forgetRecent(): void {
   memory.fill(recent, 0xff, recentBytes)
   forgetConfigurations()
@@ -61,10 +61,7 @@ export function isRecent(key: u32, hash: u32): bool {
   return (get(field_words) <= 2 || load<u64>(place, 8) === load<u64>(key, 8)) && get(field_words) <= maxWords && isEnough()
 }
 
-/**
- * May a successor be skipped as soon as its key is known? Not if step properties or a limit on states need every
- * transition.
- */
+/** Whether known successors may be skipped early. Not if step properties or a state limit need every transition. */
 @inline
 export function isEnough(): bool {
   return get(field_maxStates) === 0xffffffff && get(field_steps) === 0

@@ -1,13 +1,10 @@
 /**
- * Hash table that gives each distinct key a number, from 0 on. Several threads can use it at the same time. `keys.ts`
- * stores the keys, and `parts.ts` is the index.
- *
- * A slot has the number of a key plus 1, and in the upper bits a tag from the hash. The tag saves reading most keys
- * that differ, which would take long.
- *
- * A thread writes a key before it claims the slot by compare-and-swap, so that a thread that sees the slot also sees
- * the key. If another thread has claimed the slot first, the number is spare: its key is {@link noKey} until the same
- * thread uses the number for its next new key.
+ * Concurrent hash table that interns keys as consecutive ids from 0. `keys.ts` stores the keys, and `parts.ts` is the
+ * index.
+ * A slot holds a key's id plus 1, with a tag from its hash in the upper bits. The tag avoids most comparisons with
+ * other keys, each of which would be a cache miss.
+ * A thread writes a key before it claims the slot by compare-and-swap, so any thread that sees the slot also sees the
+ * key. If it loses the race, the id becomes a *spare*: its key is {@link noKey} until the thread reuses the id.
  */
 import { isCompact } from './fingerprints'
 import { copyKey, entry, giveBack, hashOf, hasPredecessors, isKey, predecessorChunkOf, provideChunks, reserve, reserveOfRun, size } from './keys'
@@ -16,17 +13,17 @@ import { allocate, field_crowded, field_states, get, header } from '../memory'
 import { countOwn, countTaken, isCrowded, part_count, part_numberMask, partOf, placeOf, provideParts, relieve, slotAt, slotOf, tagOf } from './parts'
 import { popPredecessor, pushPredecessor } from '../predecessors'
 
-/** Address of this thread's spare numbers, as pairs [table, number + 1]. */
+/** Address of this thread's spare ids, as pairs [table, id + 1]. */
 let saves: u32 = 0
 let spareCount: u32 = 0
 const maxSpares: u32 = 64
 
-/** Allocates the memory of this thread. */
+/** Allocates this thread's scratch memory. */
 export function prepareTables(): void {
   saves = allocate(maxSpares << 3)
 }
 
-/** Allocates the first memory of a table. @param bytes size of a key */
+/** Initialises a table's storage and index. @param bytes size of a key */
 export function furnish(table: u32, bytes: u32): void {
   store<u32>(table, bytes)
   provideChunks(table)
@@ -52,11 +49,11 @@ export function keyAt(table: u32, hash: u32, slot: u32): u32 {
 export let fresh: bool = false
 
 /**
- * Finds a key, or adds it.
+ * Looks up a key, and adds it if it is new.
  *
- * @param predecessor number that is stored with a new key, if the table has predecessors
- * @returns the number of the key
- * @throws (a trap) if several threads have filled all slots
+ * @param predecessor stored with a new key, if the table has predecessors
+ * @returns the key's id
+ * @throws (a trap) if parallel threads have filled all slots
  */
 export function intern(table: u32, key: u32, hash: u32, predecessor: u32): u32 {
   const bytes = load<u32>(table)
@@ -97,7 +94,7 @@ export function intern(table: u32, key: u32, hash: u32, predecessor: u32): u32 {
   }
 }
 
-/** Number of a key; -1 if the table does not have it. */
+/** Id of a key; -1 if it is not in the table. */
 export function find(table: u32, key: u32, hash: u32): i32 {
   const bytes = load<u32>(table)
   const part = partOf(table, hash)
@@ -120,8 +117,8 @@ export function find(table: u32, key: u32, hash: u32): i32 {
 }
 
 /**
- * Values of the field `crowded`. `alone`: only one thread works, and it may enlarge tables. `crowded`: several threads
- * work, and they have to stop, because a table must be enlarged.
+ * Values of the field `crowded`. `alone`: only one thread is running, and it may enlarge tables. `crowded`: several
+ * threads are running, and must stop because a table has to grow.
  */
 const alone: u32 = 0
 export const crowded: u32 = 2
@@ -132,7 +129,7 @@ function together(table: u32): bool {
   return load<u32>(header + field_crowded) !== alone && table === get(field_states)
 }
 
-/** Writes the number of a new key into its slot. @returns `false` if another thread has claimed the slot first */
+/** Claims a slot for a new key by compare-and-swap. @returns `false` if another thread got there first */
 function claim(table: u32, part: u32, place: u32, id: u32, tag: u32, predecessor: u32): bool {
   if (atomic.cmpxchg<u32>(place, 0, tag | (id + 1)) !== 0) {
     putBack(table, id)
@@ -145,7 +142,7 @@ function claim(table: u32, part: u32, place: u32, id: u32, tag: u32, predecessor
   return true
 }
 
-/** Keeps a reserved but unused key number as a spare, for this thread's next new key. */
+/** Keeps a reserved but unused id as a spare, for this thread's next new key. */
 function putBack(table: u32, id: u32): void {
   store<u32>(entry(table, id), noKey)
   let at = saves
@@ -155,7 +152,7 @@ function putBack(table: u32, id: u32): void {
   spareCount++
 }
 
-/** Takes a spare number of a table. @returns -1 if there is none */
+/** Takes one of this thread's spare ids for a table. @returns -1 if there is none */
 export function takeSpare(table: u32): i32 {
   if (spareCount === 0) return -1
   for (let at = saves; at < saves + (maxSpares << 3); at += 8) {
@@ -169,14 +166,14 @@ export function takeSpare(table: u32): i32 {
   return -1
 }
 
-/** Drops this thread's spare numbers of a table. */
+/** Drops this thread's spare ids for a table. */
 export function forgetSpares(table: u32): void {
   while (takeSpare(table) >= 0) {}
 }
 
 /**
- * Gives the last key the unused number `to`, and removes the last number. If `to` is the last number, only removes it.
- * Otherwise it must be the first unused number of its chunk. Only while no other thread works.
+ * Moves the last key to the unused id `to`, and shrinks the table by one. If `to` is the last id, it is just removed.
+ * Otherwise it must be the first unused id of its chunk. Single-threaded.
  */
 export function moveLast(table: u32, to: u32): void {
   const last = size(table) - 1
@@ -188,7 +185,7 @@ export function moveLast(table: u32, to: u32): void {
   giveBack(table)
 }
 
-/** Changes the number of a key in the index. */
+/** Changes a key's id in the index. */
 function renumber(table: u32, from: u32, to: u32): void {
   const hash = hashOf(table, entry(table, from))
   store<u32>(placeOf(table, hash, from), tagOf(hash, load<u32>(partOf(table, hash), part_numberMask)) | (to + 1))
