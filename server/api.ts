@@ -2,26 +2,149 @@
 import './runtime/execution/nodeOnly.js'
 import './runtime/execution/xstateVersion.js'
 import './features/handlers/index.js'
-import {
-  type Measured as InternalMeasured,
-  type NodeOfRole as InternalNodeOfRole,
-  choicesOf as internalChoicesOf,
-  clockOfNode as internalClockOfNode,
-  entriesOf as internalEntriesOf,
-  idsByRole as internalIdsByRole,
-  isProgramOnly as internalIsProgramOnly,
-  isProtocol as internalIsProtocol,
-  isScenario as internalIsScenario,
-  isSync as internalIsSync,
-  measuredBy as internalMeasuredBy,
-  nodesOf as internalNodesOf,
-  orderOf as internalOrderOf,
-  rangeOf as internalRangeOf,
-  runStepKinds as internalRunStepKinds,
-} from '../protocols/model/index.js'
 
 export * from '../protocols/library/index.js'
-export * from '../protocols/model/index.js'
+export {
+  type AbstractState,
+  type Action,
+  type ActorOptions,
+  type AnyOf,
+  type Arrivals,
+  type Asynchronous,
+  adjustClock,
+  allMetrics,
+  anyNode,
+  asynchronous,
+  type Budget,
+  boot,
+  broadcast,
+  bursts,
+  type Capacity,
+  type Chaos,
+  type ChildView,
+  type ClockOptions,
+  type ClosedWorkload,
+  type Command,
+  type Commands,
+  type Constant,
+  choose,
+  constant,
+  type DeadEndOptions,
+  type Deadline,
+  type Definition,
+  type Delay,
+  type Disconnected,
+  type Distribution,
+  diurnal,
+  type Empirical,
+  type Entry,
+  type EnvelopeView,
+  type ErrorOptions,
+  type EventPattern,
+  type Exponential,
+  empirical,
+  equalKeys,
+  exponential,
+  type Fairness,
+  type FairnessLevel,
+  type Fault,
+  type Faults,
+  type Figure,
+  type FigureKinds,
+  type FigureRow,
+  type Growing,
+  hours,
+  type Input,
+  type Instance,
+  type IsolationLevel,
+  type ItemOptions,
+  invoke,
+  type Judgement,
+  type Keys,
+  type Link,
+  type LinkOptions,
+  type LogNormal,
+  logNormal,
+  type Machines,
+  type Membership,
+  type Message,
+  type Metric,
+  type Milliseconds,
+  type MonitorInput,
+  measure,
+  milliseconds,
+  minutes,
+  type Network,
+  type NetworkLink,
+  type NetworkOptions,
+  type NodeId,
+  type NodeInput,
+  type NodeOptions,
+  type NodeView,
+  type Normal,
+  normal,
+  type Observation,
+  type OfProcess,
+  type OneOf,
+  type OpenWorkload,
+  type Outcome,
+  oneOf,
+  type Pareto,
+  type PartiallySynchronous,
+  type PartitionShape,
+  type PathOptions,
+  type Picture,
+  type Property,
+  type PropertyKinds,
+  type Protocol,
+  ProtocolError,
+  pareto,
+  partiallySynchronous,
+  poisson,
+  programOnly,
+  protocol,
+  type Range,
+  type ReasonOptions,
+  type RefinementMapping,
+  type Request,
+  type RespondOptions,
+  type Role,
+  type RunStep,
+  type RunStepKind,
+  randomDelay,
+  readClock,
+  reply,
+  respond,
+  retire,
+  type Scenario,
+  type ScenarioOptions,
+  type Script,
+  type SeenAfterwards,
+  type SequentialSpec,
+  type Shown,
+  type SimulationOptions,
+  type StateOptions,
+  type Synchronous,
+  scenario,
+  seconds,
+  send,
+  steady,
+  sync,
+  synchronous,
+  type TimedFault,
+  type Timing,
+  type Toxic,
+  toss,
+  traceDriven,
+  uniform,
+  type View,
+  type WeakPromise,
+  type Who,
+  type Workload,
+  within,
+  workload,
+  zipf,
+} from '../protocols/model/index.js'
 export { type AxisOptions, type CurvesOptions, type PlotOptions, plot, type TradeOff } from './common/plots/index.js'
 export type { ImpossibleFault } from './common/report/assumptions.js'
 export type { BoundReport } from './common/report/bounds.js'
@@ -79,37 +202,3 @@ export type { LoggedFact, LogNames, LogReading } from './tools/replay/index.js'
 export { type ReplayOptions, replay } from './tools/replay/index.js'
 export type { PlayOptions, RecordedRun, Simulation, SweepOptions } from './tools/simulator/index.js'
 export { play } from './tools/simulator/index.js'
-
-// Engine helpers that stay exported for compatibility. They are redeclared so that the deprecation warnings reach
-// users, but not our own code.
-
-/** @deprecated Internal. */
-export const choicesOf: typeof internalChoicesOf = internalChoicesOf
-/** @deprecated Internal. */
-export const clockOfNode: typeof internalClockOfNode = internalClockOfNode
-/** @deprecated Internal. */
-export const entriesOf: typeof internalEntriesOf = internalEntriesOf
-/** @deprecated Internal. */
-export const idsByRole: typeof internalIdsByRole = internalIdsByRole
-/** @deprecated Internal. */
-export const isProgramOnly: typeof internalIsProgramOnly = internalIsProgramOnly
-/** @deprecated Internal. */
-export const isProtocol: typeof internalIsProtocol = internalIsProtocol
-/** @deprecated Internal. */
-export const isScenario: typeof internalIsScenario = internalIsScenario
-/** @deprecated Internal. */
-export const isSync: typeof internalIsSync = internalIsSync
-/** @deprecated Internal. */
-export const measuredBy: typeof internalMeasuredBy = internalMeasuredBy
-/** @deprecated Internal. */
-export const nodesOf: typeof internalNodesOf = internalNodesOf
-/** @deprecated Internal. */
-export const orderOf: typeof internalOrderOf = internalOrderOf
-/** @deprecated Internal. */
-export const rangeOf: typeof internalRangeOf = internalRangeOf
-/** @deprecated Internal. */
-export const runStepKinds: typeof internalRunStepKinds = internalRunStepKinds
-/** @deprecated Internal. */
-export type Measured = InternalMeasured
-/** @deprecated Internal. */
-export type NodeOfRole = InternalNodeOfRole

@@ -43,7 +43,7 @@ export const general = setup({
 })
 
 /** Two generals, and the messengers that each of them expects. */
-export const armies = (last: number) => ({
+const armies = (last: number) => ({
   general: {
     machine: general,
     count: 2,

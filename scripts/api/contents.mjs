@@ -1,6 +1,6 @@
 /**
- * The pages of the API reference, by file name. Every exported value that is not deprecated is in the `exports` of one
- * page. A type goes to the last page whose `sources` match the path of its file.
+ * The pages of the API reference, by file name. Every exported value is in the `exports` of one page. A type goes
+ * to the last page whose `sources` match the path of its file.
  */
 export const topics = {
   protocols: {

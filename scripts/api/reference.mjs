@@ -12,13 +12,11 @@ const paragraphs = (...texts) => texts.flat().filter(Boolean).join('\n\n')
 const prose = (text) => text.replace(/\b[Dd]efault:/g, '**$&**')
 const indented = (text) => text.replace(/\n(?=.)/g, '\n  ')
 
-const deprecated = [...exported.keys()].filter((name) => docOf(exported.get(name)).tagged('deprecated').length > 0)
-const current = [...exported].filter(([name]) => !deprecated.includes(name))
-const values = new Map(current.filter(([, node]) => !isType(node)))
+const values = new Map([...exported].filter(([, node]) => !isType(node)))
 const functionsOf = (name) => (namespaces.includes(name) ? membersOf(values.get(name)) : [])
 
 /** The types that get an entry, by name: those that are exported, and those that arguments are made of. */
-const types = new Map(current.filter(([, node]) => isType(node)))
+const types = new Map([...exported].filter(([, node]) => isType(node)))
 const ofArguments = new Set(
   [...values]
     .flatMap(([name, node]) => [node, ...functionsOf(name)])
@@ -158,8 +156,6 @@ const index = page(
 \`properties\` receives them.`,
   ['| topic | exports |', '|---|---|', ...Object.keys(topics).map(row)].join('\n'),
   "The type parameter `R` is usually the protocol's machines by role, `P` its property names, and `S` its global state.",
-  '## Deprecated',
-  `These exports are internal. They keep working, but avoid them in new code: ${deprecated.sort().map(code).join(', ')}.`,
 )
 
 function topicPage(topic) {

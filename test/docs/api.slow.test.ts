@@ -4,7 +4,6 @@ import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { pathToFileURL } from 'node:url'
-import * as model from '../../protocols/model/index.js'
 import * as api from '../../server/api.js'
 import { manual, root, textOf } from './pages.js'
 
@@ -20,12 +19,10 @@ test('the API reference is up to date', () => {
   for (const page of written) assert.ok(textOf(page) === pages[page], `${page} is stale. Run: node ${script}`)
 })
 
-test('every export has an entry, or is deprecated and still the same value', () => {
+test('every export has an entry', () => {
   const entries = written.map(textOf).join('')
-  const [, deprecated] = textOf('docs/api.md').split('\n## Deprecated\n')
-  for (const [name, value] of Object.entries(api)) {
-    if (entries.includes(`\n### \`${name}\`\n`)) continue
-    assert.ok(deprecated.includes(`\`${name}\``), name)
-    assert.equal(value, Reflect.get(model, name), name)
-  }
+  assert.deepEqual(
+    Object.keys(api).filter((name) => !entries.includes(`\n### \`${name}\`\n`)),
+    [],
+  )
 })

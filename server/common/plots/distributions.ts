@@ -8,7 +8,7 @@ import { axis, type PlotOptions, timeAxis } from './axes.js'
 import { quantileOf } from './points.js'
 import { missing, type Named, namedReports, oneUnit, PlotError, sourceText, valueInRun } from './sources.js'
 
-type Measured = SimulationReport | SweepReport | Named<SimulationReport>
+type Plottable = SimulationReport | SweepReport | Named<SimulationReport>
 
 type Ranked = readonly [value: number, share: number]
 
@@ -44,7 +44,11 @@ const logScaleRatio = 50
  * unavailable'`, to plot its values over the runs. A list is possible if there is only one simulation
  * @throws PlotError if `what` was not measured; the message lists what was measured
  */
-export function cdf(given: Measured, what: string | readonly string[] = latency, options: PlotOptions = {}): CurvePlot {
+export function cdf(
+  given: Plottable,
+  what: string | readonly string[] = latency,
+  options: PlotOptions = {},
+): CurvePlot {
   const { title, x, y } = options
   const { all, unit, label, source, scale } = distributionsOf('cdf', given, what)
   return {
@@ -75,7 +79,7 @@ export function cdf(given: Measured, what: string | readonly string[] = latency,
  * @throws PlotError if `what` was not measured; the message lists what was measured
  */
 export function percentiles(
-  given: Measured,
+  given: Plottable,
   what: string | readonly string[] = latency,
   options: PlotOptions = {},
 ): CurvePlot {
@@ -112,7 +116,7 @@ function percentileCurve({ name, count, min, upTo, reported = [] }: Distribution
   }
 }
 
-function distributionsOf(word: 'cdf' | 'percentiles', given: Measured, what: string | readonly string[]) {
+function distributionsOf(word: 'cdf' | 'percentiles', given: Plottable, what: string | readonly string[]) {
   const reports = namedReports<SimulationReport | SweepReport>(word, given, 'simulation', 'sweep')
   const wanted = typeof what === 'string' ? [what] : what
   const [[, first]] = reports

@@ -23,8 +23,7 @@ export type RaftCosts = Record<
 export async function replayRaft(build: string): Promise<RaftCosts> {
   const editor = await startEditor(build)
   const { connection, folder, pid } = editor
-  for (const file of ['raft.protocol.md', 'raft-log.protocol.md', 'raft.ts', 'earlier'])
-    cpSync(join(gallery, file), join(folder, file), { recursive: true })
+  cpSync(join(gallery, 'raft.protocol.md'), join(folder, 'raft.protocol.md'))
   const screen = await Screen.open(editor, 'raft.protocol.md')
   const { notebook } = screen
   void screen.show([1])

@@ -5,13 +5,9 @@ import { fileURLToPath } from 'node:url'
 
 export const gallery = fileURLToPath(new URL('../../../../notebooks/gallery', import.meta.url))
 
-/** Notebooks that are part of another one. Their files only re-export its names, so that imports keep working. */
-const merged = ['fencing-tokens', 'fencing-tokens.ko']
-
 const names = readdirSync(gallery)
   .filter((file) => file.endsWith('.protocol.md'))
   .map((file) => basename(file, '.protocol.md'))
-  .filter((name) => !merged.includes(name))
 
 /** Notebooks in Korean. Tests that run or read code leave them out, because their code is that of the originals. */
 export const translations: readonly string[] = names.filter((name) => name.endsWith('.ko'))

@@ -10,7 +10,6 @@ import { downloadAndUnzipVSCode, resolveCliPathFromVSCodeExecutablePath, runTest
 import { spawn, spawnSync } from 'cross-spawn'
 import { isLong } from '../../../out/test/effort.js'
 import { repository, scratchFolder } from '../../../scripts/locations.mjs'
-import { filesOfRaft } from '../../../scripts/ownFolder.mjs'
 import { vsixFile } from '../../../scripts/vsix.mjs'
 import { installBrowser } from '../host/chromium.mjs'
 import { tell } from './command.mjs'
@@ -55,7 +54,7 @@ async function editorTests() {
 /** Only the long tests get the whole gallery, because some requests read every notebook of the workspace. */
 function fillWorkspace(workspace) {
   const gallery = path.join(repository, 'notebooks', 'gallery')
-  for (const name of isLong ? fs.readdirSync(gallery) : ['raft.protocol.md', ...filesOfRaft()])
+  for (const name of isLong ? fs.readdirSync(gallery) : ['raft.protocol.md'])
     fs.cpSync(path.join(gallery, name), path.join(workspace, name), { recursive: true })
 }
 

@@ -69,7 +69,6 @@ export const ownProcess = [
   'package/installed',
   'package/typeScriptPlugin',
   'package/withoutCompiler',
-  'promises/examples',
   'promises/offered',
 ]
 

@@ -17,7 +17,7 @@ export function groupOf(file) {
 const exceptions = [
   { files: /^[A-Z]+\.md$/, groups: ['engines', 'gallery', 'release'], word: /README|CHANGELOG|ARCHITECTURE/ },
   { files: /^docs\//, groups: ['engines', 'gallery'], word: /\bdocs\b/ },
-  { files: /^(\.ci|\.devcontainer|\.github|ci)\//, groups: ['engines', 'gallery'], word: /\bdocs\b/ },
+  { files: /^(\.ci|\.devcontainer|\.github)\//, groups: ['engines', 'gallery'], word: /\bdocs\b/ },
   {
     files: /^(extension\/|l10n\/|package\.nls)/,
     groups: ['engines', 'gallery'],

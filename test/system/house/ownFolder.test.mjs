@@ -1,17 +1,14 @@
 import assert from 'node:assert/strict'
 import fs from 'node:fs'
-import path from 'node:path'
 import { test } from 'node:test'
 import { scratchFolder } from '../../../scripts/locations.mjs'
 import { copyRaft } from '../../../scripts/ownFolder.mjs'
 
-test("npm start copies Raft with what it imports, and never overwrites the user's edits", async (context) => {
+test("npm start copies Raft, and never overwrites the user's edits", async (context) => {
   const folder = scratchFolder('protocol-notebooks')
   context.after(() => fs.rmSync(folder, { recursive: true }))
   const notebook = await copyRaft(folder, 'vscode')
   assert.match(fs.readFileSync(notebook, 'utf8'), /\(vscode:\/\/[\w.-]+\/raft-log\.protocol\.md\)/)
-  for (const file of ['raft.ts', 'raft-log.protocol.md', 'earlier/raft.protocol.md'])
-    assert.ok(fs.existsSync(path.join(notebook, '..', file)), file)
   fs.writeFileSync(notebook, '# Mine')
   assert.equal(fs.readFileSync(await copyRaft(folder, 'vscode'), 'utf8'), '# Mine')
 })

@@ -1,4 +1,4 @@
-/** Ordinary code that release 0.3.0 could check keeps its verdicts, unless they rest on something that the model lacks. */
+/** Ordinary code holds and its wrong twin is violated, unless the verdict would rest on something that the model lacks. */
 import assert from 'node:assert/strict'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'

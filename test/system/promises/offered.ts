@@ -9,7 +9,7 @@ import { programOffer } from './programOffer.js'
 const repository = path.resolve(import.meta.dirname, '../../../..')
 const { apiReport } = await import(new URL('../../../../scripts/publicApi.js', import.meta.url).href)
 
-/** The texts by their file names. Releases have the same files in `fixtures`. */
+/** The texts by their file names. */
 export const offers: { readonly [file: string]: () => string } = {
   'protocol-notebook.api.md': apiReport,
   'drivers.api.md': () => apiReport('protocols/drivers/index.d.ts'),

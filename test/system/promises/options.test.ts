@@ -1,6 +1,6 @@
 /**
- * A program may keep options in a variable of their exported type, and pass it on. Comparing the types of two versions
- * does not show this, because a new overload can refuse a type that has not changed. The compiler checks the calls below.
+ * A program may keep options in a variable of their exported type, and pass it on. A new overload can refuse such a type
+ * although the record of the API shows no change in it. The compiler checks the calls below.
  */
 import assert from 'node:assert/strict'
 import fs from 'node:fs'

@@ -1,6 +1,6 @@
 /**
- * Right programs that an earlier release has checked. Each has a wrong twin that a check cannot tell from it, so
- * neither is refused, and neither gets a check mark.
+ * Right programs, each with a wrong twin that a check cannot tell from it. Neither is refused, and neither gets a
+ * check mark.
  */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'

@@ -1,5 +1,5 @@
 /**
- * Records what a release offers and stores, for the tests in this folder: `node test/system/promises/record.mjs CLONE`. The
+ * Records what a release stores, for the tests in this folder: `node test/system/promises/record.mjs CLONE`. The
  * release has to be built in that clone (`npm run compile && npm run build`). The folder is named after its version and commit.
  * `recordLabs.mjs` has to follow, and `recordCheckpoints.mjs` for the builds `development` and `package`.
  */
@@ -9,12 +9,10 @@ import { createRequire } from 'node:module'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { gzipSync } from 'node:zlib'
-import { listOfExports } from '../../../out/test/system/promises/galleryExports.js'
 import { scratchFolder } from '../../../scripts/locations.mjs'
 import { askClerk } from './fixtures/clerk.mjs'
 import { bumpyRide, courier, punctual } from './fixtures/courier.mjs'
 import { resultOf } from './fixtures/parcels.mjs'
-import { recordExamples } from './recordExamples.mjs'
 
 const clone = path.resolve(process.argv[2])
 const load = (file) => import(pathToFileURL(path.join(clone, file)).href)
@@ -29,42 +27,10 @@ const write = (name, value) =>
 const kit = await load('out/server/api.js')
 const xstate = createRequire(path.join(clone, 'package.json'))('xstate')
 fs.rmSync(folder, { recursive: true, force: true })
-fs.cpSync(path.join(clone, 'test/system/promises/offered'), folder, { recursive: true })
+fs.mkdirSync(folder)
 
 const program = path.join(clone, 'dist/cli.js')
 const cli = (...args) => execFileSync(process.execPath, [program, ...args], { encoding: 'utf8', cwd: folder })
-
-write('offered.json', {
-  exports: Object.keys(kit).sort(),
-  members: Object.fromEntries(
-    Object.entries(kit).flatMap(([name, value]) =>
-      typeof value === 'object' && value !== null ? [[name, Object.keys(value).sort()]] : [],
-    ),
-  ),
-  requests: await requests(),
-})
-
-/** Methods that the server handles. It sends the other messages itself. */
-async function requests() {
-  const { Editor } = await load('out/test/server/frontends/lsp/editor.js')
-  const editor = await Editor.start()
-  const methods = Object.values(await load('out/server/common/editor/messages.js')).flatMap(
-    (each) => each?.method ?? [],
-  )
-  const known = []
-  for (const method of methods) {
-    const code = await editor.connection.sendRequest(method, {}).then(
-      () => 0,
-      (error) => error.code,
-    )
-    if (code !== -32601) known.push(method)
-  }
-  await editor.close()
-  return known
-}
-
-write('gallery.txt', listOfExports(path.join(clone, 'notebooks/gallery')))
-recordExamples(clone, commit, folder)
 
 // what the command line prints and writes for a notebook
 const notebook = 'ping-pong.protocol.md'

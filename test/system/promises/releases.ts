@@ -1,4 +1,4 @@
-/** What the releases offered and stored. `record.mjs` makes a folder for each. */
+/** What the releases stored. `record.mjs` makes a folder for each. */
 import fs from 'node:fs'
 import path from 'node:path'
 

@@ -1,4 +1,4 @@
-/** The installed package accepts what each release offered and stored. test/system/package/installed.slow.test.mjs runs this. */
+/** The installed package accepts what each release stored. test/system/package/installed.slow.test.mjs runs this. */
 import assert from 'node:assert/strict'
 import fs from 'node:fs'
 import { createRequire } from 'node:module'
@@ -32,13 +32,6 @@ for (const version of releases) {
   const of = (what) => `${version}: ${what}`
   /** `npm test` tries the costly files of the latest release only. */
   const testIfLatest = version === releases.at(-1) ? scaledTest : longTest
-
-  test(of('functions and their members are all there'), () => {
-    const { exports, members } = read('offered.json')
-    assert.deepEqual(missing(exports, Object.keys(kit)), [])
-    for (const [name, known] of Object.entries(members))
-      assert.deepEqual(missing(known, Object.keys(kit[name])), [], name)
-  })
 
   testIfLatest(of('a notebook comes to the same verdicts, and its JSON has every field'), () => {
     const notebook = file('ping-pong.protocol.md')

@@ -6,9 +6,7 @@
 
 /** npm has installed the native code of esbuild and msgpackr for the host only. */
 const needNativeCode = {
-  'test/system/house/ownFolder.test.mjs': [
-    "npm start copies Raft with what it imports, and never overwrites the user's edits",
-  ],
+  'test/system/house/ownFolder.test.mjs': ["npm start copies Raft, and never overwrites the user's edits"],
   'test/oracles/faults/faults.test.mjs': ['each planted fault has one place in its source, which still parses with it'],
   'test/notebooks/renderer/bundle.test.ts': [
     'the bundle is small, complete in itself, and evaluates no text as code',

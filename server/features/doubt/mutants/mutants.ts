@@ -110,7 +110,7 @@ export function mutantsOf(protocol: Protocol, graph: CodeGraph): Mutant[] {
     })
 }
 
-/** In 0.2.0 the bundler gave the guard `stateIn` a number, which a name in `expect` may still have. */
+/** Names of mutants are stored in `expect`. In those of 0.2.0, the bundler had numbered the guard `stateIn`. */
 export const currentName = (expected: string, mutants: readonly Mutant[]): string =>
   mutants.some(({ name }) => name === expected) ? expected : expected.replace(/\bstateIn\d+\b/g, 'stateIn')
 

@@ -59,7 +59,7 @@ const statementsOf = (text: string): Statement[] =>
   getOrMake(parsed, text, () => {
     const { tree, syntax } = parseCell({ id: 'cell', text })
     if (syntax.length > 0) throw new SyntaxError(`${syntax[0].message}\n${text}`)
-    return tree.statements.filter((node) => !ts.isExportDeclaration(node)).map(readStatement)
+    return tree.statements.map(readStatement)
   })
 
 function readStatement(node: ts.Statement): Statement {

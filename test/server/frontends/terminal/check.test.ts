@@ -1,16 +1,6 @@
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
-import {
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -48,24 +38,6 @@ longTest('action/check.sh marks the transition that breaks a property, and keeps
   const merged = check('--merge', join(folder, 'shard.json'))
   assert.equal(merged.status, 1, merged.stderr)
   assert.match(merged.stdout, /^::error file=ping\.protocol\.md/m)
-})
-
-test('ci/check.sh, which older pipelines name, forwards its arguments, its folder and the exit code', (context) => {
-  if (process.platform === 'win32') return context.skip('Windows has no sh')
-  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'protocol-notebook-')))
-  context.after(() => rmSync(folder, { recursive: true }))
-  const clone = join(folder, 'a clone')
-  for (const name of ['action', 'ci']) cpSync(join(root, name), join(clone, name), { recursive: true })
-  mkdirSync(join(clone, 'dist'))
-  const echo = 'console.log(JSON.stringify([process.cwd(), ...process.argv.slice(2)])); process.exitCode = 3'
-  writeFileSync(join(clone, 'dist/cli.js'), echo)
-  const [older, present] = ['ci', 'action'].map((name) =>
-    spawnSync('sh', [`a clone/${name}/check.sh`, '--grep', 'two phase'], { cwd: folder, encoding: 'utf8' }),
-  )
-  assert.equal(older.status, 3, older.stderr)
-  assert.equal(older.stdout, present.stdout)
-  const [cwd, command, ...args] = JSON.parse(older.stdout)
-  assert.deepEqual([cwd, command, ...args.slice(-2)], [folder, 'run', '--grep', 'two phase'])
 })
 
 test('the scripts that action.yml names exist', () => {

@@ -1,9 +1,10 @@
 /** Opens the notebook that `npm start` opens, and steps through the counterexample that it shows without a click. */
 import assert from 'node:assert/strict'
+import fs from 'node:fs'
 import path from 'node:path'
 import { frameWith, isOnScreen, until } from '../../../support/host/looking.mjs'
 import { openRaftLesson } from './raftLesson.mjs'
-import { scene } from './scene.mjs'
+import { galleryText, scene } from './scene.mjs'
 
 /** The line of the machine that takes the counterexample's last step. */
 const lastRule = /guard:\s'voteCounts'/
@@ -56,6 +57,7 @@ async function openBeside(page, outputs) {
 /** For a module, VS Code starts its own TypeScript server. */
 async function openModule(code) {
   const file = path.join(code.workspace, 'raft.ts')
+  fs.writeFileSync(file, galleryText('raft.ts'))
   await code.evaluate(({ window, Uri }, file) => window.showTextDocument(Uri.file(file)).then(() => {}), file)
   await until('the TypeScript server answers', () => code.evaluate(askTypeScript, file))
 }

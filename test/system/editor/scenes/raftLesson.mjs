@@ -1,16 +1,7 @@
 /** The notebook that `npm start` opens. */
-import fs from 'node:fs'
-import path from 'node:path'
-import { repository } from '../../../../scripts/locations.mjs'
-import { filesOfRaft } from '../../../../scripts/ownFolder.mjs'
 import { galleryText } from './scene.mjs'
 
-/** Opens a copy beside the files that it imports, so that its first cells run by themselves. */
-export async function openRaftLesson(code) {
-  for (const file of filesOfRaft())
-    fs.cpSync(path.join(repository, 'notebooks', 'gallery', file), path.join(code.workspace, file))
-  await code.open('raft.protocol.md', galleryText('raft.protocol.md'))
-}
+export const openRaftLesson = (code) => code.open('raft.protocol.md', galleryText('raft.protocol.md'))
 
 /** Code of the first cell that contains a text. */
 export const raftCell = (text) =>

@@ -26,9 +26,8 @@ import {
   writeNotebook,
 } from '../notebook.js'
 
-function copyRaft(target: string): void {
-  for (const file of ['raft.protocol.md', 'raft-log.protocol.md', 'raft.ts', 'earlier'])
-    cpSync(join(folder(), file), join(target, file), { recursive: true })
+function copyFiles(target: string, ...files: string[]): void {
+  for (const file of files) cpSync(join(folder(), file), join(target, file))
 }
 
 describe('opening a notebook', () => {
@@ -52,7 +51,7 @@ describe('opening a notebook', () => {
   // The workflow runs this one in desktop VS Code, so it presses no keys.
   it("shows the first minute: Raft's counterexample, and then its fix", async () => {
     const copy = join(folder(), 'first-minute')
-    copyRaft(copy)
+    copyFiles(copy, 'raft.protocol.md')
     const document = await openNotebook(join(copy, 'raft.protocol.md'))
     const first = document.cellAt(2)
     await eventually('the first check has its result', () => first.outputs[0])
@@ -74,11 +73,11 @@ describe('opening a notebook', () => {
     assert.ok(await document.save())
   })
 
-  it('runs Raft as far as its first counterexample, but not if a file that it imports has changed @long', async () => {
+  it('runs Raft as far as its first counterexample, but no lesson whose imported file has changed @long', async () => {
     const changed = join(folder(), 'changed-raft')
-    copyRaft(changed)
+    copyFiles(changed, 'half-connected.protocol.md', 'raft.ts')
     appendFileSync(join(changed, 'raft.ts'), '\nexport const more = 1\n')
-    const other = await openNotebook(join(changed, 'raft.protocol.md'))
+    const other = await openNotebook(join(changed, 'half-connected.protocol.md'))
     const own = await openNotebook(join(folder(), 'raft.protocol.md'))
     const withOutputs = (document: NotebookDocument) => document.getCells().filter(({ outputs }) => outputs.length > 0)
     await eventually(
@@ -113,7 +112,7 @@ describe('opening a notebook', () => {
   })
 
   it('copies an example once, and brings the copy back @long', async () => {
-    const file = join(folder(), 'protocol-gallery', 'two-generals', 'two-generals.protocol.md')
+    const file = join(folder(), 'protocol-gallery', 'two-generals.protocol.md')
     await commands.executeCommand('protocolNotebook.openExample', 'two-generals.protocol.md')
     const copy = window.activeNotebookEditor?.notebook ?? assert.fail('no notebook is shown')
     assert.equal(copy.uri.fsPath, file)
