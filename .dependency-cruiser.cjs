@@ -35,9 +35,9 @@ const engines = folder('server/(engine|tools)')
 const only = {
   'protocols/model': [],
   'protocols/library': ['protocols/model'],
-  'protocols/drivers': ['protocols'],
+  'protocols/drivers': ['protocols', 'notebooks/format'],
   'server/common': ['protocols/model'],
-  'server/(engine|tools|strategies|audits)': ['protocols/model', 'server/common', leaves],
+  'server/(engine|tools|strategies|audits)': ['protocols/model', 'server/common', 'notebooks/format', leaves],
   'server/common/(util|report|wording|editor)': [],
   'server/runtime/language': ['server/common', 'protocols/model', 'notebooks/format'],
   // Its types are those of its user; see server/features/cluster/workers/clusterPackage.ts.

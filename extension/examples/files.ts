@@ -4,10 +4,10 @@
  */
 import { lstat, readFile, writeFile } from 'node:fs/promises'
 import { type NotebookDocument, NotebookEdit, NotebookRange, Uri, WorkspaceEdit, window, workspace } from 'vscode'
-import { decodeText } from '../../notebooks/format/index.js'
+import { readText } from '../../notebooks/format/index.js'
 import { notebookData } from '../notebook/serializer.js'
 
-export const read = async (file: Uri): Promise<string> => decodeText(await readFile(file.fsPath))
+export const read = async (file: Uri): Promise<string> => readText(await readFile(file.fsPath), file.fsPath)
 
 export const exists = async (uri: Uri): Promise<boolean> =>
   lstat(uri.fsPath).then(

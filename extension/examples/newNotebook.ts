@@ -11,7 +11,6 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { encodeText } from '../../notebooks/format/index.js'
 import { titleOf } from '../gallery/gallery.js'
 import { notebookPath, stemOf, suffix, templatesIn } from './fileNames.js'
 import { defaultFolder, exists, read, showNotebook, unusedIn } from './files.js'
@@ -33,7 +32,7 @@ export function registerNewNotebook({ extensionUri, globalStorageUri }: Extensio
     if (!file) return
     const text = await read(Uri.joinPath(templates, template))
     const titled = isBlank ? text.replace(titleOf(text), () => stemOf(file.path)) : text
-    await workspace.fs.writeFile(file, encodeText(titled))
+    await workspace.fs.writeFile(file, Buffer.from(titled))
     await showNotebook(file)
   })
 }

@@ -1,6 +1,5 @@
 /** The learner's copies of the gallery's notebooks. Each is created once and reopened afterwards. */
 import { Disposable, type ExtensionContext, type NotebookDocument, Uri, workspace } from 'vscode'
-import { encodeText } from '../../notebooks/format/index.js'
 import { galleryFolder } from '../../server/common/editor/galleryFolder.js'
 import { suffix } from '../examples/fileNames.js'
 import { defaultFolder, exists, onDisk, read, showNotebook, unusedIn } from '../examples/files.js'
@@ -83,7 +82,7 @@ async function write({ source, file, files, adapt }: Example, folder: Uri): Prom
   for (const path of [...files, file]) {
     const [original, copy] = [Uri.joinPath(source, path), Uri.joinPath(folder, path)]
     if (await exists(copy)) continue
-    const bytes = path === file ? encodeText(adapt(await read(original))) : await workspace.fs.readFile(original)
+    const bytes = path === file ? Buffer.from(adapt(await read(original))) : await workspace.fs.readFile(original)
     await workspace.fs.writeFile(copy, bytes)
   }
   return Uri.joinPath(folder, file)

@@ -73,12 +73,11 @@ async function isExported(document: TextDocument, { name, obstacle, exportAt }: 
   }
   const { version } = document
   const message = l10n.t('{0} is not exported, so a notebook cannot import it.', name)
-  const answer = await window.showWarningMessage(
-    message,
-    ...(exportAt === undefined ? [] : [l10n.t('Export and Check')]),
-  )
+  // U+FFFD stands for bytes that the editor could not decode, and saving the file would lose them.
+  const isEditable = exportAt !== undefined && !document.getText().includes('\uFFFD')
+  const answer = await window.showWarningMessage(message, ...(isEditable ? [l10n.t('Export and Check')] : []))
   // The offset is valid only for the text that the server has seen.
-  if (!answer || exportAt === undefined || document.version !== version) return false
+  if (!answer || !isEditable || document.version !== version) return false
   const edit = new WorkspaceEdit()
   edit.insert(document.uri, document.positionAt(exportAt), 'export ')
   return (await workspace.applyEdit(edit)) && document.save()

@@ -1,5 +1,6 @@
 /** Reads and writes notebook files for VS Code. */
 import {
+  l10n,
   NotebookCellData,
   NotebookCellKind,
   NotebookData,
@@ -10,24 +11,33 @@ import {
   type CellOrigin,
   decodeFile,
   type Encoding,
+  EncodingError,
   encodeFile,
   type NotebookOrigin,
   parseNotebook,
   serializeNotebook,
 } from '../../notebooks/format/index.js'
 import { languageId } from '../../server/common/editor/messages.js'
+import { unlessThrown } from '../../server/common/util/errors.js'
 
 /**
- * Reads any bytes, and writes all parts that were not edited exactly as they were. For this, the metadata of
- * cells holds their original text.
+ * Writes all parts that were not edited exactly as they were. For this, the metadata of cells holds their original text.
  */
 export const notebookSerializer: NotebookSerializer = {
   deserializeNotebook: (bytes) => {
-    const { text, encoding } = decodeFile(bytes)
-    return notebookData(text, encoding)
+    const file = unlessThrown(() => decodeFile(bytes, 'The file'), EncodingError)
+    if (file) return notebookData(file.text, file.encoding)
+    // Throwing would not protect a file that changes while it is open: VS Code would keep the old cells, and save them.
+    return { ...notebookData(undecodable()), metadata: { isUndecodable: true } }
   },
-  serializeNotebook: (data) => encodeFile({ text: textOf(data), encoding: encodingOf(data) }),
+  serializeNotebook: (data) => {
+    if (data.metadata?.isUndecodable) throw new Error(undecodable())
+    return encodeFile({ text: textOf(data), encoding: encodingOf(data) })
+  },
 }
+
+const undecodable = (): string =>
+  l10n.t('This file is not UTF-8, so it cannot be shown or saved as a notebook. Open it as text, and save it as UTF-8.')
 
 /** Text of the notebook's file, including unsaved edits. */
 export function textOfNotebook(notebook: NotebookDocument): string {

@@ -14,7 +14,6 @@ import {
   window,
   workspace,
 } from 'vscode'
-import { encodeText } from '../../notebooks/format/index.js'
 import { onDisk } from '../examples/files.js'
 import { activeNotebook } from '../notebook/activeNotebook.js'
 import type { NotebookController } from '../notebook/controller.js'
@@ -75,7 +74,7 @@ async function open(storage: Uri, given?: string): Promise<void> {
   )
   if (answer !== accept) return
   // Open it from a file: filling an untitled notebook would count as an edit, and start a check.
-  const file = await writeShared(Uri.joinPath(storage, 'shared'), encodeText(text))
+  const file = await writeShared(Uri.joinPath(storage, 'shared'), Buffer.from(text))
   await window.showNotebookDocument(await workspace.openNotebookDocument(file))
 }
 

@@ -2,7 +2,6 @@
  * The format of notebook files, `*.protocol.md`: Markdown in which marked fences are code cells. Works on text and
  * bytes only, and accesses no files.
  */
-export { decodeText, encodeText } from './bytes.js'
 export { decodeFile, type Encoding, EncodingError, encodeFile, readText } from './encoding.js'
 export { type Cell, exerciseAt, exercisesIn, hasExerciseMark, withoutExerciseMark } from './exercises.js'
 export { lineInCell } from './lineInCell.js'

@@ -1,5 +1,5 @@
-/** Finds probable mistakes in a notebook: code that is not a cell, and bytes that no editor can show. */
-import { lineEnds, marksCell, openingLine, parseBlocks } from './fences.js'
+/** Finds probable mistakes in a notebook: code that is not a cell. */
+import { marksCell, openingLine, parseBlocks } from './fences.js'
 
 export interface Warning {
   /** Line in the file, from 0. */
@@ -10,7 +10,7 @@ export interface Warning {
   readonly mayBeExample?: boolean
 }
 
-/** @param text text from `decodeFile` */
+/** @param text the whole file */
 export function warningsOf(text: string): Warning[] {
   const { tokens } = parseBlocks(text.replace(/^\uFEFF/, ''))
   const skipped = tokens.flatMap(({ type, level, map, info, content }): Warning[] => {
@@ -23,11 +23,7 @@ export function warningsOf(text: string): Warning[] {
       : 'This code does not run, because it is not marked as a cell. Begin it with ```ts protocol'
     return [{ line: map[0], message: `${wrong}, or begin it with \`\`\`text if it is only an example.`, mayBeExample }]
   })
-  skipped.push(...tokens.flatMap(swallowedCell))
-  const foreign = text.search(/[\uDC80-\uDCFF]/u)
-  if (foreign < 0) return skipped
-  const line = text.slice(0, foreign).split(lineEnds).length - 1
-  return [{ line, message: 'This line is not UTF-8. Save the file as UTF-8.' }, ...skipped]
+  return [...skipped, ...tokens.flatMap(swallowedCell)]
 }
 
 const indented = 'it is indented. Remove the indentation, or begin it with ```text if it is only an example'

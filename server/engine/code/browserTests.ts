@@ -5,6 +5,7 @@
 import { readFileSync, statSync } from 'node:fs'
 import { builtinModules, createRequire } from 'node:module'
 import { dirname, resolve } from 'node:path'
+import { encodingOf } from '../../../notebooks/format/encoding.js'
 import { getOrMake } from '../../common/util/collections.js'
 import { unlessThrown } from '../../common/util/errors.js'
 import { loadedUrls } from './inspector.js'
@@ -97,7 +98,7 @@ export function browserTestsIn(texts: readonly string[], stack: string): string[
   const tested = new Set<string>()
   for (const path of paths) {
     if (isOfEngine(path)) continue
-    const ofFile = getOrMake(scansByPath, path, () => scan(isFile(path) ? readFileSync(path, 'utf8') : ''))
+    const ofFile = getOrMake(scansByPath, path, () => scan(isFile(path) ? loadedCode(readFileSync(path)) : ''))
     if (!isInstalled(path)) scans.push(ofFile)
     else for (const each of testedBy([ofFile])) tested.add(each)
     for (const specifier of ofFile.specifiers) {
@@ -149,3 +150,6 @@ function isFile(path: string): boolean {
   // Node's permission model may forbid it.
   return unlessThrown(() => statSync(path, { throwIfNoEntry: false })?.isFile()) ?? false
 }
+
+/** Unlike `readText`, accepts invalid bytes, as Node.js did when it loaded the file. */
+const loadedCode = (bytes: Uint8Array): string => new TextDecoder(encodingOf(bytes)).decode(bytes)

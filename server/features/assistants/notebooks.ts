@@ -1,6 +1,7 @@
 /** Finds and reads the notebooks that an assistant asks about, in the folders that its client has opened. */
 import { readFileSync, realpathSync } from 'node:fs'
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path'
+import { readText } from '../../../notebooks/format/encoding.js'
 import { listed } from '../../common/util/amounts.js'
 import { unlessThrown } from '../../common/util/errors.js'
 import type { FileRange } from '../../frontends/terminal/findings/finding.js'
@@ -50,7 +51,7 @@ export function notebookFor({ file, text }: NotebookInput, workspace: Workspace)
   const name = nameOf(path, workspace)
   const found = given === undefined ? readNotebook(path) : notebookOf(given, path)
   if (typeof found === 'string') throw new Refusal(`${name}: ${found}`)
-  const whole = given ?? readFileSync(path, 'utf8')
+  const whole = given ?? readText(readFileSync(path), name)
   return { path, name, ...found, lines: whole.split(/\r\n|\n|\r/).length }
 }
 

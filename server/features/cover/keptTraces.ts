@@ -79,7 +79,7 @@ export const titleOf = (trace: KeptTrace): string => logOf(trace).entries[0].tex
 
 function logOf({ name, text }: KeptTrace): SystemLog {
   const file = `${name}${ending}`
-  const entries = jsonLinesIn(text.replace(/^\uFEFF/, '').split(/\r\n?|\n/), file)
+  const entries = jsonLinesIn(text.split(/\r\n?|\n/), file)
   if (entries.length === 0) throw new LogError(file, '', 'the file is empty.')
   return { type: 'log', version: 1, file, format: 'jsonl', entries }
 }

@@ -93,7 +93,7 @@ async function gradeAll(command: GradeCommand, options: CommandLineOptions, scra
 /** @throws Error if the results would replace anything but those of an earlier run, such as a student's own notes */
 function assertReplaceable(folder: string, stems: readonly string[]): void {
   const outputs: [name: string, pattern: RegExp][] = [
-    ['grades.csv', /^\uFEFF?name,passed,.*,first failure\b/],
+    ['grades.csv', /^name,passed,.*,first failure\b/],
     ['grades.json', /^{\s*"version": 1,\s*"notebook":/],
     ...stems.map((stem): [string, RegExp] => [`${stem}.txt`, /^.*: \d+ of \d+ passed\b/]),
     ...stems.map((stem): [string, RegExp] => [`${stem}.html`, pagePattern]),

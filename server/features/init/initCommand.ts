@@ -2,6 +2,7 @@
 
 import { readFileSync, statSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
+import { readText } from '../../../notebooks/format/encoding.js'
 import { type FileMachine, mayHaveMachines, type TrialStage } from '../../common/editor/firstNotebook.js'
 import { listed } from '../../common/util/amounts.js'
 import { printable, printableLines } from '../../common/util/printable.js'
@@ -38,7 +39,7 @@ export async function init(
       throw new Error(`init takes a TypeScript or JavaScript file, not ${file}.`)
     if (machine !== undefined && name !== undefined) throw new Error('Give either --machine or --function.')
     const path = resolve(file)
-    const text = readFileSync(path, 'utf8')
+    const text = readText(readFileSync(path), file)
     const isFunction =
       name !== undefined || (machine === undefined && !mayHaveMachines(text) && handlersInText(path, text).length > 0)
     const service = new TypeService(types)

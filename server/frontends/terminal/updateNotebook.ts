@@ -1,12 +1,19 @@
 /** Updates a notebook's expectations to the actual results. The rest of its file is preserved byte for byte. */
 import { readFileSync, realpathSync, statSync } from 'node:fs'
-import { decodeFile, encodeFile, hasExerciseMark, parseNotebook } from '../../../notebooks/format/index.js'
+import {
+  decodeFile,
+  EncodingError,
+  encodeFile,
+  hasExerciseMark,
+  parseNotebook,
+} from '../../../notebooks/format/index.js'
 import { checksOf, withReports } from '../../common/report/checkTable.js'
 import type { FrontierProperty } from '../../common/report/frontier.js'
 import { isOpen } from '../../common/report/outcome.js'
 import type { Reports } from '../../common/report/output.js'
 import type { PropertyReport } from '../../common/report/report.js'
 import type { SimulatedProperty } from '../../common/report/simulation/simulation.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import { writeWhole } from '../../runtime/execution/files.js'
 import type { RanOutput } from './cache/resultCache.js'
 import { type ExpectingReport, expectationEdits, type TextEdit, type Unexpected } from './expectations.js'
@@ -120,8 +127,10 @@ function write(
   edits: ReadonlyMap<FileCell, readonly TextEdit[]>,
 ): ChangedLine[] | string {
   const path = realpathSync(file)
-  const { text, encoding } = decodeFile(readFileSync(path))
   const changed = `${file} has changed since its cells ran, so its expectations stay as they are. Run it again.`
+  const decoded = unlessThrown(() => decodeFile(readFileSync(path), file), EncodingError)
+  if (!decoded) return changed
+  const { text, encoding } = decoded
   if (codeIn(text).join('\0') !== cells.map((cell) => cell.text).join('\0')) return changed
   const starts = [0, ...Array.from(text.matchAll(/\r\n|\r|\n/g), ({ index, 0: end }) => index + end.length)]
   const lineIn = (whole: string, line: number) => whole.slice(starts[line]).split(/[\r\n]/, 1)[0]

@@ -1,6 +1,8 @@
 /** Tells the files that a command has written, and may replace, from those of the user. */
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
+import { EncodingError, readText } from '../../../notebooks/format/encoding.js'
+import { unlessThrown } from '../../common/util/errors.js'
 import { isRegular } from './files.js'
 
 /** Is this text, of this file, an earlier output? Its lines end with LF, whatever Git has made of them. */
@@ -13,8 +15,8 @@ export const matching =
 
 /** True if writing to the path would destroy something other than an earlier output. */
 export function isForeign(file: string, isOwn: Recogniser): boolean {
-  const text = isRegular(file) ? withLineFeeds(readFileSync(file, 'utf8')) : ''
-  return text.trim() !== '' && !isOwn(text, file)
+  const text = isRegular(file) ? unlessThrown(() => readText(readFileSync(file), file), EncodingError) : ''
+  return text === undefined || (text.trim() !== '' && !isOwn(withLineFeeds(text), file))
 }
 
 export const foreignText = (file: string, advice: string): string =>

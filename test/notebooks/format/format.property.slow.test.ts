@@ -1,13 +1,7 @@
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
-import {
-  decodeText,
-  encodeText,
-  type NotebookCell,
-  parseNotebook,
-  serializeNotebook,
-} from '../../../notebooks/format/index.js'
-import { effort, scaledTest, test, trials } from '../../effort.js'
+import { type NotebookCell, parseNotebook, serializeNotebook } from '../../../notebooks/format/index.js'
+import { effort, scaledTest, trials } from '../../effort.js'
 import { document, edited, edits, foldedText, notebookText } from './documents.js'
 
 const lf = (text: string) => text.replace(/\r\n?/g, '\n')
@@ -168,36 +162,3 @@ scaledTest('folding or unfolding a cell changes one word, also if its code is ed
 })
 
 const lengthOf = (sum: number, { origin }: NotebookCell) => sum + (origin ? origin.raw.length + origin.after.length : 0)
-
-scaledTest('any bytes are text, and the same bytes again', async () => {
-  const pieces = fc.oneof(
-    fc.uint8Array({ maxLength: 12 }),
-    fc.string({ unit: 'grapheme', maxLength: 6 }).map((text) => new TextEncoder().encode(text)),
-    fc.constantFrom(
-      [0xed, 0xa0, 0x80],
-      [0xf4, 0x90, 0x80, 0x80],
-      [0xc0, 0x80],
-      [0xef, 0xbb, 0xbf],
-      [0xff, 0xfe],
-      [0xf0, 0x9f],
-    ),
-  )
-  await fc.assert(
-    fc.property(fc.array(pieces, { maxLength: 6 }), (parts) => {
-      const bytes = Uint8Array.from(parts.flatMap((part) => [...part]))
-      const text = decodeText(bytes)
-      assert.deepEqual(encodeText(text), bytes)
-      assert.deepEqual(encodeText(serializeNotebook(parseNotebook(text))), bytes)
-    }),
-    { seed: 1, numRuns: trials(5_000) },
-  )
-})
-
-test('text with lone surrogates is encoded, if only with replacement characters', async () => {
-  // U+DC80 to U+DCFF are left out, because they stand for bytes that are no UTF-8.
-  const unit = fc.constantFrom('a', '한', '\uD800', '\uDBFF', '\uDC00', '\uDC7F', '\uDD00', '\uDFFF')
-  await fc.assert(
-    fc.property(fc.string({ unit }), (text) => assert.deepEqual(encodeText(text), new TextEncoder().encode(text))),
-    { seed: 1 },
-  )
-})

@@ -1,8 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
-  decodeFile,
-  decodeText,
   lineInCell,
   type NotebookCell,
   parseNotebook,
@@ -146,10 +144,6 @@ test('a cell that changes its kind is written anew', () => {
   assert.equal(rewrite(sample, turned(2)), sample.replace('More.', '```ts protocol\nMore.\n```'))
 })
 
-test('bytes that are not UTF-8 do not disturb those that are', () => {
-  assert.equal(decodeText(Uint8Array.of(0x61, 0xff, 0xc3, 0xa9, 0xe2, 0x82)), 'a\uDCFFé\uDCE2\uDC82')
-})
-
 test('the mark of a cell may be in capitals, and stays as it was written', () => {
   for (const mark of ['TS protocol', 'TypeScript Protocol', 'tsx protocol', 'ts PROTOCOL {x}']) {
     const text = `\`\`\`${mark}\na\n\`\`\`\n`
@@ -194,11 +188,6 @@ test('code that wants to run and is no cell is warned of, with its line', () => 
   ]) {
     assert.deepEqual(warningsOf(quiet), [], quiet)
   }
-})
-
-test('bytes that are not UTF-8 are warned of, with their line', () => {
-  const [warning] = warningsOf(decodeFile(Uint8Array.of(0x61, 0x0a, 0xb0, 0xa1)).text)
-  assert.deepEqual(warning, { line: 1, message: 'This line is not UTF-8. Save the file as UTF-8.' })
 })
 
 test('a warning is found in its cell, although the file joins adjacent prose and drops blank prose', () => {

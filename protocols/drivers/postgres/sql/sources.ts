@@ -2,6 +2,7 @@
 
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { basename, join, resolve, sep } from 'node:path'
+import { readText } from '../../../../notebooks/format/encoding.js'
 import { failIn } from '../../../library/stores/store.js'
 import { type Cure, withCure } from '../../../model/errorSubject.js'
 import { ProtocolError } from '../../../model/refusal.js'
@@ -38,12 +39,15 @@ function readSource(source: string): Schema {
     return /\s/.test(source) && !/\.sql$/.test(source) ? [statementsOf(source, 'schema')] : fail(`there is no ${path}.`)
   if (!statSync(path).isDirectory()) {
     if (/\.(prisma|[cm]?[jt]s)$/.test(path)) fail(`${source} is no SQL. ${dumpAdvice}`)
-    return [statementsOf(readFileSync(path, 'utf8'), source)]
+    return [statementsIn(path, source)]
   }
   const files = migrationsAmong(readdirSync(path, { recursive: true, encoding: 'utf8' }))
   if (files.length === 0) fail(`${source} has no .sql file. ${dumpAdvice}`)
-  return files.map((file) => statementsOf(readFileSync(join(path, file), 'utf8'), join(source, file)))
+  return files.map((file) => statementsIn(join(path, file), join(source, file)))
 }
+
+const statementsIn = (path: string, name: string): SchemaStatement[] =>
+  statementsOf(readText(readFileSync(path), name), name)
 
 /** The SQL files that migrate up, in their order. */
 function migrationsAmong(paths: readonly string[]): string[] {
@@ -73,10 +77,7 @@ const undoing =
 const ofPsql = /^\\((un)?restrict|c|connect|echo|encoding|pset|timing|set ON_ERROR_\w+)\b.*/gm
 
 function statementsOf(content: string, file: string): SchemaStatement[] {
-  const script = content
-    .replace(/^\uFEFF/, '')
-    .split(undoing)[0]
-    .replace(ofPsql, '')
+  const script = content.split(undoing)[0].replace(ofPsql, '')
   const placeAfter = (before: string): string => `${file}:${before.split('\n').length}`
   try {
     const bytes = Buffer.from(script)

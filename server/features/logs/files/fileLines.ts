@@ -3,8 +3,9 @@
 import { createReadStream } from 'node:fs'
 import { type FileHandle, open, stat } from 'node:fs/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { TextDecoder } from 'node:util'
-import { decodeFile, EncodingError } from '../../../../notebooks/format/encoding.js'
+import type { TextDecoder } from 'node:util'
+import { decoderFor, EncodingError } from '../../../../notebooks/format/encoding.js'
+import { LogError } from '../../../common/exchange/logs/logError.js'
 import { unlessThrown } from '../../../common/util/errors.js'
 import { unlessMissing } from '../../../runtime/execution/files.js'
 
@@ -91,8 +92,8 @@ class OpenFile {
       this.#isOther = !bytes.subarray(0, this.#known.length).equals(this.#known)
       const news = bytes.subarray(this.#known.length)
       if (this.#isOther || news.length === 0) break
-      // Wait for four bytes: detecting the encoding takes two UTF-16 characters.
-      if (this.#position === 0 && news.length < 4) break
+      // Wait for the two bytes that may be a byte order mark of UTF-16.
+      if (this.#position === 0 && news.length < 2) break
       this.#position += news.length
       this.#known = Buffer.from(bytes.subarray(-overlapBytes))
       lines.push(...this.#lines.of(news))
@@ -145,14 +146,14 @@ class LineDecoder {
     readonly longest: number,
   ) {}
 
-  /** The lines that end in the next piece. The first piece needs four bytes, which show the encoding. */
-  of(bytes: Buffer): FileLine[] {
-    const text = this.#decoded(bytes)
+  /** The lines that end in the next piece. The first piece needs two bytes, which show the encoding. */
+  of(bytes: Buffer, isLast = false): FileLine[] {
+    const text = this.#decoded(bytes, isLast)
     const [first, ...others] = (this.#isAfterReturn ? text.replace(/^\n/, '') : text).split(/\r\n?|\n/)
     if (text !== '') this.#isAfterReturn = text.endsWith('\r')
     this.rest += first
     if (this.rest.length > this.longest)
-      throw new EncodingError(`${this.name}, line ${this.number}: the line is too long. Is this a log?`)
+      throw new LogError(this.name, `line ${this.number}`, 'the line is too long. Is this a log?')
     return others.map((next) => {
       const line = { text: this.rest, number: this.number++ }
       this.rest = next
@@ -160,12 +161,12 @@ class LineDecoder {
     })
   }
 
-  #decoded(bytes: Buffer): string {
-    this.#decoder ??= new TextDecoder(decodeFile(bytes.subarray(0, 4)).encoding, { fatal: true })
+  #decoded(bytes: Buffer, isLast: boolean): string {
+    this.#decoder ??= decoderFor(bytes, this.name)
     try {
-      return this.#decoder.decode(bytes, { stream: true })
+      return this.#decoder.decode(bytes, { stream: !isLast })
     } catch {
-      throw new EncodingError(`${this.name} is not UTF-8 (after line ${this.number}); write it as UTF-8.`)
+      throw new EncodingError(this.name, `line ${this.number} or later`)
     }
   }
 }
@@ -174,5 +175,5 @@ class LineDecoder {
 export async function* fileLines(path: string, name: string): AsyncGenerator<FileLine[], void> {
   const decoder = new LineDecoder(name, maxLineLength)
   for await (const bytes of createReadStream(path)) yield decoder.of(bytes)
-  yield [{ text: decoder.rest, number: decoder.number }]
+  yield [...decoder.of(Buffer.alloc(0), true), { text: decoder.rest, number: decoder.number }]
 }

@@ -31,7 +31,7 @@ export interface OpenOptions {
  *
  * @param file path of the file. In a notebook it is relative to the notebook's folder.
  * @throws LogError with the line if the file is incomplete or has another format; EncodingError if it is neither UTF-8
- * nor UTF-16
+ * nor UTF-16 with a byte order mark
  * @example await openLog('logs/run.jsonl')
  * @example await conforms(raft, await openLog('logs/run.jsonl', { follow: true }))
  */

@@ -17,7 +17,7 @@ import { isShiviz, type ShivizOptions, shivizLogIn } from './shivizLog.js'
  * @throws LogError with the line, if the log is cut off or has another format
  */
 export function readLog(text: string, file: string, options: ShivizOptions = {}): SystemLog {
-  const content = text.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n')
+  const content = text.replace(/\r\n?/g, '\n')
   if (content.trim() === '') throw new LogError(file, '', 'the file is empty.')
   const { format, entries, missing = {}, warnings = [] } = ofText(content, file, options)
   if (entries.length === 0) throw new LogError(file, '', 'the log has no entries.')

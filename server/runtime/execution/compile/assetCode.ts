@@ -59,10 +59,9 @@ function exporting(value: string | undefined, others?: string): string {
 const failure = (message: string): string => `throw new Error(${JSON.stringify(message)})`
 
 function json(path: string, text: string): string {
-  const plain = text.replace(/^\uFEFF/, '')
   try {
-    JSON.parse(plain)
-    return plain
+    JSON.parse(text)
+    return text
   } catch (error) {
     throw new CannotImport(`${path} is not JSON: ${(error as Error).message}`)
   }

@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import ts from 'typescript'
+import { readText } from '../../../../notebooks/format/encoding.js'
 import { fileAddress, filePath } from '../../../common/editor/fileAddress.js'
 import type { CellError } from '../../../common/report/output.js'
 import type { SourcePosition } from '../../../common/report/sourcePosition.js'
@@ -57,7 +58,7 @@ export function explainError(
 /** The cell at a position, or else the file, which is read like a cell without others. */
 const sourceAt = ({ uri }: SourcePosition, cells: readonly LinkedCell[]): LinkedCell | undefined =>
   cells.find(({ id }) => id === uri) ??
-  unlessThrown(() => analyseCells([{ id: uri, text: readFileSync(filePath(uri) ?? '', 'utf8') }])[0])
+  unlessThrown(() => analyseCells([{ id: uri, text: readText(readFileSync(filePath(uri) ?? ''), uri) }])[0])
 
 /** `undefined` for a position that is not in the code of a cell. */
 export function nodeAtPosition(

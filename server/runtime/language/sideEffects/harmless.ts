@@ -4,6 +4,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { readText } from '../../../../notebooks/format/encoding.js'
 import { unlessThrown } from '../../../common/util/errors.js'
 import { traitsOf } from '../../../common/util/globals.js'
 import { analyseCells, type LinkedCell, type ParsedCell } from '../cells.js'
@@ -67,7 +68,7 @@ export function isHarmless(specifier: string, importer: string, seen = new Set<s
   if (found.kind !== 'file') return false
   const { path } = found
   if (!isCode(found) || seen.has(path)) return true
-  const text = unlessThrown(() => readFileSync(path, 'utf8'))
+  const text = unlessThrown(() => readText(readFileSync(path), path))
   if (text === undefined) return false
   seen.add(path)
   const cells = analyseCells(isNotebook(path) ? codeCellsOf(text) : [{ id: path, text }], analysed.get(path))

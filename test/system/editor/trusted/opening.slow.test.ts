@@ -143,14 +143,13 @@ describe('opening a notebook', () => {
 
   const whole = '# Title\r\n\r\n```ts protocol\r\nconst one = 1\r\n```\r\n\r\nétoile ★\r\n'
   const torn: Record<string, Uint8Array> = {
-    'cut inside a character': Buffer.from(whole).subarray(0, Buffer.from(whole).length - 3),
+    'in UTF-16': Buffer.from(`\uFEFF${whole}`, 'utf16le'),
     'cut inside a cell': Buffer.from('text\n\n```ts protocol\nconst one = {\n'),
-    'not text at all': Uint8Array.from({ length: 512 }, (_, index) => (index * 151) % 256),
     'with a byte order mark and mixed line ends': Buffer.from(`\uFEFF${whole}\n\r~~~~typescript protocol x\n1\n~~~~~`),
     'that is empty': new Uint8Array(),
   }
   for (const [name, bytes] of Object.entries(torn)) {
-    const tag = name === 'cut inside a character' ? '' : ' @long'
+    const tag = name === 'in UTF-16' ? '' : ' @long'
     it(`opens and saves unchanged a file ${name}${tag}`, async () => {
       const file = writeNotebook(`torn ${name}`, bytes)
       const document = await workspace.openNotebookDocument(Uri.file(file))
@@ -161,4 +160,16 @@ describe('opening a notebook', () => {
       assert.deepEqual(new Uint8Array(readFileSync(file)), new Uint8Array(bytes))
     })
   }
+
+  it('says that a file is not UTF-8, and does not save over it', async () => {
+    const bytes = Buffer.from(whole, 'latin1')
+    const file = writeNotebook('in a code page', bytes)
+    const document = await workspace.openNotebookDocument(Uri.file(file))
+    assert.match(document.cellAt(0).document.getText(), /^This file is not UTF-8/)
+    await replaceCells(document, new NotebookRange(0, 1), [])
+    assert.equal(await document.save().then(undefined, () => false), false)
+    assert.deepEqual(readFileSync(file), bytes)
+    await window.showNotebookDocument(document)
+    await commands.executeCommand('workbench.action.revertAndCloseActiveEditor')
+  })
 })
