@@ -1,8 +1,9 @@
-/** Reads the instructions of the tutorial: what its numbered lists tell the reader to do, and its pictures. */
+/** Reads the tutorial: what its numbered lists tell the reader to do, its pictures, and the model that it prints. */
 import assert from 'node:assert/strict'
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { root } from './pages.js'
+import { marksCell } from '../../notebooks/format/fences.js'
+import { blocksOf, textOf } from './pages.js'
+
+const page = 'docs/tutorial.md'
 
 const phrases = {
   press: /<kbd>(.+?)<\/kbd>/g,
@@ -29,10 +30,13 @@ function instructionsIn(item: string): Instruction[] {
   return found.map(({ verb, match }) => ({ verb, text: match[1] ?? match[2] }))
 }
 
-export const tutorial = readFileSync(join(root, 'docs/tutorial.md'), 'utf8')
+export const tutorial = textOf(page)
   .split(/^## /m)
   .slice(1)
   .map((section) => ({
     title: section.split('\n')[0],
     instructions: (section.match(/(?<=\n)(\d+\. |!\[).*(\n {3}.*)*/g) ?? []).flatMap(instructionsIn),
   }))
+
+/** The code that the instructions must produce. It is the page's only cell, so the manual's tests also run it. */
+export const finishedModel: string = blocksOf(page).find(marksCell)!.text
