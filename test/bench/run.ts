@@ -17,7 +17,7 @@ const parts: Record<string, () => unknown> = {
   fixes: () => import('./checks/fixes.js'),
   explanations: () => import('./explanations/explanations.js'),
   retries: () => import('./checks/retries.js'),
-  bugFinding: () => import('./checks/hunts.js'),
+  planted: () => import('./checks/plantedMistakes.js'),
   everyday: () => import('./checks/everyday.js'),
   simulations: () => import('./simulator/simulations.js'),
   features: script('checks/features.js'),

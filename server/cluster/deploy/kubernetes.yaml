@@ -21,7 +21,7 @@ spec:
       terminationGracePeriodSeconds: 30
       containers:
         - name: worker
-          image: protocol-notebook-worker:0.8.0
+          image: protocol-notebook-worker:0.9.0
           args: [node, node_modules/protocol-notebook/dist/cli.js, worker, --threads, "2"]
           env:
             - name: PROTOCOL_NOTEBOOK_REDIS

@@ -2,13 +2,13 @@
 import { isSelected, settings } from './arguments.js'
 import { quantile, runsOf } from './runs.js'
 import { foundText, printHeader, printRow, timeText, verdictText } from './table.js'
-import { bugs, checked, fixed, randomSearchSection } from './workloads.js'
+import { bugs, checked, fixed, atRandom } from './workloads.js'
 
 const { seeds = 10, seconds = 3 } = settings
 
 printHeader(`Known bugs: CPU time on one thread. A search gives up after ${seconds} s.`, [
   'bug',
-  'hunts that find it',
+  'random searches that find it',
   'median hunt',
   'slowest hunt',
   'default check',
@@ -16,10 +16,10 @@ printHeader(`Known bugs: CPU time on one thread. A search gives up after ${secon
   'its time',
 ])
 for (const bug of bugs.filter(({ name }) => isSelected(name))) {
-  const bugFinding = runsOf(randomSearchSection(bug), seconds, seeds)
-  const times = [quantile(bugFinding, 0.5), quantile(bugFinding, 1), ...runsOf(checked(bug), seconds)].map((each) =>
+  const randomRuns = runsOf(atRandom(bug), seconds, seeds)
+  const times = [quantile(randomRuns, 0.5), quantile(randomRuns, 1), ...runsOf(checked(bug), seconds)].map((each) =>
     timeText(each),
   )
   const [proof] = runsOf(fixed(bug), seconds)
-  printRow([`\`${bug.name}\``, foundText(bugFinding), ...times, verdictText(proof), timeText(proof)])
+  printRow([`\`${bug.name}\``, foundText(randomRuns), ...times, verdictText(proof), timeText(proof)])
 }

@@ -6,7 +6,7 @@ import { printRow } from './table.js'
 import { bugs, checked, fixed, goals } from './workloads.js'
 
 printGoals(
-  'Goals: CPU time on one thread; for hunts, the 90th percentile over the seeds, or for `deep-` the median.',
+  'Goals: CPU time on one thread; for random searches, the 90th percentile over the seeds, or for `deep-` the median.',
   goals,
 )
 

@@ -48,7 +48,7 @@ const finds = ({ buggy, property }: Bug, options: CheckOptions = {}): Check => (
   expected: 'violated',
 })
 
-export const randomSearchSection = (bug: Bug): Workload => ({
+export const atRandom = (bug: Bug): Workload => ({
   name: `${bug.name}-hunt`,
   checks: [finds(bug, { order: 'hunt' })],
 })
@@ -82,8 +82,8 @@ export const goals: readonly Goal[] = [
   { name: 'raft-5-with-restart', checks: [holds(withServers(restarting, 5))], aim: 50, isLarge: true },
   { name: 'viewstamped', checks: [holds(viewstamped)], aim: 1, isLarge: true },
   { name: 'istanbul', checks: [holds(istanbul)], aim: 1, isLarge: true },
-  { ...randomSearchSection(lostEntry), must: 1, aim: 0.2 },
-  { ...randomSearchSection(staleRead), must: 1, aim: 0.2 },
+  { ...atRandom(lostEntry), must: 1, aim: 0.2 },
+  { ...atRandom(staleRead), must: 1, aim: 0.2 },
   { ...fixed(staleRead), aim: 2 },
   {
     name: 'crdt-three-checks',
@@ -119,5 +119,5 @@ export const designs: readonly Goal[] = [
 export const workloads: readonly Workload[] = [
   ...designs,
   ...goals,
-  ...bugs.flatMap((bug) => [randomSearchSection(bug), checked(bug), fixed(bug)]),
+  ...bugs.flatMap((bug) => [atRandom(bug), checked(bug), fixed(bug)]),
 ]

@@ -38,12 +38,12 @@ await check(twoPhaseCommit(4), { order: 'hunt', threads: 1, states: 1000 })
 const rows: Record<string, string>[] = []
 for (const mistake of plantedMistakes.filter(({ name }) => isSelected(name))) {
   const levels: Measured[] = []
-  const bugFinding: Measured[] = []
+  const randomRuns: Measured[] = []
   for (let seed = 1; seed <= runs; seed++) {
     levels.push(await measured(mistake, {}))
-    bugFinding.push(await measured(mistake, { order: 'hunt', seed }))
+    randomRuns.push(await measured(mistake, { order: 'hunt', seed }))
   }
-  rows.push({ mistake: mistake.name, 'breadth-first': summary(levels), hunt: summary(bugFinding) })
+  rows.push({ mistake: mistake.name, 'breadth-first': summary(levels), hunt: summary(randomRuns) })
 }
 console.log('Median processor time until a planted mistake is found:')
 console.table(rows)
