@@ -105,7 +105,7 @@ test('a value that long runs have named stays the cause when messages provably p
   )
   try {
     await runner.run()
-    const advisor = new SizeAdvisor(true, undefined, { work: 0, hasLeader: false, growing })
+    const advisor = new SizeAdvisor(true, undefined, { work: 0, hasLikelyProver: false, growing })
     const { of, others } = advisor.conclude(runner.search, () => false).growing!
     assert.deepEqual([of, others?.[0].endless?.with], ['term of peer', 'ping'])
   } finally {
