@@ -5,14 +5,14 @@ import type { Untested } from '../../common/report/untested.js'
 import type { KnownProperty } from '../properties/index.js'
 import type { EndedEarly, Search, SearchOptions } from '../search/index.js'
 
-/** Each check has its own audits. The members are in the order in which it uses them. */
+/** Each check creates its own audits. It calls the members in the order listed here. */
 export interface Audit {
   /**
-   * Reads every search before its verdicts are written, since their traces add steps to its tables. The search may have
-   * unreachable states, or be of another protocol.
+   * Inspects every search before its verdicts are written, because building traces adds steps to the search's tables.
+   * The search may contain unreachable states, or belong to another protocol.
    */
   readonly read?: (finished: FinishedSearch) => SearchNotes
-  /** Learns from a search whose states are all reachable. Long work is a generator that yields often. */
+  /** Examines a search whose states are all reachable. It is a generator, so that long work can yield often. */
   examine?(search: Search, report: CheckReport): Iterable<void>
   /** Adds to the report of the whole check. */
   conclude?(report: CheckReport): CheckReport | Promise<CheckReport>
@@ -24,12 +24,12 @@ export interface FinishedSearch {
   readonly ended: EndedEarly
   /** Wall time of the search. */
   readonly seconds: number
-  /** Has it visited all states, without meeting a limit? */
+  /** True if the search visited all states without hitting a limit. */
   readonly isComplete: boolean
 }
 
 export interface SearchNotes {
-  /** What the search has not tested of a property that holds. */
+  /** Caveats: what the search did not test about a property that holds. */
   untested?(name: string, property: KnownProperty): Untested[]
   annotate?(report: CheckReport): CheckReport
 }
@@ -38,8 +38,5 @@ export function* examineWith(audits: readonly Audit[], search: Search, report: C
   for (const audit of audits) yield* audit.examine?.(search, report) ?? []
 }
 
-/**
- * Has a search probed loops with shifted counters? Then its states are real, but its tables have steps that no run
- * takes.
- */
+/** Did the search test loops with shifted counters? Its states are then real, but its tables have unreachable steps. */
 export const hasProbedSteps = ({ schedule }: Search): boolean => schedule.stuck?.hasGoals === true

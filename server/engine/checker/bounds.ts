@@ -1,14 +1,14 @@
-/** Adds to a report the bounds that have cut its search. */
+/** Adds to a report the bounds that truncated its search. */
 import { type BoundReport, joinBounds } from '../../common/report/bounds.js'
 import type { CheckReport, PropertyReport } from '../../common/report/report.js'
 import { listed, plural } from '../../common/util/amounts.js'
 import { alwaysCutting, type CheckOptions, type CutFacts, childBound, type Search } from '../search/index.js'
 
-/** Has a search met the same bounds as with any number of threads? One that has ended early may not have. */
+/** True if the set of bounds that the search hit is deterministic. After an early stop, it depends on the threads. */
 export const hasSeenAllBounds = ({ done, schedule, storage }: Search): boolean =>
   (done && !storage) || Boolean(schedule.proved?.size)
 
-/** @param facts those of the search, or of each of its partitions */
+/** @param facts the facts of the search, or one entry per partition of a cluster */
 export function withBounds(
   report: CheckReport,
   search: Search,
@@ -33,7 +33,7 @@ export function withBounds(
   return { ...mapProperties(report, (each) => (each.trace ? each : { ...each, bounds })), bounds }
 }
 
-/** The last word on bounds, once all searches are merged: each verdict's sentences name those that it depends on. */
+/** Appends to each verdict's text the bounds that it depends on. Runs once, after all searches are merged. */
 export function withBoundTexts({ bounds: ofSearch, ...report }: CheckReport): CheckReport {
   const named = mapProperties(report, ({ bounds, ...property }) =>
     bounds && !property.trace ? { ...property, text: `${property.text} ${boundsText(bounds)}`, bounds } : property,
@@ -56,13 +56,13 @@ function boundsText(bounds: readonly BoundReport[]): string {
 
 const maxNamedTransitions = 3
 
-/** A sentence without its full stop. */
+/** Names the transitions that a bound always cuts, as a sentence without a full stop. */
 export function alwaysCutsText({ text, alwaysCuts = [] }: BoundReport): string {
   const named = alwaysCuts.slice(0, maxNamedTransitions).map((name) => `“${name}”`)
   const others = alwaysCuts.length - named.length
   return `The bound \`${text}\` cuts ${listed(others > 0 ? [...named, plural(others, 'other transition')] : named)} every time`
 }
 
-/** Has the `max` of a spawned actor cut the search? */
+/** Did the `max` of a spawned actor truncate the search? */
 export const boundsChildren = ({ assumed = [] }: CheckReport): boolean =>
   assumed.some(({ kind }) => kind === 'childBound')

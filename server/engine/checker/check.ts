@@ -27,7 +27,7 @@ import { validated } from './validOptions.js'
 
 export type { CheckOptions, EarlierBug }
 
-/** Without a list, `Row` is `unknown`, or `never` while TypeScript is still inferring it. */
+/** Selects the list or single form. Without a list, `Row` is `unknown`, or `never` during inference. */
 type IfList<Row, List, Single> = unknown extends Row ? Single : [Row] extends [never] ? Single : List
 
 /**
@@ -52,14 +52,14 @@ export async function check(subject: Protocol | readonly Design[], options = {})
   return checkRows(rowsOf(subject, options), (row) => checkOne(row.protocol, row.options))
 }
 
-/** Does the same as {@link check}, with helpers. */
+/** Like {@link check}, but with the internal services and settings that notebooks and tools provide. */
 export async function checkWith<R extends Machines, P extends string>(
   helpers: Partial<CheckHelpers> &
     Pick<SearchOptions, 'untilViolation'> &
     Partial<Pick<Attempt, 'isSpeculative' | 'thresholds' | 'pool'>> & {
-      /** By property, the last version that this call has found violated, before its code was edited. */
+      /** By property, the last version that this call found violated before its code was edited. */
       readonly edited?: ReadonlyMap<string, EarlierBug> | undefined
-      /** Will nobody look at its counterexamples? */
+      /** True if nobody will read the counterexamples, so that they need no explanation. */
       readonly isUnseen?: boolean
     },
   typed: Protocol<R, P>,
@@ -99,7 +99,7 @@ async function searchAndAudit(first: FirstAttempt, helpers: CheckHelpers): Promi
   for (const { trace } of earlier?.bugs.values() ?? []) if (trace) await inTask(() => earlier!.replay(trace))
   let report = await checkFirst({ ...first, audits }, helpers)
   await refuseLateEvents()
-  // Audits are given up only when they are late.
+  // Audits are skipped only if an interrupt's grace period has run out.
   if (isLateFor(signal)) report = noteInterruption(report)
   if (!untilViolation) {
     for (const audit of audits) report = (await audit.conclude?.(report)) ?? report
@@ -109,7 +109,7 @@ async function searchAndAudit(first: FirstAttempt, helpers: CheckHelpers): Promi
   return folded ? { ...report, repeated: true } : report
 }
 
-/** A check that restarts reuses its connection to the cluster. */
+/** Connects to the cluster lazily and at most once, so that a restarted check reuses the connection. */
 function sharedConnection(open: NonNullable<CheckHelpers['cluster']>, warnings: Set<string>) {
   let cluster: RemoteSearch | undefined
   let connecting: Promise<RemoteSearch | undefined> | undefined

@@ -1,4 +1,4 @@
-/** For a `noUnhandledError` with a list `except`: on which value each error rests, and the entry that accepts it. */
+/** For `noUnhandledError` with `except`: finds the value behind each error, and the entry that would allow it. */
 
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { endlessStepName, errorEntry } from '../../../protocols/model/roles/failedNodes.js'
@@ -12,12 +12,12 @@ import { tryBriefly } from '../confinement/index.js'
 import { propertyOf } from '../properties/index.js'
 import { type Model, outcomesOf, outcomeValue, type Step } from '../semantics/index.js'
 
-/** One way to begin or to continue a run of a single node: with an input, an event or an outcome of an actor. */
+/** One step of a single node, driven by a declared value: its initial input, an event, or an actor's outcome. */
 interface LocalMove {
-  /** The name of what carries the value. */
+  /** The name of the input, event or actor that supplies the value. */
   readonly source: string
   readonly value: JsonValue
-  /** `undefined` if the move is not possible. */
+  /** Applies the move to a local state. Returns `undefined` if it is not enabled there. */
   take(local: number): Step | undefined
 }
 
@@ -40,7 +40,7 @@ export function withCauses(model: Model, name: string, report: PropertyReport): 
   return { ...report, trace, ...(otherTraces.length > 0 && { otherTraces }), exceptions }
 }
 
-/** Takes the run again with each other declared value in each of its steps, the last one first. */
+/** Finds the value that causes an error, by replaying the run with each alternative value, from the last step back. */
 function causeOf(model: Model, { steps }: Trace): string | undefined {
   if (model.nodes.length > 1 || model.clock) return undefined
   const starts = model.nodes[0].inputs.map(
@@ -67,7 +67,7 @@ function causeOf(model: Model, { steps }: Trace): string | undefined {
   return `This run has the made-up ${parts.join(' and ')} of \`${source}\`, and no other declared value avoids the error.`
 }
 
-/** The move of an action, and then those that differ from it only in their value. */
+/** The move that an action took, followed by the alternatives that differ only in their value. */
 function movesLike({ inputs, localStates }: Model, action: TraceAction): LocalMove[] {
   if (action.type === 'input') {
     const all = inputs.map(({ event }): LocalMove => {
@@ -100,19 +100,19 @@ function movesLike({ inputs, localStates }: Model, action: TraceAction): LocalMo
   }))
 }
 
-/** `undefined` if the moves are no run. A step with choices fails if one of its outcomes does. */
+/** Replays moves; `undefined` if one is not enabled. A nondeterministic step fails if any of its outcomes does. */
 function outcomeOfRun(moves: readonly LocalMove[]): 'fails' | 'passes' | undefined {
   let locals = [-1]
   try {
     for (const [at, move] of moves.entries()) {
       const steps = locals.flatMap((local) => move.take(local) ?? []).flatMap(outcomesOf)
       if (steps.some(({ failure }) => failure)) return 'fails'
-      // A guard may turn the last value down.
+      // A guard may reject the last value, which counts as passing.
       if (steps.length === 0 && at < moves.length - 1) return undefined
       locals = [...new Set(steps.map(({ next }) => next))]
     }
   } catch (error) {
-    // The check has not taken this step, and would refuse it.
+    // The check never took this step, and would have refused it.
     if (error instanceof ProtocolError) return undefined
     throw error
   }

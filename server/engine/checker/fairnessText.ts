@@ -11,9 +11,9 @@ import { defaultFairness, drawsDelays, type FairKind, type FairViolation, type S
 import { anyTime, findStep, firstRange, type Model, shownOption } from '../semantics/index.js'
 
 /**
- * Fairness assumptions of verdicts on paths. Empty if no property is about paths.
+ * The fairness assumptions behind liveness verdicts. Empty if there is no liveness property.
  *
- * @param fairness default: that of the protocol
+ * @param fairness default: the protocol's
  */
 export function fairnessAssumptions(protocol: Protocol, fairness = protocol.fairness): Assumption[] {
   if (!propertiesOf(protocol).some(([, { demand }]) => demand && demand !== 'possible')) return []
@@ -63,7 +63,7 @@ function kindsByLevel(
     restarts: !!faults.crash?.max && faults.crash.restart !== false,
     heals: !!faults.partition?.max,
   }
-  /** Timers are at most weakly fair: one set again is new. With timing, due timers and deliveries must happen. */
+  /** Timers are at most weakly fair, since a reset timer is a new one. Timing forces due timers and deliveries. */
   const inEffect = (kind: FairKind, level: FairnessLevel): FairnessLevel => {
     const isForced = timing.kind !== 'asynchronous' && (kind === 'timers' || kind === 'deliveries')
     return (level === 'strong' && kind === 'timers') || (level === 'none' && isForced) ? 'weak' : level
@@ -83,14 +83,14 @@ function kindsByLevel(
   return byLevel
 }
 
-// What a verdict on paths says about chance.
+// The option that makes random choices fair, as quoted in messages.
 
 const fairChanceOption = "`fairness: { chance: 'fair' }`"
 
 /**
- * Sentences for a counterexample, each after a space. Empty if chance has nothing to do with it.
+ * Explains the role of randomness in a lasso. Each sentence starts with a space; empty if randomness plays no part.
  *
- * @param isComplete were all runs judged?
+ * @param isComplete true if all runs were checked
  */
 export function luckText(search: Search, { chance }: Fairness, violation: FairViolation, isComplete: boolean): string {
   const { luck, loop } = violation
@@ -128,7 +128,7 @@ function choicesIn(search: Search, { loop, run }: FairViolation) {
   })
 }
 
-/** Names an outcome that a node is offered in each round of the loop, and never takes. */
+/** Names an outcome of `choose` that a node could take in every iteration of the loop, but never does. */
 function neverChosenText(choices: ReturnType<typeof choicesIn>): string {
   // Handlers and services also make choices that their author has not written.
   const written = choices.filter(({ node }) => !kindOf(node.stepper.machine).isGenerated)
@@ -142,7 +142,7 @@ function neverChosenText(choices: ReturnType<typeof choicesIn>): string {
   return ''
 }
 
-/** Says so where a random delay has less power in the model than in reality. */
+/** Warns if the model ignores or coarsens the randomness of a delay. */
 function delaysText(model: Model, hasDraws: boolean): string {
   const { clock, localStates } = model
   const isRandom = (delay: number) => delay >= firstRange && delay !== anyTime

@@ -1,4 +1,4 @@
-/** `check`: verdicts and their reasons. */
+/** The public interface of the checker: `check`, and the verdicts and explanations that it reports. */
 
 export { globalScopes, isInspecting, placeholders } from '../code/standIns.js'
 export { markTemporary, tryToRemove, watchTemporaryFiles } from '../search/index.js'

@@ -1,4 +1,4 @@
-/** The limits that a search has met, and the sentences of the verdicts that they leave unknown. */
+/** Lists the limits that a search hit, and words the `unknown` verdicts that result. */
 
 import type { LimitReport } from '../../common/report/report.js'
 import { number, plural, rounded } from '../../common/util/amounts.js'
@@ -81,10 +81,7 @@ export function unknownText(search: Search, limits: readonly LimitReport[], { is
   return `${found} in ${plural(search.result.counts.distinct, 'state')}${why ? `, but ${why}` : ' so far'}.`
 }
 
-/**
- * The text for a liveness property whose paths were not judged in all states.
- * @param judged number of the first states in which they were
- */
+/** The text for a liveness property that was not checked in all states. @param judged the states that were checked */
 export function unjudgedText({ result, storage }: Search, limits: readonly LimitReport[], judged: number): string {
   const visited = plural(result.counts.distinct, 'state')
   const extent =
@@ -96,7 +93,7 @@ export function unjudgedText({ result, storage }: Search, limits: readonly Limit
   return `${extent}${why && `, because ${why}`}.`
 }
 
-/** Whoever has interrupted the check says so: the cell, or the command. */
+/** Names the limits that were hit. An interrupt is left out, because the cell or the CLI reports it. */
 const namesOf = (limits: readonly LimitReport[]): string =>
   limits.flatMap(({ limit }) => (limit === 'cancelled' ? [] : limitNames[limit])).join(' and ')
 

@@ -14,8 +14,7 @@ import { traceWriter } from '../traces/index.js'
 import { fairnessAssumptions, fairRunsText, luckText } from './fairnessText.js'
 import { allVisitedText, boundsOf, hasGivenSteps, roundingText, stoppedAtText, trappedText } from './sentences.js'
 
-/**
- * @param unknown reason why nothing is known if no violation was found; `undefined` if all states were explored */
+/** @param unknown the text to report if no violation was found; `undefined` if all states were explored */
 export function* pathVerdict(
   { search, violations, traps, timelocked, heldUp, drawnInTicks, debts }: Liveness,
   name: string,
@@ -30,7 +29,7 @@ export function* pathVerdict(
   const assumed = own
     ? ` Assumed for this property: ${fairnessAssumptions(protocol, fairness).map(assumptionText).join('; ')}.`
     : ''
-  // A search that was cut may have missed a violation with fewer steps.
+  // A truncated search may have missed a shorter violation.
   const isUncut = () => unknown === undefined && search.outside === 0 && !exhaustedTimer(search)
   const { clock } = search.model
   const inTicks = clock && demand === 'possible' ? ` This assumes that ${assumptionText({ kind: 'wholeTicks' })}.` : ''
@@ -80,7 +79,7 @@ export function* pathVerdict(
     const text = `No violation was found, but there may be one in which timer ${timer} fires more often than \`timers\` allows. Raise its budget, or remove it.`
     return { verdict: 'unknown', text }
   }
-  // Only `within` excuses runs: the other bounds may not even be the author's.
+  // A liveness property can hold within `within`, but not within other bounds, which may be mere defaults.
   const isExcused = pending?.isOutside === false && !boundsOf(search)
   if (search.outside > 0 && !isExcused) return { verdict: 'unknown', text: beyondBoundText(search) }
   const untruncated = isUncut() ? '' : ', and no run is truncated while its goal is pending'
@@ -98,7 +97,7 @@ function risingText({ recurrence }: FairViolation): string {
   return ` ${change}. This assumes that the same steps repeat with any larger numbers, which was probed, not proved.`
 }
 
-/** @param unknown as for {@link pathVerdict} */
+/** The verdict for a loop that may exist only because random delays are whole ticks. See {@link pathVerdict}. */
 function unknownForRandomDelays(
   tick: number,
   unknown: string | undefined,
@@ -121,7 +120,7 @@ export function guaranteeText(protocol: Protocol, name: string): string {
   return `${isAlmostSure(protocol, property) ? almostSure : guarantee + inEveryRun}${fairRuns && `, as long as ${fairRuns}`}.`
 }
 
-/** Name of the first timer whose budget cuts a run; `undefined` if the budgets cut none. */
+/** The name of the first timer whose exhausted budget truncates a run, if any. */
 export function exhaustedTimer({ model, states, configurations }: Search): string | undefined {
   const locals = new Int32Array(model.width)
   const { timerBudgets } = model
@@ -134,7 +133,7 @@ export function exhaustedTimer({ model, states, configurations }: Search): strin
   })
 }
 
-/** Sentence for states that a bound has cut: why the verdict is unknown, and what to change. */
+/** Explains that a bound left the verdict unknown, and what to change. */
 function beyondBoundText(search: Search): string {
   const { model } = search
   const cut = `No violation was found, but ${stoppedAtText(search)}, and there may be one outside of the bound`

@@ -1,4 +1,4 @@
-/** Writes the verdicts of one search. */
+/** Builds the report of a single search. */
 
 import { type CheckReport, type PropertyReport, unknownVacuity, type Verdict } from '../../common/report/report.js'
 import { assuming } from '../../common/wording/assumptions.js'
@@ -12,7 +12,7 @@ import { pathVerdict } from './pathVerdict.js'
 import { boundsOf, searchedSteps } from './sentences.js'
 import { deadEndVerdict, findingVerdict, unreachableVerdict } from './stateVerdicts.js'
 
-/** @param runs runs by property, shown in place of the runs that the search found */
+/** @param runs better runs to show instead of those that the search found, by property */
 export function* reportOf(
   finished: Omit<FinishedSearch, 'isComplete'>,
   liveness: Liveness,
@@ -73,7 +73,7 @@ export function* reportOf(
     }
   }
   const verdicts = Object.values(properties).map(({ verdict }) => verdict)
-  // The blanks that the audits fill in fix the order of the fields in JSON.
+  // The `undefined` placeholders, which the audits fill in, fix the order of the fields in JSON.
   let report: CheckReport = {
     type: 'check',
     version: 1,
@@ -94,12 +94,12 @@ export function* reportOf(
     machines: machinesOf(protocol),
   }
   for (const each of notes) report = each.annotate?.(report) ?? report
-  // The local steps that an audit has computed count too.
+  // Recompute the statistics to include the local steps that the audits computed.
   report = { ...report, statistics: statisticsOf(search, seconds, complete) }
   return Object.fromEntries(Object.entries(report).filter(([, value]) => value !== undefined)) as CheckReport
 }
 
-/** The verdicts on the properties that are violated in a part of the states. */
+/** The liveness violations that an early pass found in a prefix of the states. */
 export function* violationsIn(liveness: Liveness): Hurriable<Record<string, Omit<PropertyReport, 'asExpected'>>> {
   const verdicts: Record<string, Omit<PropertyReport, 'asExpected'>> = {}
   for (const name of liveness.undecided) {
@@ -146,7 +146,7 @@ function statisticsOf(search: Search, seconds: number, complete: boolean): Check
   }
 }
 
-/** The report with more warnings. They come first, because a view that is folded shows only one. */
+/** Prepends warnings to a report. The new ones come first, because a folded view shows only one. */
 export function withWarnings<Report extends Pick<CheckReport, 'warnings'>>(
   report: Report,
   more: ReadonlySet<string>,

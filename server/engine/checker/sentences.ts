@@ -29,7 +29,7 @@ export const noneSatisfiesText = (search: Search): string =>
       ? `The only ${visitedStatesNoun(search, '')} does not satisfy it`
       : `None of the ${number(search.result.counts.distinct)} ${visitedStatesNoun(search, 's')} satisfies it`
 
-/** @param facts number of lemmas */
+/** @param facts the number of lemmas in the proof */
 export const provedFromText = (facts: number): string =>
   `with any number of messages: proved from ${facts > 0 ? `${plural(facts, 'fact')} about` : 'the steps of'} single nodes`
 
@@ -46,7 +46,7 @@ export const stoppedAtText = (search: Search): string =>
   `${listed(boundsOf(search) ?? ['`within`'])} stopped the search at ${plural(search.result.counts.outside, 'place')}`
 
 /**
- * Sentence about rounded times, for a run that the rounding may cause. Empty if nothing was rounded.
+ * Warns that a run may be an artefact of rounding times to ticks. Empty if nothing was rounded.
  *
  * @param finding what the run shows
  */
@@ -80,21 +80,21 @@ function visitedStatesNoun(search: Search, s: '' | 's'): string {
   return prefixOf(search.model.protocol) ? `state${s} that \`from\` leads to` : `reachable state${s}`
 }
 
-/** Does every trace of a search begin with given steps? */
+/** Does every trace of the search begin with a `from` prefix? */
 export const hasGivenSteps = ({ model }: Pick<Search, 'model'>): boolean => Boolean(prefixOf(model.protocol)?.steps)
 
-/** Number of steps of a trace that a search has found. */
+/** The number of steps in a trace, excluding its `from` prefix. */
 export const searchedSteps = ({ steps, part, given = 0 }: Trace): number => (part?.of ?? steps.length) - given
 
-/** Says when a run reaches the first state from which there is no way back. */
+/** Says at which step a run enters a trap: a state from which the goal is unreachable. */
 export function trappedText(search: Search, { stem, least }: DeadEnd['run'], isExact = true): string {
   const given = prefixRunsByEnd(search).get((least?.states ?? stem)[0])?.actions.length ?? 0
   const steps = given + stem.length - 1
-  // The run may have been trapped before the search began.
+  // The run may have entered the trap during its `from` prefix.
   return steps === 0 ? 'From the start' : `After step ${steps}${isExact && stem.length > 1 ? '' : ' at the latest'}`
 }
 
-/** @param run minimal run that is shown in place of the found one */
+/** Describes what a finding's last state or step shows. @param run the minimal run, if one replaces the found run */
 export function sentenceOf(search: ReplayableStates, finding: Finding, run?: MinimalRun): string {
   const { property: name, state } = finding
   const { decidedBy, isGoal, judges, decisive } = propertyOf(search.model.protocol, name)!
@@ -114,7 +114,7 @@ export function sentenceOf(search: ReplayableStates, finding: Finding, run?: Min
   }
 }
 
-/** Sentence of the property's observer about the state in which the property is violated. */
+/** The explanation that a property's observer (a monitor or history checker) gives for the violation. */
 function observerSentence(
   { model, states, configurations }: ReplayableStates,
   { property, state }: Finding,
@@ -185,9 +185,9 @@ interface TickUncertainty {
   readonly tick: number
   /** The tick to try; `undefined` if there is no finer one. */
   readonly next: number | undefined
-  /** Are ties between timers the reason? Otherwise clocks are. */
+  /** True if the doubt comes from timers due in the same tick; false if it comes from code that reads clocks. */
   readonly isOfTies: boolean
-  /** Error of the search with the next tick. */
+  /** The error message of the search with the next tick, if it failed. */
   readonly fault: string | undefined
 }
 
@@ -205,11 +205,11 @@ export function betweenTicksText({ isGoal, tick, next, isOfTies, fault }: TickUn
   return `${found}: ${why}. ${advice}${next && !isOfTies && !fault ? ` ${coarseClocksText(tick)}` : ''}`
 }
 
-/** Nothing lies between two ticks of 1 ms, so one search decides a model whose times are counted in ticks. */
+/** Advice to rescale time: a tick of 1 ms needs no refinement, so a single search then decides the model. */
 export const coarseClocksText = (tick: number): string =>
   `For a verdict on clocks that count in steps of ${tick} ms, divide all times by ${tick}: those in the timing, and those in the code.`
 
-/** Names of the options that have cut a search; `undefined` if that is only `within`. */
+/** The options whose bounds truncated a search; `undefined` if only `within` did. */
 export function boundsOf({ model: { protocol, coverage }, border }: Search): string[] | undefined {
   if (coverage.excesses.size === 0 && !border.isCutByApart) return undefined
   const ofChildren = [...coverage.excesses.values()].map(
@@ -219,7 +219,7 @@ export function boundsOf({ model: { protocol, coverage }, border }: Search): str
   return [...(hasCut ? ['`within`'] : []), ...(border.isCutByApart ? ['`growing.apart`'] : []), ...ofChildren.sort()]
 }
 
-/** An `unknown` that the reuse of ids has not decided. */
+/** Explains an `unknown` that reusing ids could not decide, because a property or condition reads them. */
 export const withReadIds = (property: PropertyReport): PropertyReport => ({
   ...property,
   text: `${property.text} ${readIdsText}`.trim(),

@@ -61,7 +61,7 @@ export const ignoredBySimulation = (options: object): string[] => warningsOf(opt
 
 function without<Options extends object>(options: Options, isIgnored: (option: Option) => boolean): Options {
   const all = Object.entries(options ?? {})
-  // A description is a note for the reader.
+  // `description` is only a note for readers.
   const kept = all.filter((option) => !isIgnored(option) && option[0] !== 'description')
   return kept.length === all.length ? options : (Object.fromEntries(kept) as Options)
 }

@@ -13,8 +13,8 @@ import {
 import { isUnexplained, Minimiser } from '../traces/index.js'
 
 /**
- * Runs that are shown in place of those that the search found, by property: a minimal run if few states precede the
- * finding, and otherwise one that is chosen by its content. Unfinished work leaves its best run so far, or none.
+ * Picks a better run to show for each finding: a minimal one if the finding is shallow, and otherwise a canonical one,
+ * chosen by its content. If time runs out, the best run so far is kept, if there is one.
  */
 export async function shownRuns(runner: SearchRunner): Promise<ReadonlyMap<string, ShownRun>> {
   const { search, options } = runner
@@ -23,8 +23,7 @@ export async function shownRuns(runner: SearchRunner): Promise<ReadonlyMap<strin
     try {
       await runner.complete(work, () => ({ doing: 'minimising' }), isOver)
     } catch (error) {
-      // A machine or predicate can fail in a state beyond the violation that the search never reached.
-      // That is no fault of the check.
+      // User code may throw in a state beyond the violation, which the search never reached. Ignore that.
       if (error instanceof TimedOut || !(error instanceof ProtocolError || isOutOfMemory(error))) throw error
     }
   }
@@ -44,8 +43,8 @@ export async function shownRuns(runner: SearchRunner): Promise<ReadonlyMap<strin
 }
 
 /**
- * Deadline for choosing runs, in seconds from the start of a check. A search that checkpoints have continued for far
- * longer than the `limit` gets as much time again as it has taken in total (`searched`).
+ * Deadline for choosing runs, in seconds from the start of the check. If checkpoints have extended a search far beyond
+ * `limit`, it gets its total time (`searched`) again.
  */
 export const secondsForChoosing = (limit: number, searched: number): number =>
   limit + (searched > 2 * limit ? searched : graceAfter(limit))
@@ -69,12 +68,12 @@ function* choose(search: Search, runs: Map<string, ShownRun>): Generator<void, v
 }
 
 /**
- * Searches the first levels again and minimises their runs, so that a check without a state index shows the same runs
- * as a check with one. Yields often.
+ * Searches the first levels again and minimises their runs, so that a check shows the same runs with or without a state
+ * index. Yields often.
  *
- * @param search has the initial states
- * @param properties properties that are decided in the levels which the minimiser looks at
- * @param runs gets the minimal runs, by property
+ * @param search a new search, holding only the initial states
+ * @param properties the properties that are decided within the levels that the minimiser covers
+ * @param runs receives the minimal runs, by property
  */
 export function* minimiseFirstLevels(
   search: Search,
@@ -87,7 +86,7 @@ export function* minimiseFirstLevels(
     while (!properties.every(isFound) && !search.run(now, 0)) yield
     yield* new Minimiser(search, runs).run()
   } catch (error) {
-    // A machine or predicate can fail in a state beyond the findings. That is no fault of the check.
+    // User code may throw in a state beyond the findings. Ignore that.
     if (!(error instanceof ProtocolError)) throw error
   }
 }

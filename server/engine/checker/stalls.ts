@@ -1,4 +1,4 @@
-/** What a search in good weather adds to its report: the scope that it has covered, and what it suspects. */
+/** Adds a bug-finding search's partial results to its report: the scope it covered, and runs that seem stuck. */
 
 import type { Assumption } from '../../common/report/assumptions.js'
 import type { Established } from '../../common/report/established.js'
@@ -39,7 +39,7 @@ export const establishedBy = ({ model, schedule }: Search): Established => ({
   ...schedule.scope!,
 })
 
-/** Adds one for each property that is unknown and has none yet. */
+/** Adds a suspected stall, with its warning, for each unknown property that has none yet. */
 export function withSuspicions(report: CheckReport, found: NonNullable<CheckReport['suspicions']>): CheckReport {
   const all = [...(report.suspicions ?? []), ...found]
   const isFirst = (trace: Trace) => all.find(({ property }) => property === trace.property) === trace
@@ -49,7 +49,7 @@ export function withSuspicions(report: CheckReport, found: NonNullable<CheckRepo
   return withWarnings({ ...report, suspicions }, new Set(added.map(({ warning }) => warning)))
 }
 
-/** Begins the text of each `unknown` with what is established, once all searches are merged. */
+/** Prefixes the text of each `unknown` with what the check did establish. Runs after all searches are merged. */
 export function withEstablishedTexts(report: CheckReport): CheckReport {
   const { established, ...rest } = report
   const properties = { ...report.properties }

@@ -1,4 +1,4 @@
-/** Verdicts on the properties that need no paths: `noDeadEnd`, `noUnreachableState`, and all that a finding decides. */
+/** Verdicts on non-temporal properties: `noDeadEnd`, `noUnreachableState`, and those that one state or step decides. */
 import type { DeadEndOptions, StateOptions } from '../../../protocols/model/index.js'
 import { isListed, stateEntry } from '../../../protocols/model/roles/stateEntries.js'
 import type { PropertyReport } from '../../common/report/report.js'
@@ -49,7 +49,7 @@ const entriesOf = ({ nodes, protocol }: Model, states: readonly StateOfNode[]): 
   ...new Set(states.map(({ node, state }) => stateEntry(protocol.nodes, nodes[node].role, pathOf(state)))),
 ]
 
-/** Neither property looks into child machines, so a verdict that holds names those that have run. */
+/** A `holds` with a caveat naming the child machines that ran, because neither property inspects their states. */
 function holds({ localStates }: Model, text: string, own: readonly Untested[] = []): StateVerdict {
   const children = localStates.all.flatMap(({ chart }) => actorsOf(chart)).filter(({ chart }) => chart)
   const names = [...new Set(children.map(({ name }) => name))].sort()
@@ -57,7 +57,7 @@ function holds({ localStates }: Model, text: string, own: readonly Untested[] = 
   return { verdict: 'holds', text, ...(untested.length > 0 && untestedFields(untested)) }
 }
 
-/** @param unknown why nothing is known if no violation was found; `undefined` if all states were explored */
+/** @param unknown the text to report if no violation was found; `undefined` if all states were explored */
 export function* deadEndVerdict(
   { search, deadEnds }: Liveness,
   name: string,
@@ -120,7 +120,7 @@ export function unreachableVerdict(
     return { node, role, all: gapsIn(machine.root, unentered).filter(isAsked), bypassed: bypassed.filter(isAsked) }
   })
   const found = gaps.flatMap(({ node, role, all }) => {
-    // Before the search has ended, only the structure of the machine rules a state out.
+    // In an incomplete search, a state is certainly unreachable only if no transition leads to it.
     const certain = all.filter(({ incoming }) => unknown === undefined || incoming.length === 0)
     if (certain.length === 0) return []
     const states = certain.map(({ state }) => state)
@@ -148,7 +148,7 @@ export function unreachableVerdict(
   return holds(model, `Every state is entered${but}. ${allVisitedText(search)}.`, own)
 }
 
-/** The initial states that were never seen, although a state beside them was. */
+/** The initial states that were never entered, although one of their siblings was. */
 const bypassedIn = (root: AnyStateNode, unentered: readonly string[]): AnyStateNode[] =>
   stateNodes(root).flatMap(({ type, states, config }) => {
     const children =
@@ -157,7 +157,7 @@ const bypassedIn = (root: AnyStateNode, unentered: readonly string[]): AnyStateN
     return unseen.length < children.length ? unseen.filter(({ key }) => key === config.initial) : []
   })
 
-/** Coverage also counts the target of a transition that XState has dropped, so each state needs a second proof. */
+/** The states never entered. Coverage also counts targets of transitions that XState dropped, so cross-check it. */
 function unenteredIn({ coverage, localStates }: Model, root: AnyStateNode): string[] {
   const all = stateNodes(root)
   const seen = new Set(all.filter((state) => transitionsOf(state).some((each) => coverage.hasTaken(each))))
@@ -175,7 +175,7 @@ interface UnenteredState {
 }
 
 function gapsIn(root: AnyStateNode, unentered: readonly string[]): UnenteredState[] {
-  // XState demands an initial state even if every transition goes past it.
+  // XState requires an initial state even if every transition bypasses it.
   const comesWithParent = ({ type, key, parent }: AnyStateNode) =>
     type === 'history' || parent!.type === 'parallel' || parent!.config.initial === key
   const isEntered = (state: AnyStateNode): boolean =>
@@ -200,13 +200,13 @@ function gapsIn(root: AnyStateNode, unentered: readonly string[]): UnenteredStat
   }))
 }
 
-/** The default target of a history state may be any state around it. */
+/** The default target of a history state may be any descendant of its parent. */
 const mayEnter = ({ target = [] }: AnyTransition): AnyStateNode[] =>
   target.flatMap((state) => (state.type === 'history' && state.config.target ? stateNodes(state.parent!) : state))
 
 /**
- * @param unknown reason why nothing is known if there is no finding; `undefined` if all states are covered
- * @param facts number of facts in the proof, if one covers them
+ * @param unknown the text to report if there is no finding; `undefined` if all states are covered
+ * @param facts the number of lemmas, if a proof covers the states
  */
 export function* findingVerdict(
   search: Search,

@@ -1,6 +1,6 @@
 /**
- * A trace may come from another search than the one that has counted what the check exercised. What a trace does must
- * not be listed as never done.
+ * Corrects the coverage report for traces that come from another search than the one that measured coverage: nothing
+ * that a trace does may be listed as never done.
  */
 import type { CheckReport, VacuityReport } from '../../common/report/report.js'
 import { messagesOf } from '../../common/report/trace/actions.js'

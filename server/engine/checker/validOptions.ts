@@ -7,7 +7,7 @@ import { fromFields } from '../following/writtenSteps.js'
 import { type CheckOptions, checkFields } from '../search/index.js'
 import { undeclaredDelays } from '../semantics/index.js'
 
-/** @throws ProtocolError for the first fault */
+/** @throws ProtocolError for the first invalid option */
 export function validated(protocol: Protocol, options: CheckOptions): CheckOptions {
   const subject = `The check of "${protocol.name}"`
   validateOptions<CheckOptions>(subject, options, { ...checkFields(protocol), ...fromFields })

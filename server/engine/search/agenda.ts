@@ -1,4 +1,4 @@
-/** What the scheduler of good weather knows beside a state: the order of the messages, and when each timer is due. */
+/** The fault-free scheduler's bookkeeping outside the state: the order of messages, and when timers are due. */
 import { spanOf } from '../../../protocols/model/simulation/sampling.js'
 import { SequenceTable } from '../interning/index.js'
 import {
@@ -15,7 +15,7 @@ import {
 } from '../semantics/index.js'
 import { envelopesIn } from './vectorPairs.js'
 
-/** The messages in flight, the oldest first. An entry is twice the id of its content, plus 1 if it is held back. */
+/** The messages in flight, oldest first. Each entry is a content id shifted left by one; bit 0 means "held back". */
 export type MessageQueue = readonly number[]
 
 export const contentOf = (entry: number): number => entry >> 1
@@ -26,26 +26,26 @@ export const released = (entry: number): number => entry & ~1
 /** For each node, the id of a list with the milliseconds that each of its timers has left. */
 export type RemainingTimes = readonly number[]
 
-/** Time left of a timer that is never due by itself. */
+/** The remaining time of a timer that never becomes due by itself. */
 export const never = 2 ** 31 - 1
 
-/** A **wait** lets time pass until the next timer is due. */
+/** Limits on the number of waits in a run. A **wait** advances time until the next timer is due. */
 export const waitLimits = {
-  /** Enough for the first effects of a disturbance. */
+  /** Enough to see the first effects of a fault or a delay. */
   few: 6,
   /** Enough for a timeout that a machine counts in ticks. */
   many: 200,
-  /** No timer is awaited for longer. */
+  /** The hard limit: no run waits more often than this. */
   most: 5000,
 } as const
 
-/** A run is long once it has lasted this many times as long as any of its timers. */
+/** A run counts as long once it has lasted this multiple of its longest timer. */
 export const longRunTimerMultiple = 3
 
-/** Messages that answer each other for ever must not stop time. So a moment after this many steps counts as quiet. */
+/** After this many consecutive steps, time advances anyway, so that endless message exchanges cannot stop it. */
 export const maxBurst = ({ nodes }: Model): number => 50 + 4 * nodes.length ** 2
 
-/** Gives equal lists of integers one id. The empty list has 0. */
+/** Interns lists of integers: equal lists get the same id. The empty list has id 0. */
 export class ListInterner {
   readonly #table = new SequenceTable()
   #buffer = new Int32Array(64)
@@ -73,10 +73,10 @@ export class ListInterner {
 export class Agenda {
   readonly #lists = new ListInterner()
   readonly #timesLeft: (readonly number[])[] = []
-  /** Does a set forget which of its messages have arrived? Then only the queue knows that. */
+  /** True if the network is a set that does not mark delivered messages, so that only the queue knows which are new. */
   readonly #keepsArrived: boolean
 
-  /** @param spread where in its range a node's next random delay lies, from 0 to 1 */
+  /** @param spread the position of a node's next random delay within its range, from 0 to 1 */
   constructor(
     readonly model: Model,
     readonly spread: (node: number) => number,
@@ -88,7 +88,7 @@ export class Agenda {
     return (this.#timesLeft[dues[node]] ??= this.#lists.listOf(dues[node]))
   }
 
-  /** The timers of a state as if they had all just been set. */
+  /** The remaining times of a state's timers, as if they had all just been set. */
   duesIn({ configuration }: VectorPair): RemainingTimes {
     const { nodes, localStates } = this.model
     const timersOf = (node: number) => localStates.all[configuration[node]].timers
@@ -120,7 +120,7 @@ export class Agenda {
     return longest
   }
 
-  /** Lets time pass for the timers and the clock of a moment. */
+  /** Advances the clock of a scheduler state, and counts its timers down. */
   later<T extends { readonly dues: RemainingTimes; readonly now: number }>(moment: T, milliseconds: number): T {
     return { ...moment, dues: this.#later(moment.dues, milliseconds), now: moment.now + milliseconds }
   }
@@ -130,7 +130,7 @@ export class Agenda {
     return dues.map((id, node) => id && this.#lists.idOf(this.timesLeft(dues, node).map(less)))
   }
 
-  /** @param state the one after the step */
+  /** Appends the messages that a step sent. @param state the state after the step */
   queueAfter(queue: MessageQueue, { sent }: Step, state: VectorPair): MessageQueue {
     if (sent.length === 0) return queue
     const longer = [...queue]
@@ -143,9 +143,9 @@ export class Agenda {
   }
 
   /**
-   * The queue after a change of the network other than by sending, such as a broken connection.
+   * Resynchronises the queue after the network changed other than by a send, as when a connection breaks.
    *
-   * @param isStart are all messages new?
+   * @param isStart true at the start of a run, when all messages are new
    */
   reconciled(queue: MessageQueue, state: VectorPair, isStart = false): MessageQueue {
     const { all } = this.model.envelopes
@@ -170,9 +170,9 @@ export class Agenda {
 }
 
 /**
- * The milliseconds after which a timer is due in good weather.
+ * A timer's duration in the fault-free schedule, in milliseconds.
  *
- * @param delay as XState reports it
+ * @param delay the delay as XState reports it
  * @param spread see {@link Agenda}
  */
 export function durationOf(model: Model, delay: number, node: number, spread: (node: number) => number): number {

@@ -20,7 +20,7 @@ import { TableStore } from './storage/tableStore.js'
 export type DirectSearch = Search<TableStore, DirectExpander>
 export type CoreSearch = Search<CoreStore, CoreExpander, Levels>
 
-/** How a strategy changes a search: it builds one of its own, or adds parts to the usual one. */
+/** How a strategy customises a search: it either replaces the search, or adds parts to the standard one. */
 export interface SearchExtension {
   replace?(model: Model, options: SearchOptions, plan: SearchPlan & LoadedPlan): Search
   extend?(successors: Successors, plan: Partial<SearchPlan>, options: SearchOptions): ExtensionParts
@@ -38,7 +38,7 @@ const plainPlan: LoadedPlan = { extensions: [] }
 
 type DirectParts = SearchParts<TableStore, DirectExpander, Schedule>
 
-/** All but `inCore` are for a search in TypeScript. `planOf` sees to it that no two strategies add the same part. */
+/** The parts that extensions add. Only `inCore` is for the WebAssembly core. `planOf` prevents conflicts. */
 interface ExtensionParts extends Partial<Pick<DirectParts, 'schedule' | 'chooseRun'>> {
   /** Makes the store merge states with equal normal forms. */
   readonly relative?: Model['relative']
@@ -49,10 +49,10 @@ interface ExtensionParts extends Partial<Pick<DirectParts, 'schedule' | 'chooseR
   }
 }
 
-/** Drawn initial states are at most this many, and take at most this share of a limit on states. */
+/** Limits on sampled initial states: an absolute maximum, and a share of the state limit. */
 const drawnStarts = { max: 10_000, share: 0.1 }
 
-/** Builds the search of a plan, at its initial states. */
+/** Builds the search that a plan describes, with its initial states stored. */
 export function searchOf(model: Model, options: SearchOptions, plan: SearchPlan & LoadedPlan): Search {
   model.jumps = plan.jumps
   if (plan.drawsStarts) {

@@ -4,7 +4,7 @@ import { invariant } from '../../common/util/invariant.js'
 import { assertPrepared } from './incidents.js'
 import type { Search } from './search.js'
 
-/** Number of stored states that are judged and expanded again. The first and the last are among them. */
+/** Number of stored states to spot-check by judging and expanding them again, including the first and the last. */
 const auditedStates = 5
 
 export function auditSearch(search: Search): void {

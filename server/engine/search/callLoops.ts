@@ -1,18 +1,18 @@
 /**
- * Tells a loop of calls from a long series. Reusing the numbers of calls needs the slower engine, and pays only if a run
- * comes back to a state but for these numbers. The whole state counts, because a budget or a server may end the series.
- * A wrong guess costs time, and changes no decided verdict.
+ * Distinguishes a loop of calls from a long but finite series. Reusing call ids needs the slower engine, and pays off
+ * only if a run revisits a state up to these ids. Whole states are compared, because a budget or a server may end the
+ * series. A wrong guess costs time, but never changes a decided verdict.
  */
 import { CallFreeStates, carriersOf, copyOf, type VectorPair } from '../semantics/index.js'
 import { unprepared } from './incidents.js'
 import type { Search } from './search.js'
 import { pathTo } from './vectorPairs.js'
 
-/** Up to this number of a node's calls, no loop is looked for. */
+/** Loops are looked for only once some node has made more calls than this. */
 const maxCallsWithoutLoop = 16
-/** One look compares so many states, and follows the runs to those with the most calls. */
+/** Each inspection samples `states` states, and examines the runs to the `runs` of them with the most calls. */
 const maxSampled = { states: 256, runs: 8 }
-/** The factor by which the number of states grows between two looks. */
+/** The factor by which the state count must grow between two inspections. */
 const minGrowth = 1.5
 
 export class CallLoops {
@@ -20,16 +20,16 @@ export class CallLoops {
   /** Cached for one search only, because the user may change what the machines capture. */
   #carriers: Set<string> | false | undefined
 
-  /** Would reusing the numbers of calls close a loop of the search? */
+  /** Would reusing call ids close a loop in this search? */
   areFoundIn(search: Search): boolean {
     const { model, states } = search
     if (search.done || !model.nodes.some(({ stepper }) => stepper.names.maxCall > maxCallsWithoutLoop)) return false
-    // Without time, a set may keep every message, and so every number.
+    // An untimed set network may keep every message, and so every call id.
     const keepsMessages = model.mailboxes.discipline === 'set' && !model.clock
     this.#carriers ??= !keepsMessages && (carriersOf(unprepared(model.protocol)) ?? false)
     const carriers = this.#carriers
     if (!carriers) return false
-    // Such a search has the slower engine anyway, and its times or terms would hide the loop.
+    // A relative search uses the slower engine anyway, and its shifting times or terms would hide the loop.
     if (model.relative) return true
     if (!search.stopped && (!search.isConsistent || states.size < minGrowth * this.#statesAtLastLook)) return false
     this.#statesAtLastLook = states.size

@@ -5,17 +5,17 @@ import type { Expander } from './parts.js'
 import type { Search } from './search.js'
 import type { TableStore } from './storage/tableStore.js'
 
-/** Expands states with `Successors`, in one thread. It is slower than the core, but takes any model and any schedule. */
+/** Expands states in TypeScript, on one thread. It is slower than the core, but supports every model and schedule. */
 export class DirectExpander implements Expander, SuccessorSink {
   readonly isConsistent = true
   cursor = 0
-  /** Gets each step that the bound and the limits admit. */
+  /** Called for each step that stays within the bound and the limits. */
   onStep: ((from: number, action: CodedAction, step: Step | undefined) => void) | undefined
   /** Takes over the expansion of each loaded state, to record or replay it for a checkpoint. */
   log: { expand(state: number): void } | undefined
   /** The state that is being expanded. */
   #from = 0
-  /** Flags that let the inner loop skip the calls for reductions and limits if none looks at successors. */
+  /** Flags that let the inner loop skip the reduction and limit hooks when none of them inspects successors. */
   #isReduced = false
   #isFiltered = false
   #seesLivingKeys = false
@@ -73,7 +73,7 @@ export class DirectExpander implements Expander, SuccessorSink {
   }
 
   /**
-   * Stores the successor in the vectors of `successors` if it is new, and judges it and the step to it.
+   * Stores the successor currently loaded in `successors` if it is new, and checks it and the step to it.
    *
    * @returns `false` if `within` or a limit excludes it
    */

@@ -1,6 +1,6 @@
 /**
- * Judging errors and bounding children takes time in every state, and few protocols need it. So a check begins without
- * both, and begins again when a step first shows that it needs one.
+ * Some features, such as checking for errors and bounding child actors, cost time in every state, and few protocols
+ * need them. So a check starts without them, and restarts when a step first needs one. That event is an incident.
  */
 
 import type { Protocol } from '../../../protocols/model/index.js'
@@ -16,20 +16,17 @@ import {
   withIds,
 } from '../semantics/index.js'
 
-/** A node that makes more ids in one run may be in a loop. */
+/** A node that generates more ids than this in one run may be in a loop. */
 const maxIdsWithoutLoop = 8
 
-/**
- * A protocol that says whether its search handles node errors and excess children. Without `preparedFor`, a search
- * ignores both.
- */
+/** A protocol tagged with the incidents that its search handles. Without `preparedFor`, incidents are ignored. */
 interface Prepared extends Observed, Fitted, Lossy {
   readonly preparedFor?: readonly Incident[]
   /** The protocol without the additions that handle node errors and excess children. */
   readonly unprepared?: Protocol
 }
 
-/** @param declared the protocol with all its properties, if some were left out */
+/** Extends a protocol to handle these incidents. @param declared the protocol with all its properties */
 export function prepared(protocol: Protocol, declared: Protocol, incidents: readonly Incident[]): Protocol {
   const judged = incidents.includes('error') ? withImpliedProperty(protocol, declared) : protocol
   const bounded = incidents.includes('excess') ? withBoundOnChildren(judged) : judged

@@ -90,6 +90,6 @@ export { collectGarbage, TableStore } from './storage/tableStore.js'
 export { markTemporary, tryToRemove, watchTemporaryFiles } from './storage/temporaryFiles.js'
 export { actionBetween, envelopesIn, isOneOf, pairIn, pairOf, pathTo } from './vectorPairs.js'
 
-/** A short check takes no random runs, so their code is loaded on demand. */
+/** Loads the growth probe on demand, because short checks make no random runs. */
 export const loadGrowthFinder = (): Promise<typeof import('./runs/growthFinder.js')> => import('./runs/growthFinder.js')
 export { maxThreads } from './core/threads.js'

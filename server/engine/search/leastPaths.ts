@@ -1,6 +1,6 @@
 /**
- * Paths from the initial state to other states. Paths with the fewest faults are kept, and of these the ones with the
- * fewest nodes.
+ * Keeps the best paths from the initial state to each state: those with the fewest faults, and then the fewest acting
+ * nodes.
  */
 
 import { chainTo } from '../../common/util/collections.js'
@@ -36,7 +36,7 @@ export interface BestPaths {
 
 const isAvoided = kindsWith((traits) => traits.isAvoided)
 
-/** What an action adds to the faults of a path: 1 or 0. Restarts and joins count, too. */
+/** The fault cost of an action: 1 for a fault, a restart or a join, and otherwise 0. */
 export const faultCost = (kind: number): number => (isAvoided(kind) ? 1 : 0)
 
 /** Returns the path with one more step. */
@@ -66,9 +66,8 @@ export function actingNodeCount({ acted }: CandidatePath): number {
 }
 
 /**
- * Order of the actions of a state that does not depend on the course of the search. `Successors` has a fixed order,
- * with one exception: it orders the messages for a node by their numbers, which depend on the order of discovery. Here
- * the content of the messages decides.
+ * Orders a state's actions deterministically. `Successors` has a fixed order, except that it sorts a node's messages by
+ * id, and ids depend on the order of discovery. This class sorts those messages by content instead.
  */
 export class ContentOrder {
   /** Content of each envelope as a text that can be compared, by the envelope's number. */

@@ -1,4 +1,4 @@
-/** Finds out whether jumps over idle time are worth the slower engine. A wrong guess changes no decided verdict. */
+/** Detects long idle periods, which make skipping idle time worth the slower engine. It affects no decided verdict. */
 import { copyOf, type Model, slot, ticksToNextTimer, worthJumping } from '../semantics/index.js'
 import type { Search } from './search.js'
 
@@ -7,7 +7,7 @@ export class LongWaits {
   #nextState = 0
   #hasLongTimer = false
 
-  /** Has the search met a state in which no timer is due for a long time? */
+  /** Has the search reached a state in which no timer is due for a long time? */
   areFoundIn(search: Search): boolean {
     const { model, states, store } = search
     const { all } = model.localStates
@@ -25,7 +25,7 @@ export class LongWaits {
   }
 }
 
-/** Can an input or a crash come at any time, however many have come? */
+/** True if an input or a crash has an unlimited budget, and so can happen at any time. */
 function isNeverIdle({ inputs, environment }: Model): boolean {
   const budgets = [slot.crash, ...inputs.flatMap(({ when, budget }) => (when ? [] : budget))]
   return budgets.some((budget) => environment.at(environment.initial, budget) < 0)

@@ -1,11 +1,11 @@
-/** Signs in a search of all states that messages make it large or endless. */
+/** Heuristics that detect whether messages in flight make a full search large or infinite. */
 import { countIn, sumOf } from '../../common/util/collections.js'
 import { areEqual, mix } from '../interning/index.js'
 import { isDownForGood, type Model, type VectorPair } from '../semantics/index.js'
 import type { Search } from './search.js'
 import { envelopesIn, pairOf } from './vectorPairs.js'
 
-/** Number of late states whose past is examined, and the number of steps of that past. */
+/** Network growth is looked for in a sample of `states` states, each compared with its last `steps` ancestors. */
 const growthSample = { states: 100, steps: 12 }
 /** Number of states in the sample of {@link networksPerConfiguration}. */
 const sampleStates = 5000
@@ -13,9 +13,9 @@ const sampleStates = 5000
 const smallSearchStates = 100_000
 
 /**
- * Do some steps lead back to their configuration with more messages in flight? Then they can be repeated for ever
- * (Karp, Miller 1969). A network that is a set cannot grow for ever; there the sign is a timer that only sends.
- * A retry adds nothing to a set, so it counts only in a search that is large and need not visit all states.
+ * Does a cycle of steps return to its configuration with more messages in flight? Then it can repeat for ever (Karp,
+ * Miller 1969). A set network is always finite, so there the symptom is a timer that only sends. A retry adds nothing
+ * to a set, so it counts only in a large search that need not visit all states.
  */
 export function networkGrows(search: Search, wantsAllStates = false): boolean {
   const { model, states } = search
@@ -41,7 +41,7 @@ const mayRetry = ({ nodes, localStates }: Model, { configuration }: VectorPair):
     .subarray(0, nodes.length)
     .some((local) => localStates.onTimers(local).some((step) => step?.next === local && step.sent.length > 0))
 
-/** With many nodes, few states have got as far as a heartbeat. A timer without a budget that only sends is such a loop. */
+/** Looks for an unbudgeted timer that only sends. With many nodes, few states are deep enough to show such a cycle. */
 function hasRareRetry(search: Search): boolean {
   const { states, model } = search
   const { nodes, localStates, timerBudgets } = model
@@ -85,10 +85,10 @@ export function networksPerConfiguration(search: Search): number {
   return 1 + (2 * pairs * size) / sample.size ** 2
 }
 
-/** So many equal dead letters are taken for a retry without end. They are sought in so many of the latest states. */
+/** `letters` equal dead letters indicate an endless retry. At least the latest `states` states are examined. */
 const deadLetterBacklog = { letters: 8, states: 200 }
 
-/** The id of a node at which dead letters pile up, if there is one. */
+/** The id of a permanently crashed node at which undeliverable messages (dead letters) accumulate, if any. */
 export function nodeWithDeadLetters(search: Search): string | undefined {
   const { model, states } = search
   if (model.protocol.faults.crash?.restart !== false || !search.store.isIndexed) return undefined
@@ -101,7 +101,7 @@ export function nodeWithDeadLetters(search: Search): string | undefined {
     const equals = Map.groupBy(envelopesIn(model, mailbox), likenessOf)
     return [...equals.values()].some(({ length }) => length >= deadLetterBacklog.letters)
   }
-  // Whole levels do not depend on threads, but their order does.
+  // Examine whole levels: their contents are independent of threads, but their order is not.
   const start = search.levelEnds.findLast((end) => end <= states.size - deadLetterBacklog.states) ?? 0
   const backlogged = new Set<number>()
   const seen = new Set<number>()

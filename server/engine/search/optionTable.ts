@@ -3,14 +3,15 @@ import type { SearchOptions } from './plan.js'
 import type { Search } from './search.js'
 
 /**
- * - `checkpoint`: a check continues a checkpoint only if the option is the same.
- * - `cluster`: all computers of a cluster search with it. One more such option changes the digest of stored checks.
- * - `limit`: it can end a search of infinitely many states.
+ * The roles that an option can play:
+ * - `checkpoint`: a checkpoint is resumed only if the option is unchanged.
+ * - `cluster`: it is sent to all hosts of a cluster. Adding such an option changes the digest of stored checks.
+ * - `limit`: it can stop a search of infinitely many states.
  * - `checkOnly`: `simulate` ignores it with a warning.
  */
 type Use = 'checkpoint' | 'cluster' | 'limit' | 'checkOnly'
 
-/** Stored identities list the options in the order of these rows. */
+/** The uses of each option. Do not reorder the rows: stored check identities list the options in this order. */
 const uses: { readonly [Name in keyof SearchOptions]-?: readonly Use[] } = {
   depth: ['checkOnly', 'limit', 'checkpoint', 'cluster'],
   states: ['checkOnly', 'limit', 'checkpoint'],
@@ -49,7 +50,7 @@ const uses: { readonly [Name in keyof SearchOptions]-?: readonly Use[] } = {
 export const optionNamesFor = (use: Use): (keyof SearchOptions)[] =>
   (Object.keys(uses) as (keyof SearchOptions)[]).filter((name) => uses[name].includes(use))
 
-/** The options that have a use. Those that are not set are `undefined`. */
+/** Picks the options that have the given use. Unset ones are included as `undefined`. */
 export const optionsFor = (use: Use, options: SearchOptions): SearchOptions =>
   Object.fromEntries(optionNamesFor(use).map((name) => [name, options[name]]))
 
@@ -65,7 +66,7 @@ export function optionForAllStates({ reductions, checkpoint, storage, cluster }:
   return cluster ? 'cluster' : undefined
 }
 
-/** Why the options leave no room for a search with other steps or of another model, as a clause. */
+/** Explains, as a clause, why the options rule out a reduced search or a search of another model. */
 export function obstacleInOptions(options: SearchOptions): string | undefined {
   const { order = 'breadth-first', complete, depth } = options
   const option = optionForAllStates(options) ?? (complete ? 'complete' : undefined)
@@ -75,7 +76,7 @@ export function obstacleInOptions(options: SearchOptions): string | undefined {
   return order === 'breadth-first' ? undefined : 'they need a breadth-first search'
 }
 
-/** Do the options allow random searches beside the one that they ask for? */
+/** Do the options allow random searches to run alongside the requested one? */
 export function mayRunAtRandom(options: SearchOptions): boolean {
   const { order = 'breadth-first', reductions, checkpoint, cluster, complete } = options
   const wantsAllStates =

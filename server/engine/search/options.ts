@@ -61,9 +61,9 @@ export interface CheckOptions<P extends string = string, State = unknown> extend
   readonly tick?: number
   /**
    * Limit on the wall time of the check, with all its searches, in seconds. The report may take a twentieth more, or a
-   * quarter of a second.
-   * Default: none; 10 for walks and hunts without a limit on `states`. Liveness properties are judged after the search,
-   * in the states that it has found. So for them, a search that has no end in sight stops after half of the time.
+   * quarter of a second. Default: none; 10 for walks and random searches without a limit on `states`. Liveness
+   * properties are checked after the search, in the states that it has found. So for them, a search that has no end in
+   * sight stops after half of the time.
    */
   readonly seconds?: number
   /**
@@ -82,7 +82,7 @@ export interface CheckOptions<P extends string = string, State = unknown> extend
    * a violation, or a state that satisfies a `reachable` property. All other properties are `unknown`. The report gives
    * the probability that a state was missed.
    *
-   * Walks, hunts and checks with a checkpoint end when `memory` is full. Liveness properties cannot be judged with
+   * Walks, random searches and checks with a checkpoint end when `memory` is full. Liveness cannot be checked with
    * states on disk.
    */
   readonly storage?: 'exact' | 'fingerprints'
@@ -106,21 +106,21 @@ export interface CheckOptions<P extends string = string, State = unknown> extend
    * - `random`: walks from the initial state with random steps.
    * - `priority`: walks in which the node with the highest random priority acts, which finds rare orders of events with
    *   a known probability.
-   * - `hunt`: several searches in turns, for violations in spaces that are too large to finish: walks that
+   * - `hunt`: interleaved random searches, for violations in spaces that are too large to finish: walks that
    *   draw their own rates and cut nodes off, rounds within groups of nodes, and a search through new steps.
-   *   The hunt ends at the first violation. `statistics.hunt` of the report says what it has covered.
+   *   It ends at the first violation. `statistics.hunt` of the report says what it has covered.
    *
-   * Walks and hunts can find violations, and states that satisfy a `reachable` property; all other properties are `unknown`.
+   * The last three can find violations, and states that satisfy a `reachable` property; all other properties are `unknown`.
    * They end after `seconds` or `states`; if neither is given, after 10 seconds. `depth` is the length of a walk.
    * Default: 500.
    */
   readonly order?: SearchOrder
-  /** Seed of the random choices in walks and hunts. The same seed gives the same choices. Default: 1. */
+  /** Seed of the random choices in walks and random searches. The same seed gives the same choices. Default: 1. */
   readonly seed?: number
   /**
-   * Named conditions that a hunt tries to pass in the order given, such as "an entry is committed", then "another
-   * leader". Most runs begin where an earlier run has passed one. They exclude no run, and need not stay true.
-   * `statistics.hunt.milestones` of the report says how far the hunt has come. Needs `order: 'hunt'`.
+   * Named conditions that a random search tries to pass in the order given, such as "an entry is committed", then
+   * "another leader". Most runs begin where an earlier run has passed one. They exclude no run, and need not stay true.
+   * `statistics.hunt.milestones` of the report says how far the search got. Needs `order: 'hunt'`.
    */
   readonly milestones?: { readonly [name: string]: (state: State) => boolean }
   /**
@@ -263,8 +263,8 @@ export function checkFields(protocol: Protocol): Fields<Omit<CheckOptions, 'from
 }
 
 /**
- * Reason why a search ended early. `endless`: the search has no limit, and a value grows as if it had no end. `store`: the
- * store of a cluster takes no more states. `violation`: the states are endless, and a property is unexpectedly violated.
+ * Why a search stopped early. `endless`: it has no limit, and a value seems unbounded. `store`: the cluster's store is
+ * full. `violation`: the state space seems infinite, and a property was unexpectedly violated.
  */
 export type Ended = 'seconds' | 'memory' | 'cancelled' | 'endless' | 'store' | 'violation'
 
@@ -273,9 +273,9 @@ export interface EndedEarly {
   readonly search: Ended | undefined
   /** Why the liveness check, which follows the search, ended early. */
   readonly paths: Ended | undefined
-  /** Number of the first states whose paths were judged during the search. */
+  /** Number of states that early liveness passes covered during the search. */
   readonly judgedStates?: number
-  /** Has the disk had no room for the states that did not fit into memory? */
+  /** True if the disk had no room for the states that did not fit in memory. */
   readonly isDiskFull?: boolean
   /** Value that was still growing at the end. */
   readonly growing?: Growing | undefined
@@ -286,15 +286,13 @@ export interface EndedEarly {
 /** Seconds after which a search without limits ends if some value seems to grow without bound. */
 export const endlessSeconds = 120
 
-/**
- * Time after which a search ends, in seconds; `undefined` if it has none. Walks need one, because they never finish.
- */
+/** The time limit of a search in seconds, if any. Random searches never finish, so they get a default. */
 export const secondsOf = (
   search: { readonly sampled: boolean },
   { seconds, states }: CheckOptions,
 ): number | undefined => seconds ?? (search.sampled && states === undefined ? 10 : undefined)
 
-/** Time beyond a limit for the work that follows a search, in seconds. A very short limit would leave it none. */
+/** Extra seconds beyond a time limit for post-processing the search, so that even a very short limit leaves some. */
 export const graceAfter = (seconds: number): number => Math.max(0.05 * seconds, Math.min(seconds, 0.25))
 
 /** Number of distinct states, or seconds, after which a search starts its other threads. */

@@ -1,4 +1,4 @@
-/** The four parts of a search. `plan.ts` chooses them, and `assemble.ts` builds them. */
+/** Interfaces of a search's four parts: store, expander, reductions and schedule. See `plan.ts` and `assemble.ts`. */
 
 import type { ProtocolError } from '../../../protocols/model/index.js'
 import type { Established } from '../../common/report/established.js'
@@ -14,7 +14,7 @@ export interface StateStore extends States {
   readonly configurations: Vectors
   readonly files: RecordFiles
   readonly bytes: number
-  /** Has the store reached its largest size, whatever the memory limit is? */
+  /** True if the store has reached its maximum capacity, regardless of the memory limit. */
   readonly isFull: boolean
   /** Can the store look up the number of a state? Not after {@link compact}. */
   readonly isIndexed: boolean
@@ -27,7 +27,7 @@ export interface StateStore extends States {
   read(state: number, locals: Int32Array, network: Int32Array): void
   /** @returns the number of a state; -1 if it is unknown, or if the store has no index */
   numberOf(state: VectorPair): number
-  /** Adds an initial state, which is loaded in `successors`. Each expander has a faster way for the others. */
+  /** Adds an initial state, which must be loaded in `successors`. Expanders add all other states by a faster route. */
   add(state: VectorPair): void
   /**
    * Moves the states to disk, and replaces the index by fingerprints. If this is abandoned, the search cannot continue.
@@ -39,32 +39,32 @@ export interface StateStore extends States {
   spill(): void
 }
 
-/** Computes the successors of states, adds the new ones to the store, and has them judged. */
+/** Computes the successors of states, stores the new ones, and checks the properties in them. */
 export interface Expander {
   /** The state that {@link advance} expands next. */
   cursor: number
-  /** Are exactly the states before the cursor expanded, and can the store be read? */
+  /** True if exactly the states before the cursor are expanded, and the store is safe to read. */
   readonly isConsistent: boolean
   /** Called once, after the initial states are stored. */
   begin?(): void
   /** Expands states from the cursor to about `to`, but never `levelEnd` or a later one. */
   advance(to: number, levelEnd: number): void
-  /** The run to a finding, if the stored states are no real ones. */
+  /** Reconstructs a concrete run to a finding, for an expander that stores abstract states. */
   runTo?(finding: Finding): ShownRun
   /** @param count number of threads, including this one */
   startThreads?(count: number): void
   stopThreads?(): void
-  /** After a search without reductions: a faster way to the edges of stored states than `Successors`, if there is one. */
+  /** Fast access to the edges of stored states after an unreduced search, if the expander has recorded them. */
   recordedEdges?(): RecordedEdges | undefined
 }
 
 /** The states along the run to a finding. */
 export interface StoredRun extends ReplayableStates {
-  /** Is no other run to the finding shorter? */
+  /** True if this is a shortest run to the finding. */
   readonly shortest: boolean
 }
 
-/** A run that is shown for a property, and the finding at its end, whose state number refers to the run's store. */
+/** The run to show for a property. The finding's state number refers to the run's own store. */
 export interface ShownRun {
   readonly run: StoredRun
   readonly finding: Finding
@@ -79,13 +79,13 @@ export interface LoopStep {
 
 /** How the last state of a loop differs from its first. */
 export interface Recurrence {
-  /** The nodes at which messages pile up that are never delivered. */
+  /** The nodes at which undeliverable messages accumulate with each iteration. */
   readonly backlogs: readonly number[]
-  /** Counters that rise in each round. That the loop goes on for ever has then only been probed. */
+  /** Counters that rise in each iteration. If set, the loop is only tested, not proved, to repeat for ever. */
   readonly rising?: { readonly keys: readonly string[]; readonly numbers: MovableNumbers }
 }
 
-/** A run in good weather that misses a goal for ever, by the numbers of its states. */
+/** A lasso under the fault-free schedule that never reaches a goal, given as state numbers. */
 export interface StuckPath extends Required<StoredPath> {
   readonly property: string
   readonly instance: number
@@ -94,41 +94,41 @@ export interface StuckPath extends Required<StoredPath> {
 
 export type ViolatingLoop = Pick<StuckPath, 'property' | 'instance' | 'loop'>
 
-/** What a search for stuck systems has found, by property. */
+/** The livelocks that a search has proved or suspects, by property. */
 export interface StallFindings {
-  /** If so, its model also has local states that no run reaches. */
+  /** True if the search has liveness goals. Testing loops then adds unreachable local states to its model. */
   readonly hasGoals: boolean
   readonly violations: ReadonlyMap<string, StuckPath>
   readonly suspicions: ReadonlyMap<string, Suspicion>
 }
 
-/** A run after which good weather has neither met a goal, nor shown a loop. */
+/** A run after which the fault-free schedule neither reached a goal nor closed a loop. */
 export interface Suspicion {
-  /** Those of the run, which has `length` steps, and then some of what follows it. */
+  /** The states of the run, which has `length` steps, followed by a part of its continuation. */
   readonly states: readonly number[]
   readonly length: number
-  /** The number of continuations with different random choices, of which none has met the goal. */
+  /** The number of continuations, each with different random choices, that all failed to reach the goal. */
   readonly runs: number
-  /** For how long the goal was awaited, in the model's time. */
+  /** How long the goal stayed pending, in model time. */
   readonly milliseconds: number
 }
 
-/** What cuts the runs that owe a goal. */
+/** The bounds that truncate runs while a liveness goal is still pending. */
 export interface PendingGoalCuts {
-  /** Does one leave `within`? */
+  /** True if such a run leaves `within`. */
   isOutside: boolean
-  /** Keys in `timers` of the budgets that one would exceed. */
+  /** The keys in `timers` of the budgets that such a run would exceed. */
   readonly timers: Set<string>
 }
 
 /** A path from an initial state, by the numbers of its states. */
 export interface StoredPath {
   readonly stem: readonly number[]
-  /** Repeats for ever. If it is empty, the path stays in its last state. If it is missing, the path ends there. */
+  /** The steps that repeat for ever. If empty, the path stays in its last state; if missing, the path is finite. */
   readonly loop?: readonly LoopStep[]
 }
 
-/** A path whose numbers refer to the store of a run. */
+/** A concrete path, whose state numbers refer to the store of `run`. */
 export interface RealPath extends Required<StoredPath> {
   readonly run: StoredRun
 }
@@ -143,29 +143,29 @@ export interface RecordedEdges {
   expand(state: number): number
 }
 
-/** Leaves out states or actions without changing a verdict. The `verify` hooks throw if its conditions do not hold. */
+/** A state-space reduction, which skips states or actions. Its `verify` hooks throw if it would change a verdict. */
 export interface Reduction {
   readonly report?: ReductionReport
   readonly bytes?: number
-  /** Does a stored state also stand for equal ones at other times? Then not every path through the store is a run. */
+  /** True if a stored state also represents its time-shifted copies. Not every stored path is then a real run. */
   readonly shiftsNumbers?: boolean
-  /** Must the search finish a level in which all properties are decided? Otherwise threads would affect the result. */
+  /** True if the search must finish the level in which all properties are decided, to be independent of threads. */
   readonly finishesLevels?: boolean
   /** Is the reduction in the middle of work that cannot be checkpointed? */
   readonly isBusy?: boolean
   /** `false` while the stored states rest on assumptions that are not verified. */
   readonly isVerified?: boolean
-  /** Work done so far, if the number of states does not tell it. See {@link Schedule.work}. */
+  /** Work done so far, if the state count does not reflect it. See {@link Schedule.work}. */
   readonly work?: number
   /** Called once, after the initial states are stored. */
   begin?(): void
   /** The state to store in place of another one. The result is valid until the next call. */
   represent?(state: VectorPair): VectorPair
-  /** The run to a finding, if a stored state is no successor of its predecessor. */
+  /** Reconstructs a concrete run to a finding, if stored states are not direct successors of their predecessors. */
   runTo?(finding: Finding): ShownRun
-  /** The same for a path that violates a liveness property. `undefined` if it may be no path of the protocol. */
+  /** Reconstructs a concrete path for a liveness violation. Returns `undefined` if the path may be spurious. */
   realPathOf?(property: string, path: StoredPath): RealPath | undefined
-  /** Makes a test for the states that a stored state represents. */
+  /** Returns a membership test for the states that a stored state represents. */
   orbitOf?(state: VectorPair): StateTest
   /** Called before the search relies on the successors of a state that the core does not expand. */
   verifyState?(state: VectorPair, number: number): void
@@ -179,13 +179,13 @@ export interface Reduction {
   verifyLoop?(violation: ViolatingLoop): Iterable<void>
   /** Called after each slice of the search, even one that has failed. */
   verifySlice?(depth: number): void
-  /** Called for a state that `within` is asked about. */
+  /** Called for each state in which `within` is evaluated. */
   noteBound?(state: VectorPair, configuration: number): void
-  /** Called for a new state that the properties are asked about, even one just beyond the bound. */
+  /** Called for each new state in which the properties are evaluated, even one just beyond the bound. */
   noteProperties?(state: VectorPair): void
-  /** Passes the necessary successors of the loaded state to a sink. @returns `false` to leave that to others */
+  /** Emits the necessary successors of the loaded state. @returns `false` to fall back to the default expansion */
   expand?(state: number, sink: SuccessorSink): boolean
-  /** Lets the reduction work in place of {@link Expander.advance}. @returns `false` if it has nothing to do */
+  /** Runs in place of {@link Expander.advance}. @returns `false` if the reduction has nothing to do */
   advance?(to: number): boolean
   /** Called at the end of a level. It may move the cursor back to expand states again. */
   afterLevel?(): void
@@ -205,36 +205,36 @@ export interface Schedule {
   readonly depth: number
   /** Number of states that wait to be expanded. */
   readonly queue: number
-  /** For each level so far, the number after its last state. */
+  /** For each level so far, the exclusive end of its range of state numbers. */
   readonly levelEnds?: readonly number[]
-  /** Work done so far. If it is given, `Search.pauseAbove` refers to it, and not to the number of states. */
+  /** Work done so far. If present, `Search.pauseAbove` is compared with this instead of the state count. */
   readonly work?: number | undefined
   /** Counts at the start of the current level. */
   readonly levelCounts?: SearchCounts | undefined
-  /** Error of a machine or predicate that is thrown at the end of the level. */
+  /** An error from a machine or predicate, to be thrown at the end of the level. */
   readonly deferredError?: ProtocolError | undefined
   /** What the schedule adds to the report. */
   readonly statistics?: Partial<CheckReport['statistics']>
-  /** Is it a search for bugs beside another search? Then it has a {@link scope}. */
+  /** True for a bug-finding search that is interleaved with another search. It then has a {@link scope}. */
   readonly takesTurns?: boolean
-  /** The runs that it has covered so far. */
+  /** The class of runs that the search has covered so far. */
   readonly scope?: Omit<Established, 'properties'>
   readonly stuck?: StallFindings | undefined
-  /** Present if it judges the liveness properties itself; see `Liveness.debts`. */
+  /** The truncated runs with a pending goal, by property. Present if the schedule checks liveness itself. */
   readonly debts?: ReadonlyMap<string, PendingGoalCuts>
-  /** Memory that it needs beside the store. */
+  /** The schedule's own memory use, in addition to the store's. */
   readonly ownBytes?: number
   /** Is the schedule shrinking or confirming a run? */
   readonly isConcluding?: boolean
-  /** In a search for proofs: the only properties that are known to have no finding, each with the reasons. */
+  /** In a proof search: the properties proved so far, each with its proof. All others remain undecided. */
   readonly proved?: ReadonlyMap<string, ProofReport>
-  /** In a search for proofs: the budgets that no step draws on, as values of `slot`. */
+  /** In a proof search: the budgets that no step consumes, as values of `slot`. */
   readonly unspent?: ReadonlySet<number>
-  /** The text of a property without a finding, if it can say more than that of random walks. */
+  /** Words the `unknown` verdict, for a schedule that can say more than the default text for random walks. */
   unknownText?(isGoal: boolean): string
-  /** Has the clock broken off its work? Then the search neither pauses nor ends, so that no result depends on the clock. */
+  /** True if a slice ended in mid-task. The search then neither pauses nor stops, so results never depend on timing. */
   readonly isMidway?: boolean
-  /** Does a few milliseconds of work, if steps are as fast as usual. @param isDue is the time of the slice used up? */
+  /** Does a few milliseconds of work. @param isDue tests whether the current time slice is used up */
   advance(isDue: () => boolean): void
 }
 
@@ -249,6 +249,6 @@ export interface SearchCounts {
   readonly localSteps: number
 }
 
-/** Estimated cost of a search, in successors. Unlike its time, this is the same on every computer. */
+/** The deterministic cost of a search, in successors. Running a machine for a new local step counts as 100. */
 export const workOf = ({ generated, localSteps }: Pick<SearchCounts, 'generated' | 'localSteps'>): number =>
   generated + 100 * localSteps

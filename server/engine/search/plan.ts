@@ -1,4 +1,4 @@
-/** Chooses the parts of a search, or says why its options do not go together. */
+/** Chooses the parts of a search, or explains why its options are incompatible. */
 
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { refuseHandlers } from '../../../protocols/model/roles/asyncRoles.js'
@@ -23,23 +23,23 @@ export interface SearchPlan {
   readonly partialOrder: boolean
   /** Are states merged if they differ only in absolute time, or in the size of growing numbers? */
   readonly relative: boolean
-  /** Are initial states drawn if they are too many to list? */
+  /** Are initial states sampled if there are too many to enumerate? */
   readonly drawsStarts: boolean
-  /** Does idle time jump to the next timer? */
+  /** Does the search skip idle time by jumping to the next timer? */
   readonly jumps: boolean
-  /** Would idle time jump after the incident `longWait`? */
+  /** Could the search skip idle time, if restarted for the incident `longWait`? */
   readonly couldJump: boolean
 }
 
-/** What a strategy shares with a search of its own. It outlives a restart of that search, which pauses by its work. */
+/** State that a strategy shares with its own search. It survives restarts, and makes the search pause by work done. */
 export interface SearchTask {
   /** May the search move its states to disk when memory is full? */
   readonly mayUseDisk?: boolean
-  /** May the search restart the check in order to reuse the numbers of calls? */
+  /** May the search restart the check in order to reuse call ids? */
   readonly mayReuseCalls?: boolean
   /** Does the search compute local states that no run reaches? */
   readonly overapproximates?: boolean
-  /** Properties that it has given up. Its report says nothing reliable about them. */
+  /** Properties that the strategy has abandoned. The search's verdicts on them are unreliable. */
   readonly abandoned?: ReadonlySet<string>
   /** Shown in place of the search's progress. */
   readonly stage?: CheckProgress['stage']
@@ -50,21 +50,21 @@ export interface SearchOptions extends CheckOptions {
   /** Forces the TypeScript engine instead of the WebAssembly core. */
   readonly isDirect?: boolean
   readonly task?: SearchTask
-  /** Is it a search for bugs that takes turns with another search? */
+  /** True for a bug-finding search that is interleaved with another search. */
   readonly takesTurns?: true
-  /** Default: `novelty`. `deviations` covers all runs of a stated scope, so it needs all starts and real states. */
+  /** The kind of random search. Default: `novelty`. `deviations` is exhaustive in its scope, so it cannot sample. */
   readonly member?: 'randomRuns' | 'rounds' | 'novelty' | 'persuasion' | 'deviations'
-  /** Runs that a hunt takes before its own: traces, or random runs of another model of the same protocol. */
+  /** Runs that a random search tries first: traces, or random runs from another model of the same protocol. */
   readonly firstRuns?: readonly (Trace | ProposedRun)[] | undefined
   /** The part of `seconds` that earlier searches of the check have used up. */
   readonly spentSeconds?: number
   /** Ends soon after the first violation, and spends no time on a smaller counterexample or on advice. */
   readonly untilViolation?: boolean
-  /** The reductions that the author has named, also if this search goes without them. Advice has to fit them. */
+  /** The reductions that the author requested, even if this search runs without them. Advice must respect them. */
   readonly askedFor?: Reductions
 }
 
-/** Ways to search. `hunt` includes random walks. */
+/** The search techniques that can conflict with a feature. `hunt` covers every random order, including walks. */
 export const techniques = [
   'symmetry',
   'partialOrder',
@@ -184,7 +184,7 @@ export function planOf(model: Model, options: SearchOptions): SearchPlan {
         conflict[1].replace('NAME', () => liveness!),
       )
   }
-  // The core knows no normal forms, and only one successor of a tick. Its moves read only their own node's mailbox.
+  // The core supports neither normal forms nor branching ticks, and its moves read only their own node's mailbox.
   const fitsCore =
     model.width + model.nodes.length <= maxComponents &&
     !model.relative &&
@@ -205,15 +205,15 @@ export function planOf(model: Model, options: SearchOptions): SearchPlan {
       'symmetry',
       'a machine or a property reads the order of a Set, a Map or the keys of an object, and renamed nodes change this order.',
     )
-  // Checkpoints and clusters count every tick, and a `step` property can tell a jump from its ticks.
+  // Checkpoints and clusters count every tick, and a `step` property can distinguish a jump from single ticks.
   const couldJump =
     mayJump(model) &&
     !has.checkpoint &&
     !has.cluster &&
-    // A dead letter that may be lost prevents a jump, so states that count as one would differ.
+    // A losable dead letter prevents a jump, so states that were merged would behave differently.
     !(model.relative?.parts.ignoresDeadLetters && (model.protocol.network.loss || model.losses.ofDeadLetters)) &&
     !propertiesOf(model.protocol).some(([, { judges }]) => judges === 'steps')
-  // The core does not jump, and is faster without a long wait. Walks and hunts do not use it.
+  // The core cannot jump, but is faster unless there are long waits. Random searches never use the core.
   const jumps = couldJump && (Boolean(has.hunt) || incidentsOf(model.protocol).includes('longWait'))
   const countOf = (role: string) => model.nodes.filter((node) => node.role === role).length
   const isDirect =
@@ -229,7 +229,7 @@ export function planOf(model: Model, options: SearchOptions): SearchPlan {
     // Only the direct expander compares conditions under renamings.
     (symmetry && has.when) ||
     (symmetry && sumOf(symmetricRoles(model, symmetry), countOf) > maxSymmetric)
-  // Good weather knows messages by their contents.
+  // The fault-free scheduler identifies messages by content, so it needs concrete states.
   const isSystematic = options.member === 'deviations'
   const needsRealStates = isSystematic || (order === 'hunt' && model.protocol.growing?.apart === undefined)
   return {
@@ -238,7 +238,7 @@ export function planOf(model: Model, options: SearchOptions): SearchPlan {
     couldJump,
     partialOrder,
     symmetry: symmetry || undefined,
-    // A systematic scope, a symmetry and `from` are about all initial states.
+    // Systematic coverage, symmetry and `from` all need every initial state.
     drawsStarts: Boolean(has.hunt) && !isSystematic && !symmetry && !has.from,
     engine: isDirect ? 'direct' : 'core',
     // A check with a checkpoint ends when memory is full, so that it can continue with more memory and stay exact.
@@ -247,7 +247,7 @@ export function planOf(model: Model, options: SearchOptions): SearchPlan {
       : storage === 'exact' || has.checkpoint || has.hunt || (task && !task.mayUseDisk)
         ? 'never'
         : 'when full',
-    // Walks and hunts need no finite state space, so they keep absolute times and assume nothing about them.
+    // Random searches need no finite state space, so they keep absolute times and assume nothing about them.
     relative: !needsRealStates && Boolean(has.skew ? !model.datesMatter && !has.hunt : has.growing),
   }
 }
@@ -256,7 +256,7 @@ export function planOf(model: Model, options: SearchOptions): SearchPlan {
 export const livenessIn = (model: Model): string | undefined =>
   Object.keys(model.protocol.properties).find((name) => isOfPathsIn(model, name))
 
-/** Do endless runs decide a property? */
+/** Is this a liveness property, which is decided by infinite runs? */
 export const isOfPathsIn = (model: Model, name: string): boolean =>
   propertyOf(model.protocol, name)?.decidedBy === 'path' || mayPend(model, name)
 

@@ -8,9 +8,9 @@ import type { Search } from './search.js'
 
 /** Time between two reports, in milliseconds. */
 export const progressIntervalMs = 250
-/** Time after which values that grow are looked for, in milliseconds. Most checks end earlier. */
+/** Delay before looking for growing values. Most checks finish sooner. */
 const growthAfterMs = 1000
-/** Explains why a search is large. That decides no verdict, so `audits/advice` does it. */
+/** Explains why a search is large. It affects no verdict, and is implemented in `audits/advice`. */
 export interface Advisor {
   /** The latest results, which cost nothing to read. */
   readonly latest: { readonly growing: Growing | undefined; readonly large: LargeParts | undefined }
@@ -18,11 +18,11 @@ export interface Advisor {
   findGrowth(search: Search): Growing | undefined
   /** Measures the parts that multiply the states, if the last measurement is old enough. */
   measureIfDue(search: Search, growing: Growing | undefined): void
-  /** Advice for the report of a search that has ended. @param isLate is the time for measuring over? */
+  /** Computes the advice for a finished search. @param isLate tests whether the time for measuring is up */
   conclude(search: Search, isLate: () => boolean): Advisor['latest']
 }
 
-/** The counts of a search at rest. */
+/** The progress counts of a search that is paused or finished. */
 export const progressOf = ({ model, states, generated, schedule, bytes }: Search): CheckProgress => ({
   protocol: model.protocol.name,
   distinct: states.size,
@@ -66,8 +66,8 @@ export class Progress {
   }
 
   /**
-   * Reports at once that a search has noticed an interrupt. Its report may take a second more, and a cell that stays silent
-   * for so long is ended.
+   * Reports progress as soon as the search notices an interrupt. The final report may take another second, and a cell
+   * that stays silent for that long is terminated.
    */
   reportInterrupt(search: Search): void {
     this.#send(search, Math.max(1, now() - this.#reportedAt), this.advisor?.latest.growing)
@@ -93,15 +93,15 @@ export class Progress {
   }
 }
 
-/** Number of the last levels whose growth is used. */
+/** Number of most recent levels from which the growth trend is estimated. */
 const trendLevels = 8
-/** Smallest number of growth values that can show a trend. */
+/** Minimum number of growth ratios needed to fit a trend. */
 const minTrendPoints = 4
-/** Smallest size of a level that is used, in states. The growth of smaller levels is mostly chance. */
+/** Smaller levels are ignored, because their growth is mostly noise. */
 const minLevelStates = 20
 /** An estimate needs the growth to slow down this many times faster than polynomial growth would. */
 const minSlowdownFactor = 2
-/** Largest estimate, in states. A larger one would help nobody. */
+/** Larger estimates are not reported, because they would help nobody. */
 const maxEstimateStates = 1e12
 
 /**
@@ -141,7 +141,7 @@ export function estimateOf(
     Math.min(slope + 2 * error, growth < 1 ? 0 : Number.POSITIVE_INFINITY),
   )
   if (steep === undefined || flat === undefined) return { growth }
-  // Number of states that are already found after the last complete level.
+  // The states already discovered beyond the last complete level.
   const found = size - levelStarts[last]
   const states: Range = [Math.max(0, steep - found), Math.max(0, flat - found)]
   if (statesPerSecond <= 0) return { growth, states }

@@ -1,6 +1,5 @@
 /**
- * Random numbers from a seed, equal on every computer (xoshiro128**, David Blackman and Sebastiano Vigna, 2018, public
- * domain).
+ * A seeded, portable random number generator (xoshiro128**, David Blackman and Sebastiano Vigna, 2018, public domain).
  */
 import { sumOf } from '../../common/util/collections.js'
 import { imul, mix } from '../interning/index.js'
@@ -47,7 +46,7 @@ export class Random {
     return (high * 67108864 + (this.#next() >>> 6)) / 9007199254740992
   }
 
-  /** Returns `true` with a probability. */
+  /** Returns `true` with the given probability. */
   draw(probability: number): boolean {
     return probability > 0 && this.#next() < probability * 2 ** 32
   }
@@ -56,7 +55,7 @@ export class Random {
     return values[this.below(values.length)]
   }
 
-  /** Returns the index of a weight, each with a probability in proportion to it. */
+  /** Returns a random index, with probability proportional to its weight. */
   weighted(weights: readonly number[]): number {
     let left = (this.#next() / 2 ** 32) * sumOf(weights, Number)
     for (let at = 0; at < weights.length; at++) if ((left -= weights[at]) < 0) return at

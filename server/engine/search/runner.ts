@@ -1,4 +1,4 @@
-/** Runs a search: in slices, with progress reports and checkpoints, until no states are left or a limit is met. */
+/** Runs a search in time slices, with progress reports and checkpoints, until it finishes or hits a limit. */
 
 import os from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -39,20 +39,20 @@ const processors = os.availableParallelism()
 /** Interval between progress reports while a checkpoint is being written, in milliseconds. */
 const savingIntervalMs = 100
 
-/** Time for advice after an interrupt. A kernel that stays silent for five seconds is ended, and its report is lost. */
+/** Time allowed for advice after an interrupt. A kernel that stays silent for five seconds is killed. */
 const interruptGraceSeconds = 1
 
 export class SearchRunner {
   readonly progress: Progress
   checkpoint: Checkpoint | undefined
   search: Search
-  /** Has a pause ended the search? Then only its findings are of interest. */
+  /** True if the search was stopped at a pause, in favour of other results. Only its findings then matter. */
   isSuperseded = false
   /** Time that this check has taken to verify its checkpoint. */
   resumingSeconds = 0
-  /** Has the check run out of the time for an endless model, by what its other searches have seen? */
+  /** Tests whether the check has hit the time limit for infinite models, as judged by its other searches. */
   isOverdue = (): boolean => false
-  /** Work of the check that may run while this search rests between two slices. */
+  /** Called between two slices, so that the check can do other work. */
   onIdle: (() => Promise<void>) | undefined
   #isPaused = false
   /** Value of {@link seconds} when an interrupt ended the search. */
@@ -62,14 +62,14 @@ export class SearchRunner {
   /** Values of {@link seconds} when the search resumed, and when it was last saved. */
   #resumedAt = 0
   #savedAt = 0
-  /** Has the search come further than its checkpoint, and are its tables intact? */
+  /** True if the search has advanced since its last checkpoint, and its tables are intact. */
   #isWorthSaving = false
-  /** `undefined` unless the check may begin again, in order to reuse the numbers of calls. */
+  /** Detects when to restart with reused call ids; `undefined` if that is not allowed. */
   #callLoops: CallLoops | undefined
-  /** `undefined` unless it may do so in order to jump over idle time. */
+  /** Detects when to restart with jumps over idle time; `undefined` if that is not allowed. */
   readonly #longWaits: LongWaits | undefined
 
-  /** @param started moment at which the check began */
+  /** @param started the start time of the check */
   private constructor(
     model: Model,
     readonly plan: SearchPlan & LoadedPlan,
@@ -90,13 +90,13 @@ export class SearchRunner {
   }
 
   /**
-   * Begins at the initial state, or where a checkpoint ends.
+   * Creates a runner, at the initial states or at the end of a checkpoint.
    *
-   * @param searches those of all strategies
-   * @param forgotten orders of Sets, Maps and keys that the search ignores; `undefined`: it ignores none
-   * @param datesMatter does the search tell states apart by absolute time?
-   * @param started moment at which the check began
-   * @param runSlice if it times out, the search is lost: nothing may read its tables
+   * @param searches the extension loaders of all strategies
+   * @param forgotten orders of Sets, Maps and keys that the search ignores; `undefined` if it ignores none
+   * @param datesMatter true to distinguish states by absolute time
+   * @param started the start time of the check
+   * @param runSlice runs one slice. After a timeout, the search's tables are corrupt and must not be read.
    */
   static async begin(
     searches: readonly ExtensionLoader[],
@@ -134,10 +134,10 @@ export class SearchRunner {
   }
 
   /**
-   * Explores until no states are left or a limit is met. If memory runs out, goes on with fingerprints. If a limit
-   * is met, the checkpoint is written before this ends.
+   * Explores until no states are left or a limit is hit, and then writes the checkpoint if there was a limit. If memory
+   * runs out, it continues with fingerprints.
    *
-   * @param pauseAbove see {@link Search.pauseAbove}. A pause is at the same place for any number of threads.
+   * @param pauseAbove see {@link Search.pauseAbove}. The pause point is independent of the number of threads.
    * @returns the limit; `undefined` if no states are left; after `paused`, call this again or {@link supersede}
    */
   async run(pauseAbove = Number.POSITIVE_INFINITY): Promise<Ended | 'paused' | undefined> {
@@ -156,7 +156,7 @@ export class SearchRunner {
     }
   }
 
-  /** Ends a paused search, by default as if it were interrupted. */
+  /** Stops a paused search that is no longer needed, by default as if it had been interrupted. */
   supersede(why: Ended = 'cancelled'): Promise<Ended> {
     this.isSuperseded = true
     this.search.expander.stopThreads?.()
@@ -182,10 +182,10 @@ export class SearchRunner {
   }
 
   /**
-   * Does work that follows the search, in slices.
+   * Runs post-processing work in slices, with progress reports.
    *
-   * @param stage name of the work in progress reports
-   * @returns the limit that ended the work; `undefined` if it was completed
+   * @param stage names the work in progress reports
+   * @returns the limit that stopped the work; `undefined` if it finished
    */
   async complete<T>(
     work: Iterator<T, void>,
@@ -210,7 +210,7 @@ export class SearchRunner {
     return ended
   }
 
-  /** Stops the threads, and removes the temporary files. @returns the housekeeping that has failed, one sentence each */
+  /** Stops the threads and removes the temporary files. @returns a warning for each clean-up that failed */
   close(): string[] {
     const { files } = this.search.store
     this.search.expander.stopThreads?.()
@@ -218,7 +218,7 @@ export class SearchRunner {
     return [...(this.checkpoint?.warnings ?? []), ...files.folder.warnings]
   }
 
-  /** Must even the work that follows the search end? */
+  /** True once the grace period has expired too, so that even post-processing must stop. */
   get isGraceOver(): boolean {
     if (this.seconds >= this.#interruptedAt + interruptGraceSeconds) return true
     const limit = secondsOf(this.search, this.options) ?? Number.POSITIVE_INFINITY
@@ -231,8 +231,8 @@ export class SearchRunner {
   }
 
   /**
-   * Judging liveness, or finding every failure, takes about as long as the search, and needs the time that it leaves.
-   * But a search that is past its widest level may still end in time, and so decide the other properties.
+   * Checking liveness or finding every failure takes about as long as the search, so the search then stops at half
+   * time. The exception is a search past its widest level, which may still finish and decide the other properties.
    */
   get #isTimeUp(): boolean {
     const { search, options } = this
@@ -262,7 +262,7 @@ export class SearchRunner {
     if (!checkpoint || this.#earlierSeconds === undefined) return undefined
     if (search.states.size > worthThreads.states) search.expander.startThreads?.(options.threads ?? processors)
     const ended = await this.complete(checkpoint.judgeAgain(), () => undefined)
-    // The work of an earlier release is kept.
+    // Do not restart for call loops, which would discard the checkpoint of an earlier release.
     if (checkpoint.hasNumberedIds && this.#callLoops?.areFoundIn(search)) this.#callLoops = undefined
     this.resumingSeconds = this.ownSeconds
     this.#resumedAt = this.#savedAt = this.seconds
@@ -338,15 +338,15 @@ export class SearchRunner {
     for (;;) {
       this.#isWorthSaving = true
       try {
-        // After a slice that left the search inconsistent, the next one ends as soon as it is consistent. Otherwise it
-        // might never be so between two slices.
+        // If the last slice left the search inconsistent, end this one as soon as it is consistent. Otherwise it might
+        // never be consistent between two slices.
         const explore = () => search.run(now, now() + slice, !search.isConsistent)
         const hasEnded = await inTask(() => pure(() => this.runSlice(explore)))
         assertPrepared(search.model)
         if (this.#callLoops?.areFoundIn(search)) assertPreparedFor(search.model.protocol, ['manyCalls'])
         if (this.#longWaits?.areFoundIn(search)) assertPreparedFor(search.model.protocol, ['longWait'])
         if (hasEnded) return undefined
-        // Where a slice ends depends on the computer. Where a turn does, does not.
+        // Interleaved searches check memory only at the end of a turn, which, unlike a slice, is deterministic.
         const isAtRest = options.takesTurns ? search.isPaused : search.isConsistent
         const cut = isAtRest && this.#isMemoryFull && (await this.#makeRoom())
         if (cut) return cut
@@ -354,7 +354,8 @@ export class SearchRunner {
         if (isOutOfMemory(error)) return 'exhausted'
         if (restartFor(error, 'round')) return 'next round'
         if (error instanceof TimedOut) throw error
-        // Restart for a new incident first: the error may lie beyond the bound on children, or an unhandled error.
+        // A new incident takes precedence: the error may lie beyond the bound on children, or beyond an unhandled
+        // error.
         if (error instanceof ProtocolError) assertPrepared(search.model)
         throw error
       }
@@ -365,7 +366,7 @@ export class SearchRunner {
     }
   }
 
-  /** Starts threads, saves and reports as needed. @returns the limit that ends the search, if one is met */
+  /** Starts threads, saves and reports progress as needed. @returns the limit that stops the search, if any */
   async #betweenSlices(): Promise<Ended | undefined> {
     const { search, options, checkpoint, progress } = this
     const { signal, threads = processors } = options

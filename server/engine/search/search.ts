@@ -22,7 +22,7 @@ import { type StepFacts, stepFactsOf } from './stepFacts.js'
 import { fingerprintBits, missProbability } from './storage/fingerprints.js'
 import { pairOf, pathTo } from './vectorPairs.js'
 
-/** What a search is made of. Parts that work for the search are created by it, in this order. */
+/** The parts of a search. The search calls the factory methods in the order listed here. */
 export interface SearchParts<Store, E, S> {
   readonly store: Store
   /** Makes the views of states that properties read. */
@@ -38,7 +38,7 @@ export interface SearchParts<Store, E, S> {
   ): Generator<void, ShownRun | undefined>
 }
 
-/** How far a search has come. */
+/** The outcome of a search so far. */
 export interface SearchResult {
   /** If the search has `endedInLevel`, only complete levels count. */
   readonly counts: SearchCounts
@@ -48,7 +48,7 @@ export interface SearchResult {
   readonly bytes: number
   /** Did the search stop mid-level, because all properties were decided? How far it got depends on thread timing. */
   readonly endedInLevel: boolean
-  /** Fault budgets that any state has drawn on, as values of `slot`. Only a search on many computers sets it. */
+  /** The fault budgets that some state has consumed, as values of `slot`. Set only by a cluster search. */
   readonly spent?: ReadonlySet<number>
 }
 
@@ -76,13 +76,13 @@ export class Search<
   /** Did the state limit stop the search? */
   cutByStates = false
   stopped = false
-  /** The search pauses before the first level that begins with more states than this. */
+  /** The search pauses before the first level that starts with more states than this. */
   pauseAbove = Number.POSITIVE_INFINITY
-  /** {@link stepFacts} before the level at the depth limit, whose computed steps depend on message numbering. */
+  /** {@link stepFacts} as of the level before the depth limit. The last level's steps depend on message ids. */
   factsAtDepthLimit: StepFacts | undefined
-  /** The result of a search on many computers, if this one only holds the runs to its findings. */
+  /** The result of a cluster search. This local search then holds only the runs to its findings. */
   distributedResult: SearchResult | undefined
-  /** Has one of those hosts met steps that take no time? */
+  /** True if a host of the cluster found steps that take no time. */
   hasInstantStepsElsewhere = false
   /** Number of states when the store became compact; `asked` if the options demand fingerprints. */
   #exactUntil: number | 'asked' = 0
@@ -127,7 +127,7 @@ export class Search<
     return this.reducers.reduce((sum, { bytes = 0 }) => sum + bytes, own)
   }
 
-  /** For each level, the number after its last state. Empty unless the search is breadth-first. */
+  /** For each level, the exclusive end of its range of state numbers. Empty unless the search is breadth-first. */
   get levelEnds(): readonly number[] {
     return this.schedule.levelEnds ?? []
   }
@@ -270,7 +270,7 @@ export class Search<
     if (!this.reducers.some(({ finishesLevels }) => finishesLevels)) this.stopIfDecided()
   }
 
-  /** Are all states with this configuration inside the bound? `undefined` if each has to be asked about. */
+  /** Are all states with this configuration inside the bound? `undefined` if that depends on the network. */
   admitsConfiguration(state: VectorPair, number: number): boolean | undefined {
     const isInside = this.judge.insideWith(number, state.configuration, state.network)
     if (isInside !== false) return isInside
@@ -279,7 +279,7 @@ export class Search<
     return false
   }
 
-  /** Is a state inside the bound, if its configuration has not settled that? @param number of its configuration */
+  /** Is a state inside the bound? For cases that its configuration alone does not decide. @param number its id */
   admitsNetwork(state: VectorPair, number: number): boolean {
     const { judge } = this
     const known = judge.insideWith(number, state.configuration, state.network)
@@ -302,14 +302,14 @@ export class Search<
     return this.border.judgeStep(this.#before, action, after)
   }
 
-  /** Does the state limit admit a new state? If not, stops the search. */
+  /** Is there room for another state under the state limit? If not, stops the search. */
   hasRoom(): boolean {
     if (this.states.size < (this.limits.states ?? Number.POSITIVE_INFINITY)) return true
     this.cutByStates = this.stopped = true
     return false
   }
 
-  /** The state to store for another one. */
+  /** The canonical representative of a state under all reductions. */
   representative(of: VectorPair = this.successors): VectorPair {
     let state = of
     for (const each of this.reducers) state = each.represent?.(state) ?? state
@@ -358,7 +358,7 @@ export class Search<
     return runThroughOrbits(this, orbits, finding, this.schedule.deferredError)
   }
 
-  /** A violating path as it is shown. See {@link Reduction.realPathOf}. */
+  /** Converts a violating path to the concrete one to show. See {@link Reduction.realPathOf}. */
   shownPath<Path extends StoredPath>(property: string, path: Path): Path | undefined {
     const unfolding = this.reducers.find(({ realPathOf }) => realPathOf)
     if (!unfolding) return path
@@ -371,7 +371,7 @@ export class Search<
     return this.#chooseRun && (yield* this.#chooseRun(this, finding, onShorter))
   }
 
-  /** Level, from 0, of the state whose expansion made a finding; -1 if an initial state decides the property by itself. */
+  /** The 0-based level of the state whose expansion produced a finding; -1 for a finding in an initial state. */
   lastLevelOf({ property, state, last }: Finding): number {
     const isExpanded = last !== undefined || propertyOf(this.model.protocol, property)!.decidedBy === 'deadlock'
     return pathTo(this.states, state).length - (isExpanded ? 1 : 2)

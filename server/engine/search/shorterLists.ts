@@ -1,11 +1,10 @@
 /**
- * Delta debugging (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", TSE 2002): leaves out
- * parts of a list as long as the rest still shows the violation, larger parts first. Yields the lists to try.
+ * Delta debugging (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", TSE 2002): removes
+ * chunks of a list, larger ones first, as long as the rest still shows the violation. Yields the candidate lists.
  *
- * @param best returns the smallest list so far. The caller replaces it when an attempt shows the violation.
- * @param order `'forward'` and `'backward'` pass over the list once for each size of part. `'thorough'` goes backward,
- *   and repeats a pass that succeeds, so that in the end no single item can be left out. The order decides which
- *   counterexample a seed gives.
+ * @param best returns the smallest list so far. The caller replaces it when a candidate shows the violation.
+ * @param order `'forward'` and `'backward'` make one pass per chunk size. `'thorough'` goes backward, and repeats each
+ *   successful pass until no single item can be removed. The order determines which counterexample a seed gives.
  */
 export function* shorterLists<T>(
   best: () => readonly T[],

@@ -1,4 +1,4 @@
-/** States as pairs of vectors, without the numbers of a search. */
+/** Helpers for states held as a pair of vectors (configuration and network), rather than as numbers in a store. */
 
 import type { ReplayableStates } from '../properties/index.js'
 import {
@@ -47,7 +47,7 @@ export const actionBetween = (successors: Successors, before: VectorPair, after:
 export const envelopesIn = ({ mailboxes }: Model, mailbox: number): number[] =>
   Array.from({ length: mailboxes.count(mailbox) }, (_, position) => mailboxes.at(mailbox, position))
 
-/** The envelopes that no other is ahead of on their links. */
+/** The envelopes that are first in line on their links, and so can be delivered next. */
 export const headsIn = (model: Model, { network }: VectorPair): number[] =>
   [...network].flatMap((mailbox) =>
     envelopesIn(model, mailbox).filter((_, position) => model.mailboxes.deliverable(mailbox, position)),

@@ -25,10 +25,10 @@ export function knownActors(protocol: Protocol, nodes: Model['nodes'] = []): Rol
   })
 }
 
-/** @param above logics of the machine and of its ancestors, the nearest first */
+/** @param above the logics of the machine and its ancestors, nearest first */
 function addNamed(logics: Logics, machine: AnyStateMachine, above: readonly Logic[]): void {
   for (const origin of originsIn(machine)) {
-    // A machine may spawn itself.
+    // A machine may spawn itself, so stop at a cycle.
     if (above.some(({ source }) => source === origin.logic)) continue
     // An actor that cannot be checked is refused when a step starts it.
     unlessThrown(() => {

@@ -1,4 +1,4 @@
-/** Decides what becomes of each `holds`, from what it has not tested. It comes after all searches and audits. */
+/** Applies the caveats of each `holds`, which can make it vacuous or `unknown`. Runs after all searches and audits. */
 import { mapValues } from 'es-toolkit'
 import type { CheckReport, PropertyReport } from '../../../common/report/report.js'
 import { outcomeOfCaveat, untestedFields, warningOf } from '../../../common/wording/caveats.js'
@@ -7,7 +7,7 @@ import { mergeVerdicts } from './merge.js'
 
 export function applyCaveats(found: CheckReport): CheckReport {
   const { warnings = [], ...report } = mergeVerdicts(found, mapValues(found.properties, applyCaveatsTo))
-  // The lines of an `unknown` give its advice.
+  // Drop the warnings that an `unknown` already shows as its advice.
   const advice = Object.values(report.properties).flatMap(({ hints = [] }) =>
     hints.flatMap((hint) => (hint.kind === 'untried' ? (hint.advice ?? []) : [])),
   )
@@ -18,10 +18,10 @@ export function applyCaveats(found: CheckReport): CheckReport {
 function applyCaveatsTo(property: PropertyReport, name: string): PropertyReport {
   const { kind, verdict, untested, trace, bounds, expected, asExpected } = property
   if (verdict !== 'holds' || !untested) return property
-  // A witness stays one, whatever else the check has not tried.
+  // A witness remains valid, whatever else the check has not tried.
   const untried = trace ? [] : untested.filter((each) => outcomeOfCaveat(each) === 'unknown')
   if (untried.length === 0) return { ...property, ...untestedFields(untested) }
-  // What was not tried may also be why a premise never occurred, so the property is not known to be vacuous.
+  // An untried case may be the reason why a premise never occurred, so do not also call the property vacuous.
   const { notes } = untestedFields(untried)
   const advice = warningOf(untried[0], `“${name}”`)
   return {

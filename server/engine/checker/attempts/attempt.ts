@@ -1,4 +1,4 @@
-/** An attempt is a protocol with all that a search or a check of it needs. A check derives others from its first one. */
+/** One protocol variant, plus everything needed to search or check it. A check derives more attempts from its first. */
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import type { CheckReport, SearchKind } from '../../../common/report/report.js'
 import type { Pool } from '../../../common/threads/pool.js'
@@ -12,39 +12,39 @@ import type { IgnoredOrders } from './orders.js'
 import type { Thresholds } from './thresholds.js'
 
 export interface Attempt {
-  /** The protocol as its author wrote it, and the variant of it that is searched. */
+  /** `declared` is the protocol as its author wrote it; `protocol` is the variant that is searched. */
   readonly declared: Protocol
   readonly protocol: Protocol
   readonly options: SearchOptions
   readonly premises: Premises
-  /** The search adds to it. */
+  /** Facts about the model that the searches accumulate as they run. */
   readonly evidence: SearchEvidence
   readonly thresholds: Thresholds
   readonly clock: AttemptClock
   readonly checker: Checker
   readonly audits: readonly SearchingAudit[]
   readonly earlier?: EarlierBugs | undefined
-  /** Threads that can load the declared protocol. The same for the whole check, which ends them. */
+  /** Worker threads that can load the declared protocol. The whole check shares them, and terminates them. */
   readonly pool?: Pool<never, unknown>
-  /** Is this the first attempt, or one with which the check has restarted? */
+  /** True for the check's first attempt, and for any attempt that replaces it after a restart. */
   readonly isMain?: boolean | undefined
-  /** Set if it belongs to a strategy. Derived attempts share these turns. */
+  /** The work budget of the strategy that owns this attempt, if any. Derived attempts share it. */
   readonly turns?: WorkAllowance
-  /** May it run the user's code in states that no run reaches? Then it is dropped if that code does not end. */
+  /** True if it may run user code in unreachable states. The attempt is then dropped if that code hangs. */
   readonly isSpeculative?: boolean
-  /** Its name in progress reports. Default: by its options and protocol. */
+  /** The search's name in progress reports. By default it is inferred from the options and the protocol. */
   readonly shownAs?: SearchKind | undefined
 }
 
 /** Runs the attempts of one check. */
 export interface Checker {
-  /** One search, which restarts if a premise fails. */
+  /** Runs a single search, restarting it if one of its {@link Premises} is disproved. */
   search(attempt: Attempt): Promise<CheckReport>
-  /** A check in all its phases. @param before ends it at this follow-up, which then has to handle its restarts */
+  /** Runs all phases of a check. @param before stop before this follow-up; the caller must then handle restarts */
   check(attempt: Attempt, before?: FollowUp): Promise<CheckReport>
 }
 
-/** Improves on the report of an attempt. Only its code before the first `await` may take steps without `inTask`. */
+/** A step that refines a report after the search. After its first `await`, it must run machines inside `inTask`. */
 export type FollowUp = (report: CheckReport, attempt: Attempt) => CheckReport | Promise<CheckReport>
 
 /** An audit that may follow up the check with searches of its own. */
@@ -58,33 +58,33 @@ declare module '../../code/hooks.js' {
   }
 }
 
-/** The work that an attempt may do before it has to wait; see `turns.ts`. */
+/** The work budget of an attempt that shares the thread with others; see `turns.ts`. */
 export interface WorkAllowance {
   readonly isStopped: boolean
   readonly workLeft: number
   /** `false` once the attempt is known to have infinitely many states. */
   mayFinish: boolean
-  /** Counts work, and waits while none is left. @param search the one that has done it, unless that is a nested one */
+  /** Charges work, and waits while the budget is exhausted. @param search the search that did it, unless nested */
   spend(work: number, search?: Search): Promise<void>
 }
 
-/** What a search takes for granted in order to merge states, until a step disproves it. */
+/** Optimistic assumptions that let a search merge states. The search restarts if a step disproves one. */
 export interface Premises {
   readonly ignoredOrders: IgnoredOrders
-  /** Why no order is ignored. */
+  /** Where user code observed the order of a collection, which is why no order is ignored. */
   readonly orderRead?: OrderRead
   readonly datesMatter: boolean
-  /** Why dates matter, if the horizon is the reason. */
+  /** Set if absolute times cannot be ignored because the timing's `horizon` is too short. */
   readonly shortHorizon?: ShortHorizon
 }
 
-/** The options that say how a search runs, and not what it covers. */
+/** The options that control how a search runs, as opposed to which states it covers. */
 export const executionOptions = ['seconds', 'threads', 'signal', 'progress'] as const
 
 /**
- * An attempt that differs from its parent by `changes`. It shares the parent's time, unless it gets `seconds` of its own.
+ * Creates a child attempt with `changes` applied. It shares the parent's time limit unless it sets `seconds`.
  *
- * @param inherits the options that it keeps. Default: all.
+ * @param inherits the parent's options to keep. Default: all.
  */
 export function deriveAttempt(
   parent: Attempt,
@@ -100,27 +100,27 @@ export function deriveAttempt(
   return { ...parent, isMain: false, shownAs: undefined, ...changes, options, clock }
 }
 
-/** The changes for another variant of the protocol, of which nothing is known yet. */
+/** The attempt fields to override when switching to another protocol variant: the variant, and empty evidence. */
 export const forProtocol = (protocol: Protocol): Pick<Attempt, 'protocol' | 'evidence'> => ({
   protocol,
   evidence: emptyEvidence(protocol),
 })
 
-/** Checks another variant of the protocol in place of this one. */
+/** Restarts the check with another variant of the protocol. */
 export const restartWith = (attempt: Attempt, protocol: Protocol, options: SearchOptions = {}): Promise<CheckReport> =>
   attempt.checker.check(deriveAttempt(attempt, { ...forProtocol(protocol), options, isMain: attempt.isMain }))
 
-/** For a follow-up that only explains verdicts: nobody reads the report of a check that looks for any violation. */
+/** Wraps a follow-up that only explains verdicts, to skip it under `untilViolation`, whose report nobody reads. */
 export const unlessReportUnread =
   (followUp: FollowUp): FollowUp =>
   (report, attempt) =>
     attempt.options.untilViolation ? report : followUp(report, attempt)
 
-/** Returns the error of a machine or a property, for searches that may reach states which the check does not need. */
+/** Returns a `ProtocolError` instead of throwing it: extra searches may reach states that the check does not need. */
 export const catchProtocolError = <Result>(work: Promise<Result>): Promise<Result | ProtocolError> =>
   work.catch((error) => (error instanceof ProtocolError ? error : Promise.reject(error)))
 
-/** @returns `undefined` if a speculative search or probe is dropped, because the user's code does not end */
+/** @returns `undefined` if a speculative search or probe was dropped because user code hung */
 export const unlessTimedOut = <Result>(work: Promise<Result>): Promise<Result | undefined> =>
   work.catch((error) => (error instanceof TimedOut ? undefined : Promise.reject(error)))
 

@@ -1,25 +1,25 @@
 import { now, type SliceRunner, Slices, Speculation } from '../../confinement/index.js'
 import { defaultMemory, graceAfter, type SearchOptions, secondsOf } from '../../search/index.js'
 
-/** A short search that has no report. Its caller reads what it has found. */
+/** A short auxiliary search that produces no report. The caller reads its results directly. */
 export interface Probe {
   readonly bytes: number
-  /** As for an attempt. If its code does not end, `TimedOut` is thrown. */
+  /** See `Attempt.isSpeculative`. `TimedOut` is thrown if user code hangs. */
   readonly isSpeculative?: boolean
   run(): Iterable<unknown>
 }
 
-/** The time of one attempt. */
+/** Tracks the elapsed time and the time limit of one attempt. */
 export class AttemptClock {
   readonly started = now()
-  /** Time spent on verifying a checkpoint, which does not count towards the limit. */
+  /** Time spent verifying a checkpoint, which does not count towards the time limit. */
   resumingSeconds = 0
-  /** Has the main search used up the time for a model that seems infinite? Set while that search runs. */
+  /** Tests whether the main search has hit the time limit for seemingly infinite models. Set while it runs. */
   isEndless: (() => boolean) | undefined
-  /** One for the whole check. */
+  /** Detects hanging user code in speculative work. Shared by the whole check. */
   readonly #speculation: Speculation
 
-  /** @param timeoutMs of speculative work, if no plain search comes first to show how long the steps take */
+  /** @param timeoutMs the timeout of speculative work, if no ordinary search runs first to calibrate it */
   constructor(
     readonly options: SearchOptions,
     readonly parent?: AttemptClock,
@@ -47,7 +47,7 @@ export class AttemptClock {
     return seconds && Math.max(0, seconds - this.spentSeconds)
   }
 
-  /** The time for an endless model ends the main search and all that takes turns with it, but not what follows it. */
+  /** The time limit for infinite models stops the main search and its strategies, but not the follow-ups. */
   get isOverdue(): boolean {
     return this.isMain ? this.isEndless?.() === true : this.parent!.isOverdue
   }
@@ -56,12 +56,12 @@ export class AttemptClock {
     return this.secondsLeft !== 0 && !this.isOverdue && !this.options.signal?.aborted
   }
 
-  /** Other work has no limit, and shows how slow the protocol and the computer are. */
+  /** Speculative slices run under a timeout. Other slices run without one, and their duration calibrates it. */
   runnerFor(isSpeculative = false): SliceRunner {
     return (work) => (isSpeculative ? this.#speculation.run(work) : this.#speculation.calibrate(work))
   }
 
-  /** Runs a probe until it ends or meets a limit. @param hasGrace may it overrun `seconds` a little? */
+  /** Runs a probe until it finishes or hits a limit. @param hasGrace allow it to overrun `seconds` slightly */
   async runProbe(probe: Probe, hasGrace = false): Promise<void> {
     const { signal, memory = defaultMemory, seconds = Number.POSITIVE_INFINITY } = this.options
     const maxSeconds = seconds + (hasGrace ? graceAfter(seconds) : 0)

@@ -1,4 +1,4 @@
-/** What follows each search in this process: advice, liveness properties, the runs to show, and its report. */
+/** Post-processes a local search: computes advice, checks liveness, picks the traces to show and builds the report. */
 
 import type { Assumption } from '../../../common/report/assumptions.js'
 import type { CheckReport } from '../../../common/report/report.js'
@@ -20,8 +20,8 @@ import { exhaustivelyDecided, mergeVerdicts, noteUntested } from './merge.js'
 import { shortHorizonText, withHorizonAdvice } from './shortHorizon.js'
 
 /**
- * @param speculate runs a slice of a probe, with a time limit
- * @returns `isFinished`: is nothing left that another check could continue?
+ * @param speculate runs one slice of a probe under a timeout
+ * @returns the report, and `isFinished`, which is false if a later check could resume this search
  */
 export async function concludeSearch(
   runner: SearchRunner,
@@ -35,7 +35,7 @@ export async function concludeSearch(
   const isUnseen = options.untilViolation
   const advice = isUnseen || runner.isSuperseded || attempt.turns ? undefined : await adviceOn(runner)
   const liveness = new Liveness(search)
-  // Save first: the liveness check and finer ticks take as long as the search, which an interruption must not lose.
+  // Save first: liveness checking and finer ticks take as long as the search, which must survive an interrupt.
   const hasPaths = liveness.isNeeded && search.store.isIndexed
   if (!ended && search.done && (hasPaths || search.model.clock)) await runner.save()
   const cut = ended === 'cancelled' ? ended : await paths.judge(liveness)
@@ -64,7 +64,7 @@ export async function concludeSearch(
   return { report, isFinished: !ended && !(cut && hasPaths) && !isLateFor(options.signal) }
 }
 
-/** A short search has no advisor yet. It needs one only if it is unfinished, or may have continued a long one. */
+/** Computes size advice. The advisor is loaded only if the search was truncated or may have resumed a long one. */
 async function adviceOn(runner: SearchRunner): Promise<Advisor['latest'] | undefined> {
   const { search, progress } = runner
   const isCut = !search.done || search.cutByDepth > 0 || search.cutByInFlight > 0
@@ -72,7 +72,7 @@ async function adviceOn(runner: SearchRunner): Promise<Advisor['latest'] | undef
   return inTask(() => progress.advisor?.conclude(search, () => runner.isGraceOver))
 }
 
-/** The survey heeds no limit, because it is short beside the search. Within a bound, no `holds` stands without it. */
+/** Adds the bounds that truncated the search. The scan ignores limits: it is cheap, and a bounded `holds` needs it. */
 async function withScannedBounds(report: CheckReport, { search, options }: SearchRunner): Promise<CheckReport> {
   const mayCut = search.outside > 0
   const facts = await unlessInterrupted(options.signal, search.border.scanCuts(search, mayCut))
@@ -86,7 +86,7 @@ async function withScannedBounds(report: CheckReport, { search, options }: Searc
   return mergeVerdicts({ ...report, limits }, Object.fromEntries(open))
 }
 
-/** @param isRelative has the search merged states that differ only in absolute time or in the size of growing numbers? */
+/** Adds the attempt's premises to the report. @param isRelative true if the search merged shifted times or counters */
 export function withPremises(report: CheckReport, { protocol, premises }: Attempt, isRelative = false): CheckReport {
   const { ignoredOrders, orderRead, datesMatter, shortHorizon } = premises
   const { growing } = protocol

@@ -1,4 +1,4 @@
-/** What a check knows about a version of its protocol that was violated. It measures the evidence for the fix. */
+/** Compares a fixed protocol with an earlier, faulty version, to measure the evidence that the fix works. */
 
 import { mapValues } from 'es-toolkit'
 import type { Protocol } from '../../../../protocols/model/index.js'
@@ -16,20 +16,20 @@ import { declaredNames } from '../../properties/index.js'
 import type { SearchOptions } from '../../search/index.js'
 import { differenceBetween } from './versions.js'
 
-/** A version that violates a property. A variant that the author has named has no trace until the check finds one. */
+/** An earlier version that violates a property. One named by `fixes` has no trace until the check finds one. */
 export interface EarlierBug {
-  /** Absent if only the output of an earlier kernel is left of it. */
+  /** Missing if all that remains of that version is the stored output of an earlier kernel. */
   readonly protocol?: Protocol
   readonly trace?: Trace | undefined
 }
 
-/** A longer run would delay the search. */
+/** Longer counterexamples are not replayed, because that would delay the search. */
 const maxReplayedSteps = 1000
 
 /**
- * A variant that the author has named counts more than an edit.
+ * Collects the faulty versions to compare with. The `fixes` option takes precedence over the edit history.
  *
- * @param edited the bugs of the same call before an edit
+ * @param edited the violations that the same call found before its code was edited
  */
 export async function earlierBugsOf(
   { declared, protocol, options }: { declared: Protocol; protocol: Protocol; options: SearchOptions },
@@ -55,15 +55,15 @@ export async function earlierBugsOf(
 }
 
 export class EarlierBugs {
-  /** The runs in which the edited protocol may still violate their properties. The hunt takes them first. */
+  /** Runs in which the edited protocol may still violate a property. The random search tries them first. */
   readonly suspects: Trace[] = []
   readonly #runs = new Map<string, EditedRun & { readonly before: Trace }>()
   readonly #fixes: Fix[] = []
   readonly #areAlike = new Map<string, boolean>()
 
   /**
-   * @param bugs by the names of their properties
-   * @param isNamed has the author named the faulty version, in place of editing it?
+   * @param bugs keyed by property name
+   * @param isNamed true if the faulty version comes from `fixes` rather than from an edit
    */
   constructor(
     readonly declared: Protocol,
@@ -72,24 +72,24 @@ export class EarlierBugs {
     readonly following: { followInEdited: typeof followInEdited; nearestViolation: typeof nearestViolation },
   ) {}
 
-  /** @returns `undefined` unless the two versions differ only in their code, so that their runs can be compared */
+  /** The faulty version for a property, provided that it differs only in code, so that runs are comparable. */
   versionOf(name: string): Protocol | undefined {
     const protocol = this.bugs.get(name)?.protocol
     const isAlike = protocol && getOrMake(this.#areAlike, name, () => !differenceBetween(protocol, this.declared, name))
     return isAlike ? protocol : undefined
   }
 
-  /** The counterexample, and its steps in the edited protocol. Empty until one is known that can be compared. */
+  /** The old counterexample and its replay in the edited protocol. Empty until a comparable one is known. */
   runsOf(name: string): Trace[] {
     const run = this.#runs.get(name)
     return run && this.versionOf(name) ? [run.before, run.after] : []
   }
 
-  /** The edited code may fail in the old run, or never end. The check need not get there, so that is no error. */
+  /** Replays an old counterexample on the edited code. Errors and hangs are ignored: the check may never get there. */
   replay(before: Trace): void {
     const { property, steps, part, loop, trap } = before
     if (steps.length > maxReplayedSteps || part) return
-    // A bound is no fix.
+    // Drop the budget for premature timeouts: merely bounding the bug away does not count as a fix.
     const edited = { ...this.declared, prematureTimeouts: undefined }
     const tried = <T>(follow: (edited: Protocol, before: Trace) => T) =>
       unlessThrown(() => withTimeout(3 * briefTimeoutMs, () => pure(() => follow(edited, before))))
@@ -103,13 +103,13 @@ export class EarlierBugs {
     const nearest = isViolation || isOfPaths ? undefined : tried(this.following.nearestViolation)
     if (nearest) this.suspects.push(nearest)
     const parting = isViolation || nearest ? undefined : partingOf(before, after, same)
-    // In another environment, the same bug may just need other steps.
+    // If the environment changed too, the same bug may still be reachable by other steps.
     const isGone = !isOfPaths && this.versionOf(property) !== undefined
     const of = this.isNamed && { of: this.bugs.get(property)!.protocol!.name }
     if (parting) this.#fixes.push({ property, ...parting, before, after, ...(isGone && { isGone }), ...of })
   }
 
-  /** The report, with what has become of the old counterexamples. */
+  /** Adds to the report what became of each old counterexample. */
   addTo(report: CheckReport): CheckReport {
     const fixes = this.#fixes.flatMap((fix): Fix | Fix[] => {
       const verdict = report.properties[fix.property]?.verdict
@@ -120,7 +120,7 @@ export class EarlierBugs {
     return fixes.length > 0 ? { ...judged, fixes } : judged
   }
 
-  /** Voids each expectation of an `unknown` that the faulty version might have met too. */
+  /** Fails each `unknown`, even an expected one, unless the check had enough evidence to expose the faulty version. */
   #requireFixEvidence(report: CheckReport): CheckReport {
     const properties = mapValues(report.properties, (property, name): PropertyReport => {
       const { expected, hints = [], ...rest } = property

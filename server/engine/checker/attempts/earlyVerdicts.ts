@@ -1,6 +1,7 @@
 /**
- * The final verdicts of a check that is still running, for its progress reports. Writing a trace computes steps, which
- * would change the numbers and the work of the search. So a second search finds the counterexample again.
+ * Collects the verdicts that are already final while a check is running, for its progress reports. Building a trace
+ * computes steps, which would disturb the search's ids and work counts, so a second search finds the counterexample
+ * again.
  */
 import { mapValues, omit } from 'es-toolkit'
 import type { Hint } from '../../../common/report/hints.js'
@@ -17,14 +18,14 @@ import { isUnknownIn, mergeVerdicts } from './merge.js'
 import type { Portfolio } from './portfolio/portfolio.js'
 import { isFound } from './portfolio/profile.js'
 
-/** A search is repeated once the check has done this many times its work, so that repeating adds little. */
+/** A search is repeated only once the check has done this multiple of its work, which keeps the overhead small. */
 const workFactorBeforeRepeat = 3
-/** A check with less work than this many portions is only slow because the computer is busy. */
+/** Below this many portions of work, a check can only be slow because the host is busy. */
 const minPortions = 5
-/** A longer trace waits for the report: writing it twice, and sending it with all progress, would cost seconds. */
+/** Longer traces wait for the final report: building one twice and resending it with each update would cost seconds. */
 const maxEarlySteps = 2000
 
-/** The search that the check was asked for, or one with which it has begun again. */
+/** The search that the user asked for, or its replacement after a restart. */
 export interface MainSearch {
   readonly attempt: Attempt
   readonly runner: SearchRunner
@@ -32,7 +33,7 @@ export interface MainSearch {
   readonly portfolio: Portfolio
 }
 
-/** How far the main search was when it had found a run. */
+/** The work and depth of the main search at the time it found a counterexample or witness. */
 interface SearchPosition {
   readonly work: number
   readonly levels: number
@@ -46,17 +47,17 @@ export class EarlyVerdicts {
   #foundAt = new Map<string, SearchPosition>()
   #main: MainSearch | undefined
   #hasWorked = false
-  /** The properties that a main search has decided, if only for the time being. */
+  /** The properties that a main search has decided, perhaps only provisionally. */
   readonly #decided = new Set<string>()
   #portfolio: Portfolio | undefined
 
-  /** @param repeat runs an attempt apart from all others */
+  /** @param repeat runs an attempt in isolation from the check's other searches */
   constructor(
     readonly first: Attempt,
     readonly repeat: (attempt: Attempt) => Promise<CheckReport>,
   ) {}
 
-  /** Empty while the check is short, unless a counterexample would have to wait for other properties. */
+  /** The verdicts to publish. Empty early in a check, unless other properties are delaying a counterexample. */
   get progress(): Pick<CheckProgress, 'verdicts' | 'suspicions'> {
     const suspicions = this.#suspicions.filter(({ property }) => !this.#verdicts[property!])
     const hasCounterexample = Object.values(this.#verdicts).some(
@@ -103,9 +104,9 @@ export class EarlyVerdicts {
     return this.#hasWorked && now() - this.#started >= 1000 * this.first.thresholds.earlySeconds
   }
 
-  /** @param main `undefined` when it has ended, so that its states are not kept in memory */
+  /** Tracks the main search. @param main `undefined` once it has ended, to release its states */
   follow(main: MainSearch | undefined): void {
-    // A search without the declared bound may find runs that do not count.
+    // A search without the declared `within` may find runs that lie outside the bound.
     const isDeclared = main && unprepared(main.attempt.protocol).within === unprepared(this.first.protocol).within
     this.#main = isDeclared ? main : undefined
     this.#portfolio = main?.portfolio ?? this.#portfolio
@@ -113,7 +114,7 @@ export class EarlyVerdicts {
     if (main) this.#decided.clear()
   }
 
-  /** Collects what has become known. No search may be in the middle of a slice. */
+  /** Collects newly final verdicts. Call it only between slices, while no search is running. */
   async update(): Promise<void> {
     const main = this.#main
     if (!main) return
@@ -131,7 +132,7 @@ export class EarlyVerdicts {
     }
   }
 
-  /** Takes the report of the main search, which other searches may follow for a long time. */
+  /** Records the final verdicts of the main search, since the follow-ups after it may take a long time. */
   conclude({ properties }: CheckReport): void {
     for (const [name, { verdict }] of Object.entries(properties)) if (verdict !== 'unknown') this.#decided.add(name)
     if (!this.#main) return
@@ -141,7 +142,7 @@ export class EarlyVerdicts {
     this.#add(Object.fromEntries(Object.entries(properties).filter(isFinal)))
   }
 
-  /** An interrupted check has no time to explain its runs a second time, or even to find them if it has begun again. */
+  /** Copies early traces into the report of an interrupted check, which had no time to find or explain them again. */
   restore(report: CheckReport): CheckReport {
     const isPoorer = (name: string) => {
       const { trace } = report.properties[name] ?? {}
@@ -160,12 +161,12 @@ export class EarlyVerdicts {
     work: number,
   ): Promise<void> {
     const { search } = runner
-    // A search that ends in this level does not report a property that it does not wait for.
+    // If the search ends in this level, it omits findings for properties that it does not wait for.
     const isInDoubt = !awaitedNames(attempt.protocol).includes(name) && search.levelEnds.length === position.levels
     if (isInDoubt || this.#verdicts[name]?.trace) return
     const { kind } = attempt.protocol.properties[name]
     const { isGoal } = traitsOf(kind)
-    // Only a replay shows that a run through merged states is real.
+    // A run through merged states may be spurious until a replay confirms it.
     const isReal = !search.reductions && !search.isRelative
     const isDue = !position.isRepeated && work >= workFactorBeforeRepeat * position.work && !search.sampled
     if (isDue && !(isReal && (isGoal || position.levels > maxEarlySteps))) {
@@ -175,7 +176,7 @@ export class EarlyVerdicts {
     if (isReal) this.#add({ [name]: { kind, verdict: isGoal ? 'holds' : 'violated', text: '' } })
   }
 
-  /** @returns no verdict if the second search fails, which is no concern of the check */
+  /** Repeats the search to get a trace. Returns no verdict if that search fails, which does not fail the check. */
   async #findAgain(attempt: Attempt, search: Search, name: string): Promise<CheckReport['properties']> {
     const { signal, threads, order, depth, inFlight, reductions, isDirect, memory = defaultMemory } = attempt.options
     const protocol = withOnlyProperties(attempt.protocol, [name])
@@ -197,7 +198,7 @@ export class EarlyVerdicts {
     }
   }
 
-  /** A verdict that has been shown stays as it is, and may only get its trace. */
+  /** Records verdicts. A published verdict never changes, except to gain its trace. */
   #add(verdicts: Readonly<Record<string, Omit<PropertyReport, 'asExpected'>>>): void {
     for (const [name, { kind, verdict, text, trace }] of Object.entries(verdicts)) {
       const known = this.#verdicts[name]

@@ -1,24 +1,24 @@
-/** Asserts that each `holds` of a check goes back to a complete search or a proof, however they were merged. */
+/** Internal assertion: every `holds` in a merged report must come from a complete search or a proof. */
 import type { Protocol } from '../../../../protocols/model/index.js'
 import type { CheckReport } from '../../../common/report/report.js'
 import { getOrMake } from '../../../common/util/collections.js'
 import { invariant } from '../../../common/util/invariant.js'
 
-/** A `holds` with a trace has its witness. */
+/** The `holds` verdicts that need justification. One with a trace is justified by that witness. */
 const holdsWithoutWitness = ({ properties }: CheckReport) =>
   Object.entries(properties).filter(([, { verdict, trace }]) => verdict === 'holds' && !trace)
 
 export class EarnedVerdicts {
-  /** By the declared protocol: a trial of advice declares another one, with the same names. */
+  /** The justified properties, per declared protocol: a trial of a smaller model reuses the same property names. */
   readonly #names = new Map<Protocol, Set<string>>()
 
-  /** Notes the report of one search. */
+  /** Checks the report of one search, and records its `holds` verdicts as justified. */
   add(report: CheckReport, declared: Protocol): void {
     const { statistics, limits } = report
     const isWhole = statistics.complete && !statistics.storage && !limits.some(({ cut }) => cut)
     invariant(isWhole || !statistics.complete, 'no limit has cut a complete search')
     for (const [name, { proof }] of holdsWithoutWitness(report)) {
-      // The report of a hunt has the verdicts of all its threads, and their own loops have checked them.
+      // A random search reports the verdicts of all its threads, and each thread has already asserted its own.
       invariant(proof || isWhole || statistics.hunt, `"${name}" holds only after a complete search or a proof`)
       getOrMake(this.#names, declared, () => new Set()).add(name)
     }

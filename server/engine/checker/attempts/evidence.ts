@@ -7,7 +7,7 @@ import type { Model } from '../../semantics/index.js'
 import { GrowthProbe } from './growthProbe.js'
 import { exhaustivelyDecided } from './merge.js'
 
-/** What the searches of one variant of a protocol have found out, besides their reports. */
+/** Facts about one protocol variant that its searches have discovered, beyond what their reports say. */
 export interface SearchEvidence {
   readonly borders: BorderHistory
   readonly obstacles: Obstacles
@@ -20,18 +20,18 @@ export interface SearchEvidence {
   isRounded?: boolean
   /** Does a machine or a monitor act on a strict comparison of times, such as `readClock() > until`? */
   isStrict?: boolean
-  /** The reached local states, with times erased (see `Grain.outlines`). None if machines read no clocks. */
+  /** The reached local states with their times erased (see `Grain.outlines`). Missing if no machine reads a clock. */
   outlines?: ReadonlySet<string>
   /** Estimated greatest common divisor of the time constants, in ms; `undefined` if no clock is read between two ticks. */
   grain?: number
-  /** Has a search with more runs than the endless one met what may be a violation? */
+  /** Has a search of an over-approximation of the infinite model found a possible violation? */
   hasSuspectedViolation?: boolean
-  /** The properties that the searches for any number of messages are still trying to decide. */
+  /** The properties that the message-set strategy, and below the link strategy, are still trying to decide. */
   pendingInMessageSets?: readonly string[]
   pendingInLinks?: readonly string[]
-  /** The properties that an even finer tick has decided, because of random delays. */
+  /** The properties with random delays that a nested search with an even finer tick has decided. */
   decidedByFinerTick?: readonly string[]
-  /** The properties that a strategy has decided, whose attempt has looked beyond the bound itself. */
+  /** The properties decided by a strategy that has already looked beyond the bound for them. */
   checkedBeyondBound?: readonly string[]
 }
 
@@ -41,16 +41,16 @@ export const emptyEvidence = (protocol: Protocol): SearchEvidence => ({
   probe: new GrowthProbe(protocol),
 })
 
-/** What the searches of one protocol have seen at its bound. */
+/** Accumulates what all searches of one protocol observed in the states just outside its bound. */
 export class BorderHistory {
   readonly facts: BorderFacts[] = []
-  /** The model of the latest search, which has most steps cached. */
+  /** The model of the latest search, kept for its step cache. */
   model: Model | undefined
   isRelative = false
 
   constructor(readonly protocol: Protocol) {}
 
-  /** The most that `within` has read of the messages in flight. */
+  /** How much `within` has read of the messages in flight: their contents, only their count, or nothing. */
   get read(): BorderFacts['read'] {
     return (['contents', 'count'] as const).find((what) => this.facts.some(({ read }) => read === what))
   }
@@ -70,7 +70,7 @@ export class BorderHistory {
 export const hasTies = (model: Model): boolean =>
   model.localStates.table.timerLists.ties.found && hasStepsBetweenTicks(model)
 
-/** Records what a search has shown: above all, the assumptions about time on which its verdicts rest. */
+/** Records what a finished search discovered, mainly the assumptions about time on which its verdicts depend. */
 export async function gatherEvidence(
   evidence: SearchEvidence,
   runner: SearchRunner,
@@ -112,21 +112,21 @@ function hasStepsBetweenTicks({ protocol, clock, inputs, envelopes, localStates 
 
 export { unfinished } from '../../../common/report/obstacles.js'
 
-/** Notes why a stronger search is of no help. An `unknown` shows this: see `strategies/sayWhy.ts`. */
+/** Records why each stronger search could not be used, to explain an `unknown`; see `strategies/sayWhy.ts`. */
 export class Obstacles {
   readonly #notes: { search: StrongerSearch; reason: string; names: readonly string[] | undefined }[] = []
 
   /**
-   * The first reason for a search and a property counts.
+   * Records a reason. Only the first one per search and property is reported.
    *
    * @param reason a clause or a sentence
-   * @param names of the properties that it concerns. Default: all.
+   * @param names the properties that it applies to. Default: all.
    */
   note(search: StrongerSearch, reason: string, names?: readonly string[]): void {
     this.#notes.push({ search, reason: reason.replace(/\.$/, ''), names })
   }
 
-  /** @param open names of the undecided properties */
+  /** The obstacles to one stronger search. @param open names of the undecided properties */
   to(search: StrongerSearch, open: readonly string[]): Obstacle[] {
     const reasonFor = (name: string | undefined) =>
       this.#notes.find((note) => note.search === search && (note.names?.includes(name!) ?? true))?.reason

@@ -7,7 +7,7 @@ import { Turns } from './turns.js'
 
 const variantOptions = { only: undefined, reductions: undefined, storage: 'exact' } as const
 
-/** An attempt for a whole check of another protocol, without which the check can do. */
+/** Derives an optional, speculative attempt that checks a different protocol. */
 export const variantOf = (attempt: Attempt, protocol: Protocol, changes: Partial<Attempt>): Attempt =>
   deriveAttempt(attempt, { ...forProtocol(protocol), isSpeculative: true, ...changes }, [
     'states',
@@ -21,9 +21,9 @@ export const variantOf = (attempt: Attempt, protocol: Protocol, changes: Partial
   ])
 
 /**
- * One more check, for a question that the searches of an attempt have left open.
+ * Runs an extra check of a variant, to answer a question that the attempt's own searches left open.
  *
- * @returns `undefined` if the user's code throws or does not end
+ * @returns `undefined` if user code throws or hangs
  */
 export async function checkVariant(
   attempt: Attempt,
@@ -37,7 +37,7 @@ export async function checkVariant(
   return found instanceof ProtocolError ? undefined : found
 }
 
-/** Like {@link checkVariant}, for a hunt that only the audits look at. `portions` limits its work. */
+/** Like {@link checkVariant}, but runs a random search that only the audits read. `portions` limits its work. */
 export async function searchVariantAtRandom(
   attempt: Attempt,
   variant: Protocol,

@@ -1,4 +1,4 @@
-/** The attempt that the options ask for. */
+/** Builds the first attempt of a check from the user's protocol and options. */
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import type { CheckReport } from '../../../common/report/report.js'
 import { inTask } from '../../confinement/index.js'
@@ -13,7 +13,7 @@ import type { Thresholds } from './thresholds.js'
 export function firstAttempt(given: Protocol, options: SearchOptions, thresholds: Thresholds): FirstAttempt {
   const { reductions, checkpoint, cluster } = options
   const declared = baselineOf(given.properties)?.renewed(given) ?? given
-  // A hunt need not be finite.
+  // A random search needs no finite state space, so it always uses fresh ids.
   const protocol = prepared(
     withOnlyProperties(declared, options.only),
     declared,
@@ -38,7 +38,7 @@ export function firstAttempt(given: Protocol, options: SearchOptions, thresholds
   }
 }
 
-/** Checks the attempt after what it builds on: the baseline of its properties, and the steps of `from`. */
+/** Runs the first attempt, after its prerequisites: checking the properties' baseline, and replaying `from`. */
 export function checkFirst(asked: FirstAttempt, helpers: CheckHelpers): Promise<CheckReport> {
   const searches = new Searches(helpers, checkInPhases)
   const search = async (changes?: SearchOptions) => {
@@ -49,7 +49,7 @@ export function checkFirst(asked: FirstAttempt, helpers: CheckHelpers): Promise<
   return baseline ? baseline.check(asked.protocol, asked.options, search) : search()
 }
 
-/** Following `from` runs the machines, so it has to wait until their effects are watched. */
+/** Replays the `from` prefix. That runs the machines, so it must wait until their side effects are intercepted. */
 async function withFrom(attempt: FirstAttempt): Promise<FirstAttempt> {
   const { protocol, declared, options } = attempt
   const { startingFrom } = await import('../../following/index.js')

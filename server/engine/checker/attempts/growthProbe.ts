@@ -1,14 +1,14 @@
-/** Random runs that look for values that keep growing. A breadth-first search is seldom deep enough to see them. */
+/** The growth probe: random runs that look for unbounded values, which breadth-first search is too shallow to see. */
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { type GrowthFinder, loadGrowthFinder, type Rises, unknownRises } from '../../search/index.js'
 import type { Model } from '../../semantics/index.js'
 import type { AttemptClock } from './clock.js'
 import { isIgnorableError } from './ignorableErrors.js'
 
-/** The probe after a limit ends once a value has risen so often. While it only climbs, it may do so many portions. */
+/** Catching up stops once a value has had `records` new maxima. A value still climbing gets `climbing` portions. */
 const catchUpLimits = { records: 100, climbing: 100 }
 
-/** After so many portions of work, more runs would show nothing new. */
+/** Work limit of the probe, in portions. Further runs would be unlikely to show anything new. */
 export const maxProbePortions = 250
 
 export class GrowthProbe {
@@ -23,7 +23,7 @@ export class GrowthProbe {
     return this.finder?.work ?? 0
   }
 
-  /** Would further runs show nothing new? */
+  /** True if further runs would show nothing new, or the probe has failed. */
   get isDone(): boolean {
     return this.#hasFailed || this.finder?.isDone === true
   }
@@ -32,7 +32,7 @@ export class GrowthProbe {
     return this.run(clock, (finder) => finder.run(work))
   }
 
-  /** Catches up after a search that was too short for it. */
+  /** Runs the probe for the work that it missed because the search hit a limit early. */
   async complete(clock: AttemptClock, maxWork: number, portion: number): Promise<void> {
     const needsMore = () => this.work < Math.max(maxWork, this.rises.isClimbing ? catchUpLimits.climbing * portion : 0)
     for (
@@ -44,7 +44,7 @@ export class GrowthProbe {
     }
   }
 
-  /** See `GrowthFinder.tables`. @returns `undefined` if the probe has failed */
+  /** A model whose tables contain the growing values (see `GrowthFinder.tables`); `undefined` if the probe failed. */
   async tables(clock: AttemptClock): Promise<Model | undefined> {
     let model: Model | undefined
     await this.run(clock, function* (finder) {
@@ -54,7 +54,7 @@ export class GrowthProbe {
     return model
   }
 
-  /** The runs may meet code that never ends. Their model is then lost, and what they have shown stays. */
+  /** Runs work on the finder. If user code hangs or throws, the probe is disabled, but keeps its results so far. */
   async run(clock: AttemptClock, work: (finder: GrowthFinder) => Iterable<void>): Promise<void> {
     if (this.#hasFailed) return
     const loaded = await loadGrowthFinder()

@@ -1,14 +1,14 @@
-/** Which errors of a search that the author has not asked for end only that search. */
+/** Classifies the errors of auxiliary searches: those that end only that search, and those that fail the check. */
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { restartFor } from '../../confinement/index.js'
 
-/** For a search on which no `holds` rests. */
+/** Can the error be ignored in a search on which no `holds` depends? */
 export const isIgnorableError = (error: unknown): boolean =>
   error instanceof ProtocolError || restartFor(error, 'incident') !== undefined
 
 /**
- * Is an error of a strategy no concern of the check? A strategy may take steps that no run takes, or that the search of
- * all states does not need. The check begins again only to let a node's error become a violation.
+ * Should an error end only the strategy that threw it? A strategy may take steps that are unreachable, or that the full
+ * search never needs. The exception is a node's unhandled error: the check restarts to report it as a violation.
  */
 export const isStrategyLocalError = (error: unknown): boolean =>
   restartFor(error, 'incident')?.incidents.some((incident) => incident !== 'error') ?? error instanceof ProtocolError

@@ -1,6 +1,6 @@
 /**
- * Judges the liveness properties of one search: in its first levels while it goes on, and in all states at its end. The
- * early passes only add violations, so a `holds` rests on the last pass alone.
+ * Checks the liveness properties of one search: in early passes over its first levels while it runs, and in a final
+ * pass over all states. Early passes can only find violations, so a `holds` depends on the final pass alone.
  */
 
 import { guaranteesOf } from '../../../common/report/guarantees.js'
@@ -24,19 +24,19 @@ import { pauseFactor } from './turns.js'
 
 /** All early passes together judge at most this share of the states that the search is expected to have. */
 const earlyPassShare = 1 / 3
-/** A pass begins anew, so it waits until it can afford this many times the states of the last one. */
+/** Each pass starts from scratch, so it waits until it can afford this multiple of the previous pass's states. */
 const minGrowthBetweenPasses = 1.5
-/** A search with less work than this many portions is left to end: then its counterexamples are the shortest. */
+/** No early pass runs below this many portions of work: a search that completes gives shorter counterexamples. */
 const shortSearchPortions = 50
 
 export class LivenessPasses {
-  /** The next early pass waits for more states than this. */
+  /** The next early pass is due once the search has more states than this. */
   #dueAbove: number
-  /** Number of the first states that the latest early pass has judged. */
+  /** Number of states, from the start of the search, that the latest early pass covered. */
   judgedStates = 0
-  /** The same, summed over all early passes. */
+  /** Total number of states that all early passes have covered. */
   #spentStates = 0
-  /** With their traces, because those cannot be made once the states have moved to disk. */
+  /** The violations found early. Traces are built at once, since that is impossible after states move to disk. */
   readonly violations: Record<string, Omit<PropertyReport, 'asExpected'>> = {}
 
   constructor(
@@ -46,12 +46,12 @@ export class LivenessPasses {
     this.#dueAbove = this.#mayJudgeEarly ? attempt.thresholds.first : Number.POSITIVE_INFINITY
   }
 
-  /** See {@link Search.pauseAbove}. A search that pauses by its work does so often enough. */
+  /** See {@link Search.pauseAbove}. A search that pauses by work rather than by size already pauses often enough. */
   get pauseAbove(): number {
     return this.runner.search.schedule.work === undefined ? this.#dueAbove : Number.POSITIVE_INFINITY
   }
 
-  /** Judging may number values, and a checkpoint has to repeat all calls that do. */
+  /** Never with a checkpoint: a pass may intern values, and resuming would have to replay those calls. */
   get #mayJudgeEarly(): boolean {
     const { search, options, checkpoint } = this.runner
     const hasRoom = search.store.isIndexed && search.bytes < (options.memory ?? defaultMemory) / 2
@@ -59,7 +59,7 @@ export class LivenessPasses {
     return hasPaths && hasRoom && !checkpoint && !search.complete && new Liveness(search).isNeeded
   }
 
-  /** Makes an early pass if one is due. The search must be paused. @returns the limit that has ended the pass */
+  /** Runs an early pass if one is due. The search must be paused. @returns the limit that stopped the pass */
   async judgeFirstLevels(): Promise<Ended | undefined> {
     const { search } = this.runner
     if (search.states.size <= this.#dueAbove) return undefined
@@ -68,7 +68,7 @@ export class LivenessPasses {
     const { thresholds, evidence } = this.attempt
     const isShort = workOf(search.countsNow()) < shortSearchPortions * thresholds.portion
     if (!mayJudge || (isShort && !evidence.hasSuspectedViolation)) return undefined
-    // Only whole levels are the same for any number of threads. The last one is not expanded yet.
+    // Only complete levels are independent of the number of threads. The last level is not expanded yet.
     const affordable = earlyPassShare * expectedStates(search) - this.#spentStates
     const size = search.levelEnds.slice(0, -1).findLast((end) => end <= affordable)
     if (size === undefined || size < minGrowthBetweenPasses * this.judgedStates) return undefined
@@ -83,7 +83,7 @@ export class LivenessPasses {
     return undefined
   }
 
-  /** Works in slices. @returns the limit that has ended the pass; `undefined` if it is finished */
+  /** Runs a liveness pass in slices. @returns the limit that stopped it; `undefined` if it finished */
   async judge(liveness: Liveness): Promise<Ended | undefined> {
     const { runner } = this
     // A search drops its state index when memory is full, and the liveness check needs that index to build its graph.
@@ -101,7 +101,7 @@ export class LivenessPasses {
     }
   }
 
-  /** The report with the violations that only an early pass has found. */
+  /** Adds to the report the violations that only an early pass found. */
   addEarlyVerdicts(report: CheckReport): CheckReport {
     const early = Object.entries(this.violations).filter(([name]) => !report.properties[name].trace)
     invariant(
@@ -112,7 +112,7 @@ export class LivenessPasses {
   }
 }
 
-/** The sizes of the levels form a bell. So while they still grow, about half of the states or more are yet to come. */
+/** Level sizes follow a bell curve, so while they are growing, at least half of the states are still to come. */
 function expectedStates({ levelEnds, states }: Search): number {
   const [first, second, third] = levelEnds.slice(-3)
   return third - second > second - first ? 2 * states.size : states.size

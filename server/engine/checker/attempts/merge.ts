@@ -1,11 +1,11 @@
-/** How the results of several attempts become one report. */
+/** Merges the results of several attempts into one report. */
 import { isAsExpected } from '../../../common/report/outcome.js'
 import type { CheckReport, PropertyReport, ReductionReport } from '../../../common/report/report.js'
 import type { Untested } from '../../../common/report/untested.js'
 import { overallVerdict } from '../report.js'
 
 /**
- * The report with verdicts from other attempts, and all that follows from them. Expected verdicts stay as they are.
+ * Merges verdicts from other attempts into a report, and recomputes its overall verdict. Expectations are kept.
  *
  * @param found verdicts by property; `undefined` removes a property
  */
@@ -27,7 +27,7 @@ export function mergeVerdicts(
   return { ...report, properties, verdict: overallVerdict(verdicts, complete), asExpected }
 }
 
-/** What another search has done must not be listed as never done, right above its counterexample. */
+/** Keeps only the coverage gaps of both reports, so that no step of a counterexample is listed as never taken. */
 export function withCoverageOf(report: CheckReport, { vacuity: other }: CheckReport): CheckReport {
   const gaps = Object.entries<readonly string[]>({ ...report.vacuity }).map(([kind, names]) => [
     kind,
@@ -36,11 +36,11 @@ export function withCoverageOf(report: CheckReport, { vacuity: other }: CheckRep
   return { ...report, vacuity: Object.fromEntries(gaps) }
 }
 
-/** The verdicts that a run shows, by property. */
+/** The verdicts that come with a counterexample or witness, by property. */
 export const verdictsWithTrace = ({ properties }: CheckReport): CheckReport['properties'] =>
   Object.fromEntries(Object.entries(properties).filter(([, { trace }]) => trace))
 
-/** Names of the properties whose verdict says that some run does not exist. One more run could overturn it. */
+/** Names of the properties whose verdict claims that no such run exists, so that one more run could overturn it. */
 export const exhaustivelyDecided = ({ properties }: Pick<CheckReport, 'properties'>): string[] =>
   Object.keys(properties).filter((name) => properties[name].verdict !== 'unknown' && !properties[name].trace)
 
@@ -49,7 +49,7 @@ export const noteReductions = (report: CheckReport, notes: ReductionReport): Che
   statistics: { ...report.statistics, reductions: { ...report.statistics.reductions, ...notes } },
 })
 
-/** @param found more reasons why verdicts say less than they seem to, by property */
+/** Adds caveats about what was not tested. @param found the caveats, by property */
 export function noteUntested(
   report: CheckReport,
   found: Iterable<readonly [string, readonly Untested[]]>,
@@ -62,7 +62,7 @@ export function noteUntested(
   return { ...report, properties }
 }
 
-/** An interruption has cut short some work that might have taken the tick from any `holds` that no run shows. */
+/** Adds the caveat `interrupted` to each `holds` without a witness: the skipped work might have weakened it. */
 export function noteInterruption(report: CheckReport): CheckReport {
   const isNew = ({ verdict, untested = [] }: PropertyReport) =>
     verdict === 'holds' && !untested.some(({ kind }) => kind === 'interrupted')

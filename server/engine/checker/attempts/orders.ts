@@ -1,4 +1,4 @@
-/** The orders that a search ignores, as plain data that can pass to another attempt or computer. */
+/** The collection orders that a search ignores, as plain data that can be passed to another attempt or host. */
 import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
 import { ForgottenOrders, Restart } from '../../confinement/index.js'
 
@@ -15,7 +15,7 @@ export function forgottenOf(protocol: Protocol, orders: IgnoredOrders): Forgotte
   return forgotten
 }
 
-/** Applies what an earlier search has learnt about the order of Sets, Maps and keys to this check. */
+/** Applies what an earlier search learnt about the order of Sets, Maps and keys. May restart the check. */
 export function adoptOrders(orders: IgnoredOrders, forgotten: ForgottenOrders | undefined): void {
   if (!forgotten) return
   if (!orders) throw new Restart({ kind: 'order' })

@@ -1,4 +1,4 @@
-/** What the check of a variant says about the protocol. */
+/** A variant of the protocol whose verdicts can carry over to the protocol itself. */
 
 import type { Assumption } from '../../../common/report/assumptions.js'
 import type { CheckReport, PropertyReport, Restriction } from '../../../common/report/report.js'
@@ -8,22 +8,22 @@ import { looserModelText } from '../sentences.js'
 import { mergeVerdicts } from './merge.js'
 
 export interface ProtocolVariant {
-  /** What the protocol declares, and the variant does not. */
+  /** The declared restrictions that the variant drops. */
   readonly without: readonly Restriction[]
-  /** Properties that the same searches can decide. */
+  /** The properties that are checked together on this variant. */
   readonly names: readonly string[]
 }
 
 export interface CheckedVariant extends ProtocolVariant {
-  /** The report has a property beyond the variant's only if a node fails. */
+  /** Contains the variant's properties, plus the implied one if a node throws. */
   readonly report: CheckReport
 }
 
-/** The verdicts that are true of the protocol. A run of a looser model may be none of its runs. */
+/** The verdicts that carry over to the protocol. A looser model's counterexample may be spurious, so it does not. */
 export function verdictsOf({ without, report, names }: CheckedVariant): Record<string, PropertyReport> {
   const decided = Object.entries(report.properties).filter(([, { verdict }]) => verdict !== 'unknown')
   if (without.length === 0) return Object.fromEntries(decided)
-  // Reports omit an implied property that is unknown, so `holds` would pass the check although a node may fail.
+  // Reports omit an unknown implied property, so a `holds` here would pass the check although a node may throw.
   if (decided.some(([name]) => !names.includes(name))) return {}
   const holding = decided.filter(([, { verdict }]) => verdict === 'holds')
   return Object.fromEntries(
@@ -31,14 +31,14 @@ export function verdictsOf({ without, report, names }: CheckedVariant): Record<s
   )
 }
 
-/** Has the search of the protocol nothing to add? It may have a shorter run, or one that leaves the bound. */
+/** Is the variant's verdict final? Not if searching the protocol may find a shorter run, or one beyond the bound. */
 export function isFinal(checked: CheckedVariant, name: string): boolean {
   const { assumed = [] } = checked.report
   const isBounded = assumed.some((each) => each.kind === 'messageBound' && each.properties.includes(name))
   return verdictsOf(checked)[name]?.verdict === 'holds' && !isBounded
 }
 
-/** @param isUnknown may a variant decide a property of the report? */
+/** Merges in the variants' verdicts. @param isUnknown selects the properties that a variant may decide */
 export function withVerdictsOf(
   report: CheckReport,
   all: readonly CheckedVariant[],
@@ -55,7 +55,7 @@ export function withVerdictsOf(
   }, report)
 }
 
-/** For a report in which nothing is left open: its numbers become those of the search that has decided it. */
+/** For a fully decided report: replaces its statistics with those of the variant's search that decided it. */
 export function withVariantStatistics(report: CheckReport, all: readonly CheckedVariant[]): CheckReport {
   const { estimate: _, large: __, growing: ___, ...rest } = report
   const deciding = all.filter((each) => Object.keys(verdictsOf(each)).length > 0)
@@ -63,7 +63,7 @@ export function withVariantStatistics(report: CheckReport, all: readonly Checked
   if (!last) return report
   if (report.statistics.complete) return { ...rest, limits: [] }
   const { statistics, vacuity, exercised } = last.report
-  // What a looser model never does, the protocol never does. The reverse is not so.
+  // Coverage gaps of a looser model also apply to the protocol, but what it exercised may not.
   return { ...rest, limits: [], statistics, vacuity, exercised: last.without.length === 0 ? exercised : undefined }
 }
 
@@ -82,7 +82,7 @@ function assumedBy(
     const properties = each.properties.filter((name) => names.includes(name))
     return properties.length > 0 ? [{ ...each, properties }] : []
   })
-  // Without the timing, the same actors are described in other words.
+  // A variant without timing describes the same actors in other words, so skip those already described.
   const isDescribed = (role: string, name: string) =>
     assumed.some((each) => each.kind === 'actorBodies' && each.role === role && each.names.includes(name))
   const found = foundAssumptions(own).filter(

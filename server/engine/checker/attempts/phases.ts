@@ -1,4 +1,4 @@
-/** A check from its first search to its report. See docs/internals/search.md. */
+/** Runs a check, from its first search to its report. See docs/internals/search.md. */
 import type { CheckReport } from '../../../common/report/report.js'
 import { strategies } from '../../../strategies/index.js'
 import { ignoreMessageBound } from '../../../strategies/messageSets/ignoreMessageBound.js'
@@ -53,7 +53,7 @@ export async function checkInPhases(searches: Searches, attempt: Attempt, before
   }
 }
 
-/** The check that the author has asked for has more follow-ups than those that it derives. */
+/** Runs the check that the user asked for, which has more follow-ups than the checks derived from it. */
 export async function checkTopLevel(attempt: Attempt): Promise<CheckReport> {
   const followUps: FollowUp[] = [
     ignoreMessageBound, // A bound on the number of messages cuts a transition every time: restart without it.

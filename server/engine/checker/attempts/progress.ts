@@ -1,4 +1,4 @@
-/** The searches of a check take turns, and each reports its own progress. A reader gets one line for all of them. */
+/** Combines the progress reports of a check's interleaved searches into a single one. */
 import { clearInterval, setInterval } from 'node:timers'
 import type { CheckProgress, CheckReport, SearchKind } from '../../../common/report/report.js'
 import { now } from '../../confinement/index.js'
@@ -8,9 +8,9 @@ import type { Attempt } from './attempt.js'
 import type { EarlyVerdicts } from './earlyVerdicts.js'
 import { runningReport } from './runningReport.js'
 
-/** The originals, because a check patches the timers. */
+/** The real timer functions, saved because a check patches the global ones. */
 const timers = { setInterval, clearInterval }
-/** Longer than the interval at which a search reports by itself. */
+/** Interval of the fallback progress report. It is longer than the interval at which searches report themselves. */
 const heartbeatMs = 400
 
 const searchKindsByStrength: readonly SearchKind[] = [
@@ -28,19 +28,19 @@ const searchKindsByStrength: readonly SearchKind[] = [
 ]
 
 export class CombinedProgress {
-  /** What the check knows apart from the counts. */
+  /** The check's partial results, other than its counts. */
   answer: Pick<CheckProgress, 'established' | 'growing'> = {}
   early: Pick<EarlyVerdicts, 'progress' | 'open'> | undefined
   /** The searches that are running or waiting for their turn, each with its latest report. */
   readonly #open = new Map<Attempt, CheckProgress | undefined>()
-  /** The counts of the largest search, which stay when all searches have ended. */
+  /** The counts of the largest search, kept even after all searches have ended. */
   #largest: CheckProgress | undefined
   #first: Attempt | undefined
   #startedAt = 0
   #isSilent = true
   #failure: { readonly error: unknown } | undefined
 
-  /** Reports for all work that does not do so itself, such as hunts, proofs and probes, between two of its slices. */
+  /** Runs `work` with a heartbeat that reports progress for silent phases, such as random searches and proofs. */
   async during<T>(first: Attempt, work: () => Promise<T>): Promise<T> {
     const { progress } = first.options
     this.#first = first
@@ -48,7 +48,7 @@ export class CombinedProgress {
     if (!progress) return work()
     const heartbeat = timers.setInterval(() => {
       try {
-        // A task's own search may get no turn in which it could report its stage.
+        // A strategy's search may never get a turn in which to report its stage.
         const [stage] = [...this.#open.keys()].flatMap(({ options }) => options.task?.stage ?? [])
         if (this.#isSilent && this.#largest)
           progress({ ...this.#combined(), statesPerSecond: 0, ...(stage && { stage }) })
@@ -62,7 +62,7 @@ export class CombinedProgress {
     return result
   }
 
-  /** @returns what the search reports to, if it reports at all */
+  /** Registers a search. @returns its progress callback; `undefined` if nobody is listening */
   begin(attempt: Attempt): ((latest: CheckProgress) => void) | undefined {
     const { progress } = attempt.options
     this.#open.set(attempt, undefined)
@@ -74,7 +74,7 @@ export class CombinedProgress {
     }
   }
 
-  /** A search may pause or end before its first report, and leave the time to others. */
+  /** Records the counts of a paused or finished search, which may not have reported any progress yet. */
   noteIdle(attempt: Attempt, search: Search): void {
     this.#rethrow()
     if (attempt.options.progress) this.#note(attempt, { ...this.#open.get(attempt), ...progressOf(search) })
@@ -86,7 +86,7 @@ export class CombinedProgress {
 
   #note(attempt: Attempt, latest: CheckProgress): void {
     this.#open.set(attempt, latest)
-    // The numbers of the running search would jump back and forth with the turns.
+    // Show the largest search: the counts of whichever is running would jump around with each turn.
     this.#largest = [...this.#open.values()].reduce<CheckProgress>(
       (most, each) => (each && each.distinct > most.distinct ? each : most),
       latest,
@@ -102,7 +102,7 @@ export class CombinedProgress {
     const joint = {
       ...(growing && { growing }),
       ...this.#largest!,
-      // The largest search may be a trial of advice, which has another name.
+      // The largest search may be a trial of a smaller model, which has another name.
       ...(this.#first && { protocol: this.#first.declared.name }),
       ...this.early?.progress,
       ...(established && { established }),
@@ -113,7 +113,7 @@ export class CombinedProgress {
     return report ? { ...joint, report } : joint
   }
 
-  /** A short check needs none, unless it has something to say about an old counterexample. */
+  /** A provisional report on the open properties. A short check gets one only if it replayed an old counterexample. */
   #reportOf(progress: CheckProgress): CheckReport | undefined {
     const [first, open] = [this.#first, this.early?.open]
     if (!first || !open?.size) return undefined
@@ -139,7 +139,7 @@ export class CombinedProgress {
     }
   }
 
-  /** An error of the callback fails the check. Thrown in a timer, it would end the process. */
+  /** Rethrows an error of the progress callback. Thrown inside a timer, it would have crashed the process. */
   #rethrow(): void {
     if (this.#failure) throw this.#failure.error
   }

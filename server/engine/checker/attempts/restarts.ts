@@ -1,4 +1,4 @@
-/** When a search, or the whole check, begins again because one of its assumptions has failed. */
+/** Restarts a search, or the whole check, when one of its optimistic assumptions fails. */
 import type { CheckReport } from '../../../common/report/report.js'
 import { restartFor, TimedOut } from '../../confinement/index.js'
 import { impliedName } from '../../properties/index.js'
@@ -9,7 +9,7 @@ import { decideWithReusedIds } from './followUps/reuseIds.js'
 import { mergeVerdicts } from './merge.js'
 import { forgottenOf, ordersOf } from './orders.js'
 
-/** Restarts the check if one of its searches has met a new `Incident`. Rethrows any other error. */
+/** Restarts the check if one of its searches hit a new `Incident`. Rethrows any other error. */
 export function restartCheck(error: unknown, attempt: Attempt): Promise<CheckReport> {
   const { protocol, declared } = attempt
   const known = incidentsOf(protocol)
@@ -21,7 +21,7 @@ export function restartCheck(error: unknown, attempt: Attempt): Promise<CheckRep
   return restartWith(attempt, prepared(unprepared(protocol), declared, incidents))
 }
 
-/** The implied property (no unhandled error) is reported only if it is violated, so an unreachable incident does not show. */
+/** Hides the implied property (no unhandled error) unless it is violated, since the error may have been unreachable. */
 export const hideImplied: FollowUp = (report, { declared }) => {
   const name = impliedName(declared)
   const isShown = name === undefined || report.properties[name]?.verdict === 'violated'
@@ -29,9 +29,9 @@ export const hideImplied: FollowUp = (report, { declared }) => {
 }
 
 /**
- * A search ignores the date, the order of Sets, Maps and keys, and perhaps the copies of messages.
+ * A search starts by ignoring absolute time, the order of Sets, Maps and keys, and perhaps copies of messages.
  *
- * @returns the attempt with which it restarts, if the error says that one of them matters
+ * @returns the attempt to restart with, if the error shows that one of these matters
  */
 export function withoutPremise(error: unknown, searched: Attempt): Attempt | undefined {
   const { protocol, premises } = searched
@@ -45,10 +45,10 @@ export function withoutPremise(error: unknown, searched: Attempt): Attempt | und
   return { ...searched, premises: { ...premises, ignoredOrders: ordersOf(forgotten), orderRead: reason.read } }
 }
 
-/** A slice may also overrun its limit because a table grows or the computer is busy. That must not decide any verdict. */
+/** True if a slice timed out without hanging, as when the host is busy. That must not affect any verdict. */
 export const isSpuriousTimeout = (error: unknown): boolean => error instanceof TimedOut && !error.isStuck
 
-/** No full search can begin if the initial states are too many to list. A random search draws some of them. */
+/** Falls back to a random search over sampled initial states if there are too many of them to enumerate. */
 export function restartWithSampledStarts(error: unknown, attempt: Attempt): Promise<CheckReport> {
   if (!(error instanceof TooManyStarts) || !mayRunAtRandom(attempt.options) || attempt.options.order === 'hunt')
     throw error

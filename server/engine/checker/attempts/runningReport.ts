@@ -1,4 +1,4 @@
-/** The report on the open properties of a check that is still running. Stopping it would give the same lines. */
+/** Builds a provisional report on the open properties of a running check, matching what an interrupt would produce. */
 
 import type { Hint } from '../../../common/report/hints.js'
 import {

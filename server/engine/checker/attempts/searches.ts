@@ -1,4 +1,4 @@
-/** Runs the searches of one check, and keeps what they share: its progress, its checkpoint and its earned verdicts. */
+/** Runs the searches of one check, and holds what they share: progress, the checkpoint and justified verdicts. */
 import { loadAdvisor } from '../../../audits/index.js'
 import type { CheckReport, LimitReport } from '../../../common/report/report.js'
 import { extensions } from '../../../strategies/extensions.js'
@@ -18,12 +18,12 @@ import { isSpuriousTimeout, withoutPremise } from './restarts.js'
 import { growthOfTime } from './shortHorizon.js'
 import { type PauseHandler, pauseHandlerFor } from './turns.js'
 
-/** Searches on other computers. */
+/** Runs a search on a cluster of other hosts. */
 export interface RemoteSearch {
   /**
-   * @param forgotten orders of Sets, Maps and keys that the search ignores; `undefined`: it ignores none
-   * @param started moment at which the check began
-   * @throws Restart if the check has to begin again
+   * @param forgotten orders of Sets, Maps and keys that the search ignores; `undefined` if it ignores none
+   * @param started the start time of the check
+   * @throws Restart if the check must restart
    */
   run(
     attempt: Attempt,
@@ -34,25 +34,25 @@ export interface RemoteSearch {
   close(): Promise<void>
 }
 
-/** Threads and computers that help with a check. */
+/** Optional services that the caller provides to a check. */
 export interface CheckHelpers {
-  /** Receives a sentence for each piece of housekeeping that fails in any search of the check. */
+  /** Collects a warning for each failed housekeeping task, such as deleting a file, in any search of the check. */
   readonly warnings: Set<string>
-  /** In a thread that helps with the check of another one: what it does in place of that check. */
+  /** In a worker thread that assists another thread's check: the task to run instead of the check itself. */
   errand?(first: Attempt): Promise<CheckReport>
-  /** Connects to other computers, if the option `cluster` asks for them. @returns `undefined` if there can be none */
+  /** Connects to the cluster when the `cluster` option is set. @returns `undefined` if none is available */
   readonly cluster?: () => Promise<RemoteSearch | undefined>
 }
 
 export type FirstAttempt = Omit<Attempt, 'checker' | 'clock'>
 
-/** Limits that the next check may get past with the same checkpoint. */
+/** After these limits, the checkpoint is kept, because the next check may get further. */
 const resumableLimits: readonly LimitReport['limit'][] = ['seconds', 'cancelled', 'memory']
 
-/** Without a plain search before it, nothing tells how long the first steps take, which analyse the user's code. */
+/** Timeout for speculative work that no earlier search has calibrated. The first steps are slow: they analyse code. */
 const uncalibratedTimeoutMs = 5000
 
-/** The timeout is four times as long after each. */
+/** Maximum number of retries after a spurious timeout. Each retry quadruples the timeout. */
 const maxTimeouts = 4
 
 export class Searches {
@@ -60,7 +60,7 @@ export class Searches {
   #keptCheckpoint: SearchRunner['checkpoint']
   readonly #earned = new EarnedVerdicts()
   readonly #progress = new CombinedProgress()
-  /** Only if somebody follows the progress. */
+  /** Set only if the check has a `progress` callback. */
   #early: EarlyVerdicts | undefined
 
   constructor(
@@ -68,7 +68,7 @@ export class Searches {
     readonly check: (searches: Searches, attempt: Attempt, before?: FollowUp) => Promise<CheckReport>,
   ) {}
 
-  /** @param work all that the check does with its first attempt. Default: one search. */
+  /** Starts the check. @param work what to do with the first attempt. Default: a single search. */
   async begin(given: FirstAttempt, work?: (first: Attempt) => Promise<CheckReport>): Promise<CheckReport> {
     const { options, declared } = given
     const checker: Checker = { search: (own) => this.run(own), check: (own, before) => this.check(this, own, before) }
@@ -86,7 +86,7 @@ export class Searches {
     return this.#early?.restore(report) ?? report
   }
 
-  /** Searches until no premise fails. @param portfolio takes its turns while the search pauses */
+  /** Runs a search, restarting it whenever a premise fails. @param portfolio runs while the search pauses */
   async run(attempt: Attempt, portfolio?: Portfolio): Promise<CheckReport> {
     if (attempt.isMain) this.#progress.answer = portfolio ?? {}
     for (let searched = attempt, timeouts = 0; ;) {
@@ -106,14 +106,14 @@ export class Searches {
     }
   }
 
-  /** On a cluster, or here. */
+  /** Runs one search without restarts, on the cluster or locally. */
   async #searchOnce(attempt: Attempt, options: SearchOptions, portfolio: Portfolio | undefined): Promise<CheckReport> {
     const { warnings } = this.helpers
     const { protocol, premises, clock } = attempt
     // Refuse what a cluster cannot do before connecting to it.
     if (options.cluster) pure(() => planOf(new Model(protocol), attempt.options))
     const cluster = options.cluster && (await this.helpers.cluster?.())
-    // The searches for bugs merge few states, so ignoring orders would cost more than it saves.
+    // Bug-finding searches merge few states, so ignoring orders would cost more than it saves.
     const forgotten = options.takesTurns ? undefined : forgottenOf(protocol, premises.ignoredOrders)
     if (cluster)
       return withPremises(await cluster.run({ ...attempt, options }, forgotten, clock.started, warnings), attempt)
@@ -157,7 +157,7 @@ export class Searches {
     }
   }
 
-  /** @returns the limit that has ended the search, if any */
+  /** Alternates between the search and its pause handlers. @returns the limit that stopped the search, if any */
   async #explore(runner: SearchRunner, paths: LivenessPasses, attempt: Attempt, portfolio: Portfolio | undefined) {
     const pauses: PauseHandler[] = [attempt.turns && pauseHandlerFor(attempt.turns, attempt), portfolio].flatMap(
       (each) => each ?? [],
@@ -180,11 +180,11 @@ export class Searches {
   }
 }
 
-/** Partial order tries steps that no run may take, even if the author has asked for it. */
+/** Partial-order reduction tries steps that may be unreachable, so it needs a timeout even when requested. */
 const needsTimeout = ({ isSpeculative, options: { reductions } }: FirstAttempt): boolean =>
   isSpeculative || (typeof reductions === 'object' && Boolean(reductions.partialOrder))
 
-/** `reductions` as a word asks for other searches. The attempt itself searches without reductions. */
+/** A string value of `reductions` is handled by other searches. The attempt itself searches without reductions. */
 const searchOptionsOf = ({ options }: Attempt): SearchOptions =>
   typeof options.reductions === 'string'
     ? { ...options, reductions: undefined, ...(options.reductions === 'verify' && { complete: true }) }

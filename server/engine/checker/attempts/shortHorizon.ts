@@ -1,4 +1,4 @@
-/** What to change if code depends on the age of a time beyond the `horizon`. */
+/** Advice for protocols whose code depends on timestamps older than the timing's `horizon`. */
 import type { Protocol } from '../../../../protocols/model/index.js'
 import type { Growing } from '../../../common/report/estimate.js'
 import type { CheckReport } from '../../../common/report/report.js'
@@ -9,7 +9,7 @@ import { placeOf } from '../../traces/index.js'
 import { coarseClocksText } from '../sentences.js'
 
 const maxListedLocations = 3
-/** A search with half the tick has ten to a hundred times as many states. From this size on, it seldom ends. */
+/** Halving the tick multiplies the states by ten to a hundred, so above this size a finer search rarely finishes. */
 const largeSearchStates = 100_000
 
 /** Says why the horizon is too short, as a clause. */
@@ -20,18 +20,18 @@ export function shortHorizonText(protocol: Protocol, { subject, age, isCompared,
   return `the horizon of ${number(horizon)} ms is too short: ${subject} ${use}${places.length > 0 ? ` (${places.join(', ')})` : ''}`
 }
 
-/** Says so while the search runs, because it cannot end unless `within` bounds the time. */
+/** Reports time as a growing value while the search runs, since it cannot finish unless `within` bounds the time. */
 export function growthOfTime(protocol: Protocol, short: ShortHorizon): Growing | undefined {
   if (protocol.within) return undefined
   const reason = shortHorizonText(protocol, short)
   return { of: 'time', site: { role: '', path: '' }, unit: 'age', largest: short.age, reason }
 }
 
-/** Replaces the advice for the limits of a search that had to tell all times apart. */
+/** Replaces the advice on the limits of a search that could not merge states with different absolute times. */
 export function withHorizonAdvice(report: CheckReport, protocol: Protocol, short: ShortHorizon): CheckReport {
   const { tick, timing } = clockOf(protocol)!
   const age = Math.max(short.age, timing.horizon!)
-  // No run has shown how old a time gets while the code still computes with it.
+  // If the age is not merely compared, the horizon needed is unknown, so guess about twice the age.
   const horizon = tick * (Math.floor((short.isCompared ? age : 2 * age - 1) / tick) + 1)
   const advice = [
     `${capital(shortHorizonText(protocol, short))}.`,
@@ -47,7 +47,7 @@ export function withHorizonAdvice(report: CheckReport, protocol: Protocol, short
   const limits = report.limits.map((limit) =>
     ['states', 'seconds', 'memory', 'cancelled'].includes(limit.limit) ? { ...limit, advice, hints } : limit,
   )
-  // The advice says better why time grows.
+  // Drop the note about growing time, which the advice explains better.
   const { growing, ...rest } = report
   return { ...(growing?.unit === 'age' ? rest : report), limits }
 }

@@ -1,4 +1,4 @@
-/** Checks of smaller models, which a report may offer. No `holds` rests on them. */
+/** Trial checks of smaller models, which a report can suggest to the user. No `holds` depends on them. */
 import type { Protocol } from '../../../../protocols/model/index.js'
 import type { Hint } from '../../../common/report/hints.js'
 import { traitsOf } from '../../../common/report/propertyKinds.js'
@@ -13,7 +13,7 @@ import { isIgnorableError } from './ignorableErrors.js'
 import { mergeVerdicts, withCoverageOf } from './merge.js'
 import { Turns } from './turns.js'
 
-/** @param declared the smaller model */
+/** Creates a trial that runs in turns. @param declared the smaller model */
 export function trialOf(
   attempt: Attempt,
   declared: Protocol,
@@ -29,34 +29,34 @@ export function trialOf(
   return new Turns(variantOf(attempt, protocol, changes), isIgnorableError, attempt.checker.check)
 }
 
-/** @param code the change that has made the smaller model @returns `undefined` if the trial has no answer */
+/** Reports a trial's verdict, if conclusive. @param code the source of the change that makes the smaller model */
 export function triedHint(trial: CheckReport, name: string, code: string): (Hint & { kind: 'tried' }) | undefined {
   const { verdict, kind, mayBeVacuous } = trial.properties[name]
-  // A goal that the smaller model cannot reach is no answer.
+  // A goal that is unreachable in the smaller model may still be reachable in the real one.
   if (verdict === 'unknown' || mayBeVacuous || (verdict === 'violated' && traitsOf(kind).isGoal)) return undefined
-  // A transition that always leaves the bound is taken, but nothing is known of what follows it.
+  // A transition that always leaves the bound counts as untaken, since nothing after it was explored.
   const untaken = [...new Set([...neverTaken(trial), ...(trial.bounds ?? []).flatMap((each) => each.alwaysCuts ?? [])])]
   const isKnown = trial.statistics.complete && (trial.exercised || untaken.length > 0)
   return { kind: 'tried', code: `.with({ ${code} })`, verdict, ...(isKnown && { untaken }) }
 }
 
-/** Not if the options ask about one search, or about short runs. A low limit on states counts as such an option. */
+/** May counterexamples from trials be reported? Not if the options demand one specific search, or only short runs. */
 export function acceptsRuns({ options, thresholds }: Attempt): boolean {
   const { depth, inFlight, states = Number.POSITIVE_INFINITY } = options
   return depth === undefined && inFlight === undefined && states >= thresholds.few && !optionForAllStates(options)
 }
 
 /**
- * The report with the counterexamples that trials have found under a narrower bound. A bound only removes runs, so
- * they have been replayed with the machines, network, timing and faults that the author has declared.
+ * Adds the counterexamples that trials found under a tighter bound. A bound only removes runs, so they are valid for
+ * the declared machines, network, timing and faults.
  *
- * @param trials by the property that each has violated
+ * @param trials the trials' reports, keyed by the property that each violated
  */
 export function withRunsOf(report: CheckReport, trials: ReadonlyMap<string, CheckReport>): CheckReport {
   const open = [...trials].filter(([name]) => report.properties[name]?.verdict === 'unknown')
   const merged = open.reduce((all, [name, trial]) => withRunOf(all, trial, name), report)
   const isOpen = Object.values(merged.properties).some(({ verdict }) => verdict === 'unknown')
-  // The advice about the limits of a search is of no use once its properties are decided.
+  // Advice about a search's limits is useless once all its properties are decided.
   return open.length === 0 || isOpen
     ? merged
     : { ...merged, limits: [], estimate: undefined, large: undefined, growing: undefined }
@@ -64,7 +64,7 @@ export function withRunsOf(report: CheckReport, trials: ReadonlyMap<string, Chec
 
 function withRunOf(report: CheckReport, trial: CheckReport, name: string): CheckReport {
   const found = trial.properties[name]
-  // A shorter run may leave the bound.
+  // The trace need not be the shortest: a shorter one may lie outside the trial's bound.
   const { least: _, ...trace } = { ...found.trace!, shortest: false }
   const text = found.text.replace(distanceText(found.trace!), distanceText(trace))
   const covered = withAssumptions(withCoverageOf(report, trial), foundAssumptions(trial))

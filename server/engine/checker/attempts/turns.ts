@@ -1,30 +1,30 @@
-/** Both sides of an attempt that runs only when it is given a turn. */
+/** Cooperative scheduling: runs an attempt as a coroutine that does one portion of work per turn. */
 import type { CheckReport } from '../../../common/report/report.js'
 import { type Search, workOf } from '../../search/index.js'
 import type { Attempt, WorkAllowance } from './attempt.js'
 
-/** A search that pauses by its size does so again when it has grown by this factor. */
+/** A search that pauses by size pauses again once its state count has grown by this factor. */
 export const pauseFactor = 1.25
 
-/** What runs while a search pauses. */
+/** Decides when a search pauses, and does other work during the pause. */
 export interface PauseHandler {
   /** See {@link Search.pauseAbove}. */
   pauseAbove(search: Search): number
-  /** The search has paused, perhaps for somebody else. @returns `true` if it need not go on */
+  /** Called at every pause, even one that another handler requested. @returns `true` to stop the search */
   onPause(search: Search, searched: Attempt): Promise<boolean>
 }
 
-/** An attempt that takes turns, with all that it derives. Only the giver or the attempt runs at any time. */
+/** Runs an attempt, and those derived from it, as a coroutine: either it or the caller of `runTurn` is running. */
 export class Turns implements WorkAllowance {
   work = 0
-  /** Present if it has ended without an error. */
+  /** Set once the attempt has finished without an error. */
   report: CheckReport | undefined
   hasEnded = false
-  /** The attempt's latest search, as long as that search waits. */
+  /** The attempt's current search, while it is waiting for its next turn. */
   search: Search | undefined
   mayFinish = true
   readonly attempt: Attempt
-  /** The turns of the giver, which count this work too. */
+  /** The budget of the enclosing attempt, which is charged for this work too. */
   readonly #outer: WorkAllowance | undefined
   #allowedWork = 0
   #isStopped = false
@@ -32,8 +32,8 @@ export class Turns implements WorkAllowance {
   #caller!: { resolve(): void; reject(error: unknown): void }
 
   /**
-   * @param isHarmless does an error end only this attempt, and not the check?
-   * @param run what the attempt does. Default: one search.
+   * @param isHarmless selects the errors that end only this attempt, rather than the check
+   * @param run what the attempt does. Default: a single search.
    */
   constructor(
     attempt: Attempt,
@@ -52,7 +52,7 @@ export class Turns implements WorkAllowance {
     return Math.min(this.#allowedWork - this.work, this.#outer?.workLeft ?? Number.POSITIVE_INFINITY)
   }
 
-  /** Begins or continues the attempt, for about one portion of work. */
+  /** Starts or resumes the attempt, and resolves after about one portion of work. */
   runTurn(): Promise<void> {
     this.#allowedWork = this.work + this.attempt.thresholds.portion
     return new Promise((resolve, reject) => {
@@ -66,7 +66,7 @@ export class Turns implements WorkAllowance {
     })
   }
 
-  /** Ends the attempt if it is waiting. It then reports what it has found. */
+  /** Stops a waiting attempt, which then reports what it has found so far. */
   async stop(): Promise<void> {
     if (this.hasEnded) return
     this.#isStopped = true
@@ -96,15 +96,15 @@ export class Turns implements WorkAllowance {
   }
 }
 
-/** The attempt that waits. If there is none, a new one is added. */
+/** Returns the unfinished attempt in `all`, or starts and appends a new one. */
 export function currentOrNew<T extends Turns>(all: T[], begin: () => T): T {
   if (all.every(({ hasEnded }) => hasEnded)) all.push(begin())
   return all.at(-1)!
 }
 
-/** The pauses in which one search of an attempt pays for its work, and waits for its next turn. */
+/** A pause handler that charges a search's work to the attempt's budget, and waits for the next turn. */
 export function pauseHandlerFor(turns: WorkAllowance, { options, thresholds }: Attempt): PauseHandler {
-  // Other searches can only pause between two levels.
+  // Other searches can pause only between two levels, so they pause by size.
   const countsWork = Boolean(options.task || options.takesTurns)
   let nextSize = thresholds.first / 2
   let counted = 0
@@ -114,7 +114,7 @@ export function pauseHandlerFor(turns: WorkAllowance, { options, thresholds }: A
       nextSize = search.states.size * pauseFactor
       const [before, now] = [counted, search.schedule.work ?? workOf(search.countsNow())]
       counted = now
-      // A search that has begun again counts from 0.
+      // The count starts at 0 again if the search has restarted.
       await turns.spend(now < before ? now : now - before, search)
       return turns.isStopped
     },

@@ -1,4 +1,4 @@
-/** Tells whether two versions of a protocol differ only in their code, so that their runs can be compared. */
+/** Determines whether two versions of a protocol differ only in their code, so that their runs can be compared. */
 import { isDeepStrictEqual } from 'node:util'
 import { mapValues, omit, pickBy } from 'es-toolkit'
 import type { Protocol, Role } from '../../../../protocols/model/index.js'
@@ -7,12 +7,12 @@ import { timersOf } from '../../../../protocols/model/validation/machineNames.js
 import { digestOf } from '../../code/digest.js'
 import { isObject, isPlainObject } from '../../code/objects.js'
 
-/** All other parts count, so that a new one cannot be forgotten. */
+/** The fields to ignore. All others are compared, so a new field cannot be forgotten. */
 const notCompared = ['declaredAt', 'name', 'identity', 'growing', 'picture', 'with'] as const
 
-/** @param name of the property that is compared @returns the name of a part that differs */
+/** The name of a protocol field that differs, if any. @param name the property being compared */
 export function differenceBetween(faulty: Protocol, fixed: Protocol, name: string): string | undefined {
-  // A fix may bring a timer of its own, such as that of a retry.
+  // A fix may add a timer, such as one for retries, so only the old timers are compared.
   const isOldTimer = (timer: string) =>
     timer in faulty.delays ||
     Object.values(faulty.nodes).some(({ machine }) => timersOf(machine)?.includes(timer) ?? true)
@@ -26,14 +26,14 @@ export function differenceBetween(faulty: Protocol, fixed: Protocol, name: strin
   return Object.keys(before).find((part) => !isDeepStrictEqual(comparable(before[part]), comparable(after[part])))
 }
 
-/** A handler's failed calls are faults, although its machine declares them. */
+/** A role without its code. A handler's failing calls count as faults, although its machine declares them. */
 const environmentOf = (role: Role): object => ({
   ...omit(role, ['machine', 'durable', 'effects', 'runs']),
   count: role.count ?? 1,
   failures: asyncTraitsOf(role.machine)?.handler?.maxFailures || undefined,
 })
 
-/** A cell that runs again makes new functions, so they count by their text and by what they close over. */
+/** Rerunning a cell creates new function objects, so functions are compared by source text and captured values. */
 function comparable(value: unknown): unknown {
   if (!isObject(value)) return value
   if (Array.isArray(value)) return value.map(comparable)

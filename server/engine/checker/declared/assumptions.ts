@@ -1,4 +1,4 @@
-/** What a protocol assumes by its declaration, before any search. */
+/** Lists the assumptions that follow from a protocol's declaration alone, without a search. */
 
 import { type Budget, choicesOf, idsByRole, nodesOf, type Protocol } from '../../../../protocols/model/index.js'
 import { maxFailuresOf, mayCommunicate, savedDataKey } from '../../../../protocols/model/roles/asyncRoles.js'
@@ -33,7 +33,7 @@ import { impossibleFaults } from './impossibleFaults.js'
 type IsFaultPossible = (fault: ImpossibleFault['fault']) => boolean
 
 /**
- * @param impossible faults that can never happen. They are named as such, and not among those that were assumed.
+ * @param impossible faults that can never happen. They are listed as impossible instead of as assumed.
  * @param started nodes that have taken steps, and so know their actors
  */
 export function assumptionsOf(
@@ -71,7 +71,7 @@ export function assumptionsOf(
   return [...all()]
 }
 
-/** Budgets of timers. In a timed model a budget also hides all that other timers would do later. */
+/** Timer budgets. In a timed model, an exhausted budget stops time, and so hides all later timers too. */
 export function timerAssumptions(protocol: Protocol): Assumption[] {
   const stopsTime = protocol.timing.kind !== 'asynchronous'
   const { prematureTimeouts } = protocol
@@ -125,7 +125,7 @@ function overlapOf(protocol: Protocol, mayBreak: boolean): AssumptionOf<'connect
   return mayBreak && possible.includes(true) ? 'none' : undefined
 }
 
-/** Does every message travel on a connection? Then a crash holds none back, and may lose the last ones of a step. */
+/** Does every message travel on a connection? Then a crash delays no messages, but may lose a step's last ones. */
 function isAllConnected(protocol: Protocol): boolean {
   const nodes = nodesOf(protocol)
   const peers = connectedPeers(protocol)
@@ -141,7 +141,7 @@ function timingAssumption(protocol: Protocol, can: IsFaultPossible): Assumption 
   const { delta, drift = 0, skew, horizon } = timing
   const fault = can('clockSkew') ? faults.clockSkew : undefined
   const worst = Math.max(drift, fault?.drift ?? 0)
-  // Without `nodes`, the fault hits all clocks.
+  // Without `nodes`, the fault applies to all clocks.
   const clocks = fault?.nodes ? { drift, faultyClocks: { nodes: fault.nodes, drift: worst } } : { drift: worst }
   return { kind: 'timing', partial: timing.kind !== 'synchronous', delta, tick: clock.tick, ...clocks, skew, horizon }
 }
@@ -172,7 +172,7 @@ function partitionAssumption({ faults: { partition } }: Protocol, impossible: re
     : { kind: 'noFault', fault: 'partition' }
 }
 
-/** What crashes and partitions do to messages. Connections have their own record. */
+/** Whether crashes and partitions lose or only delay messages. Connections are described separately. */
 function* lossAssumptions(protocol: Protocol, impossible: readonly ImpossibleFault[]): Iterable<Assumption> {
   if (nodesOf(protocol).length < 2 || isAllConnected(protocol)) return
   const { byCrash, byPartition } = declaredLosses(protocol)
@@ -205,7 +205,7 @@ function* otherFaultAssumptions(
   }
 }
 
-/** One record for the inputs of a role that differ only in their payloads. */
+/** Inputs of a role that differ only in their payloads share one assumption. */
 function* inputAssumptions({ inputs }: Protocol): Iterable<Assumption> {
   for (const [role, entries] of Object.entries(inputs)) {
     const alike = new Map<string, AssumptionOf<'inputs'>>()
@@ -219,7 +219,7 @@ function* inputAssumptions({ inputs }: Protocol): Iterable<Assumption> {
   }
 }
 
-// What a verdict assumes of the actors whose bodies never run.
+// Assumptions about the stubbed actors, whose bodies never run during a check.
 
 /** One record per group of a role's actors that behave alike. @param nodes see {@link knownActors} */
 export function actorAssumptions(protocol: Protocol, nodes?: Model['nodes']): Assumption[] {
@@ -242,7 +242,7 @@ export function actorAssumptions(protocol: Protocol, nodes?: Model['nodes']): As
 function behaviourOf({ kind, options = {} }: Logic, isTimed: boolean): ActorBehaviour {
   const { resolves, rejects, hangs, calls, listens, max, takes } = options
   const sends = outcomeOf(options.sends) === 'declared'
-  // In a timed model a due event must come; in an untimed one it need not.
+  // In a timed model, an event must occur once it is due; in an untimed one, it need not.
   const timed = isTimed && takes !== undefined && (kind === 'promise' || sends)
   if (calls !== undefined) return { as: 'call', timed, callee: typeof calls === 'string' ? calls : undefined }
   if (kind === 'promise') {

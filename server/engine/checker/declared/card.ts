@@ -33,7 +33,7 @@ export function protocolCard(protocol: Protocol): ProtocolCard {
   }
 }
 
-/** A check lists `now` and `random` only if a step uses them. A card takes no steps. */
+/** Lists the declared `now` and `random`. A check lists them only once a step uses them, but a card runs no steps. */
 function* declaredSources({ nodes }: Protocol): Iterable<Assumption> {
   for (const [role, { now, random }] of Object.entries(nodes)) {
     if (now !== undefined) yield { kind: 'fixedDate', role, now }

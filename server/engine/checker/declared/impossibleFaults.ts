@@ -11,10 +11,10 @@ import type { ImpossibleFault } from '../../../common/report/assumptions.js'
 import { kindOf } from '../../code/nodeKind.js'
 import { connectedPairs, mayHit, maySplitSteps, Topology } from '../../semantics/index.js'
 
-/** Only stored reports have `losesMessages`. */
+/** `losesMessages` is excluded because it occurs only in reports stored by earlier releases. */
 type Fault = Exclude<ImpossibleFault['fault'], 'losesMessages'> | keyof Faults
 
-/** Reasons why faults cannot happen. `false` and `undefined` stand for no reason. */
+/** For each fault, why it cannot happen. `false` or `undefined` means that it can. */
 export type ImpossibilityReasons = { readonly [F in Exclude<Fault, 'partition'>]?: string | false | undefined }
 
 /**

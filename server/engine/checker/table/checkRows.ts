@@ -1,4 +1,4 @@
-/** Runs the rows of a table, so that one that does not end holds up no other. */
+/** Checks the rows of a table concurrently, so that one that never finishes does not block the others. */
 
 import { type CheckRow, type CheckTable, checkTableOf, hasEnded } from '../../../common/report/checkTable.js'
 import type { CheckProgress, CheckReport } from '../../../common/report/report.js'
@@ -8,20 +8,20 @@ import { nameDifferingRules } from './differingRule.js'
 import type { RowCheck, RowReports } from './rows.js'
 
 /**
- * The next row begins when the one before it has ended, or has run for this long. So quick rows end one by one, as in a
- * loop, and only long ones share the processors.
+ * Each row starts once the previous one has finished or has run this long. So quick rows run in sequence, and only slow
+ * ones compete for the processors.
  */
 const headStartMs = 1000
 
 const tables = new WeakMap<object, CheckTable>()
 
-/** The table that shows a value, if that value is the result of a check of several protocols. */
+/** The table to display for a value, if the value is the result of `check([...])`. */
 export const tableBehind = (value: unknown): CheckTable | undefined => tables.get(value as object)
 
 /**
- * @param checkRow does the single check of a row
- * @param onChange receives the empty table, and then each new one. In the last, all rows have ended.
- * @throws the error of the first row that has one, once all rows have ended
+ * @param checkRow checks one row
+ * @param onChange receives the empty table, and then each update. In the last one, all rows have finished.
+ * @throws the error of the first failed row, once all rows have finished
  */
 export async function checkRows(
   rows: readonly RowCheck[],
@@ -71,7 +71,7 @@ const emptyRow = ({ protocol, options: { only } }: RowCheck): CheckRow => ({
   properties: Object.keys(protocol.properties).filter((name) => !only || only.includes(name)),
 })
 
-/** Changes whenever there is more to show of a running row. */
+/** A key that changes whenever a running row has new verdicts to show. */
 const verdictsKey = ({ protocol, verdicts = {} }: Pick<CheckRow, 'protocol' | 'verdicts'>): string =>
   Object.entries(verdicts)
     .map(([name, found]) => earlyKey(protocol, name, found))

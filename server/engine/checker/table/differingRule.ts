@@ -1,4 +1,4 @@
-/** If a row differs from a right one in a single guard or action, that is its mistake. */
+/** If a violating row differs from a correct one in a single guard or action, blame that guard or action. */
 import { isDeepStrictEqual } from 'node:util'
 import { mapValues } from 'es-toolkit'
 import type { Protocol } from '../../../../protocols/model/index.js'
@@ -12,7 +12,7 @@ interface CheckedRow {
   readonly report: CheckReport | undefined
 }
 
-/** Changes the traces in place, because a report keeps its identity and its way to print itself. */
+/** Annotates the traces in place, because a report must keep its identity and its custom printing. */
 export function nameDifferingRules(rows: readonly CheckedRow[]): void {
   for (const { protocol, report } of rows)
     for (const [property, { trace }] of Object.entries(report?.properties ?? {})) {

@@ -31,7 +31,7 @@ export interface RowReports {
   readonly [protocol: string]: CheckReport
 }
 
-/** The arguments of a single check. */
+/** The arguments for checking one row of the table. */
 export interface RowCheck {
   readonly protocol: Protocol
   readonly options: CheckOptions
@@ -39,7 +39,7 @@ export interface RowCheck {
 
 const subject = 'The check of several protocols'
 
-/** @throws ProtocolError for the first fault in the list or in the options, before any row has begun */
+/** Builds the arguments of each row's check. @throws ProtocolError if the list or the options are invalid */
 export function rowsOf(list: readonly unknown[], given: object): RowCheck[] {
   const protocols = protocolsIn(list)
   if (typeof given !== 'object' || given === null || Array.isArray(given))

@@ -1,7 +1,7 @@
 /**
- * Finds the transitions that a bound cuts every time, and the timers whose budgets cut a run. The core does not tell
- * which step it has dropped, so this looks at the stored states after they are expanded. It seeks one step inside the
- * bound for each transition that was tried, and expands only the nodes that can take a missing one.
+ * Finds the transitions that a bound always cuts, and the timers whose budgets truncate a run. The core does not report
+ * which steps it dropped, so this scans the stored states afterwards. For each attempted transition, it looks for one
+ * step that stays inside the bound, and expands only the nodes that can take a transition still in doubt.
  */
 import type { BoundReport } from '../../../common/report/bounds.js'
 import { guaranteesOf } from '../../../common/report/guarantees.js'
@@ -22,33 +22,33 @@ import {
 import { pairOf } from '../vectorPairs.js'
 import { type CuttingBounds, timerBound } from './cuts.js'
 
-/** What a survey reads of a search. */
+/** The parts of a search that the scan reads. */
 export interface ScannedSearch extends Pick<ReplayableStates, 'model' | 'load' | 'successors'> {
   readonly states: States
   readonly reductions: ReductionReport | undefined
 }
 
-/** Plain JSON, because the workers of a cluster send it. */
+/** The results of a scan. Plain JSON, because the workers of a cluster send it. */
 export interface CutScanFacts {
-  /** What some step inside the bound does: its transitions, and its kinds of messages. */
+  /** The transitions and message sends that occur in some step inside the bound. */
   readonly passed: string[]
-  /** What a step out of the bound does, as `name`. Its `transitions` say it better, if one of them is always cut. */
+  /** Transitions and sends of steps that leave the bound. A send is not reported if its transition is always cut. */
   readonly cut: { readonly name: string; readonly bound: BoundReport; readonly transitions: readonly string[] }[]
   readonly timers: BoundReport[]
 }
 
-/** What a step does. */
+/** Display names for what a step does. */
 interface StepNames {
   readonly transitions: readonly string[]
-  /** With its messages, because one transition may send them in only some of its steps. */
+  /** The transitions plus the message sends, because a transition may send in only some of its steps. */
   readonly all: readonly string[]
 }
 
-/** Above this many states, a step to a local state that is outside by itself is not tried in each of them. */
+/** Above this many states, a step whose target local state alone violates the bound is not retried in every state. */
 const maxPlainStates = 20_000
-/** Most states are deep. So after the first ones, the survey takes every n-th, and meets all levels soon. */
+/** Most states are deep, so after the `first` ones the scan takes every `stride`-th, to cover all levels early. */
 const scanOrder = { first: 1024, stride: 61 }
-/** In place of an envelope: a step that no delivery causes. */
+/** The envelope id used for steps that are not caused by a delivery. */
 const noEnvelope = -1
 
 export class CutScan {
@@ -56,9 +56,9 @@ export class CutScan {
   readonly #passed = new Set<string>()
   readonly #cut = new Set<string>()
   readonly #names = new Map<string, Map<Step['effects'], StepNames>>()
-  /** By local state and envelope: the steps that may still show something to pass. */
+  /** By local state and envelope: the steps with a transition or send not yet seen inside the bound. */
   readonly #open = new Map<number, Map<number, Step[]>>()
-  /** The states before this one are surveyed. */
+  /** The first state that has not been scanned yet. */
   #next = 0
 
   constructor(
@@ -66,14 +66,14 @@ export class CutScan {
     readonly cuts: () => CuttingBounds,
   ) {}
 
-  /** Surveys the states that are new since the last call. All must be expanded. Yields often. */
+  /** Scans the states added since the last call, which must all be expanded. Yields often. */
   *run(mayCut: boolean): Generator<void, void> {
     const { states, model, successors } = this.search
     const [from, to] = [this.#next, states.size]
     this.#next = to
     if (mayCut) yield* this.#findOpenSteps()
     let timers = this.#openTimers()
-    // If not all states are stored, every budget may have cut a run.
+    // If the search does not store all states, assume that every timer budget truncated a run.
     if (['none', 'sparse'].includes(guaranteesOf(this.search).states))
       this.facts.timers.push(...timers.splice(0).map(({ bound }) => bound))
     let count = 0
@@ -113,7 +113,7 @@ export class CutScan {
       const state = this.cuts().withoutMessages(start.with(model.localStates.all[local].node, local))
       const bound = this.cuts().excluding(state)
       if (bound && stored === 'none') this.cuts().note(state)
-      // Numbers are apart only in comparison with those of the other nodes.
+      // `growing.apart` compares numbers across nodes, so a single local state cannot violate it.
       return bound?.kind === 'apart' ? undefined : bound
     }
     const usesOwnBounds = !hasRealStates || states.size > maxPlainStates
@@ -168,7 +168,7 @@ export class CutScan {
     return this.#namesOf(step).all.some((name) => !this.#passed.has(name))
   }
 
-  /** @param bound the one that cuts the step; `undefined` if it stays inside */
+  /** Records a step's transitions and sends. @param bound the bound that cuts it; `undefined` if it stays inside */
   #note(step: Step, bound: BoundReport | undefined): void {
     const { all, transitions } = this.#namesOf(step)
     for (const name of all) {
@@ -189,7 +189,7 @@ export class CutScan {
     const { role, kind } = nodes[localStates.all[step.next].node]
     const known = getOrMake(this.#names, role, () => new Map<Step['effects'], StepNames>())
     return getOrMake(known, step.effects, () => {
-      // The transitions of an async function are ours. Its steps differ in their calls, and in how many they make.
+      // An async function's transitions are generated, so name its steps by the calls that they make instead.
       const transitions = (kind.hidden ? [] : step.transitions).map(
         (each) => `${role}: ${branchText(transitionId(each))}`,
       )
@@ -208,7 +208,7 @@ function* interleavedStates(from: number, to: number): Iterable<number> {
     for (let state = first + offset; state < to; state += scanOrder.stride) yield state
 }
 
-/** The bounds that cut something every time, from the surveys of all parts of a complete search. */
+/** The bounds that always cut some transition, given the scans of all partitions of a complete search. */
 export function alwaysCutting(scans: readonly CutScanFacts[]): BoundReport[] {
   const passed = new Set(scans.flatMap((each) => each.passed))
   return scans

@@ -27,28 +27,28 @@ const maxWiderSteps = 40
 /** A real run that leaves the bound of a check, and violates a property. */
 export interface RunBeyond {
   readonly shown: ShownRun
-  /** What it exceeds: only the default number of children, the number of messages, or in its last step another bound. */
+  /** The bound that the run exceeds: the default child limit, the message count, or (in its last step) any other. */
   readonly exceeds: 'children' | 'messages' | 'declared'
 }
 
 export interface BeyondTask {
   /** Safety properties that no run inside the bound is known to violate. */
   readonly names: readonly string[]
-  /** Those for which every step out of the bound is to be judged. */
+  /** The properties for which every step out of the bound must be checked. */
   readonly sought: readonly string[]
-  /** Has `within` read nothing of the messages but their number? */
+  /** True if `within` has read only the number of messages, and not their contents. */
   readonly countsMessages: boolean
   /** Are states the same if they differ only in absolute time, or in the size of growing numbers? */
   readonly isRelative: boolean
   readonly maxInsideStates: number
-  /** Limit on the states beyond the bounds that excuse no run. */
+  /** Limit on the states explored beyond the soft bounds: the default child limit and the message count. */
   readonly maxWiderStates: number
 }
 
 /**
- * Looks for violations beyond the bound. It visits the states inside again, and judges the steps out. Then it goes on
- * past the bounds that excuse no run: the default number of children, and a mere number of messages. It uses no
- * reduction and takes steps in the order of their contents, so its runs do not depend on how the check has searched.
+ * Looks for violations beyond the bound. It revisits the states inside, and checks the steps that leave it. Then it
+ * continues past the soft bounds, which do not excuse a violation: the default child limit, and a message count. It
+ * uses no reductions and orders steps by content, so its runs do not depend on how the check searched.
  */
 export class BeyondSearch {
   readonly isSpeculative = true
@@ -60,9 +60,9 @@ export class BeyondSearch {
   readonly #order: ContentOrder
   readonly #tests: readonly PropertyTest[]
   readonly #bound: MessageBound
-  /** The declared `within`, as it is and with any number of messages. */
+  /** The declared `within`, and a version without its limit on the number of messages. */
   readonly #within: { readonly declared: StatePredicate; readonly lifted: StatePredicate }
-  /** States inside the bound that have a step past a bound that excuses no run. */
+  /** States inside the bound with a step that crosses only a soft bound. */
   readonly #exits = new Set<number>()
   #isWider = false
 
@@ -76,7 +76,7 @@ export class BeyondSearch {
     const declared = judge.predicate('within', bound.within)
     const successors = new Successors(model)
     let initialCount = 0
-    // A needless read of `messages` would begin the check again, with the losses that it has left out.
+    // Reading `messages` needlessly would restart the check, to add the message losses that it omitted.
     for (const start of task.countsMessages ? successors.starts : []) {
       successors.initialise(start)
       const { configuration, network } = copyOf(successors)
@@ -95,7 +95,7 @@ export class BeyondSearch {
   }
 
   get runs(): RunBeyond[] {
-    // `within` may read a message for the first time after a run was found.
+    // `within` may first read a message's contents after a run was found, which makes it a hard bound.
     return [...this.#runs.values()].flatMap((run): RunBeyond | [] => {
       if (run.exceeds !== 'messages' || !this.#bound.hasReadContents) return run
       return run.leavesEarly ? [] : { ...run, exceeds: 'declared' }
@@ -163,7 +163,7 @@ export class BeyondSearch {
       this.#add(from, state)
       return
     }
-    // A run ends where it exceeds anything but the number of messages, or the default number of children.
+    // A run ends as soon as it exceeds a hard bound: anything but the message count or the default child limit.
     const isLast = this.#hasDeclaredExcess(locals) || !this.#admits('lifted', state)
     this.#record(from, state, isLast, violates, action)
     if (isLast) return
@@ -171,7 +171,7 @@ export class BeyondSearch {
     else if (from >= 0 && this.#exits.size < this.task.maxWiderStates) this.#exits.add(from)
   }
 
-  /** Keeps the run to a state, for each property that it is the first to violate. */
+  /** Records the run to a state for each property that has no counterexample yet and that the state violates. */
   #record(
     from: number,
     state: StateVectors,
@@ -213,7 +213,7 @@ export class BeyondSearch {
     this.#store.add({ configuration: locals, network }, from)
   }
 
-  /** Machines and predicates may rely on the bound, so their failure beyond it is no fault. */
+  /** Machines and predicates may rely on the bound, so errors beyond it are ignored. */
   #unlessFailing<T>(work: () => T): T | undefined {
     try {
       return work()

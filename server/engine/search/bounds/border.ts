@@ -27,7 +27,7 @@ interface ExitingStep {
   readonly after: VectorPair
 }
 
-/** Judges one property. `undefined`: the value depends on the messages in flight, and is no violation with these. */
+/** Tests one property. `isViolatedBy` returns `undefined` if it holds here but depends on the messages in flight. */
 interface BorderTest<Out> {
   readonly name: string
   isViolatedBy(out: Out): boolean | undefined
@@ -38,32 +38,32 @@ interface BorderTest<Out> {
 
 const batchSize = 1024
 
-/** What a search has seen at its bound. Plain JSON, because the workers of a cluster send it. */
+/** What a search observed just outside its bound. Plain JSON, because the workers of a cluster send it. */
 export interface BorderFacts {
-  /** The most that `within` has read of the messages in flight. */
+  /** How much `within` has read of the messages in flight. */
   read?: 'count' | 'contents'
   /** Properties that a state beyond the bound violates. */
   readonly violated: string[]
-  /** Properties that the search could not judge in all first states beyond the bound. */
+  /** Properties that the search could not evaluate in every state just outside the bound. */
   readonly unjudged: string[]
 }
 
-/** Which bounds have cut a search. Plain JSON, too. */
+/** The bounds that truncated a search. Plain JSON, like {@link BorderFacts}. */
 export interface CutFacts {
   /** The parts of `within`, and `growing.apart`, that have excluded a state. */
   readonly met: readonly BoundReport[]
   readonly survey: CutScanFacts
 }
 
-/** Each time limit costs as much as many predicates, so states and steps are judged in batches. */
+/** Evaluates properties in batches, because setting up a timeout costs as much as many predicate calls. */
 class BatchedTests<Out> {
   readonly #speculation = new Speculation()
-  /** `isEvery`: is this one shown for every network, so that it need not stand for others? */
+  /** `isEvery` is true if the search reports each network separately, so that this entry represents only itself. */
   #batch: { readonly out: Out; readonly isEvery: boolean }[] = []
-  /** Does the code of some property name `messages`? */
+  /** True if the source of some property mentions `messages`. */
   readonly readsMessages: boolean
 
-  /** @param tests of the properties that nothing beyond the bound has violated yet */
+  /** @param tests one for each property that is not yet known to be violated beyond the bound */
   constructor(
     public tests: readonly BorderTest<Out>[],
     { protocol }: Model,
@@ -85,11 +85,11 @@ class BatchedTests<Out> {
     this.#batch = []
   }
 
-  /** @returns `false` if more states can tell nothing about the property */
+  /** @returns `false` once the property needs no more testing, because it was violated or its code hung */
   #holdsInBatch({ name, isViolatedBy }: BorderTest<Out>): boolean {
     try {
       const violating = this.#speculation.find(this.#batch, ({ out, isEvery }) => {
-        // A predicate may rely on the bound, so its failure beyond it is no fault.
+        // A predicate may rely on the bound, so errors beyond it are ignored.
         const [isViolated] = unlessFailing(() => [isViolatedBy(out)]) ?? [false]
         if (isViolated === undefined && !isEvery) addOnce(this.facts.unjudged, name)
         return isViolated === true
@@ -109,12 +109,12 @@ function addOnce(names: string[], name: string): void {
 }
 
 /**
- * Judges the first states beyond a bound, and the steps to them, while a search drops them. It keeps no run, so it only
- * tells `BeyondSearch` what to look for.
+ * Checks the states just outside a bound, and the steps to them, as the search discards them. It keeps no runs, so it
+ * only tells `BeyondSearch` what to look for.
  */
 export class Border {
   readonly #facts: BorderFacts = { violated: [], unjudged: [] }
-  /** Made on demand, because most searches meet no bound. */
+  /** Created lazily, because most searches never hit a bound. */
   #ofStates: BatchedTests<OutsideState> | undefined
   #ofSteps: BatchedTests<ExitingStep> | undefined
   #views: Views | undefined
@@ -152,22 +152,19 @@ export class Border {
     return { met: [...(this.#knownCuts?.parts ?? []), ...ofApart], survey: scan }
   }
 
-  /**
-   * See {@link CutScan.run}.
-   * @param mayCut may a bound have cut a step? A partition does not know what the others have met.
-   */
+  /** Runs a {@link CutScan}. @param mayCut true if a bound may have cut a step, in any partition of the search */
   *scanCuts(search: ScannedSearch, mayCut: boolean): Generator<void, CutScanFacts> {
     this.#cutScan ??= new CutScan(search, () => this.#cuts)
     yield* this.#cutScan.run(mayCut)
     return this.#cutScan.facts
   }
 
-  /** Records that `within` has read the messages of a state. @param isByCount has it surely read only their number? */
+  /** Records that `within` read a state's messages. @param isByCount true if it certainly read only their number */
   noteRead({ configuration, network }: VectorPair, isByCount: boolean): void {
     const [facts, model] = [this.#facts, this.model]
     facts.read ??= 'count'
     if (isByCount || facts.read === 'contents') return
-    // The engine reads messages on behalf of a predicate, too: for example, to count them in the middle of a step.
+    // The engine also reads messages on a predicate's behalf, as when counting them mid-step, so test `within` itself.
     const bound = new MessageBound(model.protocol.within!)
     this.#views ??= new Views(model)
     bound.admits(this.#views.of(configuration, network) as never)
@@ -175,10 +172,10 @@ export class Border {
   }
 
   /**
-   * Judges a state beyond the bound.
+   * Checks a state beyond the bound.
    *
-   * @param number of its configuration
-   * @param isEvery does the search show every such state, with its real network?
+   * @param number the id of its configuration
+   * @param isEvery true if the search reports every such state, with its real network
    */
   judge(state: VectorPair, number: number, isEvery = false): void {
     const { model } = this
@@ -236,7 +233,7 @@ function stepRulesOf(model: Model): BorderTest<ExitingStep>[] {
     return {
       name,
       isViolatedBy({ before, action, after }) {
-        // Searches number their configurations in different ways, so each step gets the same two numbers.
+        // Searches number configurations differently, so always use the ids 0 and 1, and clear the caches.
         judge.refinement(name)?.forget()
         const [from, to] = [before, after].map(({ configuration: locals, network }, configuration) => ({
           configuration,

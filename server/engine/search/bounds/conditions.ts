@@ -1,4 +1,4 @@
-/** Finds the conditions that a function joins by "and": each of them alone can put a state out of the bound. */
+/** Parses a `within` function into its conjuncts: the conditions that can each exclude a state on their own. */
 import { type AnyFunction, nodesIn, referencesOf } from '../../code/functions.js'
 import {
   type AnyNode,
@@ -13,16 +13,16 @@ import type { Condition } from './partTexts.js'
 
 export class WithinConditions {
   readonly all: Condition[] = []
-  /** Uses of local constants as conditions, each with the expression that it stands for. */
+  /** Maps each use of a local constant as a condition to the constant's initialiser. */
   readonly inlined = new Map<AnyNode, AnyNode>()
-  /** The uses of variables from outside of the function. */
+  /** The references to variables that the function captures. */
   readonly #captured: ReadonlySet<AnyNode | undefined>
-  /** The local constants whose names mean nothing else in the function. */
+  /** The initialisers of the local constants whose names are declared only once in the function. */
   readonly #locals = new Map<string, AnyNode>()
-  /** The members of the state that the function has given other names, as in `({ server: all })`. */
+  /** Maps aliases to the state members that they destructure, as in `({ server: all })`. */
   readonly #aliases = new Map<string, string>()
 
-  /** @param isHelper are the function's plain parameters limits, rather than the state? */
+  /** @param isHelper true for a function that `within` calls, whose plain parameters are limits, not the state */
   constructor(
     value: AnyFunction,
     readonly root: AnyNode & FunctionNode,
@@ -47,7 +47,7 @@ export class WithinConditions {
     this.#ofFunction(root, true)
   }
 
-  /** Does an expression only name a function or value from outside, as `helper` and `limits.check` do? */
+  /** Is the expression just a reference to a captured function or value, like `helper` or `limits.check`? */
   isCaptured(node: AnyNode): boolean {
     if (node.type === 'SequenceExpression') return this.isCaptured(node.expressions.at(-1)!)
     return node.type === 'MemberExpression' ? !node.computed && this.isCaptured(node.object) : this.#captured.has(node)
@@ -100,7 +100,7 @@ export class WithinConditions {
     if (node.type !== 'CallExpression') return undefined
     const called = isQuantifier(node, wanted) ? node.arguments[0] : node.callee
     const found = this.#localOf(called) ?? called
-    // What is demanded of each message says little without the word `messages`.
+    // Do not descend into `messages.every(...)`: its condition would be unclear without the word `messages`.
     const isOfMessages = node.callee.type === 'MemberExpression' && this.#memberOf(node.callee.object) === 'messages'
     return 'params' in found && !isOfMessages ? found : undefined
   }
@@ -113,7 +113,7 @@ export class WithinConditions {
     return isOfState ? memberOf(node) : ''
   }
 
-  /** The member of the state whose `length` an expression is; otherwise empty. */
+  /** If the expression is the `length` of a state member, returns that member's name; otherwise an empty string. */
   #lengthOf(node: AnyNode): string {
     return node.type === 'MemberExpression' && memberOf(node) === 'length' ? this.#memberOf(node.object) : ''
   }

@@ -1,4 +1,4 @@
-/** Names the bounds that cut a search. */
+/** Identifies which bound excludes a state, for the report. */
 import type { EnvelopeView, Protocol } from '../../../../protocols/model/index.js'
 import { truthOf } from '../../../../protocols/model/results.js'
 import type { BoundReport } from '../../../common/report/bounds.js'
@@ -36,7 +36,7 @@ export class CuttingBounds {
     this.#parts = declared && new WithinParts(declared, Object.keys(model.protocol.nodes))
   }
 
-  /** The parts of `within` that exclude a noted state. */
+  /** The parts of `within` that excluded some state passed to {@link note}. */
   get parts(): BoundReport[] {
     return this.#hasWhole ? [this.#parts!.whole] : [...this.#seen]
   }
@@ -51,7 +51,7 @@ export class CuttingBounds {
     this.#hasWhole = this.#seen.size > maxParts
   }
 
-  /** The bound that excludes a state; `undefined` if it is inside. `messages` only if it would be with fewer. */
+  /** The bound that excludes a state, if any. Its kind is `messages` only if fewer messages would admit the state. */
   excluding(state: VectorPair): BoundReport | undefined {
     const { relative, protocol } = this.model
     if (protocol.growing && relative && !relative.isInside(state)) return apartBound(protocol)
@@ -95,7 +95,7 @@ export class CuttingBounds {
   }
 }
 
-/** The state with its messages, whose `length` says 0 until one of them is read. */
+/** A view of the state in which `messages.length` is 0 until a message itself is read. */
 const withoutLength = (state: { messages: EnvelopeView[] }): never =>
   withMessages(state, () =>
     messagesView(

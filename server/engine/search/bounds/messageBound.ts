@@ -8,11 +8,11 @@ type Within = NonNullable<Protocol['within']>
 type State = Parameters<Within>[0]
 
 /**
- * What `within` reads of the messages in flight, and what remains of it without a bound on their number.
- * Evaluates `within`, and notices whether it reads more of the messages than their number.
+ * Wraps `within` to detect whether it reads only the number of messages in flight, or their contents too. It can also
+ * evaluate `within` without its limit on that number.
  */
 export class MessageBound {
-  /** Once this is true, `within` is no mere bound on the number of messages, and no counterexample may leave it. */
+  /** Once true, `within` is more than a limit on the message count, and no counterexample may leave it. */
   hasReadContents = false
   #isCertainCut: ((state: object) => boolean) | undefined
 
@@ -23,9 +23,9 @@ export class MessageBound {
   }
 
   /**
-   * Like {@link admits}, but no message counts against a `within` that only counts them.
+   * Like {@link admits}, but lifts the limit if `within` only counts the messages.
    *
-   * @param initialCount messages in flight at the start. So many may count for a `within` that demands some.
+   * @param initialCount the initial number of messages. Counts up to this are tried, in case `within` has a minimum.
    */
   admitsAnyNumber(state: State, initialCount = 0): boolean {
     const declared = this.#evaluate(state)
@@ -38,7 +38,7 @@ export class MessageBound {
     return false
   }
 
-  /** Like {@link admitsAnyNumber}, but it leaves the messages unread if it can, as if `within` did not mention them. */
+  /** Like {@link admitsAnyNumber}, but avoids reading the messages if possible, as if `within` ignored them. */
   admitsUncounted(state: State): boolean {
     const quiet = withMessages(state, () => [])
     const { read, isInside } = this.#evaluate(quiet)
@@ -47,7 +47,7 @@ export class MessageBound {
     return !(read === 'count' && this.#isCertainCut(quiet)) && this.admits(state)
   }
 
-  /** @param count what `messages.length` says in place of the true number */
+  /** @param count a value to report as `messages.length` instead of the real one */
   #evaluate(state: State, count?: number): { isInside: boolean; read?: 'count' | 'contents' } {
     let read: 'count' | 'contents' | undefined
     const messages = messagesView(

@@ -1,4 +1,4 @@
-/** Words one condition of `within` for the line of a verdict: `term ≤ 2`, `≤ 3 messages`, or else its source. */
+/** Formats one condition of `within` for a verdict: `term ≤ 2`, `≤ 3 messages`, or otherwise its source text. */
 import type { BoundReport } from '../../../common/report/bounds.js'
 import { plural, shortened } from '../../../common/util/amounts.js'
 import { type AnyNode, rewritten, writtenText } from '../../code/syntax.js'
@@ -19,17 +19,17 @@ const comparisons: Readonly<Record<string, { sign: string; negated: string; swap
 export interface Condition {
   readonly node: AnyNode
   readonly wanted: boolean
-  /** The largest parts of it whose values do not depend on the state, except literals. */
+  /** The largest subexpressions, other than literals, whose values do not depend on the state. */
   readonly constants: readonly AnyNode[]
   /** Its operand `messages.length`, if it has one. */
   readonly count: AnyNode | undefined
-  /** The members of the state by the names of their variables, which a bundler may have numbered. */
+  /** Maps variable names, which a bundler may have changed, to the state members that they hold. */
   readonly aliases: ReadonlyMap<string, string>
 }
 
 /**
- * @param source the text to which the offsets of the nodes refer
- * @param values of the condition's constants
+ * @param source the text to which the nodes' offsets refer
+ * @param values the values of the condition's constants
  */
 export function boundOf(
   source: string,

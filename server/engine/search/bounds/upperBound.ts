@@ -3,9 +3,9 @@ import { type AnyNode, childrenOf } from '../../code/syntax.js'
 import { watchMessages } from '../../semantics/index.js'
 
 /**
- * Returns a test for a state without messages that `within` excludes: does its source show that no messages bring the
- * state back inside? It may use them only as `length < n`, `length <= n`, `every` and `!some`, also after `filter`, and
- * join these only by `&&`, `||` and the `every` or `some` of other arrays.
+ * Returns a test for a message-free state that `within` excludes: does the source prove that adding messages cannot
+ * admit it? The source may use messages only in `length < n`, `length <= n`, `every` and `!some`, optionally after
+ * `filter`, and combine these only with `&&`, `||` and the `every` or `some` of other arrays.
  */
 export function excludesWithAnyMessages(within: (state: never) => unknown): (state: object) => boolean {
   const syntax = syntaxOf(within)
@@ -14,7 +14,7 @@ export function excludesWithAnyMessages(within: (state: never) => unknown): (sta
   if (parameter.type === 'Identifier') {
     const uses = new MessageUses(parameter.name)
     if (uses.isUpperBound(syntax.body)) return () => true
-    // In `state.messages.length <= 5 && helper(state)`, only a run shows that the helper leaves the messages alone.
+    // In `state.messages.length <= 5 && helper(state)`, only running it shows that the helper reads no messages.
     const beginsWithBound = uses.beginsWithBound(syntax.body)
     return (state) => beginsWithBound && countReads(within, state) === 1
   }

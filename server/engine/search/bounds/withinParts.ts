@@ -1,7 +1,7 @@
 /**
- * Tells which part of `within` excludes a state. It runs a copy of the function, and of the helpers that this calls,
- * in which each condition reports its value. No verdict depends on the copy: if it cannot be made, or disagrees with
- * the original, the answer is the source of `within`.
+ * Finds the part of `within` that excludes a state, by running an instrumented copy of the function and its helpers, in
+ * which each condition reports its value. No verdict depends on the copy: if it cannot be built, or disagrees with the
+ * original, the whole source of `within` is reported.
  */
 import type { BoundReport } from '../../../common/report/bounds.js'
 import { getOrMake } from '../../../common/util/collections.js'
@@ -20,9 +20,9 @@ type Predicate = (state: object) => unknown
 
 interface WithinPart extends Condition {
   readonly source: string
-  /** The part's wordings, by the values of its constants. */
+  /** The condition's formatted bounds, cached by the values of its constants. */
   readonly bounds: Map<string, BoundReport>
-  /** Does the part have only one wording? Not if it calls a helper, or belongs to one. */
+  /** True if the condition always formats the same way, which excludes helpers and their calls. */
   readonly isFixed: boolean
 }
 
@@ -30,7 +30,7 @@ export class WithinParts {
   readonly #parts: WithinPart[] = []
   readonly #copies = new Map<unknown, unknown>()
   readonly #copy: Predicate | undefined
-  /** The innermost condition that has failed last. */
+  /** The innermost condition that failed most recently. */
   #failed: BoundReport | undefined
 
   constructor(
@@ -40,7 +40,7 @@ export class WithinParts {
     this.#copy = this.#compile(within, false)
   }
 
-  /** Has {@link excluding} given every answer that it can? */
+  /** True once {@link excluding} has returned every possible answer. */
   get isExhausted(): boolean {
     return this.#parts.every(({ isFixed, bounds }) => isFixed && bounds.size > 0)
   }
@@ -57,7 +57,7 @@ export class WithinParts {
     )
   }
 
-  /** @param state one that `within` excludes */
+  /** The condition that excludes a state. @param state a state that `within` excludes */
   excluding(state: object): BoundReport {
     this.#failed = undefined
     // The original has not thrown, so a copy that throws lacks something, such as its `this`.
@@ -73,7 +73,7 @@ export class WithinParts {
     return value
   }
 
-  /** The copy of a function that must return true, if it is the user's. */
+  /** Returns the instrumented copy of a helper predicate, or the original if it is not user code. */
   #helper = (value: unknown): unknown => {
     if (!isFunction(value) || (!this.#copies.has(value) && this.#copies.size >= maxCopies)) return value
     return getOrMake(this.#copies, value, () => this.#compile(value, true) ?? value)

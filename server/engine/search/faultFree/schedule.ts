@@ -1,6 +1,6 @@
 /**
- * Good weather is a deterministic, fair scheduler. It fires the timers that are due, node by node, and then delivers the
- * oldest message. If neither is left, the moment is **quiet**, and time passes until the next timer is due.
+ * The fault-free schedule is deterministic and fair. It fires the due timers, node by node, and then delivers the
+ * oldest message. If there is neither, the state is **quiet**, and time advances until the next timer is due.
  */
 
 import {
@@ -15,18 +15,18 @@ import {
 import { contentOf, isHeld, maxBurst, never } from '../agenda.js'
 import { type ActionPattern, type ScheduledState, type Stepper, takeActions } from './stepper.js'
 
-/** The step that good weather takes in a moment. */
+/** The step that the fault-free schedule takes from a state. */
 export interface FaultFreeStep<M> {
-  /** The node that acts; -1 if a message is lost. */
+  /** The node that acts; -1 if the step loses a message. */
   readonly node: number
-  /** Name of the timer that runs out. */
+  /** The name of the timer that fires. */
   readonly timer?: string
   readonly delivery?: Required<ActionPattern>
-  /** One for each outcome that stays inside the bound. */
+  /** The successor states, one for each outcome that stays inside the bound. */
   readonly next: readonly M[]
 }
 
-/** See {@link ScheduledState.cut}. */
+/** Does a network cut separate two nodes? See {@link SchedulerState.cut} for its encoding. */
 export const separates = (cut: number, from: number, to: number): boolean =>
   cut < 0 ? (from === -1 - cut) !== (to === -1 - cut) : (((cut >> from) ^ (cut >> to)) & 1) === 1
 
@@ -38,7 +38,7 @@ export function isStranded(model: Model, envelope: number, { configuration }: Ve
   return partition > 0 && !isNotice && model.partitions[partition - 1].blocks(from, to)
 }
 
-/** Loads the moment. @returns `undefined` if it is quiet */
+/** Loads a state and takes its fault-free step. @returns `undefined` if the state is quiet */
 export function faultFreeStep<M extends ScheduledState>(stepper: Stepper<M>, moment: M): FaultFreeStep<M> | undefined {
   stepper.load(moment)
   if (moment.burst >= maxBurst(stepper.model)) return undefined
@@ -55,7 +55,7 @@ function dueTimer<M extends ScheduledState>(stepper: Stepper<M>, moment: M): Fau
       const timer = timers[place]
       const isDue = timesLeft[place] === 0 || timer.held !== undefined || (timer.left?.latest === 0 && isTimed(stepper))
       if (!isDue) continue
-      // The ways in which an actor may end are the outcomes of one step.
+      // The possible results of an actor count as outcomes of a single step.
       const taken = timers.map((each, b) =>
         (b === place || areRivals(timer, each)) && !isFailure(each)
           ? takeActions(stepper, moment, { kind: ActionKind.timer, a: node, b })
@@ -67,7 +67,7 @@ function dueTimer<M extends ScheduledState>(stepper: Stepper<M>, moment: M): Fau
   return undefined
 }
 
-/** Delivers the oldest message of the loaded moment that can arrive, or loses it if it never can. */
+/** Delivers the oldest deliverable message of the loaded state, or drops it if it can never arrive. */
 export function oldestMessage<M extends ScheduledState>(stepper: Stepper<M>, moment: M): FaultFreeStep<M> | undefined {
   const { model, successors } = stepper
   const { queue, cut } = moment
@@ -87,7 +87,7 @@ export function oldestMessage<M extends ScheduledState>(stepper: Stepper<M>, mom
   return undefined
 }
 
-/** Finds an entry of the loaded moment's queue in its mailbox. */
+/** The action that delivers a queue entry of the loaded state, found by locating the message in its mailbox. */
 export function deliveryOf<M extends ScheduledState>(
   { model, successors }: Stepper<M>,
   { queue }: M,
@@ -104,7 +104,7 @@ export function deliveryOf<M extends ScheduledState>(
   if (copies.length > 1) {
     if (mailboxes.discipline !== 'fifo') copies.sort((x, y) => (envelopeAt(x).left ?? 0) - (envelopeAt(y).left ?? 0))
     b = copies[queue.filter((each, at) => at < entry && contentOf(each) === content).length]
-    // Only the first of equal messages has actions.
+    // Among identical messages, only the first has actions.
     while (!mailboxes.losable(mailbox, b)) b--
   }
   return { kind: ActionKind.deliver, a: mailboxes.at(mailbox, b), b, entry }
@@ -114,9 +114,9 @@ const isTimed = <M extends ScheduledState>({ model, successors }: Stepper<M>): b
   model.clock !== undefined && model.environment.at(successors.configuration[model.nodes.length], slot.stabilise) === 0
 
 /**
- * Lets time pass after a quiet moment: until a timer is due, or as long as the timing allows.
+ * Advances time from a quiet state, until a timer is due or as far as the timing allows.
  *
- * @returns `undefined` if nothing can follow
+ * @returns `undefined` if nothing more can happen
  */
 export function advanceTime<M extends ScheduledState>(stepper: Stepper<M>, quiet: M): M | undefined {
   const { model, agenda, successors } = stepper
@@ -132,7 +132,7 @@ export function advanceTime<M extends ScheduledState>(stepper: Stepper<M>, quiet
     left -= model.clock!.ways.all[moment.trail.a].length / 1000
     stepper.load(moment)
   }
-  // A model has no tick that changes nothing, as when only a promise is pending. Time passes all the same.
+  // The model omits ticks that change nothing, as when only a promise is pending. Time must still advance.
   const mayPass = () => !isTimed(stepper) || model.nodes.every((_, node) => successors.timeOf(node))
   if (!ticks && soonest !== never && mayPass()) return { ...agenda.later(moment, left), burst: 0 }
   return moment.trail !== quiet.trail || quiet.burst >= maxBurst(model) ? { ...moment, burst: 0 } : undefined

@@ -1,4 +1,4 @@
-/** Takes the steps of a run for good weather, and keeps the scheduler's agenda up to date. */
+/** Executes actions for the fault-free scheduler, and keeps its message queue and timers up to date. */
 import {
   ActionKind,
   actorOf,
@@ -12,25 +12,25 @@ import {
 } from '../../semantics/index.js'
 import { type Agenda, contentOf, held, type MessageQueue, type RemainingTimes } from '../agenda.js'
 
-/** What the scheduler remembers beside a state. */
+/** The scheduler's own state, which is kept alongside the model's. */
 export interface SchedulerState {
   readonly queue: MessageQueue
   readonly dues: RemainingTimes
   /** Milliseconds since the start of the run. */
   readonly now: number
-  /** The cut that holds messages back: 0 for none, the nodes of one side as bits, or -1 minus an isolated node. */
+  /** The network cut that delays messages: 0 for none, a bit mask of one side, or -1 minus an isolated node's index. */
   readonly cut: number
-  /** Number of steps since the last quiet moment. */
+  /** Number of steps since the run was last quiet. */
   readonly burst: number
 }
 
-/** A moment of a run. */
+/** A point in a run (a "moment"): the scheduler's state, and the action that led to it. */
 export interface ScheduledState extends SchedulerState {
-  /** The last step. */
+  /** The action of the last step. */
   readonly trail: CodedAction
 }
 
-/** Some actions of one kind. `a` and `b` are as for `SuccessorSink.wants`, so `b` has no outcome. */
+/** Matches actions of one kind. `a` and `b` are as in `SuccessorSink.wants`, so `b` includes no outcome. */
 export interface ActionPattern {
   readonly kind: number
   readonly a?: number
@@ -39,15 +39,15 @@ export interface ActionPattern {
   readonly entry?: number
 }
 
-/** A search stores its moments, and an experiment with a counterexample copies them. */
+/** Loads and creates the states of a run. A search stores them, whereas a counterexample experiment copies them. */
 export interface Stepper<M extends ScheduledState> {
   readonly model: Model
   readonly agenda: Agenda
   readonly successors: Successors
-  /** Puts the state of a moment into the vectors of `successors`. */
+  /** Loads a state into the vectors of `successors`. */
   load(moment: M): void
   /**
-   * The moment of the successor that the vectors hold.
+   * Creates the scheduled state for the successor that `successors` currently holds.
    *
    * @param entry see {@link ActionPattern}
    * @returns `undefined` if a bound or a limit excludes it
@@ -56,9 +56,9 @@ export interface Stepper<M extends ScheduledState> {
 }
 
 /**
- * Takes actions in the loaded moment, with all their outcomes.
+ * Takes the matching actions from the loaded state, and returns all their outcomes.
  *
- * @returns `undefined` if none is possible; an empty list if the bound excludes them
+ * @returns `undefined` if none is enabled; an empty list if the bound excludes them all
  */
 export function takeActions<M extends ScheduledState>(
   stepper: Stepper<M>,
@@ -77,7 +77,7 @@ export function takeActions<M extends ScheduledState>(
       found ??= []
       const next = stepper.after(from, { kind, a: first, b: second }, step, entry)
       if (next) found.push(next)
-      // Clocks do not drift in good weather, and the exact tick comes first.
+      // Clocks do not drift in the fault-free schedule, so stop after the first tick, which is the exact one.
       return kind !== ActionKind.tick
     },
   }
@@ -93,7 +93,7 @@ export function takeActions<M extends ScheduledState>(
 
 type StepperContext = Pick<Stepper<ScheduledState>, 'model' | 'agenda' | 'successors'>
 
-/** The schedule of the successor that the vectors hold. The copy that a duplicate leaves is held back. */
+/** The scheduler's state after the step to the loaded successor. The spare copy of a duplicate is held back. */
 export function schedulerStateAfter(
   vectors: StepperContext,
   from: SchedulerState,
@@ -122,7 +122,7 @@ export function schedulerStateAfter(
   return kind === ActionKind.tick ? agenda.later(next, Math.ceil(model.clock!.ways.all[a].length / 1000)) : next
 }
 
-/** May the step to the successor that the vectors hold have broken a connection, or used a broken one? */
+/** Might the step to the loaded successor have broken a connection, or used a broken one? */
 function touchesBrokenConnection(
   { model, successors }: StepperContext,
   before: MessageQueue,

@@ -6,13 +6,13 @@ import { callCarriersOf, maySplitSteps } from '../../semantics/index.js'
 export const areCrashesFinal = (protocol: Protocol): boolean =>
   !protocol.membership && protocol.faults.crash?.restart === false
 
-/** May a search with counters ignore dead letters, as far as the declaration tells? A `step` property sees their loss. */
+/** Does the declaration let a search with `growing` counters ignore dead letters? A `step` property sees their loss. */
 export const mayIgnoreDeadLetters = (protocol: Protocol): boolean =>
   areCrashesFinal(protocol) &&
   obstacleToDropping({ ...protocol, growing: undefined }) === undefined &&
   propertiesOf(protocol).every(([, property]) => property.decidedBy !== 'step' && !obstacleToPaths(protocol, property))
 
-/** Why even a message that is never delivered may matter. The queue of a node that is down rejects nothing. */
+/** Why undeliverable messages cannot be dropped, if so. `capacity` is no obstacle: a crashed node rejects nothing. */
 export function obstacleToDropping(protocol: Protocol): string | undefined {
   if (protocol.growing) return '`growing` rewrites all nodes after each step'
   if (protocol.network.connections) return 'whether a connection loses a message depends on both of its ends'

@@ -2,8 +2,8 @@ import { getOrMake } from '../../../common/util/collections.js'
 import { PairMemo } from '../../interning/index.js'
 
 /**
- * Gives each distinct pair of integers a number, from 0 on. To number a longer sequence, pair the number of its
- * beginning with the next integer.
+ * Assigns consecutive ids, from 0, to distinct pairs of integers. To intern a longer sequence, pair the id of its
+ * prefix with the next integer.
  */
 export class NumberedPairs {
   readonly #memo = new PairMemo()
@@ -23,7 +23,7 @@ export class NumberedPairs {
   }
 }
 
-/** Gives each distinct text a number, from 1 on. */
+/** Assigns consecutive ids, from 1, to distinct strings. */
 export class NumberedTexts {
   readonly #numbers = new Map<string, number>()
   readonly #texts = ['']
@@ -32,7 +32,7 @@ export class NumberedTexts {
     return getOrMake(this.#numbers, text, () => this.#texts.push(text) - 1)
   }
 
-  /** The text with a number; empty for 0. */
+  /** The string with this id; empty for 0. */
   at(number: number): string {
     return this.#texts[number]
   }

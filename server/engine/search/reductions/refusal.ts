@@ -3,12 +3,12 @@ import { Restart } from '../../confinement/index.js'
 import type { Model } from '../../semantics/index.js'
 import type { CheckOptions } from '../options.js'
 
-/** Error of a reduction that would not preserve the verdicts. */
+/** Thrown when a reduction would not preserve the verdicts. */
 export class ReductionRefused extends ProtocolError {
   /** Number of levels that the core had found. `undefined` if the refusal does not come from a search in the core. */
   depth: number | undefined
 
-  /** @param example shows the reason at work. A check that has only tried the reduction reports just the reason. */
+  /** @param example illustrates the reason. It is omitted from the report if the check only tried the reduction. */
   constructor(
     readonly reduction: 'symmetry' | 'partialOrder',
     readonly why: string,
@@ -22,13 +22,13 @@ export const savesTooLittle = (why: string): Restart =>
   new Restart({ kind: 'savesTooLittle' }, `The reduction \`partialOrder\` is not used: ${why}.`)
 
 /**
- * May a check allow every order of sending? Timed models order the waiting messages by their turns. Checkpoints and
- * hunting threads know only the declared model.
+ * May the check allow any order of a step's sends? Not in timed models, which fix the order of waiting messages, nor
+ * with checkpoints or random-search threads, which know only the declared model.
  */
 export const mayReorderSends = ({ timing }: Protocol, { checkpoint, order }: CheckOptions): boolean =>
   timing.kind === 'asynchronous' && checkpoint === undefined && order !== 'hunt'
 
-// What rules out the option `reductions`, whatever the machines do.
+// Conditions on the declaration that rule out the `reductions` option, whatever the machines do.
 
 /** Largest number of nodes, because sets of nodes are stored as the bits of an integer. */
 export const maxNodes = 31
@@ -62,7 +62,7 @@ function refuseNamedNodes({ faults, network, membership }: Protocol, ids: readon
     if (named) refuseSymmetry(`${option} names ${named}, so it differs from the others of its role.`)
   }
   const { crash, partition, storage, clockSkew, byzantine } = faults
-  // A fault belongs here only if a renaming covers all that it stores about nodes.
+  // Add a fault here only if renaming nodes covers everything that the fault stores about them.
   const renamed = { crash, partition, storage, clockSkew, byzantine } satisfies Record<keyof Faults, unknown>
   const groups = { faults: renamed, membership: { join: membership?.join, leave: membership?.leave } }
   for (const [group, options] of Object.entries(groups)) {

@@ -2,7 +2,7 @@ import type { Model } from '../../semantics/index.js'
 import type { Random } from '../random.js'
 
 /**
- * Links on which a run delivers nothing for a while. This is no fault of the model: messages only wait, or are lost
+ * Links on which a run temporarily delivers nothing. It spends no fault budget: messages are only delayed, or are lost
  * where the model allows that.
  */
 export interface NetworkCut {
@@ -21,8 +21,8 @@ export function cutLink({ nodes }: Model, random: Random, node: number): Network
 }
 
 /**
- * Cuts off a node, mostly with so many others of its role that a bare majority is left. Quorums fail where they overlap
- * least, so it often spares those that the last cut has hit.
+ * Isolates a node, usually with enough of its peers that only a bare majority remains. Quorum bugs appear where quorums
+ * overlap least, so it prefers peers that the previous cut did not isolate.
  */
 export function isolateMinority({ nodes }: Model, random: Random, node: number, last: NetworkCut): NetworkCut {
   const peers = [...nodes.keys()].filter((other) => nodes[other].role === nodes[node].role)

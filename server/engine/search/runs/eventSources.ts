@@ -1,4 +1,4 @@
-/** The kinds of events that nothing in a run brings about, apart from timers: inputs, faults, and their ends. */
+/** One kind of external event that a random run can inject: an input, a fault or a recovery. Timers are separate. */
 import { slot } from '../../semantics/index.js'
 import type { Random } from '../random.js'
 import { weights } from './rates.js'
@@ -6,15 +6,15 @@ import type { InFlightMessage } from './world/network.js'
 import type { World } from './world/world.js'
 
 export interface ExternalEventSource {
-  /** Those among which a run draws its weight. */
+  /** The candidate weights, from which each run draws one. */
   readonly weights: readonly number[]
   readonly isFault?: true
   readonly isRecovery?: true
   /** The slot of its budget, if it has one. */
   readonly budget?: number
-  /** A quick test. If it is `false`, so is {@link take}. */
+  /** A cheap necessary condition: if it is `false`, {@link take} would fail too. */
   isPossible(): boolean
-  /** Takes some event of this kind. @param aim the node that it should hit if it can, or -1 */
+  /** Injects a random event of this kind. @param aim the node to target if possible, or -1 */
   take(aim: number): boolean
 }
 
@@ -22,7 +22,7 @@ export function eventSourcesIn(world: World, random: Random): ExternalEventSourc
   const { model, network } = world
   const { nodes, inputs, lies, partitions, connections, environment, queues, protocol } = model
   const everyNode = [...nodes.keys()]
-  /** Tries the items in turn, from a random one. */
+  /** Tries the items in cyclic order, starting at a random one, until one succeeds. */
   function any<T>(all: readonly T[], take: (item: T) => boolean): boolean {
     const first = all.length > 1 ? random.below(all.length) : 0
     return all.some((_, at) => take(all[(first + at) % all.length]))

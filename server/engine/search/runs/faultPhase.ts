@@ -1,6 +1,6 @@
 /**
- * The part of a random run in which things go wrong. It mostly delivers messages until none is left, so that elections
- * and commits come about, while a cut keeps some nodes out.
+ * The phase of a random run that injects faults, delays and inputs. It usually delivers all pending messages first, so
+ * that elections and commits complete, while a network cut keeps some nodes isolated.
  */
 import { minBy } from 'es-toolkit'
 import { getOrMake } from '../../../common/util/collections.js'
@@ -15,42 +15,42 @@ import type { ChoicePicker } from './world/nodes.js'
 import { awaitTimer, fireDue, takeOverdue } from './world/time.js'
 import type { World } from './world/world.js'
 
-/** Probabilities that all runs share. */
+/** Probabilities that are the same in all runs, unlike the drawn {@link Rates}. */
 const fixedRates = {
-  /** A node goes on with a step that a crash could break off. */
+  /** A node continues sending the messages of a step that a crash could interrupt. */
   sending: 0.9,
-  /** A timer fires again if it has only counted, as one does that waits for some ticks. */
+  /** A timer that sent nothing fires again at once, which helps timeouts that a machine counts in ticks. */
   counting: 0.7,
-  /** Time passes for a random number of ticks, and not until the next timer. */
+  /** Time advances by a random number of ticks, rather than to the next timer. */
   anyWait: 0.1,
-  /** A storm that goes on from another keeps its cut, and holds back a message that the other has not delivered. */
+  /** A resumed fault phase keeps the earlier cut; also, it delays each message that was still in flight. */
   keeping: 0.5,
 }
 
 const never = Number.POSITIVE_INFINITY
 
 export class FaultPhase {
-  /** The steps that machines have taken. */
+  /** The phase's logical clock: the number of machine steps so far. */
   #now = 0
   #cut = noCut
   #lastNode = -1
-  /** The cause, or the name of the timer, that came last. */
+  /** The event source, or the name of the timer, that fired last. */
   #lastKind: ExternalEventSource | string | undefined
-  /** What is tried first in the next step. */
+  /** An action to try first in the next step, such as restarting the node that just crashed. */
   #followUp: (() => boolean) | undefined
   readonly #weights = new Map<ExternalEventSource | string, number>()
   readonly #isSlowType = new Map<string, boolean>()
   readonly #plan: FaultPlan
-  /** Does only the plan spend the budget of losses? */
+  /** True if the loss budget is reserved for the fault plan. */
   readonly #savesLosses: boolean
-  /** The node that the latest input or fault has hit, and when. */
+  /** The node that the latest input or fault targeted, and the step at which it did. */
   #focus = { node: -1, at: 0 }
-  /** The causes that may come at any moment. */
+  /** The event sources that are not in the fault plan, and so may fire at any step. */
   readonly #unplanned: readonly ExternalEventSource[]
   readonly #timeWeight: number
   readonly #pick: ChoicePicker
 
-  /** @param length the number of steps over which it spreads its events */
+  /** @param length the number of steps over which the phase spreads its events */
   constructor(
     readonly world: World,
     readonly random: Random,
@@ -67,7 +67,7 @@ export class FaultPhase {
     if (rates.cuts === 'often') this.#changeCut()
   }
 
-  /** The type of the messages that arrive only if nothing else can happen. */
+  /** A message type to starve: such messages arrive only if nothing else can happen. */
   starved: string | undefined
   /** Called after each step of a machine. */
   onStep: ((node: number) => void) | undefined
@@ -76,7 +76,7 @@ export class FaultPhase {
     return this.#cut
   }
 
-  /** Goes on from the latest move of the world, which an earlier storm has taken under a cut. */
+  /** Continues from the world's latest move, which an earlier fault phase took under `cut`. */
   resume(cut: NetworkCut): void {
     const { world, random } = this
     const last = world.moves.at(-1)
@@ -88,10 +88,10 @@ export class FaultPhase {
       if (flight.origin !== last?.id && random.draw(fixedRates.keeping)) flight.dueAt = this.#later()
   }
 
-  /** Takes some steps of machines. @returns `false` if the run cannot go on */
+  /** Runs up to `steps` machine steps. @returns `false` if the run cannot continue */
   run(steps: number): boolean {
     const { world } = this
-    // Waiting and losing are no steps of machines, and may be all that is left.
+    // Waits and losses are not machine steps, and may be all that remains, so limit the iterations too.
     for (let [end, left] = [this.#now + steps, 4 * steps]; this.#now < end && left > 0; left--) {
       const { length } = world.moves
       world.nodes.pick = this.#pick
@@ -101,7 +101,7 @@ export class FaultPhase {
     return !world.isOver
   }
 
-  /** Takes a step that needs no waiting, and holds no message back. */
+  /** Takes a step that is due now: fires a timer, or drops or delivers a message, without delaying any. */
   takeDue(): boolean {
     const { world } = this
     return fireDue(world, world.setting.luck.pick) || this.#loseKeptOut() || this.#deliver(true)
@@ -111,7 +111,7 @@ export class FaultPhase {
     const { world } = this
     if (!world.mayLoseToFault) return false
     const loses = (flight: InFlightMessage) => isKeptOut(world.lossCauseOf(flight)) && world.lose(flight)
-    // A crash treats a whole inbox alike, and the backlog of a node that never restarts may be long.
+    // A crash affects a whole inbox alike, so test only its first message: a dead node's backlog may be long.
     return world.network.inboxes.some((inbox) =>
       (world.hasBudget(slot.partition) ? inbox : inbox.slice(0, 1)).some(loses),
     )
@@ -143,7 +143,7 @@ export class FaultPhase {
     return place >= 0 && this.random.draw(fixedRates.sending) && this.world.fire(node, place)
   }
 
-  /** Delivers or loses a message. @param isIdle has it found nothing else to do, so that it holds no message back? */
+  /** Delivers or loses a message. @param isIdle true if nothing else can happen, so delays and cuts are ignored */
   #deliver(isIdle = false): boolean {
     const { world, random, rates } = this
     const due = world.network.ready()
@@ -166,7 +166,7 @@ export class FaultPhase {
     return false
   }
 
-  /** Decides the fate of a new message. @returns whether that was to lose it */
+  /** Decides whether a new message is on time, delayed or lost. @returns `true` if it was lost */
   #decideFate(flight: InFlightMessage): boolean {
     const { random, rates } = this
     const isSlow =
@@ -176,7 +176,7 @@ export class FaultPhase {
     return random.draw(rates.loss) && this.#lose(flight)
   }
 
-  /** @returns whether the message is lost */
+  /** Decides whether a message blocked by the cut is lost or waits. @returns `true` if it was lost */
   #hitCut(flight: InFlightMessage): boolean {
     flight.dueAt = 1
     return this.random.draw(this.rates.lossAtCut) && this.#lose(flight)
@@ -185,29 +185,29 @@ export class FaultPhase {
   #lose(flight: InFlightMessage): boolean {
     const isSaved = this.#savesLosses && !this.world.lossCauseOf(flight)
     if (!isSaved && this.world.lose(flight)) return true
-    // Unless others wait behind it, a message that never arrives is as good as lost.
+    // Delaying a message for ever is equivalent to losing it, unless it blocks a FIFO link.
     if (this.world.model.mailboxes.discipline !== 'fifo') flight.dueAt = never
     return false
   }
 
-  /** @param delay the longest, as a share of the run */
+  /** Draws the step at which a delayed message arrives. @param delay the maximum, as a share of the phase */
   #later(delay = this.rates.delay): number {
     return this.#now + 2 + this.random.below(Math.ceil(delay * Math.max(1, this.length)))
   }
 
-  /** Index of the message whose turn it is. */
+  /** Picks the index of the message to deliver next, according to the run's delivery order. */
   #nextOf(due: readonly InFlightMessage[]): number {
     const { order } = this.rates
     if (order === 'sent') return due.indexOf(minBy(due, ({ age }) => age)!)
     let best = due.length > 1 ? this.random.below(due.length) : 0
     if (order === 'any') return best
-    // The messages of one step have no order.
+    // Messages sent in the same step are unordered, so the random start breaks ties.
     for (let at = 0; at < due.length; at++)
       if (order === 'oldest' ? due[at].origin < due[best].origin : due[at].origin > due[best].origin) best = at
     return best
   }
 
-  /** Takes an event that no message causes. @param withTimers may that be a timer, or the passing of time? */
+  /** Injects a weighted random event other than a delivery. @param withTimers also allow timers and waiting */
   #takeExternalEvent(withTimers: boolean, onlyFaults = false): boolean {
     const { random } = this
     const sources = this.#unplanned.filter((source) => (source.isFault || !onlyFaults) && source.isPossible())
@@ -235,17 +235,17 @@ export class FaultPhase {
     this.#lastKind = source
     const { kind, node, flight } = world.moves.at(-1)!
     this.#focus = { node: flight?.from ?? node, at: this.#now }
-    // The messages of a node that has just crashed would arrive before the next cause.
+    // Lose the crashed node's messages now, or they would be delivered before the next external event.
     if (kind === ActionKind.crash) this.#loseToFaults()
     if (kind === ActionKind.crash && random.draw(rates.instantRestart)) this.#followUp = () => world.restart(node)
     return true
   }
 
-  /** A crash or a partition can lose messages only while it lasts. */
+  /** Randomly drops the messages that a crash or a partition can lose, which is possible only while it lasts. */
   #loseToFaults(): void {
     const { world, random, rates } = this
     if (!world.mayLoseToFault) return
-    // The latest first, because the crash of a sender loses a suffix.
+    // Newest first, because a sender's crash loses a suffix of its messages.
     for (const flight of world.network.inboxes.flat().reverse()) {
       if (flight.dueAt === 1 || !world.lossCauseOf(flight)) continue
       flight.dueAt = 1
@@ -261,7 +261,7 @@ export class FaultPhase {
     const timersInOrder = world.isTimed || this.rates.timersInOrder
     if (timersInOrder && !random.draw(0.02)) {
       if (fireInTime()) return true
-      // Without ticks, waiting is no move, and so nothing can come between it and the timer.
+      // Without ticks, waiting is not a move, so the timer must fire in the same step.
       if (awaitTimer(world) && (world.hasTicks || fireInTime())) return true
     }
     return this.#fireAny() || (world.hasTicks && takeOverdue(world, this.#pick)) || this.#waitAnyTime()
@@ -275,7 +275,7 @@ export class FaultPhase {
     return world.wait(world.model.clock!.ways.tick * (1 + random.below(most)))
   }
 
-  /** Fires any timer that may fire, by the weight of its name. */
+  /** Fires a random enabled timer, weighted by its name. */
   #fireAny(): boolean {
     const { world, random, rates } = this
     const [nodes, places, all]: number[][] = [[], [], []]
@@ -330,7 +330,7 @@ export class FaultPhase {
     if (random.draw(rates.cuts === 'often' ? ofOften : rates.cuts / this.length)) this.#changeCut()
   }
 
-  /** @param target the node at which it may aim */
+  /** Replaces the network cut with a random one, or heals it. @param target the preferred node to isolate */
   #changeCut(target = this.#lastNode): void {
     const { random, rates } = this
     const { model } = this.world

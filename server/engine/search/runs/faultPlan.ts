@@ -1,17 +1,17 @@
-/** The inputs and faults of a storm, at moments that are drawn beforehand. Chance alone would spend small budgets early. */
+/** Schedules a fault phase's inputs and faults in advance. Drawn step by step, they would spend budgets too early. */
 import type { Random } from '../random.js'
 import type { ExternalEventSource } from './eventSources.js'
 import { type Rates, windows } from './rates.js'
 import type { World } from './world/world.js'
 
-/** A plan has at most so many events of one kind, and uses all of a budget with this probability. */
+/** At most `most` events of each kind are planned, and a budget is used in full with probability `whole`. */
 const budgetUse = { most: 5, whole: 0.7 }
 
 export class FaultPlan {
-  /** The earliest comes last. */
+  /** The planned events, sorted so that the earliest is last. */
   readonly #events: { readonly source: ExternalEventSource; readonly at: number }[] = []
 
-  /** @param length of the storm, in steps of machines */
+  /** @param length the length of the fault phase, in machine steps */
   constructor(
     readonly world: World,
     readonly random: Random,
@@ -25,7 +25,7 @@ export class FaultPlan {
       const window = random.oneOf<readonly number[]>(source.isFault ? windows.fault : windows.input)
       const most = Math.min(world.budgetLeft(source.budget!), budgetUse.most)
       for (let left = random.draw(budgetUse.whole) ? most : random.below(most + 1); left > 0; left--) {
-        // An input mostly comes before the faults that leave it half done.
+        // Shift inputs earlier, so that the faults tend to interrupt the work that they start.
         const near = common + span * random.unit() - (source.isFault ? 0 : span / 2)
         this.#events.push({ source, at: eventTiming === 'together' ? near : drawIn(window) })
       }
@@ -34,9 +34,9 @@ export class FaultPlan {
   }
 
   /**
-   * Takes the earliest event that is due. One that cannot happen yet is put off.
+   * Injects the earliest event that is due. One that cannot happen yet is postponed.
    *
-   * @param isIdle is there nothing else to do, so that all are due?
+   * @param isIdle true if nothing else can happen, so that all events count as due
    */
   takeNext(now: number, isIdle: boolean, take: (source: ExternalEventSource) => boolean): boolean {
     const events = this.#events

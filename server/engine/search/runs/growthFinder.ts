@@ -1,7 +1,7 @@
 /**
- * Finds out what grows. A breadth-first search is seldom deep enough to notice, and most random runs soon stop raising
- * a value, for example because a leader is elected. So each value has a **peak**, the run in which it has risen most
- * often, and further runs go on from near there. All of this is a guess, on which no verdict rests.
+ * Finds the values that grow without bound. Breadth-first search is rarely deep enough to notice, and most random runs
+ * soon stop raising a value, for example once a leader is elected. So this hill-climbs: it keeps each value's **best
+ * run**, which set the most records (new maxima), and branches new runs off it. No verdict depends on the result.
  */
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import type { Growing } from '../../../common/report/estimate.js'
@@ -20,14 +20,14 @@ import { RunGenerator, type RunScript, stepWork } from './runs.js'
 import type { RunMove } from './world/moves.js'
 import type { RunObserver } from './world/world.js'
 
-/** What one run has shown of a value. */
+/** How one value grew during one run. */
 interface ValueTrend {
-  /** Its latest record. */
+  /** The value's latest record, that is, its highest so far. */
   rise: Rise
   readonly first: number
-  /** The number of moves after which it has had each record. */
+  /** For each record, the length of the run in moves when it was set. */
   readonly recordMoves: number[]
-  /** Has each record arrived in a message? */
+  /** True if every record was merely copied from elsewhere, such as a message. */
   isCopy: boolean
 }
 
@@ -39,43 +39,43 @@ interface FaultSettings {
 interface BestRun {
   trend: ValueTrend
   script: RunScript
-  /** The storm in which it has had its latest records. */
+  /** The fault settings under which the value set its latest records. */
   faults: FaultSettings
-  /** The runs from near it that have got no higher, and their steps. */
+  /** The number of continuations that set no new record; `wasted` is their total steps. */
   failures: number
   wasted: number
-  /** The most failures after which a run has still got higher. */
+  /** The longest streak of failures that still ended in a new record. */
   worstStreak: number
-  /** The steps that have gone into it, by which the peaks take turns. */
+  /** The total steps spent on this value. The value with the fewest is explored next. */
   spent: number
-  /** Was it still rising when its run was as long as a run may be? */
+  /** True if the value was still rising when its run hit the length limit. */
   roseUntilLimit: boolean
-  /** Has it had enough records to count as rising? */
+  /** True if the value has set enough records to count as rising. */
   readonly hasRisen: boolean
 }
 
-/** In steps of machines. */
+/** Lengths of the probe's runs and of their batches, in machine steps. */
 const runLengths = { fresh: 200, batch: 60, backlogProbe: 150, listed: 2000, most: 150_000 }
 
-/** The first runs begin at the start, as do those that starve a type, and every nth later one until there are enough. */
+/** Runs from an initial state: the `first` ones, one per starved type (up to `types`), and every nth until `enough`. */
 const freshRuns = { first: 4, types: 12, every: 4, enough: 20 }
 
-/** A value is climbed once it has had so many records. It rises once it has had so many more than there are nodes. */
+/** A value is explored further after `toClimb` records, and counts as rising after `toRise` plus one per node. */
 const minRecords = { toClimb: 3, toRise: 6 }
 
-/** Until a value rises, one that only follows others gets this share of the steps of its source. */
+/** Until some value rises, a value that only copies others gets this share of the steps that an original gets. */
 const followerShare = 1 / 8
 
 /**
- * A value has a ceiling after so many failures, or so many times its worst streak. A counter that may rise only in a race
- * needs more. Fewer suffice if they were so long.
+ * A value counts as capped after `failures` failed continuations, and `streaks` times its worst streak. A counter that
+ * may rise only in a race needs `ofCounter` failures; `fewer` suffice once they have wasted `steps` steps.
  */
 const capCriteria = { failures: 16, ofCounter: 128, streaks: 4, fewer: 5, steps: 20_000 }
 
-/** After so many failures, a climb begins anew, with a type of messages held back. */
+/** After this many failures, a value is retried from the start, with one message type starved. */
 const failuresToStarve = 4
 
-/** Rivals outbid each other only while their messages cross. */
+/** Rates that provoke races, since duelling proposers outbid each other only while their messages cross. */
 const raceRates = {
   order: 'any',
   lateness: 0.5,
@@ -87,12 +87,12 @@ const raceRates = {
   slowTypes: 0,
 } as const
 
-/** Initial states that are drawn, if they are too many to list. */
+/** Number of initial states to sample, if there are too many to enumerate. */
 const drawnStarts = 100
 
 export class GrowthFinder implements RunObserver {
   readonly model: Model
-  /** Set by {@link findBacklog}. */
+  /** The inbox that keeps filling up, if {@link findBacklog} has found one. */
   backlog: Growing | undefined
   readonly #runs: RunGenerator
   readonly #random = new Random(1, 'survey')
@@ -104,10 +104,10 @@ export class GrowthFinder implements RunObserver {
   #message: object | undefined
   #freshRuns = 0
   #faultSettings: FaultSettings = {}
-  /** The types of the messages that have arrived, and how many of them a run has starved. */
+  /** The message types seen so far. The first `#starvedTypes` of them have each been starved in one run. */
   readonly #types = new Set<string>()
   #starvedTypes = 0
-  /** For each value, the storm that has raised it most often of those that starve a type. */
+  /** For each value, the fault settings that raised it most often, among those that starve a message type. */
   readonly #starving = new Map<string, { readonly faults: FaultSettings; readonly records: number }>()
 
   constructor(protocol: Protocol) {
@@ -115,16 +115,16 @@ export class GrowthFinder implements RunObserver {
     this.model.starts.sampling = { count: drawnStarts, random: this.#random }
     this.#runs = new RunGenerator(this.model, this.#random)
     this.#runs.world.observer = this
-    // These runs seek the values that keep rising, so their steps seldom recur.
+    // These runs pursue ever larger values, so their steps rarely recur and caching would not pay.
     this.#runs.world.nodes.usesCache = false
   }
 
-  /** See `workOf`. Measuring costs half as much as a step. */
+  /** Work so far, in the units of `workOf`. Measuring the values adds half the cost of each step. */
   get work(): number {
     return 1.5 * stepWork * this.#runs.world.work
   }
 
-  /** Has each value met a ceiling, or risen for as long as a run may be? */
+  /** True once every value has either hit a ceiling or kept rising for a run of maximum length. */
   get isDone(): boolean {
     return this.#freshRuns >= freshRuns.enough && this.#open.length === 0
   }
@@ -150,12 +150,12 @@ export class GrowthFinder implements RunObserver {
     }
   }
 
-  /** Goes on for so much work, or until it is done. Yields often. */
+  /** Continues the probe for `work` units, or until it is done. Yields often. */
   *run(work: number): Generator<void, void> {
     for (const end = this.work + work; this.work < end && !this.isDone; yield) this.#exploration.next()
   }
 
-  /** Lets timers fire far more often than messages arrive, and notes the fullest inbox if they keep filling it. */
+  /** Fires timers far more often than it delivers messages, and records the fullest inbox if a backlog builds up. */
   *findBacklog(): Generator<void, void> {
     const { world } = this.#runs
     const backlogRates = {
@@ -196,8 +196,8 @@ export class GrowthFinder implements RunObserver {
   }
 
   /**
-   * A model in whose tables the first rises of each value, and some other runs, have left their contexts and timers.
-   * Those of the survey's own model have been changed in place.
+   * Returns a new model whose tables hold the contexts and timers of each value's first records, and of a few other
+   * runs. The probe's own model is unusable for this, because its runs mutate contexts in place.
    */
   tables(): Model {
     const [model, random] = [new Model(this.model.protocol), new Random(1, 'survey')]
@@ -243,7 +243,7 @@ export class GrowthFinder implements RunObserver {
     return this.#all.filter(({ hasRisen }) => hasRisen)
   }
 
-  /** The open peak that has had the fewest steps. */
+  /** The best run of the undecided value that has received the fewest steps so far. */
   get #leastExplored(): BestRun | undefined {
     const isFocused = this.#risen.length === 0
     const costOf = ({ spent, trend }: BestRun) => (isFocused && isFollower(trend) ? spent / followerShare : spent)
@@ -272,12 +272,12 @@ export class GrowthFinder implements RunObserver {
     }))
     trend.rise = rise
     trend.recordMoves.push(moves)
-    // The entries of a list mostly record a counter, too.
+    // A number in a list entry usually just copies a counter, as the term of a log entry does.
     if (moves > 0 && trend.isCopy)
       trend.isCopy = rise.site.path.includes(eachEntry) || carries(this.#message, rise.largest) || this.#isOfCopy(rise)
   }
 
-  /** Does the role have the same value in another copy? */
+  /** Does another field of the same role, itself a copy, already hold this value? */
   #isOfCopy({ key, site, largest, isInMessage }: Rise): boolean {
     const hasSame = ({ rise, isCopy, recordMoves }: ValueTrend) =>
       isCopy &&
@@ -289,7 +289,7 @@ export class GrowthFinder implements RunObserver {
     return !isInMessage && [...this.#trends.values()].some(hasSame)
   }
 
-  /** Other counters rise along with the first, though perhaps not each time. */
+  /** The keys of the fastest-rising counter, and of the counters that rise along with it, if perhaps less often. */
   #countersAmong(rising: readonly ValueTrend[]): Rises['counters'] {
     const keysOf = ({ rise }: ValueTrend) => (rise.unit === 'value' ? keyOf(this.model, rise.site.path) : [])
     const highest = rising.find((trend) => keysOf(trend).length > 0)
@@ -319,7 +319,7 @@ export class GrowthFinder implements RunObserver {
     }
   }
 
-  /** The last record may be a dead end, so the run begins at that or an earlier one. It ends when it has doubled. */
+  /** Branches off a best run until its records double. After failures it backs up, in case of a dead end. */
   *#continueFrom(best: BestRun | undefined): Generator<void, void> {
     const [runs, random] = [this.#runs, this.#random]
     const { world } = runs
@@ -333,7 +333,7 @@ export class GrowthFinder implements RunObserver {
     const { script, trend } = best
     let record = trend.recordMoves.length - 1
     if (best.failures > 0) record -= random.below(Math.min(record + 1, 2 ** Math.ceil(best.failures / 3)))
-    // A run that works off a backlog is a dead end long before its last record, unlike one that holds the replies back.
+    // A run that drains a backlog is a dead end long before its last record, so start again and starve the replies.
     const starving = best.failures === failuresToStarve ? this.#starving.get(trend.rise.key) : undefined
     yield* runs.replay({ ...script, moves: script.moves.slice(0, starving ? 0 : trend.recordMoves[record]) })
     const batch = Math.max(runLengths.batch, Math.ceil((3 * trend.recordMoves.at(-1)!) / trend.recordMoves.length))
@@ -353,7 +353,7 @@ export class GrowthFinder implements RunObserver {
     return faults
   }
 
-  /** A client finishes once its reply arrives. So for each type of message, one run holds it back, and nodes retry. */
+  /** The next message type to starve. Clients stop once a reply arrives, so withholding one provokes retries. */
   get #nextStarved(): string | undefined {
     return this.#freshRuns < freshRuns.first
       ? undefined
@@ -390,7 +390,7 @@ export class GrowthFinder implements RunObserver {
     }
   }
 
-  /** The runs may get further than the check needs to. An error ends only one of them. */
+  /** Runs work and ignores errors in user code, because the probe may reach states that the check never needs. */
   *#unlessThrown(run: (runs: RunGenerator) => Generator<void, void>): Generator<void, void> {
     try {
       yield* run(this.#runs)

@@ -5,37 +5,37 @@ import { mixPair } from '../../interning/index.js'
 import type { Random } from '../random.js'
 import type { World } from './world/world.js'
 
-/** Largest numbers of fields that are compared, and of items in each. */
+/** The maximum number of context fields that are compared, and of items per list. */
 const comparisonLimits = { fields: 24, items: 16 }
-/** A field with at most this many texts is taken for a name of a mode, and not for data. */
+/** Up to this many distinct strings of a field are distinguished as modes, such as `leader`, rather than as data. */
 const maxModes = 8
 
-/** How a value relates to another, as bits. */
+/** Bit flags for the result of comparing two values. */
 const [less, more, different] = [1, 2, 4]
 
-/** What is kept of a value, which its node may change in place. A list is the hashes of its items. */
+/** A snapshot of a value, since its node may mutate it in place. A list is summarised by its items' hashes. */
 type ValueSummary = number | string | boolean | undefined | readonly number[]
 
 interface StepFeature<Place> {
-  /** How often a step has had it, and a run has begun there. */
+  /** How often the feature was seen, plus a penalty for each run resumed from it. */
   count: number
   depth: number
   place: Place
 }
 
 /**
- * Remembers where runs have taken unusual steps, so that others can go on from there (Ecoffet, Huizinga, Lehman,
+ * Remembers where runs took unusual steps, so that later runs can resume from there (Ecoffet, Huizinga, Lehman,
  * Stanley, Clune, "First return, then explore", Nature 2021).
  *
- * Values cannot tell what is unusual, because each higher term is new. So a **trait** of a step is how one field of the
- * node has changed, together with how one field compares with those of the other nodes: for example, "a list has got
- * shorter, at a node whose number is the highest".
+ * Raw values are no measure of novelty, because every higher term is new. So a step's **feature** pairs how one field
+ * of the node changed with how one field compares with the other nodes': for example, "a list got shorter, at the node
+ * whose term is the highest".
  */
 export class RareSteps<Place> {
   readonly #features = new Map<number, StepFeature<Place>>()
-  /** The fields of all contexts at the start. The machine's state comes before them. */
+  /** The paths of the tracked context fields, taken from the first state. Field 0 is the machine's state value. */
   #paths: readonly (readonly string[])[] | undefined
-  /** By node and field. */
+  /** The latest summary of each field, indexed by node and then by field. */
   #summaries: ValueSummary[][] = []
   readonly #modes: ValueSummary[][] = []
   readonly #states = new Map<number, string>()
@@ -43,7 +43,7 @@ export class RareSteps<Place> {
 
   constructor(readonly world: World) {}
 
-  /** Looks at the state from which a run goes on. */
+  /** Takes a snapshot of the state from which a run starts or resumes. */
   begin(): void {
     const { nodes, envelopes } = this.world.model
     if (!this.#paths) {
@@ -54,9 +54,9 @@ export class RareSteps<Place> {
   }
 
   /**
-   * Counts the traits of a node's latest step.
+   * Counts the features of a node's latest step.
    *
-   * @param placeOf asked if no run has got to one of the traits in as few moves
+   * @param placeOf returns the resume point; called only if this is the shortest run so far to some feature
    */
   recordStep(node: number, placeOf: () => Place): void {
     const [before, after] = [this.#summaries[node], this.#summariesOf(node)]
@@ -79,7 +79,7 @@ export class RareSteps<Place> {
     }
   }
 
-  /** Draws the place of a trait, the rarer the likelier. */
+  /** Draws a resume point, favouring rare features: the probability is proportional to 1 / count². */
   draw(random: Random): Place | undefined {
     let sum = 0
     for (const { count } of this.#features.values()) sum += 1 / (count * count)
@@ -93,7 +93,7 @@ export class RareSteps<Place> {
     return undefined
   }
 
-  /** The relations of a node's value to those of the others, as bits, and its mode. */
+  /** Encodes, as bits, how a node's field compares with that of the other nodes, and which mode it holds. */
   #comparisonWithPeers(node: number, field: number): number {
     const summaries = this.#summaries
     const value = summaries[node][field]
@@ -127,7 +127,7 @@ export class RareSteps<Place> {
     return hashes
   }
 
-  /** @param levels of objects that it looks into */
+  /** @param levels how many levels of nested objects to include */
   #hashOf(value: unknown, levels: number): number {
     if (typeof value === 'number' || typeof value === 'boolean') return Number(value) | 0
     if (typeof value === 'string') return getOrMake(this.#hashes, value, () => this.#hashes.size + 1)
@@ -141,7 +141,7 @@ export class RareSteps<Place> {
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && isPlainObject(value)
 
-/** The fields of a context. Those of an object in it count, unless it is a table with a row for each node. */
+/** The paths of a context's fields. Nested objects are expanded one level, unless they are keyed by node id. */
 function pathsIn(context: object, ids: readonly string[]): string[][] {
   return keysIn(context).flatMap((key) => {
     const value = valueAt(context, [key])
@@ -158,7 +158,7 @@ function valueAt(context: object, path: readonly string[]): unknown {
 
 const order = (one: number, other: number): number => (one < other ? less : one > other ? more : 0)
 
-/** A list that only extends another is not `different`. */
+/** Compares two summaries. A list that merely extends the other is `more`, but not `different`. */
 function relation(one: ValueSummary, other: ValueSummary): number {
   if (one === other) return 0
   if (typeof one === 'number' && typeof other === 'number') return order(one, other)

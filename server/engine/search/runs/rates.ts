@@ -1,18 +1,18 @@
 /**
- * The rates of one run. A bug needs much of some events and none of others, and nobody knows of which. So each run
- * draws its own (Groce, Zhang, Eide, Chen, Regehr, "Swarm Testing", ISSTA 2012).
+ * The event rates of one random run. A bug typically needs many events of some kinds and none of others, and which is
+ * unknown, so each run draws its own rates (Groce, Zhang, Eide, Chen, Regehr, "Swarm Testing", ISSTA 2012).
  */
 import type { Random } from '../random.js'
 
 /** The values from which a run draws each rate. Most are probabilities. */
 export const rateChoices = {
-  /** Timers fire in the order of their delays. Otherwise each name has a weight. */
+  /** Whether timers fire in the order of their deadlines. Otherwise they fire at random, weighted by name. */
   timersInOrder: [true, false],
-  /** Something else happens although a message could be delivered. */
+  /** Probability of taking another event although a message could be delivered. */
   preemption: [0, 0, 0, 0.05, 0.05, 0.05, 0.15, 0.15],
-  /** How often in a run an input or a fault comes between any two steps. */
+  /** Expected number of inputs or faults per run that interrupt at an arbitrary step. */
   spontaneousEvents: [0, 2, 6],
-  /** When inputs and faults come: at any moment, each kind in one of the {@link windows}, or all in a few steps. */
+  /** When inputs and faults occur: at any step, each kind in one of the {@link windows}, or all close together. */
   eventTiming: ['any', 'any', 'windows', 'windows', 'windows', 'together'],
   /** Which message is delivered next. */
   order: ['newest', 'newest', 'any', 'any', 'oldest'],
@@ -20,49 +20,49 @@ export const rateChoices = {
   lateness: [0, 0, 0.03, 0.1, 0.4],
   /** Longest delay of a late message, as a share of the run. */
   delay: [0.1, 0.1, 0.3, 1],
-  /** The share of the types whose messages are all late, for up to half of the run. */
+  /** The share of message types whose messages are all delayed, by up to half of the run. */
   slowTypes: [0, 0.15],
   duplication: [0, 0.05, 0.3],
-  /** A message that its receiver would ignore now comes later, when it may do harm. */
+  /** Probability of postponing a message that its receiver would ignore now, since it may do harm later. */
   deferIgnored: [0, 0.5, 0.9],
-  /** How often in a run the cut changes; `often` leaves that to the three rates below. */
+  /** Expected number of changes of the network cut per run. With `often`, the next three rates decide instead. */
   cuts: [0, 2, 5, 'often', 'often', 'often'],
-  /** The cut changes after a step that gets somewhere, such as an election or a commit, so that it stays half done. */
+  /** Probability of changing the cut right after progress, such as an election or a commit, to leave it half done. */
   cutAfterProgress: [0.05, 0.15, 0.3, 0.6, 0.7],
   cutAfterStep: [0, 0.03],
   cutAtRest: [0.15, 0.5],
-  /** A fault comes with a new cut. Its budget is small, and is best spent between two phases. */
+  /** Probability of injecting a fault when the cut changes. Fault budgets are small, and best spent between phases. */
   faultAtCut: [0, 0.15, 0.5],
-  /** A crashed node starts again at once. */
+  /** Probability that a crashed node restarts immediately. */
   instantRestart: [0, 0, 0.7, 1],
-  /** A cut or a crash hits the node that has just acted. */
+  /** Probability that a cut or a crash targets the node that has just acted. */
   targeting: [0.5, 0.9, 1],
-  /** A cut that is not aimed leaves the network whole. */
+  /** Probability that an untargeted change of the cut heals the network instead. */
   healing: [0, 0.3, 0.3, 0.8],
-  /** A cut hits one link, and not all links of some nodes. */
+  /** Probability that a cut blocks a single link, rather than isolating nodes. */
   singleLink: [0, 0.3],
-  /** A message that meets a cut or a crashed node is lost. Otherwise it waits. */
+  /** Probability that a message blocked by a cut or a crash is lost, rather than delayed. */
   lossAtCut: [0.3, 0.9, 1],
-  /** Factor on the weight of a timer of a node that is cut off. */
+  /** Multiplies the weight of the timers of isolated nodes. */
   timersBehindCut: [0.1, 0.3, 1, 1],
-  /** Factor on the weight of the kind of event that was the last. */
+  /** Multiplies the weight of the kind of event that occurred last. */
   repetition: [0.05, 0.05, 0.2, 1],
 } as const
 
-/** The weights among which a run draws one for each kind of event that is no delivery. */
+/** Candidate weights for events other than deliveries. Each run draws one per kind of event. */
 export const weights = {
   usual: [0.1, 0.3, 1, 1, 3],
-  /** A timer that hardly ever fires cannot repair what others break. */
+  /** Includes tiny weights, because a timer that hardly ever fires cannot repair what other events break. */
   timer: [0.001, 0.01, 0.1, 0.3, 1, 1, 3],
   fault: [0.01, 0.03, 0.1, 0.3, 1],
   recovery: [0.1, 1, 10],
-  /** Of the next timer in time, among the other kinds. */
+  /** The weight of firing the next due timer, relative to the other kinds of events. */
   time: [1, 3, 10, 30],
-  /** A partially synchronous network mostly becomes stable only after the storm. */
+  /** Usually 0, so that a partially synchronous network stabilises only after the fault phase. */
   stabilisation: [0, 0, 0, 0.03, 0.3],
 } as const
 
-/** The parts of a run, among which a plan draws one for each kind of input and of fault. */
+/** Intervals, as shares of a run. The fault plan draws one for each kind of input and of fault. */
 export const windows = {
   input: [
     [0, 0.1],

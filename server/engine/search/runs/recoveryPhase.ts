@@ -1,4 +1,4 @@
-/** The good weather after a storm, in which a system that is stuck shows. */
+/** The fault-free phase that follows a fault phase, and reveals whether the system is stuck. */
 import { ActionKind } from '../../semantics/index.js'
 import { longRunTimerMultiple, maxBurst, waitLimits } from '../agenda.js'
 import { fairActionsOf, mustLast } from '../liveness/goals.js'
@@ -6,24 +6,24 @@ import type { FaultPhase } from './faultPhase.js'
 import type { RunWatcher } from './runWatcher.js'
 import { awaitTimer } from './world/time.js'
 
-/** A goal that a calm has not met. */
+/** A liveness goal that the recovery phase failed to reach. */
 export interface MissedGoal {
-  /** Its index in `Watch.goals`. */
+  /** The goal's index in `RunWatcher.goals`. */
   readonly goal: number
-  /** The number of moves after which only good weather has followed, while it was pending. */
+  /** The length of the run's prefix, in moves. After it, the run is fault-free and the goal is pending. */
   readonly stem: number
 }
 
-/** The least that a calm lasts, even if no goal is pending. */
+/** The minimum length of a recovery phase, even if no goal is pending. */
 export interface MinRecovery {
   readonly waits: number
-  /** How many times the longest timer. */
+  /** The minimum model time, as a multiple of the longest timer. */
   readonly times: number
-  /** The calm ends with this work of the world, unless a goal is pending. */
+  /** Once the world's total work exceeds this, the phase ends early, unless a goal is pending. */
   readonly work: number
 }
 
-/** A goal since it became pending. One that has to last is in trouble until it has been right for some time. */
+/** A period in which a goal is pending. If the goal must stay true, the period ends once it has held for a while. */
 interface PendingSpell {
   readonly stem: number
   readonly waits: number
@@ -35,7 +35,7 @@ interface PendingSpell {
 export class RecoveryPhase {
   readonly #fairActions: ReturnType<typeof fairActionsOf>[]
 
-  /** @param scheduler one with the rates `faultFree` */
+  /** @param scheduler a fault phase with the rates `faultFree`, which takes the steps */
   constructor(
     readonly watch: RunWatcher,
     readonly scheduler: FaultPhase,
@@ -44,9 +44,9 @@ export class RecoveryPhase {
   }
 
   /**
-   * Yields often.
+   * Runs without faults until the goals are reached, or returns one that is missed. Yields often.
    *
-   * @param maxMoves it gives up if no goal has been pending since the run had so many moves
+   * @param maxMoves the run length at which to stop, unless a goal was already pending before it
    */
   *run(least: MinRecovery, maxMoves = Number.POSITIVE_INFINITY): Generator<void, MissedGoal | undefined> {
     const { world, goals, pendingSince } = this.watch
@@ -85,14 +85,14 @@ export class RecoveryPhase {
       const hasWaited = this.#wait()
       this.#takeFairActions(spells.findIndex(Boolean))
       isAtRest = !hasWaited && world.moves.length === length && world.network.ready().length === 0
-      // A timer that is left has no budget, or would leave the bound. Such a run is cut, and not stuck.
+      // A due timer that cannot fire has no budget left, or would leave the bound. The run is truncated, not stuck.
       if (isAtRest && alarms.all.some((all, node) => all.some(({ due }) => due <= alarms.times[node]))) return undefined
       if (waits % 8 === 7) yield
     }
     return undefined
   }
 
-  /** Goes on until the next timer is due. */
+  /** Advances time until the next timer is due. */
   #wait(): boolean {
     const { world } = this.watch
     const { alarms } = world
@@ -109,7 +109,7 @@ export class RecoveryPhase {
     while (left-- > 0 && !world.isOver && this.scheduler.takeDue());
   }
 
-  /** @param goal the one whose fairness counts; -1 for that of the first */
+  /** Takes the actions that fairness requires. @param goal the one whose fairness applies; -1 for the first */
   #takeFairActions(goal: number): void {
     const { world } = this.watch
     for (const { kind, a, b } of this.#fairActions[Math.max(0, goal)] ?? []) {

@@ -1,4 +1,4 @@
-/** Takes the moves of an earlier run again, of which some may have been left out. */
+/** Replays the moves of an earlier run, some of which may have been removed by shrinking. */
 import { ActionKind } from '../../semantics/index.js'
 import type { RunMove } from './world/moves.js'
 import type { InFlightMessage } from './world/network.js'
@@ -7,10 +7,10 @@ import { takeOverdue } from './world/time.js'
 import type { World } from './world/world.js'
 
 /**
- * Takes a move if it is possible. A message is the one that the same move has sent, whatever it says now. Where time
- * has to pass, the steps that it waits for are taken, too.
+ * Replays a move if it is enabled. A message is identified by the move that sent it, even if its content has changed.
+ * If time has to advance first, any overdue steps are taken too.
  *
- * @param maxMoves the length of the run at which it gives up waiting
+ * @param maxMoves the run length at which to stop waiting
  */
 export function repeatMove(world: World, move: RunMove, maxMoves: number): boolean {
   if (move.kind === ActionKind.tick) return passTime(world, move.operand, maxMoves, () => false)
@@ -75,7 +75,7 @@ function counterpartOf(
   return found
 }
 
-/** @returns the index of the timer, once it may fire; -1 if there is none of that name */
+/** Advances time until a move's timer can fire. @returns its index; -1 if the node has no such timer */
 function awaitTimer(world: World, { node, timer, operand, isEarly }: RunMove, maxMoves: number): number {
   const { alarms } = world
   const find = () => {

@@ -1,4 +1,4 @@
-/** Judges a random run as it goes. What it finds is only a reason to let the semantics take the run. */
+/** Evaluates the properties during a random run. A finding counts only once the reference semantics has replayed it. */
 import { Judge, noConfiguration } from '../../properties/index.js'
 import { ActionKind, actionOf, isAboutMessage, type Step } from '../../semantics/index.js'
 import { type Goal, goalsOf, isPendingAfter, mustLast, owedAt } from '../liveness/goals.js'
@@ -7,11 +7,11 @@ import type { RunObserver, RunSetting, World } from './world/world.js'
 
 export class RunWatcher implements RunObserver {
   readonly goals: readonly Goal[]
-  /** For each goal, the number of moves since which it is pending; -1 if it is not. */
+  /** For each goal, the move count at which it became pending; -1 if it is not pending. */
   readonly pendingSince: number[]
-  /** The property that the run has decided. It ends the run. */
+  /** The property that the run has decided, which ends the run. */
   found: string | undefined
-  /** If set, a run goes on until it has decided all properties, and notes after how many moves it has decided each. */
+  /** If set, the run continues until all properties are decided, and this records the move count for each. */
   allFound: Map<string, number> | undefined
   /** The properties that are not judged. */
   ignored: readonly string[] = []
@@ -19,7 +19,7 @@ export class RunWatcher implements RunObserver {
   readonly passed = { count: 0, moves: 0 }
   readonly #judge: Judge
   readonly #milestones: (() => boolean)[]
-  /** For each goal that compares values, that of the latest state. */
+  /** The latest value of each goal that requires a value to settle. */
   readonly #values: number[] = []
 
   constructor(
@@ -70,7 +70,7 @@ export class RunWatcher implements RunObserver {
     this.#find(this.#judge.stuck(noConfiguration, configuration, messages.now))
   }
 
-  /** A goal that has to last is no longer pending, if its state is right when time passes. */
+  /** Called when time advances. Clears each pending goal that must stay true, if it holds in the current state. */
   afterWaiting(): void {
     for (const [index, goal] of this.goals.entries())
       if (this.pendingSince[index] >= 0 && mustLast(goal) && !goal.forbidden.visiting!(0)) this.pendingSince[index] = -1

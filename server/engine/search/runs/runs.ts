@@ -1,6 +1,6 @@
 /**
- * Random runs that store nothing. Each is a storm with rates of its own, and then a calm. A run that seems to decide
- * a property becomes a **proposal**, which is shrunk here, and counts only once the semantics has taken it.
+ * Stateless random runs, each a fault phase with its own rates followed by a recovery phase. A run that seems to decide
+ * a property is only a **proposal**: it is shrunk here, and counts once the reference semantics has replayed it.
  */
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { sumOf } from '../../../common/util/collections.js'
@@ -20,7 +20,7 @@ import { RunWatcher } from './runWatcher.js'
 import type { RunMove } from './world/moves.js'
 import { type RunSetting, World } from './world/world.js'
 
-/** A run, as data. */
+/** A run as replayable data. */
 export interface RunScript {
   readonly setting: RunSetting
   readonly moves: readonly RunMove[]
@@ -28,15 +28,16 @@ export interface RunScript {
 
 export interface ProposedRun extends RunScript {
   /**
-   * - `decides`: its last move decides the property, or ends in a deadlock that does.
-   * - `stuck`: good weather after it does not meet the property's goal.
-   * - `milestone`: its last move passes one that no run has passed before.
-   * - `throws`: its last move does.
-   * - `nothing`: its moves are those of its storm.
+   * What the run is claimed to show:
+   * - `decides`: its last move decides the property, or leads to a deadlock that does.
+   * - `stuck`: its fault-free continuation never reaches the property's goal.
+   * - `milestone`: its last move passes a milestone that no run has passed before.
+   * - `throws`: its last move throws.
+   * - `nothing`: it found nothing, and holds only the moves of its fault phase.
    */
   readonly claim: 'decides' | 'stuck' | 'milestone' | 'throws' | 'nothing'
   readonly property?: string | undefined
-  /** Of a stuck run: the first moves of that good weather. */
+  /** For a stuck run: the first moves of its fault-free continuation. */
   readonly recovery?: readonly RunMove[]
 }
 
@@ -46,12 +47,12 @@ export interface RunOptions {
   readonly milestones?: Readonly<Record<string, (state: never) => boolean>> | undefined
 }
 
-/** Where a storm has been, so that another can go on from there. */
+/** A prefix of a run, with its network cut, from which another fault phase can resume. */
 interface ResumePoint extends RunScript {
   readonly cut: NetworkCut
 }
 
-/** Steps of machines in a storm, for each node. Most bugs need few. One of so many storms is a long one. */
+/** Candidate lengths of a fault phase, in steps per node. Most bugs need few, so only one in `longEvery` is long. */
 const faultPhaseSteps = {
   fromStart: [4, 6, 6, 10, 10, 10, 20, 20, 20, 40],
   fromRareStep: [4, 7, 7, 14, 28],
@@ -59,25 +60,25 @@ const faultPhaseSteps = {
   longEvery: 40,
 }
 
-/** The share of the runs that go on from a rare step. */
+/** The share of runs that resume from a rare step. */
 const rareStepShare = 0.5
 
-/** The share of the storms in which nothing recovers, if a liveness property has to hold without a restart or a heal. */
+/** The share of fault phases without restarts or heals, if a liveness property must hold without them. */
 const noRecoveryShare = 0.25
 
-/** The work of a step on an owned context. See `workOf`. */
+/** The cost of a step that mutates its context in place, in the units of `workOf`. */
 export const stepWork = 8
 
-/** The steps of a storm between two yields. */
+/** Number of steps that a fault phase or a replay takes between two yields. */
 const stepsPerYield = 50
 
-/** The share of the work that goes into calms which outlast the timers, and the work that each of them gets at least. */
+/** Recovery phases that outlast the timers get `share` of all work, and each gets a budget of at least `work`. */
 const longRecoveries = { share: 1 / 5, work: 2000 }
 
 /** See {@link ProposedRun.recovery}. */
 const keptRecoveryMoves = 200
 
-/** Shrinking may do this much work, and this much more for each move of the run. */
+/** The work budget for shrinking a run: a base amount, plus an amount per move. */
 const shrinkBudget = { work: 20_000, perMove: 10 }
 
 export class RunGenerator {
@@ -93,7 +94,7 @@ export class RunGenerator {
   readonly #milestoneRuns: RunScript[] = []
   #longRecoveryWork = 0
 
-  /** @param model one that nobody else uses */
+  /** @param model a model for this generator's exclusive use */
   constructor(
     readonly model: Model,
     readonly random: Random,
@@ -120,7 +121,7 @@ export class RunGenerator {
     this.#lucks = isFair ? [randomLuck(random)] : [even, even, tiedLuck, randomLuck(random)]
   }
 
-  /** Takes one run. Yields often. */
+  /** Generates one random run, and returns what it found. Yields often. */
   *next(): Generator<void, ProposedRun> {
     const { world, watch, random } = this
     const place = random.draw(rareStepShare) ? this.#rareSteps.draw(random) : undefined
@@ -157,7 +158,7 @@ export class RunGenerator {
     }
   }
 
-  /** Takes one run, which counts for every property that it violates. Yields often. */
+  /** Like {@link next}, but continues past the first violation, and returns one proposal per property. */
   *nextForAll(): Generator<void, ProposedRun[]> {
     const { world, watch } = this
     const found = (watch.allFound = new Map<string, number>())
@@ -171,7 +172,7 @@ export class RunGenerator {
         property,
       }),
     )
-    // The calm names only the first goal that it has missed.
+    // The recovery phase reports only the first missed goal, so find the others.
     const isMissed = (goal: number) =>
       run.claim === 'stuck' && watch.pendingSince[goal] >= 0 && watch.pendingSince[goal] <= run.moves.length
     const missed = watch.goals.flatMap(({ property }, goal) => (isMissed(goal) ? property : []))
@@ -188,19 +189,19 @@ export class RunGenerator {
     return { start: random.oneOf(world.starts), luck: random.oneOf(this.#lucks), drifts }
   }
 
-  /** A storm that goes on from where the world is. */
+  /** Creates a fault phase that starts from the world's current state, with random rates for those not given. */
   faultPhaseOf(length: number, rates?: Partial<Rates>, hasFaults = true): FaultPhase {
     const sources = hasFaults ? this.#sources : this.#sources.filter(({ isFault }) => !isFault)
     return new FaultPhase(this.world, this.random, sources, { ...drawRates(this.random), ...rates }, length)
   }
 
-  /** A usual storm ends nearly every outage, because it has many chances to. */
+  /** A fault phase without restarts or heals. An ordinary one has so many chances that it ends nearly every outage. */
   #faultPhaseWithoutRecovery(length: number): FaultPhase {
     const sources = this.#sources.filter(({ isRecovery }) => !isRecovery)
     return new FaultPhase(this.world, this.random, sources, { ...drawRates(this.random), instantRestart: 0 }, length)
   }
 
-  /** Begins a run, and takes those moves of a script that are possible. Yields often. */
+  /** Starts a new run and replays a script, skipping the moves that are not enabled. Yields often. */
   *replay({ setting, moves }: RunScript, maxMoves = Number.POSITIVE_INFINITY): Generator<void, void> {
     const { world } = this
     world.begin(setting)
@@ -210,7 +211,7 @@ export class RunGenerator {
     }
   }
 
-  /** Leaves out moves and shortens waits, as long as the run claims the same. Yields often. */
+  /** Shrinks a run by removing moves and shortening waits, as long as its claim still holds. Yields often. */
   *shrink(found: ProposedRun): Generator<void, ProposedRun> {
     if (found.claim === 'throws' || found.claim === 'nothing') return found
     const { world, watch } = this
@@ -239,7 +240,7 @@ export class RunGenerator {
     }
   }
 
-  /** @param milestones the number that it has to pass, if that is its claim */
+  /** Replays a shrinking candidate, and tests its claim. @param milestones how many a `milestone` run must pass */
   *#attempt(wanted: ProposedRun, maxMoves: number, milestones: number): Generator<void, ProposedRun | undefined> {
     const { world, watch } = this
     const { crashes, timeouts } = world.events
@@ -257,18 +258,18 @@ export class RunGenerator {
       if (!(error instanceof ProtocolError)) throw error
       return undefined
     } finally {
-      // A repetition is not counted as a run, so neither are its events.
+      // A replay does not count as a run, so its events do not count either.
       Object.assign(world.events, { crashes, timeouts })
     }
   }
 
-  /** Each tick is a step of a counterexample. */
+  /** The length of a run as a counterexample, in which each tick is a separate step. */
   #lengthOf({ moves }: RunScript): number {
     const tick = this.model.clock?.ways.tick
     return sumOf(moves, ({ kind, operand }) => (kind === ActionKind.tick ? Math.ceil(operand / tick!) : 1))
   }
 
-  /** The furthest milestone gets most runs, but never all, because it may be a dead end. */
+  /** Draws a milestone to resume from. The furthest gets most runs, but never all, because it may be a dead end. */
   #drawMilestoneRun(): RunScript | undefined {
     const { length } = this.#milestoneRuns
     return this.#milestoneRuns[length > 0 && this.random.draw(0.5) ? this.random.below(length + 1) - 1 : length - 1]
@@ -292,11 +293,14 @@ export class RunGenerator {
     const miss = world.isEnded ? undefined : yield* this.#recovery.run(least, maxMoves)
     if (watch.judgesDeadlocks && !miss) this.#judgeDeadlock()
     if (!miss) return undefined
-    const [moves, calm] = [world.moves.slice(0, miss.stem), world.moves.slice(miss.stem, miss.stem + keptRecoveryMoves)]
-    return { setting: world.setting, moves, recovery: calm, claim: 'stuck', property: watch.goals[miss.goal].property }
+    const [moves, recovery] = [
+      world.moves.slice(0, miss.stem),
+      world.moves.slice(miss.stem, miss.stem + keptRecoveryMoves),
+    ]
+    return { setting: world.setting, moves, recovery, claim: 'stuck', property: watch.goals[miss.goal].property }
   }
 
-  /** An input that is possible shows that the state is no deadlock, and is taken. */
+  /** Checks for a deadlock. If an input is enabled, the state is not one, and the input is taken. */
   #judgeDeadlock(): void {
     const { world, watch, model } = this
     const takesInput = ({ role }: { role: string }, node: number) =>

@@ -34,7 +34,7 @@ export class DepthFirst implements Schedule {
       const known = search.states.size
       if (depth >= (search.limits.depth ?? Number.POSITIVE_INFINITY)) search.cutByDepth++
       else this.expander.expand(state)
-      // The expansion was cut short, so the search is not complete even if no other state waits.
+      // The expansion was interrupted, so requeue the state to keep the search from looking complete.
       if (search.stopped) stack.push(state, depth)
       for (let found = known; found < search.states.size; found++) stack.push(found, depth + 1)
       if (search.states.size > known) this.depth = Math.max(this.depth, depth + 1)

@@ -4,11 +4,11 @@ import type { Schedule, SearchCounts } from '../parts.js'
 import type { Search } from '../search.js'
 import { workPerSlice } from './slices.js'
 
-/** Number of states that are expanded before the clock is read again. */
+/** Number of states to expand between two readings of the clock. */
 const usualStride = 256
-/** With more renamings than this, the stride is shorter: a state may need an evaluation of a predicate for each. */
+/** Above this many symmetry permutations the stride shrinks, since a predicate may be evaluated once for each. */
 const fewRenamings = 120
-/** If a stride takes longer, in milliseconds, the steps are slow. The next stride is then shorter. */
+/** If a stride takes longer than this, the next one is shortened. */
 const maxStrideMs = 250
 
 /** Breadth-first order: level by level, so that counterexamples are the shortest. */
@@ -78,8 +78,8 @@ export class Levels implements Schedule {
   }
 
   /**
-   * Keeps the error of a machine or predicate until the end of the level. Another state of the level may decide all
-   * properties, and which of the two comes first depends on the threads. So the rest is expanded one state at a time.
+   * Defers an error in user code to the end of the level. Another state of the level may decide all properties, and
+   * which comes first depends on the threads. So the rest of the level is expanded one state at a time.
    */
   #defer(error: unknown): void {
     if (!(error instanceof ProtocolError) || error instanceof TimedOut || this.search.complete) throw error

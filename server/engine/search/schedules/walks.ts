@@ -9,7 +9,7 @@ import { workPerSlice } from './slices.js'
 /** Largest number of steps in a walk. */
 export const walkLength = ({ depth = 500 }: Limits): number => depth - 1
 
-/** Number of steps in a row without a new state after which sampling gives up, because it has seen all that it can. */
+/** Sampling gives up after this many consecutive steps without a new state. */
 export const maxStepsWithoutNew = (states: number): number => Math.max(100_000, 100 * states)
 
 /** Random walks from an initial state, one after the other. Only the states on a walk are stored and judged. */
@@ -91,8 +91,8 @@ export function uniformly<C>(random: Random, candidates: readonly C[]): C | unde
 }
 
 /**
- * Number of steps at which the priorities of a walk change. Walks find a bug that needs at most `changes + 1`
- * constraints on the order of steps with a known probability.
+ * Number of priority changes per walk. A bug that depends on at most one more ordering constraint than this is found
+ * with a known probability.
  */
 const priorityChangePoints = 3
 

@@ -1,4 +1,4 @@
-/** Adds to a report the violations that lie beyond its bound. */
+/** Adds to a report the violations that lie just beyond its bound. */
 
 import { guaranteesOf } from '../../../../common/report/guarantees.js'
 import type { CheckReport, PropertyReport } from '../../../../common/report/report.js'
@@ -15,18 +15,18 @@ import { type Attempt, unlessTimedOut } from '../attempt.js'
 import type { BorderHistory } from '../evidence.js'
 import { mergeVerdicts, noteInterruption } from '../merge.js'
 
-/** States that the search beyond the bound expands: `min`, plus `share` times those of the check, up to `max`. */
+/** State budgets of the search beyond the bound: `min` plus `share` times the check's state count, up to `max`. */
 const stateBudgets = {
-  /** Inside the bound, for the steps that the check has found violating, or could not judge. Reductions may have saved it many states. */
+  /** To reach a violating or unjudged exit step from inside the bound. Generous: the check may have used reductions. */
   real: { min: 200_000, share: 100, max: Number.POSITIVE_INFINITY },
-  /** The same if the check has met it among states that stand for endlessly many, so that there may be no such run. */
+  /** As `real`, but the step was seen among covering (abstract) states, so no real run may reach it. */
   covering: { min: 10_000, share: 0.005, max: 1_000_000 },
   moreMessages: { min: 500, share: 2, max: 5000 },
   /** Steps with many children are slow, and none of them is cached. */
   moreChildren: { min: 100, share: 0.01, max: 500 },
 }
 
-/** @throws Restart if the check has to begin again */
+/** Searches for violations on steps that leave the bound. @throws Restart if the check must restart */
 export async function lookBeyondBound(
   report: CheckReport,
   { evidence, options, clock }: Attempt,
@@ -54,7 +54,7 @@ function unknownAtBound({ kind, bounds }: PropertyReport): Omit<PropertyReport, 
   return { kind, verdict: 'unknown', text, ...(bounds && { bounds }), hints: [{ kind: 'border' }] }
 }
 
-/** @param judged the properties for which another attempt has looked beyond the bound */
+/** @param judged the properties for which another attempt has already looked beyond the bound */
 function beyondTaskOf(report: CheckReport, borders: BorderHistory, judged: readonly string[]): BeyondTask {
   const { properties, statistics } = report
   const { distinct } = statistics

@@ -9,17 +9,17 @@ import { mergeVerdicts, noteUntested } from '../merge.js'
 const maxStates = 20_000
 
 /**
- * A check of `reachable` properties alone ends at its last witness, so a short second search looks for unhandled errors.
- * The report gets the implied property if that search violates it.
+ * A check with only `reachable` properties stops at its last witness, so a short second search looks for unhandled
+ * errors. If it finds one, the implied `noUnhandledError` property is added to the report.
  *
- * @param withoutTightBound the follow-up of that search
+ * @param withoutTightBound the follow-up to apply to that search
  */
 export const seekErrorsBeyondGoals =
   (withoutTightBound: FollowUp): FollowUp =>
   async (report, attempt) => {
     const name = impliedName(attempt.declared)
     if (name === undefined || report.verdict !== 'holds' || report.statistics.complete) return report
-    // Nothing is proved before errors are ruled out.
+    // A proof has already ruled out errors.
     if (Object.values(report.properties).some(({ proof }) => proof)) return report
     const declared = withOnlyProperties(withImpliedProperty(attempt.declared), [name])
     const options = { states: Math.min(attempt.options.states ?? maxStates, maxStates), threads: 1 }

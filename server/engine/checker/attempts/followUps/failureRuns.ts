@@ -30,7 +30,7 @@ import { type Attempt, catchProtocolError } from '../attempt.js'
 const maxStates = 200_000
 const maxRunsPerProperty = 10
 
-/** The option `everyFailure`: adds a run for each other place that throws, hangs or breaks an invariant. No verdict changes. */
+/** Implements `everyFailure`: adds a trace for every other location that throws, deadlocks or breaks an invariant. */
 export async function showEveryFailure(report: CheckReport, attempt: Attempt): Promise<CheckReport> {
   if (!attempt.options.everyFailure) return report
   const names = propertiesOf(attempt.protocol).flatMap(([name, { kind, decidedBy }]) =>
@@ -72,7 +72,7 @@ export async function showEveryFailure(report: CheckReport, attempt: Attempt): P
   return withWarnings(withAssumptions({ ...report, properties }, substitutionsOf(model)), warnings)
 }
 
-/** The model of the check, which has its steps cached, unless it reuses ids: then a run might not be real. */
+/** The check's own model, for its step cache, or a new one if that reuses ids and so may have spurious runs. */
 function modelOf({ protocol, declared, evidence }: Attempt): Model {
   const incidents = incidentsOf(protocol)
   if (incidents.includes('manyIds') && !incidents.includes('freshIds'))
@@ -80,13 +80,13 @@ function modelOf({ protocol, declared, evidence }: Attempt): Model {
   return evidence.borders.model ?? new Model(protocol)
 }
 
-/** As many as the check has expanded. After a reduction, each of those stands for many. */
+/** The state limit: as many states as the check expanded, or none after a complete reduced search. */
 function statesToVisit({ statistics: { distinct, complete, reductions }, limits }: CheckReport): number {
   if (complete && reductions) return Number.POSITIVE_INFINITY
   return distinct - (limits.find(({ limit }) => limit === 'seconds' || limit === 'states')?.cut ?? 0)
 }
 
-/** @returns fewer traces than failures if it is late */
+/** Builds a trace for each failure, and stops early if time runs out. */
 function* tracesOf(failures: readonly FoundFailure[]): Hurriable<Trace[]> {
   const traces: Trace[] = []
   for (const { makeRun } of failures) {
@@ -99,7 +99,7 @@ function* tracesOf(failures: readonly FoundFailure[]): Hurriable<Trace[]> {
   return traces
 }
 
-/** Recognises the failure that the report shows already, although the check may have chosen another run to it. */
+/** Identifies a failure by its final state, to recognise the one already reported even if its run differs. */
 function finalStateKey(trace: Trace): string {
   const last = nodesAfter(trace, trace.steps.length)
   const states = trace.nodes.map(({ id, role }) => JSON.stringify([role, last[id]?.status, last[id]?.value]))
@@ -108,7 +108,7 @@ function finalStateKey(trace: Trace): string {
   return JSON.stringify([states.sort(), hasThrown && [sentencesOf(trace.text)[0], step.text]])
 }
 
-/** The same for an invariant. */
+/** Identifies an invariant violation by the transitions of its last step. */
 function lastTransitionsKey(trace: Trace): string {
   if (searchedSteps(trace) === 0) return finalStateKey(trace)
   const { action, taken } = trace.steps.at(-1)!
@@ -116,14 +116,14 @@ function lastTransitionsKey(trace: Trace): string {
   return JSON.stringify([role, taken ?? action.type])
 }
 
-// Decides which unhandled errors, deadlocks and broken invariants differ enough to get a run of their own.
+// Decides which unhandled errors, deadlocks and invariant violations differ enough to get a trace of their own.
 
-/** One assertion may catch several bugs, so a place gets a run for each transition that leads to it, up to this many. */
+/** One assertion may catch several bugs, so each transition into a location gets a run, up to this many. */
 const maxRunsPerLocation = 3
 
-/** The failures of one property. */
+/** Groups the failures of one property by location. */
 class FailureLocations {
-  /** The first failure, by its place and the way to that place. */
+  /** The first failure found, by location and then by the transition that led there. */
   readonly #found = new Map<string, Map<string, FoundFailure>>()
 
   constructor(readonly model: Model) {}
@@ -134,7 +134,7 @@ class FailureLocations {
     if (!ways.has(way) && ways.size < maxRunsPerLocation) ways.set(way, failure)
   }
 
-  /** One failure for each place, and then the other ways to these places. */
+  /** One failure per location first, followed by the other ways to reach those locations. */
   get failures(): FoundFailure[] {
     const byPlace = [...this.#found.values()].map((ways) => [...ways.values()])
     return [...byPlace.map(([first]) => first), ...byPlace.flatMap((ways) => ways.slice(1))]
@@ -162,14 +162,14 @@ class FailureLocations {
   }
 }
 
-/** The active state, down to the first parallel one: its regions would show one error in all their combinations. */
+/** The active state's path, cut at the first parallel state, whose regions would multiply one error into many. */
 function outerStateOf(value: StateValue = ''): string {
   if (typeof value === 'string') return value
   const keys = Object.keys(value)
   return keys.length === 1 ? `${keys[0]}.${outerStateOf(value[keys[0]])}` : ''
 }
 
-/** A step has aborted the check. The search may have been reduced or on other hosts, so a plain one finds the run to it. */
+/** Attaches a trace to the error that aborted the check, using a plain search: the original may have been reduced. */
 export async function attachRunToError(error: unknown, attempt: Attempt): Promise<never> {
   const isOfStep = error instanceof MachineError || isMarkedBug(error) || subjectOf(error).role !== undefined
   if (isOfStep && !attempt.options.untilViolation) await catchProtocolError(findRunToError(error as Error, attempt))

@@ -1,13 +1,13 @@
 /**
- * Whole ticks stand for real time if all bounds are whole ticks and include their ends (Henzinger, Manna, Pnueli, "What
- * good are digital clocks?", ICALP 1992). Where that is not so, a verdict that no run exists needs more searches:
+ * Discrete time is exact if all time bounds are closed and are whole ticks (Henzinger, Manna, Pnueli, "What good are
+ * digital clocks?", ICALP 1992). Otherwise, a verdict that no run exists needs further searches:
  *
- * - Timers that tie are a strict bound. A search with loose ties (see ties.ts of the semantics) has all runs of real
- *   time, so it confirms the verdict. If it does not, finer ticks look for a real run.
- * - Machines and properties that read clocks have constants and strict comparisons of their own. A run that needs n
- *   strict comparisons is found with an nth of the grain as the tick. So the tick is refined to a half or a quarter of
- *   the grain, and further while the machines get into new states, or while the search is small. Clocks show whole
- *   milliseconds, so a tick of 1 ms hides nothing from them.
+ * - The fixed order of timers that expire together is a strict bound. A search with loose ties (see ties.ts in the
+ *   semantics) includes all real-time runs, so it can confirm the verdict. If not, finer ticks look for a real run.
+ * - Code that reads clocks has constants and strict comparisons of its own. A run that needs n strict comparisons is
+ *   found with a tick of 1/n of the grain, the greatest common divisor of the time constants. So the tick is refined to
+ *   a half or a quarter of the grain, and further while machines reach new states or the search stays small. Clocks
+ *   show whole milliseconds, so a tick of 1 ms is exact.
  */
 import { type Protocol, ProtocolError } from '../../../../../protocols/model/index.js'
 import type { Assumption } from '../../../../common/report/assumptions.js'
@@ -36,7 +36,7 @@ const minTicks = { always: 2, strict: 4 }
 /** The state count is assumed to grow as (1 / tick) to this power, until two searches give a measured exponent. */
 const defaultGrowthExponent = 3
 
-/** A search that has visited all states. */
+/** A complete search with one tick length. */
 interface TickSearch {
   readonly tick: number
   readonly states: number
@@ -46,7 +46,7 @@ interface TickSearch {
 /** Default state limit of a later search: `factor` times the states of the first search, but no less than `min`. */
 const finerStateLimit = { min: 100_000, factor: 64 }
 
-/** Options of a search with another tick. @param maxStates a lower limit than usual */
+/** The options for a search with a finer tick. @param maxStates an extra cap on its state limit */
 export function finerTickOptions({ options }: Attempt, first: CheckReport, maxStates = Number.POSITIVE_INFINITY) {
   const { reductions, states = Math.max(finerStateLimit.min, finerStateLimit.factor * first.statistics.distinct) } =
     options
@@ -66,9 +66,9 @@ export const refineTick: FollowUp = (searched, attempt) => {
 }
 
 class TickRefinement {
-  /** Properties that no run has decided so far. */
+  /** The properties for which no counterexample or witness has been found yet. */
   #open: readonly string[]
-  /** The verdicts that have changed. */
+  /** The verdicts that the finer searches have changed. */
   readonly #verdicts: Record<string, PropertyReport> = {}
   /** Complete searches, the finest first. */
   readonly #searches: TickSearch[]
@@ -87,7 +87,7 @@ class TickRefinement {
     this.#searches = [{ tick, states: report.statistics.distinct, evidence: attempt.evidence }]
   }
 
-  /** The report, with verdicts that are true of real time. Its counts stay those of the first search. */
+  /** Returns the report with verdicts that are valid in real time. Its statistics remain those of the first search. */
   async decide(): Promise<CheckReport> {
     const { report } = this
     const { evidence } = this.attempt
@@ -143,10 +143,10 @@ class TickRefinement {
   }
 
   /**
-   * Searches with finer and finer ticks.
+   * Searches with successively finer ticks.
    *
-   * @param tied properties that only a run can decide
-   * @returns what has ended the last search early
+   * @param tied properties that loose ties did not confirm, so that only a counterexample can decide them
+   * @returns the limits or the error that stopped the last search, if any
    */
   async #refine(tied: readonly string[]): Promise<{ limits?: readonly LimitReport[]; fault?: string } | undefined> {
     for (let tick = this.#nextTick(); tick && this.#open.length > 0; tick = this.#nextTick()) {
@@ -173,7 +173,7 @@ class TickRefinement {
     return undefined
   }
 
-  /** Was the finest search fine enough for the clocks that machines read? */
+  /** Was the finest tick so far fine enough for the clocks that machines read? */
   get #isSettled(): boolean {
     const [{ tick, evidence }, coarser] = this.#searches
     if (evidence.grain === undefined || tick === 1) return true

@@ -23,7 +23,7 @@ import { finerTickOptions } from './finerTicks.js'
 /** Refining stops once the tick is this many times finer, because a real run would survive every refinement. */
 const maxRefinement = 10
 
-/** Takes back the verdicts that a finer tick refutes. A tick that the author has chosen is kept. */
+/** Rechecks found runs with finer ticks, and replaces refuted verdicts. An explicit `tick` is never refined. */
 export const recheckRounding: FollowUp = async (first, attempt) => {
   const clock = attempt.evidence.isRounded && clockOf(attempt.protocol)
   if (!clock) return first
@@ -70,7 +70,7 @@ async function checkWithTick(attempt: Attempt, first: CheckReport, tick: number,
   return [await catchProtocolError(attempt.checker.check(finer, recheckRounding)), finer.evidence] as const
 }
 
-/** The properties whose verdict says that some run exists. For `alwaysPossible` that is a way to its goal. */
+/** The properties whose verdict claims that some run exists. For `alwaysPossible`, that is a path to its goal. */
 const existentialVerdicts = ({ properties }: CheckReport): string[] =>
   Object.keys(properties).filter((name) => {
     const { kind, verdict, trace } = properties[name]
@@ -86,16 +86,16 @@ function* finerTicks(tick: number): Iterable<number> {
   }
 }
 
-// Random delays are drawn in whole ticks. If a violation with probability 1 may rest on that (see `betweenTicks.ts` of
-// the search), a finer tick decides. Its attempt has this follow-up too, so the ticks get finer down to 1 ms.
+// Random delays are drawn in whole ticks. If a probability-1 violation may be an artefact of that (see the search's
+// `betweenTicks.ts`), a finer tick decides. That attempt runs this follow-up too, refining down to 1 ms.
 
-/** The tick to try, if the verdict is unknown because of the draws. */
+/** The tick to try next, if the verdict is unknown because random delays were drawn in whole ticks. */
 const nextTickOf = ({ hints = [] }: PropertyReport): number | undefined =>
   hints.flatMap((hint) => (hint.kind === 'tick' && hint.isOfDraws ? [hint.next] : []))[0]
 
 export const recheckRandomDelays: FollowUp = async (first, attempt) => {
   const open = Object.keys(first.properties).filter((name) => nextTickOf(first.properties[name]))
-  // A finer tick has more states, so it would meet the same limit.
+  // A finer tick has more states, so it would hit the same limit.
   if (open.length === 0 || first.limits.length > 0) return first
   const tick = nextTickOf(first.properties[open[0]])!
   const [finer, evidence] = await checkWithTick(attempt, first, tick, open)

@@ -6,12 +6,12 @@ import { type Attempt, type SearchingAudit, withOnlyProperties } from '../attemp
 import { checkVariant } from '../extraSearches.js'
 import { exhaustivelyDecided, mergeVerdicts, noteUntested, verdictsWithTrace } from '../merge.js'
 
-/** Few enough to be cheap beside a check that needs its reductions. */
+/** Minimum state limit of the unreduced search. It is cheap compared with a check that needs reductions. */
 const minStates = 250_000
 
 /**
- * Reductions and the core keep only the states in which nothing can happen. So a plain search judges those in which
- * keys are still alive; see `properties/livingKeys.ts`.
+ * Reductions and the WebAssembly core judge `quiescent` only in states where nothing can happen. So an extra, unreduced
+ * search judges the states in which only the expiry of keys remains; see `properties/livingKeys.ts`.
  */
 export function livingKeys(): SearchingAudit {
   let hasExpiries = false

@@ -1,7 +1,7 @@
 /**
- * Ids never come again, so a loop that makes them has infinitely many states. A search that reuses ids may end, but it
- * rests on a probe. So it decides only what fresh ids leave open, and only its lassos and traps are shown.
- * It proves nothing about a property that depends on the values of ids: see idProbe.ts.
+ * Generated ids are unique, so a loop that generates them has infinitely many states. Reusing dropped ids can make the
+ * search finite, but is only tested, not proved, to be sound. So it decides only what fresh ids leave open, and only
+ * its lassos and traps are shown. It proves nothing about a property that reads id values: see idProbe.ts.
  */
 
 import type { Assumption } from '../../../../common/report/assumptions.js'
@@ -15,34 +15,34 @@ import { withReadIds } from '../../sentences.js'
 import { type Attempt, type FollowUp, restartWith, withOnlyProperties } from '../attempt.js'
 import { exhaustivelyDecided, mergeVerdicts, verdictsWithTrace } from '../merge.js'
 
-/** The states that fresh ids get before any is reused. */
+/** State limit of the first search with fresh ids, before reuse is tried. */
 const initialFreshIdStates = 1000
 
-/** The states that they get afterwards, in case they are finite after all. A large search can afford a smaller multiple. */
+/** State limit of a second search with fresh ids, in case it is finite after all. The multiple shrinks with size. */
 const freshIdStatesAfterReuse = ({ statistics: { distinct } }: CheckReport): number =>
   Math.min(10 * distinct, 2 * distinct + 20_000)
 
-/** The states that they get for properties that reuse cannot prove, unless the user sets `states`. */
+/** Default state limit of the search with fresh ids for properties that reuse cannot prove. */
 const freshIdStatesForUnproved = ({ statistics: { distinct } }: CheckReport): number =>
   2 * (distinct + initialFreshIdStates)
 
-/** The share of `seconds` that confirming a run gets, even if the search that has found it has used them up. */
+/** The share of `seconds` that is granted for confirming a run, even if finding it used up the time limit. */
 const minConfirmingShare = 0.25
 
-/** Follows up a search with fresh ids that has met a limit. */
+/** Retries with reused ids if a search with fresh ids hit its state or depth limit. */
 export const reuseIds: FollowUp = async (report, attempt) => {
   const incidents = incidentsOf(attempt.protocol)
   const makesIds = assumes(report, 'ids') || assumes(report, 'randomBytes')
   if (incidents.includes('manyIds') || !hasHitLimit(report, 'states', 'depth') || !makesIds) return report
   const decided = await decideWithReusedIds(attempt, [...incidents, 'manyIds'], report)
-  // A search that was cut may still have verdicts: from a proof, from message sets or from a variant.
+  // A truncated search may still have verdicts, from a proof, from message sets or from a variant.
   const kept = exhaustivelyDecided(report).filter((name) => decided.properties[name]?.verdict === 'unknown')
   if (kept.length === 0) return decided
   const verdicts = Object.fromEntries(kept.map((name) => [name, report.properties[name]]))
   return mergeVerdicts(withAssumptions(decided, foundAssumptions(report)), verdicts)
 }
 
-/** @param known the report of a search with fresh ids, if there is one already */
+/** Combines searches with fresh and reused ids. @param known the report of an earlier search with fresh ids */
 export async function decideWithReusedIds(
   attempt: Attempt,
   incidents: readonly Incident[],
@@ -51,7 +51,7 @@ export async function decideWithReusedIds(
   const { states = Number.POSITIVE_INFINITY, seconds, checkpoint, cluster } = attempt.options
   const asked = unprepared(attempt.protocol)
   const search = (more: readonly Incident[], overrides?: SearchOptions, names?: readonly string[]) => {
-    // The implied property is not among the declared ones. It comes back with its incident.
+    // The implied property is not declared. `prepared` adds it back if the `error` incident has occurred.
     const own = names?.filter((name) => name in asked.properties)
     const protocol = prepared(withOnlyProperties(asked, own), attempt.declared, [...incidents, ...more])
     return restartWith(attempt, protocol, { seconds: attempt.clock.secondsLeft, ...overrides })
@@ -61,7 +61,7 @@ export async function decideWithReusedIds(
 
   let fresh = known ?? (await searchFresh(initialFreshIdStates))
   if (hasHitLimit(fresh, 'cancelled')) return fresh
-  // Only a search that has the checkpoint or the cluster removes what they have stored.
+  // Search again with the checkpoint or cluster enabled, because only such a search cleans up their stored data.
   if (!isOpen(fresh)) return checkpoint || cluster ? await search(['freshIds']) : fresh
 
   const reused = await search([])
@@ -92,7 +92,7 @@ export async function decideWithReusedIds(
   return warnOfReuse(mergeVerdicts(assuming, confirmed.properties), reused)
 }
 
-/** The verdicts of a search with reuse that deny a run, although the property or a condition depends on ids. */
+/** The properties that reuse cannot prove, because they or a condition depend on the values of ids. */
 function dependingOnIds(report: CheckReport): string[] {
   const names = (report.assumed ?? []).flatMap((each) => (each.kind === 'dependsOnIds' ? each.role : []))
   // A condition decides which states there are, so it affects every property.
@@ -100,7 +100,7 @@ function dependingOnIds(report: CheckReport): string[] {
   return exhaustivelyDecided(report).filter((name) => affectsAll || names.includes(name))
 }
 
-/** Makes each verdict that rests on reuse say so. */
+/** Appends a caveat to each verdict that depends on reusing ids. */
 function withReuseCaveat(report: CheckReport, except: readonly string[]): CheckReport {
   const note = 'This assumes that nothing depends on an id that was dropped, which was probed, not proved.'
   const names = exhaustivelyDecided(report).filter((name) => !except.includes(name))
@@ -122,7 +122,7 @@ function withoutReuse(report: CheckReport, fresh: CheckReport, names: readonly s
   return mergeVerdicts(withAssumptions({ ...report, limits }, foundAssumptions(fresh)), Object.fromEntries(verdicts))
 }
 
-/** Warns of each run that only the search with reuse has found, because a brief report shows no assumptions beside a run. */
+/** Warns about each trace found only with reused ids, because a brief report shows no assumptions next to a trace. */
 function warnOfReuse(report: CheckReport, reused: CheckReport): CheckReport {
   const warnings = Object.entries(verdictsWithTrace(report))
     .filter(([name, { trace }]) => trace === reused.properties[name]?.trace)
@@ -147,6 +147,6 @@ const isCut = (report: CheckReport): boolean => hasHitLimit(report, 'states', 's
 
 const isOpen = (report: CheckReport): boolean => isCut(report) || hasHitLimit(report, 'depth')
 
-/** Fresh ids are exact up to `depth`, so reuse is worth its assumption only if it gets to the end. */
+/** Fresh ids are exact up to `depth`, so reuse is worth its extra assumption only if that search completes. */
 const areFreshIdsEnough = (fresh: CheckReport, reused: CheckReport): boolean =>
   !isOpen(fresh) || (!isCut(fresh) && isOpen(reused))

@@ -1,6 +1,6 @@
 /**
- * When a check whose states seem infinite ends without a limit: after a long time, or soon after an unexpected violation,
- * because the author's next step is then to fix that.
+ * Decides when to stop a check that has no limit but seems to have infinitely many states: after a long time, or soon
+ * after an unexpected violation, which the author will want to fix first.
  */
 import { traitsOf } from '../../../../common/report/propertyKinds.js'
 import type { CheckReport, PropertyReport } from '../../../../common/report/report.js'
@@ -21,13 +21,13 @@ import type { PortfolioEntry } from './schedule.js'
 import type { PausedSearch } from './settling.js'
 import type { CheckStatus } from './strategy.js'
 
-/** One bug often violates several properties. So the work may grow by this factor after each verdict. */
+/** One bug often violates several properties, so after each verdict the total work may still grow by this factor. */
 const graceFactor = 2
 
-/** Portions of the growth probe that suffice if the search keeps widening, and so never gets to a high ceiling. */
+/** A shorter growth probe, in portions, for a search that keeps widening and so would never reach a high ceiling. */
 const probePortionsIfWide = 25
 
-/** What this file needs of the portfolio. */
+/** The parts of the portfolio that the cutoff uses. */
 interface PortfolioView {
   readonly status: CheckStatus
   readonly open: readonly string[]
@@ -39,7 +39,7 @@ interface PortfolioView {
 export const mayProve = ({ strategy }: PortfolioEntry): boolean => strategy.proves && strategy.mayFinish
 
 export class InfiniteModelCutoff {
-  /** Will the check end once it has done enough, provided that its states are endless? */
+  /** True if the check will stop after `#dueWork`, provided that its state space seems infinite. */
   mayGiveUp = false
   #isOverdue = false
   #openCount = Number.POSITIVE_INFINITY
@@ -47,7 +47,7 @@ export class InfiniteModelCutoff {
 
   constructor(readonly attempt: Attempt) {}
 
-  /** Is the time up, and has a value risen more often than the unlimited search has levels? */
+  /** True once the time is up and the growth probe has seen a value rise more often than the search has levels. */
   isOverdue(search: Search): boolean {
     const { clock, thresholds, options, evidence } = this.attempt
     if (clock.checkSeconds < thresholds.endlessSeconds || !isUnlimited(search, options)) return false
@@ -57,7 +57,7 @@ export class InfiniteModelCutoff {
     return this.#isOverdue
   }
 
-  /** Has the check done enough after an unexpected violation? */
+  /** Decides whether to stop after an unexpected violation. It first gives the strategies a last chance. */
   async givesUp(pause: PausedSearch, portfolio: PortfolioView): Promise<boolean> {
     const { search, attempt } = pause
     const { open } = portfolio
@@ -78,7 +78,8 @@ export class InfiniteModelCutoff {
   async #doValuesGrow({ search, attempt, profile: { keepsWidening } }: PausedSearch): Promise<boolean> {
     const { protocol, clock, thresholds, evidence } = attempt
     const { probe } = evidence
-    // A bound may end the growth where no run gets to, and runs merge no states.
+    // Random runs are inconclusive here: a bound they never reach, or merging shifted states, may make the search
+    // finite.
     if (protocol.within || search.isRelative) return false
     const maxWork = thresholds.portion * (keepsWidening ? probePortionsIfWide : maxProbePortions)
     while (!probe.isDone && probe.work < maxWork && clock.hasTime) await probe.step(clock, thresholds.portion)
@@ -94,13 +95,13 @@ export class InfiniteModelCutoff {
     const work = status.totalWork
     if (open.length < this.#openCount) this.#dueWork = Math.max(graceFactor * work, work + thresholds.afterViolation)
     this.#openCount = open.length
-    // The author says that these have a run, so a longer search is likely to decide them.
+    // The author expects a counterexample or witness for these, so a longer search is likely to decide them.
     const expectsRun = (name: string) => isExpected(name) || isGoal(name)
     this.mayGiveUp = open.length > 0 && !open.some(expectsRun) && Number.isFinite(this.#dueWork)
     return this.mayGiveUp && work >= this.#dueWork
   }
 
-  /** `seconds` is only the longest wait. Other limits make the search finite, or ask for all of it. */
+  /** May the check stop early? `seconds` permits it; other options make the search finite or demand all states. */
   get #mayEnd(): boolean {
     const { protocol, options, isMain } = this.attempt
     // The searches with and without reused ids confirm each other's verdicts.
@@ -109,7 +110,7 @@ export class InfiniteModelCutoff {
   }
 }
 
-/** Says of each `unknown` why the check has left it open. */
+/** Explains in each `unknown` that the check stopped early because another property was violated. */
 export function endedAfterViolation(report: CheckReport): CheckReport {
   const explain = (found: PropertyReport, name: string): PropertyReport => ({
     ...found,

@@ -1,4 +1,4 @@
-/** Gives turns to the strategies of one attempt while its full search pauses, and collects what they find. */
+/** Runs an attempt's alternative search strategies in turns while its full search pauses, and collects verdicts. */
 
 import { type Established, joinEstablished } from '../../../../common/report/established.js'
 import type { Growing } from '../../../../common/report/estimate.js'
@@ -19,21 +19,21 @@ import { deciderAmong, isFinal, type PausedSearch } from './settling.js'
 import type { CheckStatus, Strategy, StrategyCoverage, StrategyRow } from './strategy.js'
 
 export class Portfolio implements PauseHandler {
-  /** Has it ended an endless search after an unexpected violation? */
+  /** True if the portfolio stopped a seemingly infinite search after an unexpected violation. */
   hasGivenUp = false
-  /** The verdicts of strategies that no follow-up can take back, as long as `areRunsFinal`. */
+  /** The strategies' verdicts that no follow-up can overturn, provided that `areRunsFinal` holds. */
   readonly finalVerdicts: Record<string, PropertyReport> = {}
-  /** Was a strategy likely to finish at the last pause? */
+  /** True if, at the last pause, some strategy that can prove properties seemed likely to finish. */
   hasLikelyProver = false
   afterTurn: (() => Promise<void>) | undefined
   readonly #cutoff: InfiniteModelCutoff
-  /** In the order of the table; `undefined` until the strategies are needed. */
+  /** The strategies, in the order of their table. Loaded lazily. */
   #entries: PortfolioEntry[] | undefined
-  /** The latest pause. */
+  /** The full search as of its latest pause. */
   #paused: { readonly search: Search; readonly attempt: Attempt; readonly signs: SearchObservations } | undefined
-  /** The work of the full search when it first seemed about to finish. */
+  /** The full search's work at the time it first seemed about to finish. */
   #finishingSince: number | undefined
-  /** The strategy that has left the full search nothing to decide. */
+  /** The strategy whose verdicts made the rest of the full search unnecessary. */
   #decider: PortfolioEntry | undefined
 
   constructor(
@@ -47,7 +47,7 @@ export class Portfolio implements PauseHandler {
     const { options, thresholds } = this.attempt
     if (options.order === 'hunt')
       return this.#paused?.search === search ? this.#paused.signs.work + thresholds.portion : 0
-    // Whoever asks for all states gets other searches only after a limit, unless that limit leaves no time.
+    // If an option demands all states, strategies run only after a limit is hit, unless that would leave them no time.
     if (optionForAllStates(options) && (!options.seconds || options.checkpoint)) return Number.POSITIVE_INFINITY
     return this.#paused?.search === search ? this.#paused.signs.states * pauseFactor : thresholds.first
   }
@@ -85,7 +85,7 @@ export class Portfolio implements PauseHandler {
     return nextTurn(applicable, profile, attempt)
   }
 
-  /** @returns `false` if the strategy does not apply, or no time is left */
+  /** Runs one turn of a strategy. @returns `false` if the strategy does not apply, or no time is left */
   async giveTurn(entry: PortfolioEntry): Promise<boolean> {
     const { strategy } = entry
     if (!this.#mayGoOn || !(await inTask(() => strategy.appliesTo(this.status)))) return false
@@ -110,7 +110,7 @@ export class Portfolio implements PauseHandler {
     const report = this.hasGivenUp ? endedAfterViolation(searched) : searched
     const established = this.#establishedFor(Object.keys(report.properties).filter((name) => isUnknownIn(report, name)))
     const notes = this.#coverage.flatMap(({ notes }) => notes ?? [])
-    // After searches with reused ids, the report has what those have established.
+    // A report that comes from the searches with reused ids already has `established`, which takes precedence.
     return withSuspicions(
       established ? { established: notes.length > 0 ? { ...established, notes } : established, ...report } : report,
       this.#coverage.flatMap(({ suspicions }) => suspicions),
@@ -137,7 +137,7 @@ export class Portfolio implements PauseHandler {
     }
   }
 
-  /** The work of all strategies. */
+  /** The total work of all strategies. */
   get work(): number {
     return sumOf(this.#strategies, ({ work }) => work)
   }
@@ -156,18 +156,18 @@ export class Portfolio implements PauseHandler {
     return this.attempt.evidence.probe.rises.capped
   }
 
-  /** What is known about the properties that are open at present. */
+  /** What the strategies have established about the properties that are still undecided. */
   get established(): Established | undefined {
     return this.#establishedFor(this.open)
   }
 
-  /** The runs that may be stuck, of the properties that are open at present. */
+  /** Runs that may be stuck, at most one per undecided property. */
   get suspicions(): StrategyCoverage['suspicions'] {
     const all = this.#coverage.flatMap(({ suspicions }) => suspicions)
     return this.open.flatMap((name) => all.find(({ property }) => property === name) ?? [])
   }
 
-  /** The properties for which the check waits. None before the first pause. */
+  /** The undecided properties that the check is waiting for. Empty before the first pause. */
   get open(): string[] {
     return this.#paused ? awaitedNames(this.attempt.protocol).filter(this.status.isOpen) : []
   }
@@ -227,7 +227,7 @@ export class Portfolio implements PauseHandler {
   get #pause(): PausedSearch {
     const { search, attempt, signs } = this.#paused!
     const { rises } = attempt.evidence.probe
-    // The probe leaves out the counters that the author has declared.
+    // The growth probe ignores the counters declared in `growing`, so account for them here.
     const hasCounters = this.#strategies.some(({ shiftsCounters, turns }) => shiftsCounters && turns.length > 0)
     const values = hasCounters && !doValuesRise(rises) ? 'rising' : rises.values
     return { search, attempt, profile: { ...signs, ...rises, values } }
@@ -243,7 +243,7 @@ function withVerdicts(report: CheckReport, { verdicts }: Strategy): CheckReport 
   return news.length > 0 ? mergeVerdicts(report, Object.fromEntries(news)) : report
 }
 
-/** Has a limit or a bound cut the search, or is a property undecided? */
+/** Did a limit or a bound truncate the search, or is a property still undecided? */
 function isInconclusive(report: CheckReport, { protocol }: Attempt): boolean {
   const isCut = report.limits.length > 0 || Boolean(report.bounds?.length) || report.statistics.outside > 0
   return isCut || awaitedNames(protocol).some((name) => isUnknownIn(report, name))

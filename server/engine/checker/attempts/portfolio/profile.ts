@@ -1,4 +1,4 @@
-/** What a check knows about the size of its protocol, as plain data. The strategies say by it whether they apply. */
+/** Heuristics about the size and shape of the state space, from which strategies decide whether they apply. */
 import type { Protocol } from '../../../../../protocols/model/index.js'
 import { pure } from '../../../confinement/index.js'
 import {
@@ -14,36 +14,37 @@ import {
 import type { Model } from '../../../semantics/index.js'
 import type { Attempt } from '../attempt.js'
 
-/** What the full search shows at a pause. */
+/** Observations of the full search, taken while it is paused. */
 export interface SearchObservations {
-  /** Does it only sample runs, as with `order: 'hunt'`? Then it shows nothing else. */
+  /** True if the search only samples runs, as with `order: 'hunt'`. The other fields then say little. */
   readonly isSample: boolean
   /**
-   * - `bounded`: no steps lead back to their configuration with more messages in flight.
-   * - `cut`: some do, but `within` reads the messages.
-   * - `growing`: some do, but a set, a capacity or a deadline may end that.
-   * - `piling`: some do for ever.
+   * Whether some cycle of steps returns to the same configuration with more messages in flight:
+   * - `bounded`: none does.
+   * - `cut`: one does, but `within` reads the messages.
+   * - `growing`: one does, but a set, a capacity or a deadline may limit the growth.
+   * - `piling`: one does, without limit.
    */
   readonly network: 'bounded' | 'cut' | 'growing' | 'piling'
-  /** Do messages pile up at a node that has crashed for good? */
+  /** Do messages accumulate at a node that has crashed permanently? */
   readonly hasDeadLetters: boolean
   /** Do the states differ mostly in their messages? */
   readonly hasFewConfigurations: boolean
-  /** Is that so of a search that is large, or about to be? */
+  /** As `hasFewConfigurations`, but only for a search that is large or about to be. */
   readonly differsMostlyInMessages: boolean
   readonly states: number
   readonly levels: number
-  /** The factor by which the last level has multiplied the states. */
+  /** The factor by which the last level multiplied the state count. */
   readonly growth: number
   /** Is the search shallow, with three times as many states as after half of its levels? */
   readonly keepsWidening: boolean
-  /** Has the search expanded three quarters of the states that it knows? */
+  /** Has the search expanded three quarters of the states that it has discovered? */
   readonly nearsEnd: boolean
-  /** See `workOf`. A successor in the core counts for less. */
+  /** Work so far (see `workOf`), with a discount for successors computed in the WebAssembly core. */
   readonly work: number
   /** Has the author bounded something, so that the local states are likely to be finite? */
   readonly isBounded: boolean
-  /** Has the search met a message or a timer, or may a fault happen? Otherwise no mishap can. */
+  /** Has the search seen a message or a timer, or are faults declared? If not, no run can deviate. */
   readonly isDistributed: boolean
   readonly discipline: Model['mailboxes']['discipline']
   /** Is a liveness property undecided? */
@@ -52,16 +53,16 @@ export interface SearchObservations {
 
 export interface ModelProfile extends SearchObservations, Rises {}
 
-/** With fewer networks for each configuration, message sets save less than they cost. An early try needs a clearer sign. */
+/** Below this ratio, message sets cost more than they save. Trying them early needs the higher one. */
 const minNetworksPerConfiguration = { early: 100, late: 20 }
 
-/** The work of a successor in the WebAssembly core. */
+/** The cost of a successor in the WebAssembly core, relative to one in TypeScript. */
 const coreSuccessorWork = 1 / 10
 
-/** A search with more levels may get as deep as a ceiling that short runs do not meet. */
+/** A deeper search may reach a value's ceiling that the probe's short runs miss. */
 const maxShallowLevels = 200
 
-/** @param earlier those of the last pause. What has been seen to pile up stays known. */
+/** @param earlier the observations at the previous pause. Network growth, once seen, is not tested again. */
 export function observeSearch(
   search: Search,
   attempt: Attempt,
@@ -99,7 +100,7 @@ export function observeSearch(
   }
 }
 
-/** Where messages pile up, each level has one more, and all of them cost time. That counts in a narrow, deep search. */
+/** With a backlog, each level adds a message that slows every step. This quadratic term matters in deep searches. */
 function workOfFullSearch(search: Search, hasBacklog: boolean): number {
   const saved = search.expander.startThreads ? (1 - coreSuccessorWork) * search.generated : 0
   return workOf(search.countsNow()) - saved + (hasBacklog ? search.levelEnds.length ** 2 / 4 : 0)
@@ -111,28 +112,28 @@ function differsMostlyInMessages(search: Search, attempt: Attempt, size: Size, e
   const { options, thresholds, protocol } = attempt
   const hasNetworks = (least: number) => pure(() => networksPerConfiguration(search)) >= least
   if (size.states > thresholds.large) return hasNetworks(minNetworksPerConfiguration.late)
-  // With few nodes, macro steps may well decide in one pause.
+  // With few nodes, macro steps may decide everything within one pause, so wait for the next.
   const isMany = (hasManyNodes(protocol) ? size.states : earlierStates) > thresholds.many
   const getsLarge = Math.min(statesAfter(size, 4), options.states ?? Number.POSITIVE_INFINITY) > thresholds.large
   return isMany && getsLarge && hasNetworks(minNetworksPerConfiguration.early)
 }
 
-/** Do messages pile up in the full search, whatever `within` says? */
+/** Does the number of messages in flight grow in the full search, with no `within` to limit it? */
 export const doMessagesGrow = ({ network }: SearchObservations): boolean =>
   network === 'growing' || network === 'piling'
 
 /**
- * Do values rise, do messages pile up in a model without a bound, or do the levels multiply? That chooses the column of the
- * schedule. No verdict rests on this guess.
+ * Guesses whether the state space is infinite or huge: values rise, messages accumulate without a bound, or levels grow
+ * exponentially. It only selects the strategies' weights; no verdict depends on it.
  */
 export function isGrowing(profile: ModelProfile, thresholds: Attempt['thresholds']): boolean {
   if (profile.isSample || doValuesRise(profile)) return true
   if (doMessagesGrow(profile)) return !profile.isBounded
-  // The first levels multiply in nearly every model, and a bound promises an end.
+  // The first levels grow exponentially in nearly every model, and a bound suggests that the growth will end.
   return growsExponentially(profile, thresholds) && (!profile.isBounded || profile.states > thresholds.some)
 }
 
-/** Do the nodes seem to have finitely many states? Only then can a search with fewer states finish. */
+/** Do the nodes seem to have finitely many local states? Otherwise no reduced search can finish. */
 export const areNodesFinite = (
   { values, isBounded, hasFewConfigurations }: ModelProfile,
   { turns, evidence }: Attempt,
@@ -143,10 +144,10 @@ export const areNodesFinite = (
 
 export const growthOf = ({ states: { size }, levelEnds }: Search): number => size / (levelEnds.at(-2) ?? size)
 
-/** The number of states after some more levels, if they go on growing as the last one did. */
+/** Extrapolates the state count after `levels` more levels, at the growth rate of the last one. */
 export const statesAfter = ({ states, growth }: Size, levels: number): number => states * growth ** levels
 
-/** Would twelve more levels give it four times the states of a large search? */
+/** True if, at this rate, twelve more levels would exceed four times the `large` threshold. */
 export const growsExponentially = (size: Size, { large }: Attempt['thresholds']): boolean =>
   statesAfter(size, 12) > 4 * large
 
@@ -155,9 +156,9 @@ const hasTimers = ({ localStates }: Model): boolean => localStates.all.some(({ t
 export const isDistributed = (model: Model): boolean =>
   model.envelopes.all.length > 0 || Object.keys(model.protocol.faults).length > 0 || hasTimers(model)
 
-/** Has the search itself a run for the property? */
+/** Has the search itself found a counterexample or witness for the property? */
 export const isFound = ({ findings, violatedOnPaths }: Search, name: string): boolean =>
   violatedOnPaths.has(name) || findings.some(({ property }) => property === name)
 
-/** The states of message sets grow exponentially with the nodes of a role, while the tables of proofs do not. */
+/** Does a role have over three nodes? Message sets grow exponentially in that number, while proof tables do not. */
 export const hasManyNodes = ({ nodes }: Protocol): boolean => Object.values(nodes).some(({ count = 1 }) => count > 3)

@@ -1,22 +1,22 @@
-/** Who gets the next turn. Work is counted and not timed, so the speed of the computer decides no verdict. */
+/** Picks the search that gets the next turn. Work is counted, not timed, so verdicts do not depend on the host. */
 import { minBy } from 'es-toolkit'
 import type { Attempt } from '../attempt.js'
 import { doMessagesGrow, isGrowing, type ModelProfile } from './profile.js'
 import type { Strategy, StrategyRow } from './strategy.js'
 
-/** Portions of work that the full search does alone, so that a small model keeps its shortest counterexample. */
+/** Portions that the full search runs alone, as [finite, growing], so small models get shortest counterexamples. */
 const fullSearchHeadStart = [4, 1]
 
 /**
- * Near its limit on states, the full search waits up to this rank for the strategies that may finish in its place. A low
- * limit asks for a short check.
+ * Near its state limit, the full search waits until the strategies that can prove properties reach this rank (see
+ * {@link nextTurn}). A low limit implies a short check, and so a low rank.
  */
 const rankNearLimit = ({ options }: Attempt): number => Math.min(24, options.states! / 1000)
 
 const nearsLimit = ({ states }: ModelProfile, { options }: Attempt): boolean =>
   states > (options.states ?? Number.POSITIVE_INFINITY) / 8
 
-/** Is the full search within its head start? More states that only have more messages would show nothing new. */
+/** Is the full search still in its head start? It ends early if further states would only add more messages. */
 export function isWithinHeadStart(profile: ModelProfile, attempt: Attempt): boolean {
   const { thresholds } = attempt
   const portions = fullSearchHeadStart[Number(isGrowing(profile, thresholds))]
@@ -25,7 +25,7 @@ export function isWithinHeadStart(profile: ModelProfile, attempt: Attempt): bool
   return profile.work <= portions * thresholds.portion && !isFutile && thresholds.waitsForProvers === 0
 }
 
-/** A full search that seems about to finish goes on alone, until its work has grown by this factor. */
+/** A full search that seems about to finish runs alone until its work has grown by this factor. */
 export const finishingFactor = 4
 
 export const isFinishing = (profile: ModelProfile, attempt: Attempt): boolean =>
@@ -41,11 +41,11 @@ export interface PortfolioEntry {
 }
 
 /**
- * Weighted fair queueing: the turn goes to the search whose work after that turn, less its head start and divided by
- * its weight, is the least. The full search has the weight 1. Of equal ones, the first in the table wins.
+ * Weighted fair queueing. A search's rank is its work after the next turn, less its head start, divided by its weight;
+ * the lowest rank wins. The full search has weight 1, and ties go to the earlier row of the table.
  *
- * @param entries those that apply
- * @returns `undefined` if the full search goes on
+ * @param entries the applicable strategies
+ * @returns `undefined` if it is the full search's turn
  */
 export function nextTurn(
   entries: readonly PortfolioEntry[],

@@ -1,4 +1,4 @@
-/** When the verdicts of strategies are final, and when they leave the full search nothing to decide. */
+/** Decides when the strategies' verdicts are final, and when they make the rest of the full search unnecessary. */
 import type { PropertyReport } from '../../../../common/report/report.js'
 import { awaitedNames, isImplied } from '../../../properties/index.js'
 import { doValuesRise, type Search, workOf } from '../../../search/index.js'
@@ -8,7 +8,6 @@ import { isAbsenceFinal } from '../finality.js'
 import { doMessagesGrow, growsExponentially, isFound, type ModelProfile, statesAfter } from './profile.js'
 import type { PortfolioEntry } from './schedule.js'
 
-/** A full search that has paused. */
 export interface PausedSearch {
   readonly search: Search
   /** The search's attempt, with its latest premises. */
@@ -16,16 +15,16 @@ export interface PausedSearch {
   readonly profile: ModelProfile
 }
 
-/** Portions of work up to which a search goes on, in order to overturn a guess. */
+/** The full search continues for up to this many portions of work to try to refute a verdict based on a guess. */
 const maxPortionsToRefuteGuess = 500
 
-/** Portions of work up to which it goes on for a shorter run. */
+/** The full search continues for up to this many portions of work to find a shorter trace. */
 const shorterRunPortions = 10
 
 /** A lasso with more steps is worth a longer search for a shorter one. */
 const maxAcceptedLassoSteps = 100
 
-/** Can no follow-up take a strategy's verdict back? */
+/** Is a strategy's verdict final, so that no follow-up can overturn it? */
 export function isFinal(found: PropertyReport, { row, strategy }: PortfolioEntry, pause: PausedSearch): boolean {
   const { attempt } = pause
   const { verdict, trace } = found
@@ -34,12 +33,12 @@ export function isFinal(found: PropertyReport, { row, strategy }: PortfolioEntry
   if (strategy.turns.some((turns) => turns.attempt.evidence.isRounded)) return false
   // A run with more messages than the bound allows is dropped if `within` turns out to read their contents.
   if (strategy.proves && attempt.evidence.borders.read !== undefined) return false
-  // A complete search overturns a loop that is only guessed.
+  // A complete search may refute a loop with rising counters, which is only conjectured to repeat.
   if (trace.raised && (attempt.protocol.within || mayFinish(pause))) return false
   return !(strategy.isGuess?.(found) && mayFinish(pause))
 }
 
-/** The strategy whose verdicts leave the full search nothing to decide. @param last the one that has had the last turn */
+/** Finds a strategy whose verdicts make the rest of the full search unnecessary. @param last the latest to run */
 export function deciderAmong(
   entries: readonly PortfolioEntry[],
   last: PortfolioEntry | undefined,
@@ -60,30 +59,30 @@ export function deciderAmong(
     const endsAtViolation = attempt.options.untilViolation || (search.sampled && !search.complete)
     if (endsAtViolation && own.some(([, { verdict }]) => verdict === 'violated')) return true
     if (!own.some(([name]) => isSettled(name)) || !awaited.every(isSettled)) return false
-    // Reports omit an implied property that is unknown, so a `holds` would hide that a node may fail.
+    // Reports omit an unknown implied property, so a `holds` would hide that a node may throw.
     const implied = Object.keys(properties).filter((name) => isImplied(properties[name]))
     return implied.every(isSettled) || entry.strategy.rulesOutErrors || awaited.every(hasRun)
   }
-  // The report shows the counts of the decider, so a complete search comes first.
+  // The report shows the deciding strategy's statistics, so prefer one whose search was complete.
   const deciders = [...(last ? [last] : []), ...entries].filter(decides)
   const isComplete = ({ strategy }: PortfolioEntry) => Object.values(strategy.verdicts).some(({ trace }) => !trace)
   return deciders.find(isComplete) ?? deciders.find(({ strategy }) => strategy.proves) ?? deciders[0]
 }
 
-/** A search that multiplies never gets as deep as a loop has been taken. */
+/** Might the full search still finish cheaply? One that grows exponentially never gets deep enough to refute a loop. */
 const mayFinish = ({ search, profile, attempt: { thresholds } }: PausedSearch): boolean =>
   !profile.isSample &&
   workOf(search.countsNow()) < maxPortionsToRefuteGuess * thresholds.portion &&
   !growsExponentially(profile, thresholds) &&
   !doMessagesGrow(profile)
 
-/** A breadth-first search goes on for a shorter run if it can get to the depth of this one in no noticeable time. */
+/** Should this trace be accepted? Not if breadth-first search can cheaply reach its depth and find a shorter one. */
 function isShortEnough({ trace }: PropertyReport, { search, profile, attempt: { thresholds } }: PausedSearch): boolean {
   if (!trace || !search.shortest) return true
-  // A loop in which counters rise, or that leaves dead letters, never closes in this search.
+  // The full search can never close a loop that raises counters or leaves undeliverable messages.
   const isLoop = trace.loop !== undefined || trace.trap
   if (trace.raised || trace.deadLetters || (isLoop && (doValuesRise(profile) || profile.hasDeadLetters))) return true
-  // A loop that chance has closed may be very long, although a short one lies within the first levels.
+  // A loop found by a random run may be very long, although a short one lies within the first levels.
   if (trace.loop !== undefined && trace.steps.length > maxAcceptedLassoSteps)
     return profile.states > 2 * thresholds.many
   if (profile.work > shorterRunPortions * thresholds.portion) return true

@@ -1,4 +1,4 @@
-/** What the portfolio needs to know of a search that may decide properties sooner than the full search. */
+/** The portfolio's interface to a strategy: a search that may decide properties sooner than the full search. */
 
 import type { Established } from '../../../../common/report/established.js'
 import type { Hint } from '../../../../common/report/hints.js'
@@ -9,29 +9,29 @@ import type { Attempt } from '../attempt.js'
 import type { Turns } from '../turns.js'
 import type { ModelProfile } from './profile.js'
 
-/** One line of the table in `server/strategies/index.ts`. */
+/** One row of the strategy table in `server/strategies/index.ts`. */
 export interface StrategyRow {
   readonly name: string
-  /** Its work for each unit of the full search's work. */
+  /** The strategy's share of work relative to the full search, for finite and for growing models. */
   readonly weights: readonly [finite: number, growing: number]
-  /** Portions of work that it does before the weights count. If this is negative, it waits that long. */
+  /** Portions of work that it gets before the weights apply. A negative value delays its start instead. */
   readonly headStart?: readonly [finite: number, growing: number]
-  /** The factor on its weight in the check of a fix. */
+  /** Multiplies the weight when the check compares a fix with a faulty version. */
   readonly forFixes?: number
-  /** Does it run whole checks of other protocols? Their verdicts need no follow-up. */
+  /** True if it runs whole checks of other protocols, whose verdicts need no further follow-up. */
   readonly checksVariants?: true
-  /** Does it also take turns with `order: 'hunt'`, where `novelty` takes the place of the full search? */
+  /** True if it also runs under `order: 'hunt'`, where the novelty search replaces the full search. */
   readonly isRandom?: true
-  /** Not called if the full search decides everything within its own head start. */
+  /** Imports the strategy's class. Never called if the full search decides everything within its head start. */
   load(): Promise<(new (attempt: Attempt) => Strategy) & Pick<typeof Strategy, 'isRuledOut'>>
 }
 
-/** What the full search and all strategies have found out. */
+/** The combined results of the full search and all strategies so far. */
 export interface KnownResults {
-  /** Has nobody a verdict on the property? */
+  /** Is the property still undecided by every search? */
   isOpen(name: string): boolean
   hasRun?(name: string): boolean
-  /** Missing after the full search has ended. */
+  /** The model's profile; missing once the full search has ended. */
   readonly profile?: ModelProfile
 }
 
@@ -50,79 +50,79 @@ export interface CheckStatus extends Required<KnownResults> {
 
 /** The turns that a strategy still gets after the full search has ended. */
 export interface LastTurns extends KnownResults {
-  /** The work that it may have done in all. */
+  /** The limit on the strategy's total work, including its earlier turns. */
   readonly maxWork: number
   isWanted(): boolean
 }
 
-/** A strategy needs only the three abstract members. */
+/** Base class of the portfolio's strategies. A subclass only has to implement the three abstract members. */
 export abstract class Strategy {
-  /** Does the protocol or an option rule it out? If that is worth telling, it is noted in `evidence.obstacles`. */
+  /** Do the protocol or the options rule this strategy out? It may record the reason in `evidence.obstacles`. */
   static isRuledOut(_attempt: Attempt): boolean {
     return false
   }
 
-  /** The attempts that it has begun. */
+  /** The attempts that this strategy has started. */
   readonly turns: Turns[] = []
-  /** Can it show that a run does not exist? Otherwise it only finds runs. */
+  /** True if it can prove that no violation exists, rather than only find counterexamples and witnesses. */
   readonly proves: boolean = false
 
   constructor(readonly attempt: Attempt) {}
 
-  /** Is it of use for the model, as far as the check knows that by now? */
+  /** Is the strategy useful for this model, judging by what the check knows so far? */
   abstract appliesTo(status: CheckStatus): boolean
-  /** Does about one portion of work. Only its code before the first `await` may take steps without `inTask`. */
+  /** Does about one portion of work. After its first `await`, it must run machines inside `inTask`. */
   abstract step(known: KnownResults): Promise<void>
   abstract get verdicts(): CheckReport['properties']
 
-  /** See `workOf`. */
+  /** The work done so far, in the units of `workOf`. */
   get work(): number {
     return sumOf(this.turns, ({ work }) => work)
   }
 
-  /** Does it need the next turn whatever its weight, for example to confirm a run? */
+  /** True if it needs the next turn regardless of its weight, for example to confirm a counterexample. */
   get isUrgent(): boolean {
     return false
   }
 
-  /** `false` if it is known to have infinitely many states. */
+  /** False once the strategy's own state space is known to be infinite. */
   get mayFinish(): boolean {
     return this.turns.every(({ hasEnded, mayFinish }) => hasEnded || mayFinish)
   }
 
-  /** Has it a report that takes the place of the full search's, whatever its verdicts? */
+  /** True if its report should replace that of the full search, whatever its verdicts are. */
   get replacesFullSearch(): boolean {
     return false
   }
 
-  /** Has it found a run, even if it has not reported that yet? */
+  /** Has it found a counterexample or witness for the property, even one not yet in `verdicts`? */
   hasRun(name: string): boolean {
     return this.verdicts[name]?.trace !== undefined
   }
 
-  /** Does a verdict of its own rest on a guess about counters, which a search of real states may overturn? */
+  /** Does this verdict depend on a conjecture about counters, which a search of real states may refute? */
   isGuess?(verdict: PropertyReport): boolean
-  /** Does it compare only the differences of counters? */
+  /** True if it merges states whose counters differ only by a common offset. */
   readonly shiftsCounters?: true
-  /** Does each `holds` of its own include that no node fails? */
+  /** True if each of its `holds` verdicts also implies that no node throws. */
   readonly rulesOutErrors?: true
-  /** What it has covered without a verdict. */
+  /** The runs that it has covered without reaching a verdict. */
   coverage?(): StrategyCoverage
-  /** What it knows about a property that stays unknown. */
+  /** Hints for the report about a property that stays unknown. */
   hintsOn?(name: string): readonly Hint[]
   lastTurns?(report: CheckReport): LastTurns | undefined
   /**
-   * Adds its verdicts to the report, if they need more than to replace an `unknown`.
+   * Merges its verdicts into the report. By default, they simply replace each `unknown`.
    *
-   * @param isDecisive was the full search ended because this strategy left nothing to decide?
+   * @param isDecisive true if the full search was stopped because this strategy decided everything
    */
   merge?(report: CheckReport, isDecisive: boolean): CheckReport | Promise<CheckReport>
 }
 
 export interface StrategyCoverage {
   readonly established: readonly Established[]
-  /** Sentences that define what it has established, so that a stored report keeps its meaning. */
+  /** Definitions of the terms in `established`, so that a stored report remains self-explanatory. */
   readonly notes?: readonly string[]
-  /** Runs that may be stuck. */
+  /** Runs that seem stuck, although no loop was proved. */
   readonly suspicions: NonNullable<CheckReport['suspicions']>
 }

@@ -1,42 +1,42 @@
-/** The clocks of a run, and when its timers may fire. The rules are those of `Clock`, `Passing` and `TickingClocks`. */
+/** The clocks and timer deadlines of a random run. It mirrors the rules of `Clock`, `Passing` and `TickingClocks`. */
 
 import { changeTimers, type Model, noChange, type Step, type Way } from '../../../semantics/index.js'
 import { durationOf } from '../../agenda.js'
 import type { Luck } from '../../luck.js'
 
-/** The moments of a pending timer, in microseconds on its node's clock. */
+/** The deadlines of a pending timer, in microseconds on its node's clock. */
 export interface Alarm {
-  /** As XState reports it. */
+  /** The delay as XState reports it. */
   readonly delay: number
-  /** The moment at which it fires in good weather; infinite if it never does. */
+  /** When the timer fires in the fault-free schedule; infinite if it never does. */
   due: number
-  /** The moments between which a timing lets it fire. */
+  /** The interval in which the timing model allows the timer to fire. */
   earliest: number
   latest: number
-  /** From the moment of setting to `latest`. */
+  /** The time from when the timer was set to `latest`. */
   span: number
-  /** Of a node's timers with the same `latest`, the lower turn fires first. NaN if the order is free. */
+  /** Breaks ties between a node's timers with the same `latest`: lower fires first. NaN if any order is allowed. */
   turn: number
 }
 
-/** What chance has decided about the time of a run. */
+/** The random choices that determine a run's delays and clock drift. */
 export interface TimingChoices {
   readonly luck: Luck
-  /** By node: 1 if its clock goes as fast as it may, -1 if as slowly. Empty if no clock drifts. */
+  /** By node: 1 if its clock runs as fast as allowed, -1 if as slowly, 0 if exact. Empty if no clock drifts. */
   readonly drifts: readonly number[]
 }
 
 export class Alarms {
-  /** By node, in the order of its timers. */
+  /** The alarms of each node, in the order of its timers. */
   readonly all: Alarm[][]
   /** By node: the microseconds that have passed on its clock. */
   readonly times: number[]
-  /** In microseconds of real time. */
+  /** The real time since the start of the run, in microseconds. */
   now = 0
   #timing!: TimingChoices
   #turns = 0
 
-  /** @param configuration that of the run */
+  /** @param configuration the run's current configuration, shared with its `World` */
   constructor(
     readonly model: Model,
     readonly configuration: Int32Array,
@@ -45,7 +45,7 @@ export class Alarms {
     this.times = model.nodes.map(() => 0)
   }
 
-  /** @param steps the first step of each node; `undefined` after a prefix */
+  /** Resets the clocks for a new run. @param steps each node's initial step; `undefined` after a `from` prefix */
   begin(timing: TimingChoices, steps: readonly Step[] | undefined): void {
     const { localStates, clock } = this.model
     this.#timing = timing
@@ -61,18 +61,18 @@ export class Alarms {
           alarm.turn = left?.turn ?? Number.NaN
         }
     }
-    // After a prefix, the turns begin at 0.
+    // The timers of a `from` prefix are numbered from 0, so new timers must come after them.
     this.#turns += this.all.reduce((sum, { length }) => sum + length, 0)
   }
 
-  /** Follows a step, whose local state must be in the configuration. */
+  /** Applies a step's timer changes. The configuration must already hold the node's new local state. */
   change(node: number, { timers }: Step): void {
     if (timers === noChange) return
     changeTimers(this.all[node], timers, this.#newAlarm)
     for (const { place, from } of timers.put) if (from < 0) this.#schedule(node, place, undefined)
   }
 
-  /** Each timer may now fire at once, and must by its whole delay. */
+  /** Applies the global stabilisation time: each timer may fire at once, and must fire within its full delay. */
   stabilise(): void {
     for (const [node, alarms] of this.all.entries()) {
       const time = this.times[node]
@@ -80,7 +80,7 @@ export class Alarms {
     }
   }
 
-  /** Does a timing let a timer fire? */
+  /** Does the timing model allow this timer to fire now? */
   mayFire(node: number, place: number): boolean {
     const { earliest, latest, turn } = this.all[node][place]
     return earliest <= this.times[node] && !this.all[node].some((other) => other.latest === latest && other.turn < turn)
@@ -108,7 +108,7 @@ export class Alarms {
     return longest
   }
 
-  /** Microseconds until a timing demands that some timer fires. */
+  /** Microseconds until the timing model forces some timer to fire. */
   get slack(): number {
     let slack = Number.POSITIVE_INFINITY
     for (let node = 0; node < this.all.length; node++)
@@ -121,16 +121,16 @@ export class Alarms {
     return this.model.times !== undefined && this.#timing.drifts.length > 0
   }
 
-  /** @param way how far each clock advances. Default: all alike */
+  /** Advances time. @param way how far each node's clock advances. Default: all by the same amount. */
   pass(microseconds: number, way?: Way): void {
     this.now += microseconds
     for (let node = 0; node < this.times.length; node++) this.times[node] += way ? way.clocks[node] : microseconds
   }
 
   /**
-   * The next tick of drifting clocks: of those that the model allows, the one that suits the run's drifts best.
+   * Picks the next tick for drifting clocks: among those that the model allows, the best match for the run's drifts.
    *
-   * @param longest in microseconds
+   * @param longest the maximum length of the tick, in microseconds
    */
   nextWay(longest: number, isTimed: boolean): Way | undefined {
     const { clock, nodes, localStates } = this.model
@@ -164,7 +164,7 @@ export class Alarms {
     turn: this.#turns++,
   })
 
-  /** @param known the ticks that the timer has left, unless it has just been set */
+  /** Computes a timer's deadlines. @param known its remaining ticks; `undefined` if it has just been set */
   #schedule(node: number, place: number, known: { earliest: number; latest: number; turn?: number } | undefined): void {
     const { model } = this
     const [alarm, time] = [this.all[node][place], this.times[node]]

@@ -1,4 +1,4 @@
-/** The messages in flight, as plain lists. The rules are those of `Mailboxes`, `Moves` and `Passing`. */
+/** The network of a random run, as plain lists. It mirrors the rules of `Mailboxes`, `Moves` and `Passing`. */
 import {
   changeByDelivery,
   type Envelope,
@@ -16,25 +16,25 @@ export interface InFlightMessage {
   /** The id of the move that has sent it, and its index among the messages of that step. */
   readonly origin: number
   readonly ordinal: number
-  /** Rises with each message of a run. */
+  /** A sequence number that increases with each message sent in the run. */
   readonly age: number
   /** Microseconds until its deadline, in a timed model. */
   left: number
   /** The local state in which its receiver has last deferred it. */
   deferredIn: number
-  /** The scheduler's note: the step from which the message may arrive; -1 if that is not decided. */
+  /** Set by the scheduler: the earliest step at which the message may arrive; -1 if not decided yet. */
   dueAt: number
 }
 
-/** A set delivers a message again at any time. A run remembers this many that have arrived. */
+/** A set network may redeliver any message at any time. A run remembers only this many delivered ones. */
 const maxArrived = 64
 
 export class Network {
   /** By receiver, the oldest first. */
   inboxes: InFlightMessage[][]
-  /** The messages that a set has delivered and kept. */
+  /** The delivered messages that a set network may deliver again. */
   arrived: InFlightMessage[] = []
-  /** The number of messages that were looked at. */
+  /** The total number of messages examined, which counts towards the run's work. */
   scannedMessages = 0
   /** The id of the move that is being taken. */
   origin = 0
@@ -43,11 +43,11 @@ export class Network {
   readonly #isFifo: boolean
   readonly #delta: number
   readonly #ready: InFlightMessage[] = []
-  /** By sender: the latest message that {@link ready} has passed in an inbox. */
+  /** Scratch space for {@link ready}: by sender, the previous message in the inbox being scanned. */
   readonly #ahead: (InFlightMessage | undefined)[]
   #sent = 0
 
-  /** @param configuration that of the run */
+  /** @param configuration the run's current configuration, shared with its `World` */
   constructor(
     readonly model: Model,
     readonly configuration: Int32Array,
@@ -68,7 +68,7 @@ export class Network {
     }
   }
 
-  /** Takes over the mailboxes of a state. */
+  /** Resets the network to the mailboxes of a stored state. */
   begin(network: Int32Array): void {
     const { mailboxes, envelopes, clock } = this.model
     this.inboxes = this.inboxes.map(() => [])
@@ -131,18 +131,18 @@ export class Network {
     return ready
   }
 
-  /** @param flight one that has {@link arrived} */
+  /** Can a set network redeliver this message now? @param flight a message in {@link arrived} */
   mayArriveAgain(flight: InFlightMessage): boolean {
     const { isReachable, isSending } = this.model.localStates.all[this.configuration[flight.to]]
     return isReachable && !isSending && !this.isCutOff(flight)
   }
 
-  /** Does a declared partition hold a message up? */
+  /** Does a declared partition block this message? */
   isCutOff(flight: InFlightMessage): boolean {
     return this.#isPartitioned(flight) && !flight.envelope.isNotice
   }
 
-  /** May a message never arrive, even in a fair run? That is so for one of another connection than its receiver uses. */
+  /** Is it fair never to deliver this message? It is if the receiver is using a different connection. */
   isOptional(flight: InFlightMessage): boolean {
     const { from, to } = flight
     if (!this.model.envelopes.overlaps(from, to)) return false
@@ -161,7 +161,7 @@ export class Network {
     else if (at > 0) inbox.splice(at, 1)
   }
 
-  /** Changes the network as the delivery of a message does. */
+  /** Updates the network for the delivery of a message, including its effects on the connection. */
   deliver(flight: InFlightMessage): void {
     const { envelopes, connections } = this.model
     if (connections) {
@@ -179,7 +179,7 @@ export class Network {
     if (this.arrived.push(flight) > maxArrived) this.arrived.shift()
   }
 
-  /** The mailbox of a node as the semantics has it, and its messages by their positions. */
+  /** Converts a node's inbox to the semantics' interned mailbox, and lists its messages in mailbox order. */
   mailboxOf(node: number, idOf: (envelope: Envelope) => number): { mailbox: number; flights: InFlightMessage[] } {
     const { mailboxes, envelopes } = this.model
     const left = [...this.inboxes[node]]
@@ -202,7 +202,7 @@ export class Network {
     return slack
   }
 
-  /** Lets time pass. @param isTimed do the deadlines come nearer? */
+  /** Advances time. @param isTimed true if delivery deadlines are in force, and so count down */
   pass(microseconds: number, isTimed: boolean): void {
     const { localStates, protocol, times } = this.model
     const isRunning = (flight: InFlightMessage) =>
@@ -213,7 +213,7 @@ export class Network {
       this.scannedMessages += this.inboxes[to].length
       for (const flight of this.inboxes[to]) {
         if (isTimed && isRunning(flight)) flight.left = Math.max(0, flight.left - microseconds)
-        // A guard may read the clock.
+        // A guard may read the clock, so deferred messages must be retried.
         if (times) flight.deferredIn = -1
       }
     }
@@ -245,13 +245,13 @@ export class Network {
     inbox[inbox.indexOf(notice)] = { ...notice, envelope: envelopes.all[envelopes.replaced(notice.envelope.content)] }
   }
 
-  /** Does a set have the message already? Without deadlines, sending it again also undoes its arrival. */
+  /** Does the set network already hold this message? Without deadlines, resending also makes it undelivered again. */
   #merges(envelope: Envelope): boolean {
     if (!this.model.clock) this.arrived = this.arrived.filter((flight) => flight.envelope !== envelope)
     const equal = this.inboxes[envelope.to].find(
       (flight) => flight.envelope === envelope && flight.left === this.#delta,
     )
-    // The scheduler may have given up the earlier copy.
+    // The scheduler may have postponed the earlier copy for ever, so let it decide again.
     if (equal) equal.dueAt = -1
     return equal !== undefined
   }

@@ -1,6 +1,6 @@
 /**
- * The steps of a run's nodes. They are the general steps, which are cached, until too many of those are new. Then a node
- * owns its data where it can, so that a step copies and interns nothing.
+ * Executes the nodes' steps in a random run. It starts with the general, cached steps. If the cache misses too often,
+ * each node takes ownership of its data where possible, and mutates it in place without copying or interning.
  */
 import type { EventObject } from 'xstate'
 import {
@@ -17,27 +17,27 @@ import {
 } from '../../../semantics/index.js'
 import { sizeOf } from '../../growth/sites.js'
 
-/** Decides a choice of a machine. @returns the index of an option */
+/** Resolves a machine's nondeterministic choice. @returns the index of the chosen option */
 export type ChoicePicker = (options: number, place: number) => number
 
-/** The work of a node's start and of a general step, and how many values of a context cost as much as a step. */
+/** Costs relative to an in-place step: starting a node, a cache hit, a cache miss, and the context values per unit. */
 const workCosts = { start: 3, cachedStep: 0.5, newStep: 12, valuesPerStep: 64 }
 
-/** Nodes begin to own their data once a window of so many general steps has this share of new ones. */
+/** The cache is abandoned once a window of `steps` general steps has a miss rate of `newShare`. */
 const cacheTrial = { steps: 2000, newShare: 1 / 3 }
 
-/** A node's context is measured at every nth of its steps. */
+/** The size of a node's context is measured once in this many of its steps. */
 const measuredEvery = 4
 
 export class Nodes {
-  /** In owned steps on a small context. */
+  /** Work so far. The unit is one in-place step on a small context. */
   work = 0
   pick: ChoicePicker = () => 0
-  /** False if every node takes the general step. */
+  /** False if no node may mutate its data in place. */
   mayOwn: boolean
-  /** False once the cache has stopped paying. */
+  /** False once the step cache has stopped paying off. */
   usesCache = true
-  /** The largest context of the present run, in values. */
+  /** The size of the largest context in the current run, as a count of values. */
   largest = 0
   #window = { steps: 0, newSteps: 0 }
   readonly #canOwn: readonly boolean[]
@@ -45,7 +45,7 @@ export class Nodes {
   readonly #steps: number[]
   readonly #sizes: number[]
   readonly #picking = new PickingAtOnce(({ length }, _, place) => this.pick(length, place))
-  /** Equal messages merge in a set, so they have to be interned. */
+  /** Can messages for a node skip interning? Not in a set network, where equal messages must merge. */
   readonly #passes: (node: number) => boolean
 
   /** @param locals the run's local states, by node */
@@ -77,7 +77,7 @@ export class Nodes {
     return this.largest
   }
 
-  /** Ends a node's ownership of its data. @returns its local state */
+  /** Interns a node's data, which ends its in-place mutation. @returns the id of its local state */
   interned(node: number): number {
     const owned = this.#owned[node]
     if (owned?.isOwner) {
@@ -95,7 +95,7 @@ export class Nodes {
     return envelope instanceof PassingEnvelope ? values.unnoted(() => envelopes.intern(from, to, sent)) : content
   }
 
-  /** Like the methods below, it may have changed the node, unless the step is `silent`. */
+  /** Delivers a message. Like `fire` and `sendInput`, it may mutate the node, unless the step is `silent`. */
   deliver(node: number, envelope: Envelope): Step {
     const owned = envelope.order || envelope.isNotice ? undefined : this.#owner(node)
     if (owned) return this.#inPlace(node, owned, 'message', envelope)
@@ -118,7 +118,7 @@ export class Nodes {
     return step.handled || !step.silent ? step : undefined
   }
 
-  /** Takes a step of `LocalStates`, and picks one of its outcomes. */
+  /** Takes a cached step through `LocalStates`, and picks one of its outcomes. */
   general<Found extends Step | undefined>(stepOf: () => Found): Found {
     const { localStates } = this.model
     const { computed } = localStates
@@ -178,7 +178,7 @@ export class Nodes {
   }
 }
 
-/** Repeats the choices of an earlier step, as far as they fit. */
+/** A picker that repeats the choices of an earlier step, wrapping around if there are now fewer options. */
 export const repeatChoices =
   (choices: readonly Choice[]): ChoicePicker =>
   (options, place) =>

@@ -1,4 +1,4 @@
-/** The steps of a random run that are due at some time. */
+/** Time-driven steps of a random run: firing due timers, waiting, and taking overdue steps. */
 import { areRivals, isFailure } from '../../../semantics/index.js'
 import type { ChoicePicker } from './nodes.js'
 import type { World } from './world.js'
@@ -6,8 +6,8 @@ import type { World } from './world.js'
 /**
  * Fires a timer that is due.
  *
- * @param pick decides among the ways in which an actor may end
- * @param first the node that is asked first
+ * @param pick chooses among the possible results of an actor
+ * @param first the node to try first
  */
 export function fireDue(world: World, pick: ChoicePicker, first = 0): boolean {
   const { all, times } = world.alarms
@@ -35,7 +35,7 @@ export function awaitTimer(world: World): boolean {
   return Number.isFinite(soonest) && world.wait(soonest)
 }
 
-/** Takes a step that time has to wait for. */
+/** Takes a delivery or timer whose deadline has been reached, and which therefore blocks time from advancing. */
 export function takeOverdue(world: World, pick: ChoicePicker): boolean {
   const { all, times } = world.alarms
   if (!world.isTimed) return false

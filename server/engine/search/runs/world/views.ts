@@ -1,8 +1,8 @@
 import { type Model, Views } from '../../../semantics/index.js'
 
-/** Shows properties the messages of a run, which are in no mailbox. */
+/** Lets properties read the messages of a random run, which are not stored in interned mailboxes. */
 export class RunViews extends Views {
-  /** @param envelopesIn the ids of the messages that a vector stands for */
+  /** @param envelopesIn returns the ids of the messages that a placeholder network vector represents */
   constructor(
     model: Model,
     readonly envelopesIn: (network: Int32Array) => number[],

@@ -1,7 +1,7 @@
 /**
- * One run of a protocol that stores no states: nodes own their data, and messages are lists. It keeps its own account
- * of the network and of time, so no verdict may rest on it. Each method that takes a move returns `false`, and changes
- * nothing, if the declared model does not allow the move.
+ * The mutable state of one random run: nodes may mutate their data, and messages are plain lists. It reimplements the
+ * network and timing rules, so no verdict may depend on it alone. Each method that takes a move returns `false`, and
+ * changes nothing, if the declared model does not allow the move.
  */
 import { truthOf } from '../../../../../protocols/model/results.js'
 import { getOrMake } from '../../../../common/util/collections.js'
@@ -27,20 +27,20 @@ import { type InFlightMessage, Network } from './network.js'
 import { Nodes } from './nodes.js'
 import { RunViews } from './views.js'
 
-/** All that decides a run, besides its moves. */
+/** Everything that determines a run apart from its moves. */
 export interface RunSetting extends TimingChoices {
-  /** One of `Successors.starts`. */
+  /** The initial state: one of `Successors.starts`. */
   readonly start: number
 }
 
-/** Whoever follows a run. */
+/** Is notified at the start of a run, and after each move. */
 export interface RunObserver {
   begin(setting: RunSetting): void
-  /** @param step `undefined` if no machine has taken one */
+  /** @param step the machine's step; `undefined` if the move ran no machine */
   after(move: RunMove, step: Step | undefined): void
 }
 
-/** Looking at so many messages costs as much as a step. */
+/** Scanning this many messages costs as much as one step. */
 const scannedMessagesPerStep = 48
 
 export class World {
@@ -51,19 +51,19 @@ export class World {
   readonly network: Network
   readonly alarms: Alarms
   readonly views: RunViews
-  /** The vectors that stand for the messages in flight, now and before the latest move. */
+  /** Placeholder vectors that identify the messages in flight, now and before the latest move. */
   readonly messages = { now: new Int32Array(0), before: new Int32Array(0) }
   readonly events = { steps: 0, crashes: 0, timeouts: 0 }
   setting!: RunSetting
   moves: RunMove[] = []
-  /** The step of the latest move. */
+  /** The machine step of the latest move, if it had one. */
   step: Step | undefined
-  /** Has that step changed the active states of its machine, and not only the context? */
+  /** True if that step changed its machine's active states, and not only the context. */
   hasChangedState = false
-  /** Has the run left the bound by a move that cannot be undone, or has an onlooker ended it? */
+  /** True if the run has left the bound irreversibly, or its observer has ended it. */
   isEnded = false
   observer: RunObserver | undefined
-  /** The id of the next move, if that repeats an earlier one. */
+  /** During a replay, the id to give the next move. */
   repeatedId: number | undefined
   readonly #successors: Successors
   readonly #starts = new Map<number, { state: VectorPair; steps: readonly Step[] }>()
@@ -74,7 +74,7 @@ export class World {
   #firstSize = 0
 
   /**
-   * @param model one that nobody else uses
+   * @param model a model for this world's exclusive use
    * @param maxInFlight the option `inFlight`
    */
   constructor(
@@ -87,7 +87,7 @@ export class World {
     this.#keepsPast = judgesSteps || protocol.within !== undefined || Number.isFinite(maxInFlight)
     this.configuration = configuration
     this.before = configuration.slice()
-    // A step that is deferred or leaves the bound has to be undone, and only interned states tell what is premature.
+    // In-place steps cannot be undone when deferred or out of bounds, and detecting premature timeouts needs interning.
     const interns = this.#keepsPast || protocol.network.unhandled === 'keep' || model.premature !== undefined
     this.nodes = new Nodes(model, configuration, interns)
     this.network = new Network(model, configuration)
@@ -112,7 +112,7 @@ export class World {
     return this.#successors.starts
   }
 
-  /** In steps of a node that owns a small context. */
+  /** Work so far. The unit is one in-place step on a small context. */
   get work(): number {
     return this.nodes.work + this.network.scannedMessages / scannedMessagesPerStep
   }
@@ -136,7 +136,7 @@ export class World {
     return this.model.times !== undefined || this.isTimed
   }
 
-  /** A view of the present state, for one function. */
+  /** A view of the current state, to pass to a single call of a predicate. */
   get view(): object {
     return this.views.of(this.configuration, this.messages.now)
   }
@@ -145,7 +145,7 @@ export class World {
     return this.model.localStates.all[this.configuration[node]]
   }
 
-  /** Is something left of a budget? */
+  /** Is any of this budget left? */
   hasBudget(budget: number): boolean {
     return this.model.environment.at(this.#environment, budget) !== 0
   }
@@ -177,7 +177,7 @@ export class World {
   }
 
   /**
-   * @param flight one that is `Network.ready`, or has arrived in a set
+   * @param flight a message from `Network.ready`, or one that a set network has already delivered
    * @param how `unlessIgnored` leaves the message in flight if it has no effect
    */
   deliver(flight: InFlightMessage, how: 'once' | 'duplicate' | 'unlessIgnored' = 'once'): boolean {
@@ -199,7 +199,7 @@ export class World {
     return this.#end(move, step)
   }
 
-  /** @param flight any that is in an inbox */
+  /** Drops a message, spending the loss budget unless a fault excuses it. @param flight any message in an inbox */
   lose(flight: InFlightMessage): boolean {
     const isFree = this.lossCauseOf(flight) !== undefined
     if (!isFree && !this.hasBudget(slot.loss)) return false
@@ -223,7 +223,7 @@ export class World {
     return isFollowed ? undefined : cause
   }
 
-  /** The messages that the full queue of a node may turn away. */
+  /** The messages that a node's full queue may reject. */
   rejectable(node: number): InFlightMessage[] {
     const { queues } = this.model
     if (this.network.inboxes[node].length <= (queues?.fullOf(node) ?? Number.POSITIVE_INFINITY)) return []
@@ -232,7 +232,7 @@ export class World {
     return queues!.positions(node, this.configuration[node], mailbox, isCut).map((position) => flights[position])
   }
 
-  /** @param flight one that is {@link rejectable} */
+  /** Rejects a message at a full queue. @param flight a message from {@link rejectable} */
   reject(flight: InFlightMessage): boolean {
     const { queues, envelopes } = this.model
     const move = this.#begin(ActionKind.lose, flight.to, -1 - this.#placeOf(flight), flight)
@@ -263,7 +263,7 @@ export class World {
     return this.#end(move, step)
   }
 
-  /** The slot of `prematureTimeouts`, if a timer would spend it now. */
+  /** The budget slot of `prematureTimeouts`, if firing this timer now would be premature. */
   #prematureSlot(node: number, place: number): number | undefined {
     const { model, configuration, nodes } = this
     const { premature } = model
@@ -356,7 +356,7 @@ export class World {
     return this.#end(move, step)
   }
 
-  /** @param number of the partition, from 1; 0 heals the present one */
+  /** Starts or heals a partition. @param number the partition's 1-based index, or 0 to heal the current one */
   partition(number: number): boolean {
     if (
       number === 0
@@ -459,7 +459,7 @@ export class World {
     return place
   }
 
-  /** A move is recorded before it is taken, so that a run ends with the one whose step has thrown. */
+  /** Records a move before it is executed, so that a run whose step throws still ends with that move. */
   #begin(kind: number, node: number, operand = 0, flight?: InFlightMessage, timer?: string, isEarly = false): RunMove {
     const id = this.repeatedId ?? ++this.#ids
     const hasArrived = flight !== undefined && this.network.isSet && this.network.arrived.includes(flight)
@@ -492,7 +492,7 @@ export class World {
     return false
   }
 
-  /** Applies the step of a move, unless the move leaves the bound. */
+  /** Completes a move by applying its step, or rolls it back if it leaves the bound. */
   #end(move: RunMove, step?: Step): boolean {
     const { configuration, alarms } = this
     const { node, kind } = move
