@@ -1,7 +1,7 @@
 /** Says what makes a search large, and where that is in the source: a value that grows, or parts that multiply the states. */
 import type { Growing } from '../../common/report/estimate.js'
 import type { LargeParts } from '../../common/report/largeParts.js'
-import { Growth } from '../../engine/search/growth/growth.js'
+import { GrowthDetector } from '../../engine/search/growth/growth.js'
 import { type Advisor, type Search, workOf } from '../../engine/search/index.js'
 import { placeOf } from '../../engine/traces/index.js'
 import { endlessGrowthIn } from './growth/repetition.js'
@@ -30,7 +30,7 @@ export interface OtherSearches {
 }
 
 export class SizeAdvisor implements Advisor {
-  #growth: Growth | undefined
+  #growth: GrowthDetector | undefined
   #endless: Growing | undefined
   /** Has a proof of unbounded growth been attempted? That happens when a value is first seen to grow. */
   #wasTried = false
@@ -71,7 +71,7 @@ export class SizeAdvisor implements Advisor {
     if (this.known) return this.known
     const { model } = search
     // A search with fingerprints that replaces another search may have a new model.
-    if (this.#growth?.model !== model) this.#growth = new Growth(model)
+    if (this.#growth?.model !== model) this.#growth = new GrowthDetector(model)
     this.#growth.measure()
     const found = this.#found
     // The steps of the proof would change the course of a random search, at a moment that depends on the clock.

@@ -7,7 +7,7 @@ import { eventText, valueText } from '../../common/wording/values.js'
 import { kindOf } from '../code/nodeKind.js'
 import { pure } from '../confinement/index.js'
 import { propertiesOf } from '../properties/index.js'
-import { defaultFairness, drawsDelays, type FairKind, type FairViolation, type Search } from '../search/index.js'
+import { defaultFairness, type FairKind, type FairViolation, hasRandomDelays, type Search } from '../search/index.js'
 import { anyTime, findStep, firstRange, type Model, shownOption } from '../semantics/index.js'
 
 /**
@@ -151,7 +151,7 @@ function delaysText(model: Model, hasDraws: boolean): string {
   )
   if (random.length === 0) return ''
   if (!clock) return ' Random delays count only with a `timing`.'
-  if (random.some(({ node }) => !drawsDelays(model, node)))
+  if (random.some(({ node }) => !hasRandomDelays(model, node)))
     return ' With drift, random delays count only with a `skew`.'
   if (random.some(({ timers }) => timers.some(({ left, outcome }) => !outcome && left?.latest === anyTime)))
     return ' Random delays count only with an upper bound, as in `uniform`.'

@@ -16,7 +16,7 @@ import { allVisitedText, boundsOf, hasGivenSteps, roundingText, stoppedAtText, t
 
 /** @param unknown the text to report if no violation was found; `undefined` if all states were explored */
 export function* pathVerdict(
-  { search, violations, traps, timelocked, heldUp, drawnInTicks, debts }: Liveness,
+  { search, violations, traps, timelocked, blockedByTimeouts, violatedOnlyInTicks, pendingAtBounds }: Liveness,
   name: string,
   demand: PathDemand,
   unknown: string | undefined,
@@ -69,11 +69,11 @@ export function* pathVerdict(
       trace: trace.reason ? { ...trace, reason: `${trace.reason}${luck}` } : trace,
     }
   }
-  if (drawnInTicks.includes(name)) return unknownForRandomDelays(clock!.tick, unknown)
+  if (violatedOnlyInTicks.includes(name)) return unknownForRandomDelays(clock!.tick, unknown)
   if (unknown !== undefined) return { verdict: 'unknown', text: unknown }
   if (timelocked.includes(name)) return { verdict: 'unknown', text: zenoText, hints: [{ kind: 'zeno' }] }
-  if (heldUp.includes(name)) return { verdict: 'unknown', text: timerBlockedText }
-  const pending = debts.get(name)
+  if (blockedByTimeouts.includes(name)) return { verdict: 'unknown', text: timerBlockedText }
+  const pending = pendingAtBounds.get(name)
   const timer = pending ? [...pending.timers].sort()[0] : exhaustedTimer(search)
   if (timer !== undefined) {
     const text = `No violation was found, but there may be one in which timer ${timer} fires more often than \`timers\` allows. Raise its budget, or remove it.`

@@ -4,7 +4,7 @@ import { type Model, RoleViews, Successors } from '../semantics/index.js'
 import { ContentIndex } from './contentRuns/contentIndex.js'
 import { RunChooser } from './contentRuns/runChooser.js'
 import { CoreExpander } from './core/coreExpander.js'
-import { CoreJudging, type Orbits } from './core/coreJudging.js'
+import { CoreJudging, type OrbitOperations } from './core/coreJudging.js'
 import { field, isOutOfMemory } from './core/coreMemory.js'
 import { CoreStore } from './core/coreStore.js'
 import { DirectExpander } from './directExpander.js'
@@ -44,7 +44,7 @@ interface ExtensionParts extends Partial<Pick<DirectParts, 'schedule' | 'chooseR
   readonly relative?: Model['relative']
   reductions?(expander: DirectExpander): readonly Reduction[]
   inCore?(store: CoreStore): Pick<DirectParts, 'chooseRun'> & {
-    readonly orbits?: Orbits & Reduction & { readonly views: RoleViews }
+    readonly orbits?: OrbitOperations & Reduction & { readonly views: RoleViews }
     reduction?(expander: CoreExpander): Reduction
   }
 }

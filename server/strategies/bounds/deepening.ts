@@ -20,11 +20,11 @@ import { acceptsRuns, trialOf, triedHint, withRunsOf } from '../../engine/checke
 import type { Turns } from '../../engine/checker/attempts/turns.js'
 import { inTask } from '../../engine/confinement/index.js'
 import { baselineOf, declaredNames } from '../../engine/properties/index.js'
-import type { Change } from '../../engine/search/growth/valueBounds.js'
+import type { BoundedVariant } from '../../engine/search/growth/valueBounds.js'
 import { defaultMemory, doValuesRise, type SearchOptions, workOf } from '../../engine/search/index.js'
 import { OldBugs } from './oldBugs.js'
 
-export interface Bound extends Change {
+export interface Bound extends BoundedVariant {
   readonly facts: TriedBound
   /** What the counterexample of an earlier version needs. Without this, that version is checked under the bound. */
   neededBy?(name: string): Pick<TriedBound, 'needed' | 'includesBug'> | undefined

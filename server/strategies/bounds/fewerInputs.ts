@@ -4,10 +4,10 @@ import type { Protocol } from '../../../protocols/model/index.js'
 import { rangesIn } from '../../../protocols/model/roles/anyNode.js'
 import type { Trace } from '../../common/report/trace/trace.js'
 import { isPlain, sourceOf } from '../../common/wording/expressions.js'
-import type { Change } from '../../engine/search/growth/valueBounds.js'
+import type { BoundedVariant } from '../../engine/search/growth/valueBounds.js'
 
 /** @returns `undefined` if no budget is larger, or if one that is larger cannot be written as code */
-export function withFewerInputs({ inputs: declared }: Protocol, most: number): Change | undefined {
+export function withFewerInputs({ inputs: declared }: Protocol, most: number): BoundedVariant | undefined {
   const isLarger = ({ max }: { readonly max: number | 'unbounded' }) => max === 'unbounded' || max > most
   const roles = Object.entries(declared).filter(([, list]) => list?.some(isLarger))
   const isWritable = roles.every(([, list]) =>

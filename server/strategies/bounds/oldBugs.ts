@@ -5,7 +5,7 @@ import type { CheckReport } from '../../common/report/report.js'
 import { unlessThrown } from '../../common/util/errors.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
 import { pure } from '../../engine/confinement/index.js'
-import type { Change } from '../../engine/search/growth/valueBounds.js'
+import type { BoundedVariant } from '../../engine/search/growth/valueBounds.js'
 
 /** Properties of which at least one has to be violated. */
 interface Bug {
@@ -31,7 +31,7 @@ export class OldBugs {
   }
 
   /** Takes the known counterexamples under a bound, which is much cheaper than a search. @returns whether one fits */
-  replay(level: number, { fields, facts }: Change & { readonly facts: TriedBound }): boolean {
+  replay(level: number, { fields, facts }: BoundedVariant & { readonly facts: TriedBound }): boolean {
     const earlier = this.attempt.earlier!
     const fitting = this.#all.filter(({ version, names: [name] }) => {
       const [run] = earlier.runsOf(name)

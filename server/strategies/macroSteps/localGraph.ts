@@ -59,7 +59,7 @@ export class LocalGraph {
     readonly model: Model,
     symmetry: Symmetry | undefined,
   ) {
-    const generators = symmetry?.nodes.fewest ?? []
+    const generators = symmetry?.nodes.minimalGenerators ?? []
     const local: Rename = (value, to) => symmetry!.renaming.local(value, to)
     const envelope: Rename = (value, to) => symmetry!.renaming.envelope(value, to)
     this.#steps = new Relation(generators, local)

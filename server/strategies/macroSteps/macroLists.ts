@@ -1,6 +1,6 @@
 /** Records macro steps in the core's memory. core/assembly/macroSteps.ts has the layout. */
 
-import type { MacroAnswers } from '../../engine/search/core/coreJudging.js'
+import type { MacroStepCallbacks } from '../../engine/search/core/coreJudging.js'
 import { field } from '../../engine/search/core/coreMemory.js'
 import type { CoreStore } from '../../engine/search/core/coreStore.js'
 import {
@@ -22,7 +22,7 @@ const answer = { no: 1, yes: 2 } as const
 const isCleaning = 0x200
 const nodesOfKey = 512
 
-export class MacroLists implements MacroAnswers {
+export class MacroLists implements MacroStepCallbacks {
   /** Number of lists and forced moves. */
   size = 0
   /** One for each request, in their order. */
@@ -39,8 +39,8 @@ export class MacroLists implements MacroAnswers {
     readonly store: CoreStore,
   ) {
     const { memory, moves } = store
-    this.#memos = Object.values(asked).map(() => memory.memo())
-    this.#projections = memory.memo()
+    this.#memos = Object.values(asked).map(() => memory.createMemo())
+    this.#projections = memory.createMemo()
     this.#projectionNumbers = knowledge.model.nodes.map(() => new Map())
     this.#shown = copyOf(moves.successors)
     const block = memory.allocateWords(this.#memos.length)
@@ -52,7 +52,7 @@ export class MacroLists implements MacroAnswers {
   fill(what: number, node: number, operand: number): number {
     const { configuration, network } = this.#shown
     const { components } = this.store
-    components.shown(configuration, network)
+    components.readShown(configuration, network)
     const local = components.number(node, configuration[node])
     const mailboxOf = (owner: number) => components.number(components.width + owner, network[owner])
     const environment = components.number(network.length, configuration[network.length])
@@ -75,7 +75,7 @@ export class MacroLists implements MacroAnswers {
   vectorsAfter(state: number, { a: node, b: local }: CodedAction): StateVectors {
     const { configuration: locals, network } = copyOf(this.#shown)
     this.store.read(state, locals, network)
-    locals[node] = this.store.components.meaning(node, local)
+    locals[node] = this.store.components.modelIdOf(node, local)
     return { configuration: this.store.configurations.intern(locals), locals, network }
   }
 
@@ -93,8 +93,8 @@ export class MacroLists implements MacroAnswers {
       const projection = projections.of(locals[node])
       const local = components.number(node, locals[node])
       if (!numbers.has(projection)) numbers.set(projection, numbers.size + 1)
-      if (memory.core.remembered(this.#projections, node, local, 0) === 0)
-        memory.remember(this.#projections, node, local, 0, numbers.get(projection)!)
+      if (memory.core.memoGet(this.#projections, node, local, 0) === 0)
+        memory.memoSet(this.#projections, node, local, 0, numbers.get(projection)!)
     }
     memory.core.markHarmless(configuration)
   }
@@ -112,7 +112,7 @@ export class MacroLists implements MacroAnswers {
     const questions = [...answers]
     let link = 0
     let known = 0
-    for (let at = memory.core.remembered(this.#memos[asked.macroSteps], ...slice); at !== 0; at = memory.at(link))
+    for (let at = memory.core.memoGet(this.#memos[asked.macroSteps], ...slice); at !== 0; at = memory.at(link))
       link = at + (questions[known++][1] ? 8 : 4)
     const tree = questions
       .slice(known)
@@ -160,7 +160,7 @@ export class MacroLists implements MacroAnswers {
 
   #remember(what: number, key: readonly [number, number, number], value: number): void {
     const { memory, moves } = this.store
-    if (moves.hasRoom) memory.remember(this.#memos[what], ...key, value)
+    if (moves.hasRoom) memory.memoSet(this.#memos[what], ...key, value)
     if (moves.hasRoom) this.size++
   }
 }

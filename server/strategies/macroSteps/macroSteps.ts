@@ -1,6 +1,6 @@
 /** A round with all three reductions, which the core applies. It also assumes that it knows all that predicates read. */
 import type { Finding } from '../../engine/properties/index.js'
-import { Endings } from '../../engine/search/contentRuns/endings.js'
+import { RunEndings } from '../../engine/search/contentRuns/endings.js'
 import { runOf } from '../../engine/search/contentRuns/runs.js'
 import type { ShownRun } from '../../engine/search/parts.js'
 import type { Search } from '../../engine/search/search.js'
@@ -115,7 +115,7 @@ function runAlong(
   start: VectorPair,
   steps: Iterable<Successor>,
 ): ShownRun | undefined {
-  const endings = new Endings(search.model, search.limits, property)
+  const endings = new RunEndings(search.model, search.limits, property)
   const states = [start]
   for (const next of steps) {
     const judged = endings.judge(endings.numbered(states.at(-1)!), next.action, next)

@@ -122,7 +122,7 @@ export class PredicateReads {
       if (seen.has(abstractState) || this.#settled.has(abstractState)) continue
       seen.add(abstractState)
       run(scene)
-      for (const to of this.symmetry?.nodes.fewest ?? []) {
+      for (const to of this.symmetry?.nodes.minimalGenerators ?? []) {
         const locals = scene.locals.slice()
         for (const [at, local] of scene.locals.entries())
           locals[to[at] ?? at] = this.symmetry!.renaming.local(local, to)

@@ -1,7 +1,7 @@
 /** Turns a path through message sets into a run of the declared network, where each delivery needs a copy of its own. */
 import { areEqual, TupleTree } from '../../engine/interning/index.js'
 import { codeOf, Judge } from '../../engine/properties/index.js'
-import { Endings } from '../../engine/search/contentRuns/endings.js'
+import { RunEndings } from '../../engine/search/contentRuns/endings.js'
 import { runOf } from '../../engine/search/contentRuns/runs.js'
 import type { ShownRun } from '../../engine/search/parts.js'
 import type { Search } from '../../engine/search/search.js'
@@ -37,7 +37,7 @@ export function realRun(
   const overused = copies.flatMap(({ envelope, deliveries }) =>
     deliveries > 1 && !isSet ? model.envelopes.all[envelope].event.type : [],
   )
-  const endings = new Endings(model, limits, property)
+  const endings = new RunEndings(model, limits, property)
   const states = follow(search, path.start, steps, (before, next) =>
     endings.judge(endings.numbered(before), next.action, next),
   )
@@ -67,7 +67,7 @@ function follow(
   { model, successors }: Search,
   start: VectorPair,
   steps: readonly Planned[][],
-  judge: (before: VectorPair, next: Successor) => ReturnType<Endings['judge']>,
+  judge: (before: VectorPair, next: Successor) => ReturnType<RunEndings['judge']>,
 ): VectorPair[] {
   const isSet = model.mailboxes.discipline === 'set'
   const states = [start]

@@ -28,59 +28,59 @@ import {
   type SuccessorSink,
   type Successors,
 } from '../../engine/semantics/index.js'
+import type { NodeAction } from './conflictAnalysis.js'
 import type { PersistentSet, PersistentSets, UsedLinks } from './persistentSets.js'
-import type { Change } from './propertyReads.js'
-import type { NodeAction } from './reach.js'
+import type { ActionEffect } from './propertyReads.js'
 
 /** A subset of a state's enabled actions that is enough to preserve all verdicts. */
 export interface AmpleSet {
   readonly set: PersistentSet
   /** The invisible action that satisfies the cycle proviso; `undefined` if the proviso is not needed. */
-  readonly leader?: Leader
+  readonly proviso?: ProvisoAction
   /** Changes that must stay invisible to the properties. */
-  readonly unseen: readonly Change[]
+  readonly hiddenFromProperties: readonly ActionEffect[]
   /** Changes that must stay invisible to `within`. */
-  readonly inside: readonly Change[]
+  readonly hiddenFromBound: readonly ActionEffect[]
 }
 
 /** The action of an ample set that satisfies the cycle proviso, or the loss of that action's message. */
-interface Leader extends NodeAction {
+interface ProvisoAction extends NodeAction {
   readonly isLoss: boolean
 }
 
-type LeadersOf = (action: NodeAction) => readonly Leader[]
+type ProvisoActionsOf = (action: NodeAction) => readonly ProvisoAction[]
 
 /** Decides whether actions are visible to a group of predicates. */
 export interface Visibility {
   /** Whether the group has any predicates. */
-  readonly any: boolean
+  readonly hasPredicates: boolean
   /**
    * Tests whether an action is invisible, both now and after any other actions.
    *
    * @param locals local states that each node may have before the action
    * @returns changes to recheck when the predicates read something new; `undefined` if the action is visible
    */
-  unseen(action: NodeAction, locals: PersistentSet['locals']): readonly Change[] | undefined
-  /** As {@link unseen}, for the loss of a message to a node. */
-  unseenLoss(node: number, locals: PersistentSet['locals']): readonly Change[] | undefined
+  invisibleChanges(action: NodeAction, locals: PersistentSet['locals']): readonly ActionEffect[] | undefined
+  /** As {@link invisibleChanges}, for the loss of a message to a node. */
+  invisibleLossChanges(node: number, locals: PersistentSet['locals']): readonly ActionEffect[] | undefined
 }
 
 /** Whether an ample set could be invalidated by a predicate that reads a new fact about a node. */
-const isUncertain = ({ unseen, inside }: AmpleSet): boolean =>
-  [...unseen, ...inside].some(({ before, after }) => before !== after)
+const dependsOnReads = ({ hiddenFromProperties, hiddenFromBound }: AmpleSet): boolean =>
+  [...hiddenFromProperties, ...hiddenFromBound].some(({ before, after }) => before !== after)
 
 /**
  * The reduction is abandoned unless it prunes at least one in `share` states. This is tested after `first` states, or
  * as soon as the search for persistent sets gives up.
  */
-const worth = { first: 1000, share: 20 }
+const minBenefit = { first: 1000, share: 20 }
 
 export class AmpleSets {
   readonly #losesWithoutLimit: boolean
   /** Number of states in which an ample set was sought. */
   #states = 0
   /** Number of ample sets from {@link links}. */
-  #ofLinks = 0
+  #linkSetCount = 0
 
   /**
    * @param successors holds the current state
@@ -108,12 +108,12 @@ export class AmpleSets {
    * @throws Restart if the reduction is not worth its cost
    */
   best(taken: number, isOpen: () => boolean): AmpleSet | undefined {
-    const followed = Math.max(0, taken - this.#ofLinks)
-    this.assertWorth(taken, followed, this.#states++)
+    const followed = Math.max(0, taken - this.#linkSetCount)
+    this.assertWorthwhile(taken, followed, this.#states++)
     if (this.#hasGivenUp(followed)) return undefined
-    const possible = this.sets.possible(this.successors.configuration, this.successors.network)
-    const ample = this.bestAround(possible, possible, possible.length, followed, isOpen)
-    if (ample?.set.isOfLinks) this.#ofLinks++
+    const possible = this.sets.enabledActions(this.successors.configuration, this.successors.network)
+    const ample = this.bestFromSeeds(possible, possible, possible.length, followed, isOpen)
+    if (ample?.set.isFromLinks) this.#linkSetCount++
     return ample
   }
 
@@ -123,8 +123,8 @@ export class AmpleSets {
    * @param states number of expanded states
    * @throws Restart if the reduction is not worth its cost
    */
-  assertWorth(taken: number, followed: number, states: number): void {
-    if ((this.#hasGivenUp(followed) || states >= worth.first) && taken * worth.share < states) {
+  assertWorthwhile(taken: number, followed: number, states: number): void {
+    if ((this.#hasGivenUp(followed) || states >= minBenefit.first) && taken * minBenefit.share < states) {
       throw savesTooLittle(
         `it saves too little (it postponed actions in ${number(taken)} of ${plural(states, 'state')})`,
       )
@@ -132,54 +132,54 @@ export class AmpleSets {
   }
 
   #hasGivenUp(followed: number): boolean {
-    return this.sets.isTooLaborious(followed) && !this.links
+    return this.sets.isOverBudget(followed) && !this.links
   }
 
   /**
    * Like {@link best}, for a caller that keeps its own counts.
    *
-   * @param firsts seed actions from which to grow a set; sets from {@link links} need none
+   * @param seeds seed actions from which to grow a set; sets from {@link links} need none
    * @param possible all enabled actions
    * @param below a set grown from a seed must have fewer actions than this
-   * @param followed see {@link assertWorth}
+   * @param followed see {@link assertWorthwhile}
    */
-  bestAround(
-    firsts: readonly NodeAction[],
+  bestFromSeeds(
+    seeds: readonly NodeAction[],
     possible: readonly NodeAction[],
     below: number,
     followed: number,
     isOpen: () => boolean,
   ): AmpleSet | undefined {
     const { configuration, network } = this.successors
-    const leadersOf = (each: NodeAction) => this.#leaders(each, isOpen)
+    const provisosOf = (each: NodeAction) => this.#provisoActions(each, isOpen)
     let best: AmpleSet | undefined
     let uncertain: AmpleSet | undefined
-    for (const first of firsts) {
+    for (const first of seeds) {
       if (first.action.kind === ActionKind.crash) continue
       const most = (best?.set.actions.length ?? below) - 1
       if (most === 0) break
-      const set = this.sets.around(first, possible, most, followed, configuration, network)
-      const ample = set && this.#ample(set, leadersOf)
+      const set = this.sets.growFrom(first, possible, most, followed, configuration, network)
+      const ample = set && this.#ample(set, provisosOf)
       if (!ample) continue
-      if (!isUncertain(ample)) best = ample
+      if (!dependsOnReads(ample)) best = ample
       else if (!uncertain || set.actions.length < uncertain.set.actions.length) uncertain = ample
     }
-    return best ?? uncertain ?? this.#bestOfLinks(possible, leadersOf)
+    return best ?? uncertain ?? this.#bestOfLinks(possible, provisosOf)
   }
 
-  #bestOfLinks(possible: readonly NodeAction[], leadersOf: LeadersOf): AmpleSet | undefined {
+  #bestOfLinks(possible: readonly NodeAction[], provisosOf: ProvisoActionsOf): AmpleSet | undefined {
     const sets = this.links?.sets(possible, this.successors.configuration, this.sets.actions) ?? []
-    return firstResult(sets, (set) => this.#ample(set, leadersOf))
+    return firstResult(sets, (set) => this.#ample(set, provisosOf))
   }
 
   /**
    * Merges two ample sets with the same actions and proviso action into one that covers both regions, in the current
    * environment state. Returns `undefined` if that cannot be proved sound.
    */
-  joined({ set, leader }: AmpleSet, other: AmpleSet): AmpleSet | undefined {
+  joined({ set, proviso }: AmpleSet, other: AmpleSet): AmpleSet | undefined {
     const joined = this.sets.joined(set, other.set, this.successors.configuration[this.model.nodes.length])
-    const isLeader = ({ node, action }: NodeAction) => node === leader?.node && action === leader.action
-    return joined && this.#ample(joined, (each) => (leader && isLeader(each) ? [leader] : []))
+    const isProviso = ({ node, action }: NodeAction) => node === proviso?.node && action === proviso.action
+    return joined && this.#ample(joined, (each) => (proviso && isProviso(each) ? [proviso] : []))
   }
 
   /** Passes the successors of `actions` to a sink, including the loss and duplication of each delivered message. */
@@ -211,35 +211,35 @@ export class AmpleSets {
   }
 
   /** Checks the remaining ample-set conditions on a persistent set. @returns `undefined` if one fails */
-  #ample(set: PersistentSet, leadersOf: LeadersOf): AmpleSet | undefined {
+  #ample(set: PersistentSet, provisosOf: ProvisoActionsOf): AmpleSet | undefined {
     // An ample set selects one move per action, so a step with several outcomes can only be postponed.
     const chooses = ({ node, action }: NodeAction) =>
-      set.locals[node].some((at) => this.sets.actions.chooses(at, action))
+      set.locals[node].some((at) => this.sets.actions.hasSeveralOutcomes(at, action))
     if (set.actions.some(chooses)) return undefined
     const hasObservers = this.model.observers.all.length > 0
     const isObserved = ({ node, action }: NodeAction) =>
       set.locals[node].some((at) => this.sets.actions.isObserved(at, action))
     if (hasObservers && set.actions.some(isObserved)) return undefined
-    const inside: Change[] = []
-    if (this.bound.any) {
+    const hiddenFromBound: ActionEffect[] = []
+    if (this.bound.hasPredicates) {
       for (const each of set.actions) {
-        const changes = this.bound.unseen(each, set.locals)
+        const changes = this.bound.invisibleChanges(each, set.locals)
         if (!changes) return undefined
-        inside.push(...changes)
+        hiddenFromBound.push(...changes)
       }
     }
     const isProgress = ({ node, action }: NodeAction) =>
       action.kind !== ActionKind.crash && !set.locals[node].some((at) => this.sets.actions.isIdle(at, action))
-    if (!this.properties.any && !hasObservers && !this.bound.any && !this.links)
-      return set.actions.some(isProgress) ? { set, unseen: [], inside } : undefined
+    if (!this.properties.hasPredicates && !hasObservers && !this.bound.hasPredicates && !this.links)
+      return set.actions.some(isProgress) ? { set, hiddenFromProperties: [], hiddenFromBound } : undefined
     for (const each of set.actions) {
       if (!isProgress(each)) continue
-      for (const leader of leadersOf(each)) {
+      for (const proviso of provisosOf(each)) {
         const { properties } = this
-        const unseen = leader.isLoss
-          ? properties.unseenLoss(each.node, set.locals)
-          : properties.unseen(each, set.locals)
-        if (unseen) return { set, leader, unseen, inside }
+        const hiddenFromProperties = proviso.isLoss
+          ? properties.invisibleLossChanges(each.node, set.locals)
+          : properties.invisibleChanges(each, set.locals)
+        if (hiddenFromProperties) return { set, proviso, hiddenFromProperties, hiddenFromBound }
       }
     }
     return undefined
@@ -249,15 +249,15 @@ export class AmpleSets {
    * The ways in which an action satisfies the cycle proviso. With unbounded loss, losing a message can stand in for
    * delivering it. Other faults cannot, because spending their budget may disable later faults.
    */
-  #leaders(each: NodeAction, isOpen: () => boolean): Leader[] {
-    const leaders: Leader[] = []
+  #provisoActions(each: NodeAction, isOpen: () => boolean): ProvisoAction[] {
+    const provisos: ProvisoAction[] = []
     this.expand([each], {
       successor: (kind) => {
         const isLoss = kind === ActionKind.lose && this.#losesWithoutLimit
-        if ((isLoss || kind === each.action.kind) && isOpen()) leaders.push({ ...each, isLoss })
+        if ((isLoss || kind === each.action.kind) && isOpen()) provisos.push({ ...each, isLoss })
         return true
       },
     })
-    return leaders
+    return provisos
   }
 }

@@ -20,12 +20,12 @@ import {
   watchNode,
 } from '../../engine/semantics/index.js'
 import { type AmpleSet, AmpleSets, type Visibility } from './ampleSets.js'
+import type { NodeAction } from './conflictAnalysis.js'
 import type { LocalActions } from './localActions.js'
 import { type PersistentSet, PersistentSets, UsedLinks } from './persistentSets.js'
-import { type Change, type Named, PropertyReads } from './propertyReads.js'
-import type { NodeAction } from './reach.js'
+import { type ActionEffect, type NamedPredicate, PropertyReads } from './propertyReads.js'
 
-export class Assumptions {
+export class AmpleSetAssumptions {
   readonly properties: PropertyReads
   readonly bound: PropertyReads
   readonly ampleSets: AmpleSets
@@ -79,15 +79,17 @@ export class Assumptions {
   /** Applies the reads and links recorded since the last call. @returns `true` if there were any */
   haveChanged(findings: readonly Finding[]): boolean {
     this.#hasBegun = true
-    return [this.properties.hasGrown(findings), this.bound.hasGrown([]), this.#links?.hasGrown()].includes(true)
+    return [this.properties.applyNewReads(findings), this.bound.applyNewReads([]), this.#links?.hasGrown()].includes(
+      true,
+    )
   }
 
   /** Is an ample set still sound? */
-  areTrueFor({ set, unseen, inside }: AmpleSet): boolean {
+  stillHoldFor({ set, hiddenFromProperties, hiddenFromBound }: AmpleSet): boolean {
     return (
-      (!set.isOfLinks || this.#links?.isSound(set) === true) &&
-      unseen.every((change) => this.properties.isBlindTo(change)) &&
-      inside.every((change) => this.bound.isBlindTo(change))
+      (!set.isFromLinks || this.#links?.isSound(set) === true) &&
+      hiddenFromProperties.every((change) => this.properties.isBlindTo(change)) &&
+      hiddenFromBound.every((change) => this.bound.isBlindTo(change))
     )
   }
 }
@@ -103,11 +105,14 @@ class ReadVisibility implements Visibility {
     this.#possible = new PossibleStates(reads.model, reads.predicates)
   }
 
-  get any(): boolean {
-    return this.reads.any
+  get hasPredicates(): boolean {
+    return this.reads.hasPredicates
   }
 
-  unseen({ node, action }: NodeAction, locals: readonly (readonly number[])[]): readonly Change[] | undefined {
+  invisibleChanges(
+    { node, action }: NodeAction,
+    locals: readonly (readonly number[])[],
+  ): readonly ActionEffect[] | undefined {
     const pairs = locals[node].flatMap((before) =>
       this.actions.after(before, action).map((after): [number, number] => [before, after]),
     )
@@ -117,7 +122,7 @@ class ReadVisibility implements Visibility {
       // Predicates also see the unsent messages of a node in the middle of a step.
       pairs.some((pair) => pair.some((local) => all[local].isSending)) ||
       locals[node].some((local) => this.actions.outcomes(local, action).some(({ sent }) => sent.length > 0))
-    const onlyMessages = messages ? this.unseenLoss(node, locals) : []
+    const onlyMessages = messages ? this.invisibleLossChanges(node, locals) : []
     if (!onlyMessages) return undefined
     const moving = pairs.filter(([before, after]) => before !== after)
     if (moving.length === 0 || this.#possible.areBlindTo({ node, pairs: moving }, locals)) return onlyMessages
@@ -125,7 +130,7 @@ class ReadVisibility implements Visibility {
     return changes.every((change) => this.reads.isBlindTo(change)) ? changes : undefined
   }
 
-  unseenLoss(node: number, locals: readonly (readonly number[])[]): readonly Change[] | undefined {
+  invisibleLossChanges(node: number, locals: readonly (readonly number[])[]): readonly ActionEffect[] | undefined {
     const [local] = locals[node]
     const change = { before: local, after: local, messages: true }
     return this.reads.isBlindTo(change) ? [change] : undefined
@@ -135,13 +140,13 @@ class ReadVisibility implements Visibility {
 type Locals = PersistentSet['locals']
 
 /** Local states of one node before and after an action. */
-type Pair = readonly [before: number, after: number]
+type LocalStatePair = readonly [before: number, after: number]
 
 /** Result for an invisible action: no changes have to be checked again later. */
-const none: readonly Change[] = []
+const none: readonly ActionEffect[] = []
 
 /** Limit on the renamings of a local state. A context that contains ids can have very many. */
-const maxRenamed = 500
+const maxLocalRenamings = 500
 
 /**
  * Decides visibility under symmetry. An action must be invisible now, after any other actions, and in all renamings of
@@ -156,21 +161,21 @@ class SymmetricVisibility implements Visibility {
   /** Cached results of `PossibleStates.areBlindTo`, by an id of its arguments. */
   readonly #answers = new Map<number, boolean>()
   /** Cached renamings of each (before, after) pair; `undefined` if there are too many. */
-  readonly #renamings = new Map<number, readonly Pair[] | undefined>()
+  readonly #renamings = new Map<number, readonly LocalStatePair[] | undefined>()
 
   constructor(
-    readonly predicates: readonly Named[],
+    readonly predicates: readonly NamedPredicate[],
     readonly actions: LocalActions,
     readonly symmetry: Symmetry,
   ) {
     this.#possible = new PossibleStates(symmetry.model, predicates)
   }
 
-  get any(): boolean {
+  get hasPredicates(): boolean {
     return this.predicates.length > 0
   }
 
-  unseen({ node, action }: NodeAction, locals: Locals): readonly Change[] | undefined {
+  invisibleChanges({ node, action }: NodeAction, locals: Locals): readonly ActionEffect[] | undefined {
     const pairs = locals[node].flatMap((before) =>
       this.actions.after(before, action).flatMap((after) => (after === before ? [] : [[before, after] as const])),
     )
@@ -178,11 +183,11 @@ class SymmetricVisibility implements Visibility {
   }
 
   /** The messages in flight always count as changed, so a predicate that reads them sees every action. */
-  unseenLoss(_node: number, locals: Locals): readonly Change[] | undefined {
+  invisibleLossChanges(_node: number, locals: Locals): readonly ActionEffect[] | undefined {
     return this.#areBlindTo([], locals) ? none : undefined
   }
 
-  #areBlindTo(pairs: readonly Pair[], locals: Locals): boolean {
+  #areBlindTo(pairs: readonly LocalStatePair[], locals: Locals): boolean {
     const changes = this.#renamed(pairs)
     const states = this.#renamed(locals.flat().map((local) => [local, local] as const))
     if (!changes || !states) return false
@@ -190,15 +195,15 @@ class SymmetricVisibility implements Visibility {
     return changes.every((all, node) => (all.length === 0 && node > 0) || this.#isAnswered(node, all, possible))
   }
 
-  #isAnswered(node: number, pairs: readonly Pair[], possible: Locals): boolean {
+  #isAnswered(node: number, pairs: readonly LocalStatePair[], possible: Locals): boolean {
     let key = this.#keys.of(node, 0)
     for (const value of [...pairs.flat(), -1, ...possible.flat()]) key = this.#keys.of(-1 - key, value)
     return getOrMake(this.#answers, key, () => this.#possible.areBlindTo({ node, pairs }, possible))
   }
 
   /** The distinct renamings of some (before, after) pairs, sorted and grouped by node; `undefined` if too many. */
-  #renamed(pairs: readonly Pair[]): Pair[][] | undefined {
-    const found = this.symmetry.model.nodes.map(() => new Map<number, Pair>())
+  #renamed(pairs: readonly LocalStatePair[]): LocalStatePair[][] | undefined {
+    const found = this.symmetry.model.nodes.map(() => new Map<number, LocalStatePair>())
     for (const pair of pairs) {
       const renamings = this.#renamingsOf(pair)
       if (!renamings) return undefined
@@ -208,23 +213,23 @@ class SymmetricVisibility implements Visibility {
     return found.map((all) => [...all].sort(([a], [b]) => a - b).map(([, pair]) => pair))
   }
 
-  #renamingsOf(first: Pair): readonly Pair[] | undefined {
+  #renamingsOf(first: LocalStatePair): readonly LocalStatePair[] | undefined {
     const key = this.#keyOf(first)
     if (this.#renamings.has(key)) return this.#renamings.get(key)
     const found = new Map([[key, first]])
     for (const [before, after] of found.values()) {
-      for (const to of this.symmetry.nodes.fewest) {
+      for (const to of this.symmetry.nodes.minimalGenerators) {
         const pair = [this.symmetry.renaming.local(before, to), this.symmetry.renaming.local(after, to)] as const
         found.set(this.#keyOf(pair), pair)
       }
-      if (found.size > maxRenamed) break
+      if (found.size > maxLocalRenamings) break
     }
-    const all = found.size > maxRenamed ? undefined : [...found.values()]
+    const all = found.size > maxLocalRenamings ? undefined : [...found.values()]
     for (const each of all ? found.keys() : [key]) this.#renamings.set(each, all)
     return all
   }
 
-  #keyOf([before, after]: Pair): number {
+  #keyOf([before, after]: LocalStatePair): number {
     return this.#keys.of(before, 1 + after)
   }
 }
@@ -240,7 +245,7 @@ export interface LocalChange {
 }
 
 /** Limit on evaluations of one predicate for one change. Beyond it, the change counts as visible. */
-const maxRuns = 300
+const maxEvaluations = 300
 
 class PossibleStates {
   readonly #views: Views
@@ -249,7 +254,7 @@ class PossibleStates {
 
   constructor(
     readonly model: Model,
-    readonly predicates: readonly Named[],
+    readonly predicates: readonly NamedPredicate[],
   ) {
     this.#views = new Views(model)
   }
@@ -265,10 +270,14 @@ class PossibleStates {
     return this.predicates.every(({ predicate }) => areKnown && this.#isBlindTo(predicate, change, locals))
   }
 
-  #isBlindTo(predicate: Named['predicate'], { node, pairs }: LocalChange, locals: readonly (readonly number[])[]) {
+  #isBlindTo(
+    predicate: NamedPredicate['predicate'],
+    { node, pairs }: LocalChange,
+    locals: readonly (readonly number[])[],
+  ) {
     /** Backtracking stack: for each read that splits the possible local states, the chosen group and group count. */
     const choices: { group: number; readonly groups: number }[] = []
-    for (let runs = 0; runs < maxRuns; runs++) {
+    for (let runs = 0; runs < maxEvaluations; runs++) {
       const possible = locals.slice()
       const facts: NodeFact[] = []
       let depth = 0

@@ -79,7 +79,7 @@ export class LocalActions {
   }
 
   /** Whether an action has nondeterministic outcomes in a local state. */
-  chooses(local: number, action: LocalAction): boolean {
+  hasSeveralOutcomes(local: number, action: LocalAction): boolean {
     return action.kind !== ActionKind.crash && this.step(local, action)?.outcomes !== undefined
   }
 
@@ -150,11 +150,11 @@ export class LocalActions {
     const last = other && this.step(other.next, a)
     if (!second || !last || second.outcomes || last.outcomes || second.next !== last.next) return false
     if (first.observations !== last.observations || other.observations !== second.observations) return false
-    return this.#areSame([...first.sent, ...second.sent], [...other.sent, ...last.sent])
+    return this.#haveSameEffect([...first.sent, ...second.sent], [...other.sent, ...last.sent])
   }
 
   /** Whether two sequences of sent messages have the same effect on the network. */
-  #areSame(some: number[], others: number[]): boolean {
+  #haveSameEffect(some: number[], others: number[]): boolean {
     if (some.length !== others.length) return false
     const { mailboxes, envelopes } = this.model
     const isFifo = mailboxes.discipline === 'fifo'
@@ -168,7 +168,7 @@ export class LocalActions {
   }
 
   /** Whether a sent message enters the network at all. */
-  arrives(envelope: number): boolean {
+  entersNetwork(envelope: number): boolean {
     return this.model.envelopes.entering(envelope) !== nowhere
   }
 

@@ -12,44 +12,44 @@
  *
  * Faults share budgets, and a partition can delay a delivery. But a run spends the same budget in any order, and a
  * partition can always heal, so neither is a dependency.
- * A set starts with one action, and {@link Reach} explores all others. If one of them conflicts with the set, the
+ * A set starts with one action, and {@link ConflictAnalysis} explores all others. If one of them conflicts with the set, the
  * enabled action that leads to the conflict joins the set, and the analysis restarts.
  */
 
 import { savesTooLittle } from '../../engine/search/reductions/refusal.js'
 import { ActionKind, type Model, mayHit, slot } from '../../engine/semantics/index.js'
+import { ConflictAnalysis, type LocalEvent, type NodeAction, type StateRegion } from './conflictAnalysis.js'
 import { LocalActions } from './localActions.js'
-import { type Event, type NodeAction, Reach, type Region } from './reach.js'
 import { lossesMatter, refusePartialOrder } from './refusal.js'
 
 /**
- * Limits on {@link Reach.effort}: `once` per attempt, and in total `first` plus `more` per reduced state. So a protocol
+ * Limits on {@link ConflictAnalysis.effort}: `once` per attempt, and in total `first` plus `more` per reduced state. So a protocol
  * without independent steps costs little.
  */
 const maxEffort = { once: 3000, first: 2000, more: 1500 }
-/** Limit on {@link Reach.effort} for joining two regions. It is high, because a join saves many later attempts. */
-const effortToJoin = 20_000
+/** Limit on {@link ConflictAnalysis.effort} for joining two regions. It is high, because a join saves many later attempts. */
+const maxJoinEffort = 20_000
 /** Above this many nodes, the effort limits grow quadratically, because every node may send to every other. */
-const fewNodes = 8
+const maxNodesAtBaseEffort = 8
 
 /**
  * A persistent set. Its region has the states that are reachable without taking any of its actions, and it is
  * persistent in all of them. Lists that are unknown are empty.
  */
-export interface PersistentSet extends Region {
+export interface PersistentSet extends StateRegion {
   readonly actions: readonly NodeAction[]
   /** The local steps that can happen without taking any action of the set. */
-  readonly steps: readonly Event[]
+  readonly steps: readonly LocalEvent[]
   /** True for a set from `UsedLinks`. Its steps are unknown. */
-  readonly isOfLinks?: true
+  readonly isFromLinks?: true
 }
 
 export class PersistentSets {
   readonly actions: LocalActions
   readonly #mayCrash: readonly boolean[]
-  /** Sum of {@link Reach.effort}. */
+  /** Sum of {@link ConflictAnalysis.effort}. */
   #effort = 0
-  /** Factor on the effort limits; above 1 if there are more than {@link fewNodes} nodes. */
+  /** Factor on the effort limits; above 1 if there are more than {@link maxNodesAtBaseEffort} nodes. */
   readonly #scale: number
 
   /** @throws ReductionRefused if the order of independent steps may matter in the model */
@@ -58,13 +58,13 @@ export class PersistentSets {
     // These losses may be a default that the user never chose, so drop the reduction instead of reporting an error.
     if (model.losses.areAny) throw savesTooLittle(lossesMatter)
     this.actions = new LocalActions(model)
-    this.#scale = Math.max(1, (model.nodes.length / fewNodes) ** 2)
+    this.#scale = Math.max(1, (model.nodes.length / maxNodesAtBaseEffort) ** 2)
     const { crash } = model.protocol.faults
     this.#mayCrash = model.nodes.map((node) => crash !== undefined && mayHit(crash.nodes, node))
   }
 
   /** The enabled actions of all nodes. A message's loss and duplication count as part of its delivery. */
-  possible(configuration: Int32Array, network: Int32Array): NodeAction[] {
+  enabledActions(configuration: Int32Array, network: Int32Array): NodeAction[] {
     const { actions, model } = this
     const environment = configuration[model.nodes.length]
     const inForce = model.environment.at(environment, slot.partition)
@@ -87,12 +87,12 @@ export class PersistentSets {
   /**
    * Grows a persistent set from the action `first`.
    *
-   * @param possible result of {@link possible}
+   * @param possible result of {@link enabledActions}
    * @param most maximum size of the set
    * @param taken number of states reduced so far
    * @returns `undefined` if none is found
    */
-  around(
+  growFrom(
     first: NodeAction,
     possible: readonly NodeAction[],
     most: number,
@@ -102,19 +102,26 @@ export class PersistentSets {
   ): PersistentSet | undefined {
     const waiting: NodeAction[] = []
     const { nodes } = this.model
-    const start: Region = {
+    const start: StateRegion = {
       locals: nodes.map((_, node) => [configuration[node]]),
       messages: nodes.map((_, node) => this.actions.messages(network[node])),
     }
     let next: NodeAction | undefined = first
-    while (next && waiting.length < most && !this.isTooLaborious(taken)) {
+    while (next && waiting.length < most && !this.isOverBudget(taken)) {
       waiting.push(next)
       const effort = Math.min(maxEffort.once * this.#scale, this.#effortLeft(taken))
-      const reach = new Reach(this.actions, waiting, this.#mayCrash, start, configuration[nodes.length], effort)
-      const end = reach.follow()
+      const reach = new ConflictAnalysis(
+        this.actions,
+        waiting,
+        this.#mayCrash,
+        start,
+        configuration[nodes.length],
+        effort,
+      )
+      const end = reach.findConflict()
       this.#effort += reach.effort
       if (end === undefined) return { actions: waiting, ...reach.region, steps: reach.steps }
-      next = end === 'unknown' ? undefined : reach.beginningOf(end, possible)
+      next = end === 'unknown' ? undefined : reach.enabledCauseOf(end, possible)
     }
     return undefined
   }
@@ -124,17 +131,24 @@ export class PersistentSets {
    *
    * @returns `undefined` if its actions are not persistent there, or if this is unknown
    */
-  joined({ actions, ...one }: PersistentSet, other: Region, environment: number): PersistentSet | undefined {
-    const start: Region = {
+  joined({ actions, ...one }: PersistentSet, other: StateRegion, environment: number): PersistentSet | undefined {
+    const start: StateRegion = {
       locals: one.locals.map((locals, node) => [...locals, ...other.locals[node]]),
       messages: one.messages.map((messages, node) => [...messages, ...other.messages[node]]),
     }
-    const reach = new Reach(this.actions, actions, this.#mayCrash, start, environment, effortToJoin * this.#scale)
-    return reach.follow() === undefined ? { actions, ...reach.region, steps: reach.steps } : undefined
+    const reach = new ConflictAnalysis(
+      this.actions,
+      actions,
+      this.#mayCrash,
+      start,
+      environment,
+      maxJoinEffort * this.#scale,
+    )
+    return reach.findConflict() === undefined ? { actions, ...reach.region, steps: reach.steps } : undefined
   }
 
   /** Whether the effort budget is spent, so that no more sets are sought. */
-  isTooLaborious(taken: number): boolean {
+  isOverBudget(taken: number): boolean {
     return this.#effortLeft(taken) < 0
   }
 
@@ -144,7 +158,7 @@ export class PersistentSets {
 }
 
 // Finds persistent sets in a FIFO network without analysing other nodes. If every link to a node has a message ready,
-// nothing sent later can overtake them, so the node's enabled actions form a persistent set. {@link Reach} often cannot
+// nothing sent later can overtake them, so the node's enabled actions form a persistent set. {@link ConflictAnalysis} often cannot
 // show this, because it lets messages arrive in any order.
 // Only links that some step has used so far count. That suffices if no action is postponed forever: the sets are valid
 // forevery run up to its first message on a new link, so the search reaches the step that sends it, just as it would
@@ -181,7 +195,7 @@ export class UsedLinks {
     const sets = nodes.map((_, node): PersistentSet => {
       const actions = possible.filter((each) => each.node === node)
       const locals = nodes.map((_, other) => (other === node ? [configuration[node]] : []))
-      return { actions, locals, messages: [], steps: [], isOfLinks: true }
+      return { actions, locals, messages: [], steps: [], isFromLinks: true }
     })
     return sets
       .filter(({ actions }) => actions.length > 0 && actions.length < possible.length && !actions.some(sharesBudget))

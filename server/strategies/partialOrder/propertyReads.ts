@@ -16,19 +16,19 @@ import {
   withNodes,
 } from '../../engine/semantics/index.js'
 
-export interface Named {
+export interface NamedPredicate {
   readonly name: string
   readonly predicate: (state: object) => unknown
 }
 
 /** An action's effect: its node's local state before and after, and whether the messages in flight change. */
-export interface Change {
+export interface ActionEffect {
   readonly before: number
   readonly after: number
   readonly messages: boolean
 }
 
-/** Reads of one predicate that are recorded, but take effect only at the next call of `hasGrown`. */
+/** Reads of one predicate that are recorded, but take effect only at the next call of `applyNewReads`. */
 interface NewReads {
   /** Facts read from nodes, keyed by role and fact id. */
   readonly ofNodes: Map<string, { readonly role: string; readonly fact: NodeFact }>
@@ -36,7 +36,7 @@ interface NewReads {
 }
 
 /** Size in bytes at which the cache of evaluated combinations of local states is cleared. */
-const maxBytes = 1 << 24
+const maxCacheBytes = 1 << 24
 /** After each new read, this many evaluations are probed for identity comparisons of whole contexts. */
 const maxProbes = 1000
 
@@ -47,21 +47,21 @@ export class PropertyReads {
   /** Has a predicate read the messages in flight? */
   #sawMessages = false
   /** Predicates whose reads are still recorded. */
-  readonly #newReads: Map<Named, NewReads>
+  readonly #newReads: Map<NamedPredicate, NewReads>
   /** Signature of each local state: an id for the values that the predicates read in it. */
   #signatures: (number | undefined)[] = []
   readonly #texts = new NumberedTexts()
   /** Interned combinations of signatures, and those in which the predicates read nothing new and no messages. */
   #combinations = new NumberedPairs()
-  readonly #settled = new Set<number>()
-  /** Has the current evaluation read nothing new and no messages, so that it can go into `#settled`? */
-  #isSettled = false
+  readonly #coveredCombinations = new Set<number>()
+  /** Has the current evaluation read nothing new and no messages, so that it can go into `#coveredCombinations`? */
+  #isCovered = false
   #isNew = false
   #probes = 0
 
   private constructor(
     readonly model: Model,
-    readonly predicates: readonly Named[],
+    readonly predicates: readonly NamedPredicate[],
   ) {
     this.#views = new Views(model)
     for (const { role } of model.nodes) this.#reads.set(role, new Map())
@@ -70,10 +70,10 @@ export class PropertyReads {
 
   /** Reads of the properties. @throws ReductionRefused if the reduction does not preserve the verdict of a property */
   static ofProperties(model: Model): PropertyReads {
-    const predicates = propertiesOf(model.protocol).flatMap(([name, property]): Named[] => {
+    const predicates = propertiesOf(model.protocol).flatMap(([name, property]): NamedPredicate[] => {
       switch (property.decidedBy) {
         case 'state':
-          return [{ name, predicate: property.predicate as Named['predicate'] }]
+          return [{ name, predicate: property.predicate as NamedPredicate['predicate'] }]
         case 'deadlock':
           return []
         case 'observations':
@@ -89,13 +89,16 @@ export class PropertyReads {
   /** Tracks what the protocol's `within` predicate reads. */
   static ofBound(model: Model): PropertyReads {
     const { within } = model.protocol
-    return new PropertyReads(model, within ? [{ name: 'within', predicate: within as Named['predicate'] }] : [])
+    return new PropertyReads(
+      model,
+      within ? [{ name: 'within', predicate: within as NamedPredicate['predicate'] }] : [],
+    )
   }
 
   /**
    * Whether there is any predicate. Deadlock properties are not included: they only concern states without successors.
    */
-  get any(): boolean {
+  get hasPredicates(): boolean {
     return this.predicates.length > 0
   }
 
@@ -105,7 +108,7 @@ export class PropertyReads {
    * @param findings the search's findings. Reads of a decided property are no longer tracked.
    * @returns `true` if any read is new
    */
-  hasGrown(findings: readonly Finding[]): boolean {
+  applyNewReads(findings: readonly Finding[]): boolean {
     let grew = false
     for (const [named, { ofNodes, ofMessages }] of this.#newReads) {
       if (findings.some(({ property }) => property === named.name)) this.#newReads.delete(named)
@@ -128,9 +131,9 @@ export class PropertyReads {
   note(configuration: Int32Array, network: Int32Array): boolean {
     if (this.#newReads.size === 0) return false
     const combination = this.#combinationOf(configuration)
-    if (this.#settled.has(combination)) return false
+    if (this.#coveredCombinations.has(combination)) return false
     this.#isNew = false
-    this.#isSettled = true
+    this.#isCovered = true
     const isProbed = this.#probes++ < maxProbes
     for (const [{ name, predicate }, reads] of this.#newReads) {
       const view = this.#views.of(configuration, network)
@@ -143,12 +146,12 @@ export class PropertyReads {
       // Ignore errors: the search evaluates the same state, and reports them.
       unlessThrown(() => runOnProxies(() => predicate(this.#watch(view, reads))))
     }
-    if (this.#isSettled) this.#settled.add(combination)
+    if (this.#isCovered) this.#coveredCombinations.add(combination)
     return this.#isNew
   }
 
   #combinationOf(configuration: Int32Array): number {
-    if (this.#combinations.bytes > maxBytes) this.#forgetCombinations()
+    if (this.#combinations.bytes > maxCacheBytes) this.#forgetCombinations()
     let number = -1
     for (let node = 0; node < this.model.nodes.length; node++) {
       number = this.#combinations.of(number + 1, this.#signatureOf(configuration[node]))
@@ -158,11 +161,11 @@ export class PropertyReads {
 
   #forgetCombinations(): void {
     this.#combinations = new NumberedPairs()
-    this.#settled.clear()
+    this.#coveredCombinations.clear()
   }
 
   /** Is the change invisible to all predicates? */
-  isBlindTo({ before, after, messages }: Change): boolean {
+  isBlindTo({ before, after, messages }: ActionEffect): boolean {
     if (messages && this.#sawMessages) return false
     return before === after || this.#signatureOf(before) === this.#signatureOf(after)
   }
@@ -184,14 +187,14 @@ export class PropertyReads {
         () => node,
         ({ withoutGuards: fact }) => {
           if (this.#reads.get(role)?.has(fact.id) !== false) return
-          this.#isSettled = false
+          this.#isCovered = false
           this.#isNew ||= !reads.ofNodes.has(`${role} ${fact.id}`)
           reads.ofNodes.set(`${role} ${fact.id}`, { role, fact })
         },
       )
     return watchMessages(withNodes(view, watched), () => {
       // With other messages in flight, the predicate may read other facts of the same local states.
-      this.#isSettled = false
+      this.#isCovered = false
       this.#isNew ||= !reads.ofMessages
       reads.ofMessages = true
     })
@@ -203,13 +206,13 @@ export class PropertyReads {
  * proxy. A context that the predicate fetches but never looks into may have been compared. It was, if the predicate's
  * reads or result change when all such contexts are replaced by one object.
  */
-function comparesContexts(predicate: Named['predicate'], state: object): boolean {
+function comparesContexts(predicate: NamedPredicate['predicate'], state: object): boolean {
   const { reads, unread } = probe(predicate, state, new Set())
   return unread.size > 1 && probe(predicate, state, unread).reads !== reads
 }
 
 /** Runs a predicate and logs its reads. @param merged ids of the nodes that share one empty context */
-function probe(predicate: Named['predicate'], state: object, merged: ReadonlySet<string>) {
+function probe(predicate: NamedPredicate['predicate'], state: object, merged: ReadonlySet<string>) {
   const empty = {}
   const taken = new Set<string>()
   const read = new Set<string>()

@@ -7,15 +7,15 @@ import { DirectSymmetry } from '../../engine/search/symmetry/directSymmetry.js'
 import { symmetryOf } from '../../engine/search/symmetry/symmetry.js'
 import type { SuccessorSink, VectorPair } from '../../engine/semantics/index.js'
 import type { AmpleSet } from './ampleSets.js'
-import { Assumptions } from './assumptions.js'
-import { Catalogue } from './inCore/catalogue.js'
+import { AmpleSetAssumptions } from './assumptions.js'
+import { AmpleSetCatalogue } from './inCore/catalogue.js'
 import { CorePartialOrder } from './inCore/corePartialOrder.js'
 
 /** Partial-order reduction as a search extension. It also sets up symmetry, which changes what it may assume. */
 export const partialOrder: SearchExtension = {
   extend(successors, plan) {
     const symmetry = symmetryOf(successors, plan)
-    const assumptions = new Assumptions(successors, symmetry)
+    const assumptions = new AmpleSetAssumptions(successors, symmetry)
     return {
       reductions: (expander) => [
         new DirectPartialOrder(expander, assumptions),
@@ -23,7 +23,7 @@ export const partialOrder: SearchExtension = {
       ],
       inCore(store) {
         const orbits = symmetry && new CoreSymmetry(symmetry, store.moves)
-        const catalogue = new Catalogue(successors.model, store, orbits)
+        const catalogue = new AmpleSetCatalogue(successors.model, store, orbits)
         return {
           orbits,
           reduction: (expander) => new CorePartialOrder(expander, assumptions, catalogue),
@@ -42,7 +42,7 @@ class DirectPartialOrder implements Reduction {
 
   constructor(
     readonly expander: DirectExpander,
-    readonly assumptions: Assumptions,
+    readonly assumptions: AmpleSetAssumptions,
   ) {}
 
   begin(): void {
@@ -81,7 +81,7 @@ class DirectPartialOrder implements Reduction {
     const { search } = expander
     while (!search.stopped && assumptions.haveChanged(search.findings)) {
       for (const [state, ample] of this.#taken) {
-        if (search.stopped || assumptions.areTrueFor(ample)) continue
+        if (search.stopped || assumptions.stillHoldFor(ample)) continue
         this.#taken.delete(state)
         this.report.partialOrder.reduced--
         expander.expand(state)

@@ -1,6 +1,6 @@
 /** The settings of `growing` that a check tries for counters which it has seen rising, one after the other. */
 import type { Protocol } from '../../../protocols/model/index.js'
-import type { RisingCounters } from '../../engine/search/growth/rises.js'
+import type { RisingCounters } from '../../engine/search/growth/growthFindings.js'
 import { mayIgnoreDeadLetters } from '../../engine/search/reductions/dropping.js'
 import type { Counters } from '../../engine/semantics/index.js'
 import type { GrowingRefused } from './invariance.js'

@@ -2,7 +2,7 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { unlessThrown } from '../../common/util/errors.js'
 import { roundsToTake } from '../../engine/search/growth/limits.js'
-import { Goals } from '../../engine/search/liveness/pendingGoals.js'
+import { GoalTracker } from '../../engine/search/liveness/pendingGoals.js'
 import type { LoopStep, ViolatingLoop } from '../../engine/search/parts.js'
 import type { Search } from '../../engine/search/search.js'
 import { pairOf } from '../../engine/search/vectorPairs.js'
@@ -15,7 +15,7 @@ export function* lastRoundOf(
 ): Generator<void, number | undefined> {
   if (loop.length === 0) return undefined
   const { model } = search
-  const [successors, goals] = [new Successors(model), new Goals(search)]
+  const [successors, goals] = [new Successors(model), new GoalTracker(search)]
   const goal = goals.all.find((each) => each.property === property && each.instance === instance)!
 
   function after(state: VectorPair, { action, to }: LoopStep): VectorPair | undefined {

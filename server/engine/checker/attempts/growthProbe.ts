@@ -1,6 +1,6 @@
 /** The growth probe: random runs that look for unbounded values, which breadth-first search is too shallow to see. */
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { type GrowthFinder, loadGrowthFinder, type Rises, unknownRises } from '../../search/index.js'
+import { type GrowthFinder, type GrowthFindings, loadGrowthFinder, unknownGrowth } from '../../search/index.js'
 import type { Model } from '../../semantics/index.js'
 import type { AttemptClock } from './clock.js'
 import { isIgnorableError } from './ignorableErrors.js'
@@ -12,7 +12,7 @@ const catchUpLimits = { records: 100, climbing: 100 }
 export const maxProbePortions = 250
 
 export class GrowthProbe {
-  rises: Rises = unknownRises
+  rises: GrowthFindings = unknownGrowth
   /** `undefined` before the first run. */
   finder: GrowthFinder | undefined
   #hasFailed = false

@@ -148,7 +148,7 @@ export class BeyondSearch {
     if (!steps) return
     if (this.#isWider && !successors.progress && timerBudgets.overdrawn(before.locals).length === 0) {
       const from = this.#store.predecessor(state)
-      this.#record(from, before, false, (test) => test.isOfStuckStates && test.isDecidedIn(before))
+      this.#record(from, before, false, (test) => test.isAboutDeadlocks && test.isDecidedByDeadlock(before))
     }
     for (const step of this.#order.sorted(steps)) {
       const after = this.#store.numbered(step)

@@ -10,7 +10,7 @@ import { kindOf } from '../../code/nodeKind.js'
 import { type Incident, inTask, type OrderRead, pure, Restart, type ShortHorizon } from '../../confinement/index.js'
 import { aliasingIn, haveMadeIds, prefixOf } from '../../semantics/index.js'
 import type { CoreSearch } from '../assemble.js'
-import { OtherSteps } from '../core/journal.js'
+import { StepMismatch } from '../core/journal.js'
 import { DirectExpander } from '../directExpander.js'
 import { assertPreparedFor, incidentsOf, unprepared } from '../incidents.js'
 import type { CheckOptions } from '../options.js'
@@ -20,9 +20,9 @@ import type { Search } from '../search.js'
 import { markTemporary } from '../storage/temporaryFiles.js'
 import { CoreImage } from './coreImage.js'
 import { ExpansionLog } from './expansionLog.js'
-import { BadFile, OtherCheck, type Resumable, readContent, writeContent } from './fileFormat.js'
+import { CheckMismatch, type Resumable, readContent, UnusableCheckpoint, writeContent } from './fileFormat.js'
 
-const keys = [
+const decidingFields = [
   'identity',
   'nodes',
   'initially',
@@ -40,12 +40,12 @@ const keys = [
 ] as const
 
 /** The fields of a protocol that determine its state space and its verdicts. */
-export const decidingParts = (protocol: Protocol): unknown[] => [
-  ...keys.map((key) => unprepared(protocol)[key]),
+export const stateSpaceFields = (protocol: Protocol): unknown[] => [
+  ...decidingFields.map((key) => unprepared(protocol)[key]),
   ...(protocol.prematureTimeouts === undefined ? [] : [protocol.prematureTimeouts]),
 ]
 
-interface Header {
+interface CheckpointHeader {
   /** See {@link subjectOf}. `undefined` in files of earlier releases, like the next two fields. */
   readonly subject?: string
   /** Digest of the protocol. On a mismatch the file is still accepted, but verified more thoroughly. */
@@ -95,9 +95,11 @@ export class Checkpoint {
   hasNumberedIds = false
   #hasOtherStores = false
   #lacksAliases = false
-  #hasWholeSteps = false
+  #hasUnsplitSteps = false
   readonly #resumable: Resumable
-  readonly #identity: Required<Omit<Header, 'fingerprint' | 'orderRead' | 'shortHorizon' | 'seconds' | 'scalars'>>
+  readonly #identity: Required<
+    Omit<CheckpointHeader, 'fingerprint' | 'orderRead' | 'shortHorizon' | 'seconds' | 'scalars'>
+  >
 
   /** @param search must not have expanded a state yet */
   constructor(
@@ -112,7 +114,7 @@ export class Checkpoint {
       expander instanceof DirectExpander ? new ExpansionLog(expander) : new CoreImage(search as CoreSearch)
     this.#identity = {
       subject: subjectOf(search, options),
-      protocol: portableDigestOf(decidingParts(model.protocol)),
+      protocol: portableDigestOf(stateSpaceFields(model.protocol)),
       keepsOrders: !model.values.forgotten,
       incidents: incidentsOf(model.protocol),
       hasRealisticIds: true,
@@ -141,18 +143,18 @@ export class Checkpoint {
     let handle: fs.FileHandle | undefined
     try {
       handle = await fs.open(this.file)
-      const { header, arrays } = readContent<Header>(handle.fd)
-      if (!this.#continues(header)) return undefined
+      const { header, arrays } = readContent<CheckpointHeader>(handle.fd)
+      if (!this.#canResume(header)) return undefined
       this.hasNumberedIds = !header.hasRealisticIds
       this.#hasOtherStores = header.storesVersion !== storesVersion
       this.#lacksAliases = !header.keepsAliases
-      this.#hasWholeSteps = !header.splitsAtSyncs
+      this.#hasUnsplitSteps = !header.splitsAtSyncs
       const isRecognised = header.protocol === this.#identity.protocol
       await inTask(() => pure(() => this.#resumable.restore({ ...header, arrays }, isRecognised)))
       return header.seconds
     } catch (error) {
       if (this.#noteOutdated(error)) return undefined
-      if (error instanceof BadFile || error instanceof OtherSteps) throw this.#error(error.message)
+      if (error instanceof UnusableCheckpoint || error instanceof StepMismatch) throw this.#error(error.message)
       const { code, syscall, message } = error as NodeJS.ErrnoException
       if (code === 'ENOENT') return undefined
       throw syscall ? new ProtocolError(`The checkpoint "${this.file}" cannot be read: ${message}`) : error
@@ -165,14 +167,14 @@ export class Checkpoint {
     try {
       yield* this.#resumable.judgeAgain()
       // Replay may not notice that a step is split at a sync, because it can produce the same ids as an atomic step.
-      if (this.#lacksSplitSteps()) throw new OtherSteps()
+      if (this.#lacksSplitSteps()) throw new StepMismatch()
     } catch (error) {
-      if (!this.#noteOutdated(error)) throw error instanceof OtherSteps ? this.#error(error.message) : error
+      if (!this.#noteOutdated(error)) throw error instanceof StepMismatch ? this.#error(error.message) : error
     }
   }
 
   #noteOutdated(error: unknown): boolean {
-    if (!(error instanceof OtherSteps)) return false
+    if (!(error instanceof StepMismatch)) return false
     const { nodes, protocol, values, localStates } = this.search.model
     const hasStore = Object.values(protocol.nodes).some(({ machine }) => kindOf(machine).isReadyMade)
     if (this.hasNumberedIds && haveMadeIds(nodes)) {
@@ -189,7 +191,7 @@ export class Checkpoint {
   /** Whether the saved search treated a step as atomic that this search splits at a sync. */
   #lacksSplitSteps(): boolean {
     const { nodes, localStates } = this.search.model
-    return this.#hasWholeSteps && localStates.all.some(({ node, isSending }) => isSending && nodes[node].onlyAtSyncs)
+    return this.#hasUnsplitSteps && localStates.all.some(({ node, isSending }) => isSending && nodes[node].onlyAtSyncs)
   }
 
   /** Saves the search, which must be paused meanwhile. On failure, the previous file is left intact. */
@@ -197,8 +199,8 @@ export class Checkpoint {
     const { scalars, arrays } = this.#resumable.save()
     let unmark = () => {}
     try {
-      const handle = await fs.open(this.#part, 'w')
-      unmark = markTemporary(this.#part)
+      const handle = await fs.open(this.#partialFile, 'w')
+      unmark = markTemporary(this.#partialFile)
       await writeContent(
         handle,
         { ...this.#identity, orderRead: this.orderRead, shortHorizon: this.shortHorizon, seconds, scalars },
@@ -206,9 +208,9 @@ export class Checkpoint {
       )
         .then(() => handle.sync())
         .finally(() => handle.close())
-      await fs.rename(this.#part, this.file)
+      await fs.rename(this.#partialFile, this.file)
     } catch (error) {
-      await this.#removePart()
+      await this.#removePartialFile()
       this.warnings.add(`The checkpoint "${this.file}" could not be written: ${(error as Error).message}.`)
     }
     unmark()
@@ -216,23 +218,23 @@ export class Checkpoint {
 
   /** Deletes the checkpoint, and any partial file that a killed process has left. */
   async remove(): Promise<void> {
-    await this.#removePart()
+    await this.#removePartialFile()
     await fs.rm(this.file, { force: true }).catch(({ message }) => {
       this.warnings.add(`The checkpoint "${this.file}" is no longer needed, but could not be deleted: ${message}.`)
     })
   }
 
-  get #part(): string {
+  get #partialFile(): string {
     return `${this.file}.part`
   }
 
   /** Errors are ignored: nothing reads this file, and the next write replaces it. */
-  #removePart(): Promise<void> {
-    return fs.unlink(this.#part).catch(() => {})
+  #removePartialFile(): Promise<void> {
+    return fs.unlink(this.#partialFile).catch(() => {})
   }
 
   /** Whether this search can resume from the file. For the errors thrown, see {@link load}. */
-  #continues({
+  #canResume({
     subject = this.#identity.subject,
     fingerprint = '',
     keepsOrders = fingerprint.endsWith(' ordered'),
@@ -243,14 +245,14 @@ export class Checkpoint {
     losesMessages,
     datesMatter = false,
     partialOrder = false,
-  }: Header): boolean {
+  }: CheckpointHeader): boolean {
     const own = this.#identity
     const { losses, protocol } = this.search.model
     if (subject === own.subject && !losesMessages && (losses.areAny || protocol.faults.crash?.losesMessages)) {
       this.outdatedBy = 'losses'
       return false
     }
-    if (subject !== own.subject || (partialOrder && !own.partialOrder)) throw new OtherCheck()
+    if (subject !== own.subject || (partialOrder && !own.partialOrder)) throw new CheckMismatch()
     assertPreparedFor(protocol, incidents)
     const needed = own.incidents.filter((each) => hasRealisticIds || (each !== 'manyIds' && each !== 'freshIds'))
     if (incidents.length < needed.length) return false

@@ -3,10 +3,10 @@ import { type Finding, propertyOf } from '../../properties/index.js'
 import type { CoreSearch } from '../assemble.js'
 import { judgesSuccessors } from '../core/coreJudging.js'
 import { type CoreMemory, field, isOutOfMemory } from '../core/coreMemory.js'
-import { OtherSteps } from '../core/journal.js'
+import { StepMismatch } from '../core/journal.js'
 import type { SearchCounts } from '../parts.js'
 import { isOneOf, pairOf } from '../vectorPairs.js'
-import { arrayOf, OtherCheck, type Resumable, type SavedSearch, wordsOf } from './fileFormat.js'
+import { arrayOf, CheckMismatch, type Resumable, type SavedSearch, wordsOf } from './fileFormat.js'
 
 /** Header fields with the memory layout and the search limits. They must match the checkpoint's. */
 const setupFields = [
@@ -30,10 +30,10 @@ const setupOf = (memory: CoreMemory): string =>
     ...optionalTables.map((offset) => memory.get(offset) !== 0),
   ].join()
 
-const stride = 1024
+const statesPerYield = 1024
 
 /** These names are part of the file format. */
-interface Scalars {
+interface ImageScalars {
   readonly cursor: number
   readonly level: number
   readonly levelEnds: number[]
@@ -50,7 +50,7 @@ export class CoreImage implements Resumable {
   readonly #initial: SearchCounts
   #savedFindings: readonly Finding[] = []
   /** Whether the saved search may have skipped deadlocks or successors, because it checked other properties. */
-  #mayHaveGaps = false
+  #mayHaveSkippedWork = false
 
   /** @param search must not have expanded a state yet */
   constructor(readonly search: CoreSearch) {
@@ -61,13 +61,13 @@ export class CoreImage implements Resumable {
   save(): SavedSearch {
     const { store, expander, schedule, reducers, findings, generated, outside, cutByInFlight } = this.search
     const { level, levelEnds, levelCounts: whole } = schedule
-    const scalars: Scalars = {
+    const scalars: ImageScalars = {
       cursor: expander.cursor,
       level,
       levelEnds,
       whole,
       findings,
-      room: store.moves.room,
+      room: store.moves.arraySizes,
       counts: [generated - this.#initial.generated, outside - this.#initial.outside, cutByInFlight],
       reductions: reducers.map((each) => each.save?.() ?? []),
     }
@@ -75,25 +75,25 @@ export class CoreImage implements Resumable {
     return { scalars, arrays: arrays.map(wordsOf) }
   }
 
-  restore(saved: SavedSearch, isRecognised = true): void {
+  restore(saved: SavedSearch, hasSameDigest = true): void {
     const { search } = this
     const { schedule, expander } = search
-    const { cursor, level, levelEnds, whole, findings, counts } = saved.scalars as Scalars
-    if (saved.arrays.length !== 3) throw new OtherCheck()
+    const { cursor, level, levelEnds, whole, findings, counts } = saved.scalars as ImageScalars
+    if (saved.arrays.length !== 3) throw new CheckMismatch()
     this.#restoreTables(saved)
     search.generated += counts[0]
     search.outside += counts[1]
     search.cutByInFlight = counts[2]
     Object.assign(schedule, { level, levelEnds: [...levelEnds], levelCounts: whole })
-    if (schedule.depth > (search.limits.depth ?? Number.POSITIVE_INFINITY)) throw new OtherCheck()
+    if (schedule.depth > (search.limits.depth ?? Number.POSITIVE_INFINITY)) throw new CheckMismatch()
     // States at a depth limit were only probed, without recording moves or counting successors, so revisit them.
     const mayBeProbed = schedule.isAtDepthLimit || search.generated === whole?.generated
     expander.cursor = mayBeProbed ? (levelEnds.at(-2) ?? 0) : cursor
     const { memory } = search.store
-    this.#mayHaveGaps = (!isRecognised && search.judge.judgesStuck) || memory.get(field.stopped) !== 0
+    this.#mayHaveSkippedWork = (!hasSameDigest && search.judge.judgesStuck) || memory.get(field.stopped) !== 0
     memory.set(field.stopped, 0)
     // Only `noDeadlock` findings can be kept: all others depend on predicates, which may have changed.
-    const deadlocks = (isRecognised ? findings : []).filter(({ property, state }) => {
+    const deadlocks = (hasSameDigest ? findings : []).filter(({ property, state }) => {
       const { decidedBy, judges } = propertyOf(search.model.protocol, property)!
       return decidedBy === 'deadlock' && !judges && state < expander.cursor
     })
@@ -108,26 +108,26 @@ export class CoreImage implements Resumable {
     const { search } = this
     const { store } = search
     const { memory } = store
-    const { room, reductions = [] } = scalars as Scalars
+    const { room, reductions = [] } = scalars as ImageScalars
     const { mailboxes, protocol } = search.model
     // These versions do not mark arrived messages, so resuming would miss deadlocks.
-    if (version! < 8 && mailboxes.marksArrivals && protocol.timing.kind === 'asynchronous') throw new OtherSteps()
+    if (version! < 8 && mailboxes.marksArrivals && protocol.timing.kind === 'asynchronous') throw new StepMismatch()
     const setup = setupOf(memory)
     const initial = Array.from({ length: store.size }, (_, state) => isOneOf([pairOf(search, state)]))
     const calls = arrayOf(journal)
-    memory.putBack(image)
+    memory.restoreImage(image)
     if (version === 6) memory.core.migrateVersion6()
-    if (setupOf(memory) !== setup) throw new OtherCheck()
+    if (setupOf(memory) !== setup) throw new CheckMismatch()
     store.components.restore(arrayOf(components))
     const isInitial = (state: number) => state < store.size && search.isInitial(state)
     if (isInitial(initial.length) || !initial.every((is, state) => isInitial(state) && is(pairOf(search, state))))
-      throw new OtherSteps()
+      throw new StepMismatch()
     try {
       for (const [index, each] of search.reducers.entries()) each.restore?.(reductions[index])
       store.moves.restore(calls, room)
     } catch (error) {
       // A journal from another model holds meaningless ids, so replaying it can throw anything.
-      throw restartFor(error, 'order') || isOutOfMemory(error) ? error : new OtherSteps()
+      throw restartFor(error, 'order') || isOutOfMemory(error) ? error : new StepMismatch()
     }
   }
 
@@ -135,17 +135,17 @@ export class CoreImage implements Resumable {
     const { model, store, judge, expander, findings, reductions } = this.search
     const { judging } = expander
     this.search.border.forget()
-    const needsSuccessors = this.#mayHaveGaps || judgesSuccessors(model) || !(yield* judging.areStillOutside())
+    const needsSuccessors = this.#mayHaveSkippedWork || judgesSuccessors(model) || !(yield* judging.areStillOutside())
     store.memory.core.forgetJudgements(Number(model.protocol.within !== undefined && !needsSuccessors))
     judge.forget()
     if (!(yield* judging.judgeStored(0)) || (needsSuccessors && !(yield* this.#expandAgain())))
-      throw new OtherSteps('is of another protocol: its `within` admits other states')
+      throw new StepMismatch('is of another protocol: its `within` admits other states')
     // Partial-order reduction stops preserving a property once it is decided, so that finding must still stand.
     const isReopened = ({ property }: Finding) =>
       (propertyOf(model.protocol, property)?.decidedBy ?? 'state') === 'state' &&
       !findings.some((each) => each.property === property)
     if (reductions?.partialOrder && this.#savedFindings.some(isReopened))
-      throw new OtherSteps('is of another protocol: a property has changed')
+      throw new StepMismatch('is of another protocol: a property has changed')
   }
 
   /**
@@ -166,7 +166,7 @@ export class CoreImage implements Resumable {
       while (next < Math.min(levelEnd, cursor) && !search.stopped) {
         const end = postpones ? next + 1 : Math.min(levelEnd, cursor)
         expander.cursor = postpones && memory.core.countReduced(next, end) ? end : next
-        do expander.advance(Math.min(next + stride, end), end)
+        do expander.advance(Math.min(next + statesPerYield, end), end)
         while (!expander.isConsistent && !search.stopped)
         if (store.size > size || search.cutByStates) return false
         next = expander.cursor

@@ -3,14 +3,14 @@ import { now } from '../../confinement/index.js'
 import { mixPair, PairMemo } from '../../interning/index.js'
 import type { Step, SuccessorSink, VectorPair } from '../../semantics/index.js'
 import { unlessFailing } from '../contentRuns/endings.js'
-import { OtherSteps } from '../core/journal.js'
+import { StepMismatch } from '../core/journal.js'
 import type { DirectExpander } from '../directExpander.js'
 import { Spool } from '../storage/recordFiles.js'
 import { pairIn } from '../vectorPairs.js'
-import { OtherCheck, type Resumable, type SavedSearch } from './fileFormat.js'
+import { CheckMismatch, type Resumable, type SavedSearch } from './fileFormat.js'
 
 /** Logged in place of the successor count if a replay must recompute the expansion. */
-const repeated = -1
+const recomputeMarker = -1
 
 /**
  * Checkpoints a {@link DirectExpander} search as a log of its expansions. The search is deterministic, so replaying the
@@ -18,7 +18,7 @@ const repeated = -1
  * Most expansions only hit cached steps. For these the log lists the new states, which a replay adds without computing
  * successors. The others are recomputed, which interns the same values again, and a checksum verifies that the machines
  * still behave the same.
- * An entry is `repeated, checksum` or `successors, checksum, new states`. Each new state is encoded as a diff from its
+ * An entry is `recomputeMarker, checksum` or `successors, checksum, new states`. Each new state is encoded as a diff from its
  * predecessor: `index, value, ..., -1`.
  */
 export class ExpansionLog implements Resumable, SuccessorSink {
@@ -28,7 +28,7 @@ export class ExpansionLog implements Resumable, SuccessorSink {
   #end = 0
   #checksum = 0
   /** If the protocol's digest differs, the logged states are not trusted, and every expansion is recomputed. */
-  #isRecognised = true
+  #hasSameDigest = true
   readonly #steps = new Set<Step>()
   /** Pairs of a local state and an environment state (remaining budgets, active partition) already expanded. */
   readonly #expanded = new PairMemo()
@@ -50,9 +50,9 @@ export class ExpansionLog implements Resumable, SuccessorSink {
     return { scalars: {}, arrays: [this.#words] }
   }
 
-  restore({ arrays: [log, ...others] }: SavedSearch, isRecognised = true): void {
-    if (others.length > 0) throw new OtherCheck()
-    this.#isRecognised = isRecognised
+  restore({ arrays: [log, ...others] }: SavedSearch, hasSameDigest = true): void {
+    if (others.length > 0) throw new CheckMismatch()
+    this.#hasSameDigest = hasSameDigest
     for (const piece of log.pieces()) this.#words.push(piece)
     this.#end = log.length
   }
@@ -92,14 +92,14 @@ export class ExpansionLog implements Resumable, SuccessorSink {
     const { search } = this.expander
     const { generated, judge, model } = search
     const { size } = search.states
-    const [checksum, novelty, judgesSteps] = [this.#checksum, this.#novelty(), judge.judgesSteps]
+    const [checksum, novelty, judgesSteps] = [this.#checksum, this.#uncachedWork(), judge.judgesSteps]
     const environment = this.#parent[model.nodes.length]
     for (const local of this.#parent.subarray(0, model.nodes.length))
       if (this.#expanded.get(local, environment) < 0) this.#expanded.add(local, environment, 0)
     this.#compute()
     const choosesActions = search.reducers.some(({ report }) => report?.partialOrder)
-    if (this.#novelty() !== novelty || judgesSteps || choosesActions || !search.successors.progress)
-      return [repeated, this.#checksum]
+    if (this.#uncachedWork() !== novelty || judgesSteps || choosesActions || !search.successors.progress)
+      return [recomputeMarker, this.#checksum]
     const entry = [search.generated - generated, checksum, search.states.size - size]
     for (let state = size; state < search.states.size; state++) {
       search.readState(state, this.#childPair.configuration, this.#childPair.network)
@@ -114,30 +114,30 @@ export class ExpansionLog implements Resumable, SuccessorSink {
     const { search } = this.expander
     const read = () => this.#words.at(this.#next++)
     try {
-      if (!this.#isRecognised) {
+      if (!this.#hasSameDigest) {
         this.#verifyEntry(read)
         return
       }
       const [successors, checksum] = [read(), read()]
-      if (successors === repeated) this.#compute()
-      if (checksum !== this.#checksum && !search.stopped) throw new OtherSteps()
-      if (successors === repeated) return
+      if (successors === recomputeMarker) this.#compute()
+      if (checksum !== this.#checksum && !search.stopped) throw new StepMismatch()
+      if (successors === recomputeMarker) return
       search.generated += successors
       for (let left = read(); left > 0 && !search.stopped; left--) {
         this.#child.set(this.#parent)
         for (let at = read(); at >= 0; at = read()) this.#child[at] = read()
-        if (!this.expander.admitRecorded(this.#childPair)) throw new OtherSteps()
+        if (!this.expander.admitRecorded(this.#childPair)) throw new StepMismatch()
       }
     } catch (error) {
       // The protocol must have changed, because no checkpoint is written after a machine or predicate has failed.
-      throw error instanceof ProtocolError ? new OtherSteps() : error
+      throw error instanceof ProtocolError ? new StepMismatch() : error
     }
   }
 
   #verifyEntry(read: () => number): void {
     const entry = this.#computeEntry()
-    const expected = this.#words.at(this.#next) === repeated ? [repeated, this.#checksum] : entry
-    if (!this.expander.search.stopped && expected.some((word) => word !== read())) throw new OtherSteps()
+    const expected = this.#words.at(this.#next) === recomputeMarker ? [recomputeMarker, this.#checksum] : entry
+    if (!this.expander.search.stopped && expected.some((word) => word !== read())) throw new StepMismatch()
   }
 
   #compute(): void {
@@ -147,7 +147,7 @@ export class ExpansionLog implements Resumable, SuccessorSink {
   }
 
   /** A counter that increases whenever an expansion misses a cache or excludes a successor. */
-  #novelty(): number {
+  #uncachedWork(): number {
     const { model, outside, cutByInFlight } = this.expander.search
     const { localStates, mailboxes, queues } = model
     const flags = Number(queues?.hasOverflowed ?? 0) + Number(localStates.table.timerLists.ties.found)

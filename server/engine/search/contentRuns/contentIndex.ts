@@ -1,40 +1,40 @@
 /** Selects stored states by content hash, so that the result does not depend on how the search numbered them. */
 
 import type { Model, VectorPair } from '../../semantics/index.js'
-import type { Orbits } from '../core/coreJudging.js'
+import type { OrbitOperations } from '../core/coreJudging.js'
 import { type CoreMemory, field } from '../core/coreMemory.js'
 import type { CoreStore } from '../core/coreStore.js'
 import { isOneOf } from '../vectorPairs.js'
-import { ValueFacts } from './valueFacts.js'
+import { ValueSummaries } from './valueSummaries.js'
 
 /** Byte offsets in the catalogue block; must match assembly/order/catalogue.ts. */
-export const word = { anchors: 0, levelEnd: 4, selected: 8, reduced: 12, values: 16 } as const
-const stride = 1 << 15
+export const catalogueOffset = { anchors: 0, levelEnd: 4, selected: 8, reduced: 12, values: 16 } as const
+const statesPerYield = 1 << 15
 
 export class ContentIndex {
   readonly memory: CoreMemory
   /**
    * Content hashes and summaries of the states' values. The caller must update them after the search finds new values.
    */
-  readonly facts: ValueFacts
+  readonly summaries: ValueSummaries
   /** Address of the block through which the core finds these hashes; see core/assembly/order/catalogue.ts. */
   protected readonly address: number
   readonly #selected: number
-  /** Address of the buffer that describes the target state of {@link near} to the core. */
+  /** Address of the buffer that describes the target state of {@link possiblePredecessors} to the core. */
   readonly #target: number
 
   constructor(
     readonly model: Model,
     { memory, components }: CoreStore,
-    readonly orbits?: Orbits,
+    readonly orbits?: OrbitOperations,
   ) {
-    const address = memory.allocate(word.values + 4 * components.count)
+    const address = memory.allocate(catalogueOffset.values + 4 * components.count)
     this.address = address
     this.memory = memory
-    this.#selected = memory.allocate(4 * stride)
+    this.#selected = memory.allocate(4 * statesPerYield)
     this.#target = memory.allocate(16 * components.count)
-    this.facts = new ValueFacts(model, components, address + word.values, orbits)
-    memory.put(address + word.selected, this.#selected)
+    this.summaries = new ValueSummaries(model, components, address + catalogueOffset.values, orbits)
+    memory.put(address + catalogueOffset.selected, this.#selected)
     memory.set(field.catalogue, address)
   }
 
@@ -44,42 +44,42 @@ export class ContentIndex {
   }
 
   /** Content hash of a state, excluding its observers, scaled to [0, 1). */
-  fractionOf(state: number): number {
-    return this.memory.core.fractionOf(state)
+  unitHashOf(state: number): number {
+    return this.memory.core.unitHashOf(state)
   }
 
-  /** Sort key that prefers states with fewer faults: {@link fractionOf} minus the remaining fault budget. */
+  /** Sort key that prefers states with fewer faults: {@link unitHashOf} minus the remaining fault budget. */
   rankOf(state: number): number {
     return this.memory.core.rankOf(state)
   }
 
-  /** States in a range whose {@link fractionOf} is in [`low`, `high`), sorted by it. Yields often. */
+  /** States in a range whose {@link unitHashOf} is in [`low`, `high`), sorted by it. Yields often. */
   sample(from: number, to: number, low: number, high: number): Generator<void, number[]> {
-    return this.#select(from, to, (first, end) => this.memory.core.selectByFraction(first, end, low, high))
+    return this.#select(from, to, (first, end) => this.memory.core.selectByUnitHash(first, end, low, high))
   }
 
   /**
-   * States in a range that may be predecessors of a target, sorted by {@link fractionOf}. Yields often.
+   * States in a range that may be predecessors of a target, sorted by {@link unitHashOf}. Yields often.
    *
    * @param target any state of the model; the search need not have stored it
    */
-  near(from: number, to: number, { configuration, network }: VectorPair): Generator<void, number[]> {
-    const { memory, facts } = this
-    const words = [...configuration, ...network].flatMap((value, component) => facts.of(component, value))
+  possiblePredecessors(from: number, to: number, { configuration, network }: VectorPair): Generator<void, number[]> {
+    const { memory, summaries } = this
+    const words = [...configuration, ...network].flatMap((value, component) => summaries.of(component, value))
     const hasClock = Number(this.model.clock !== undefined)
     return this.#select(from, to, (first, end) => {
       memory.write(this.#target, words)
-      return memory.core.selectNear(first, end, this.#target, hasClock)
+      return memory.core.selectPossiblePredecessors(first, end, this.#target, hasClock)
     })
   }
 
   *#select(from: number, to: number, select: (first: number, end: number) => number): Generator<void, number[]> {
     const found: { state: number; fraction: number }[] = []
-    for (let first = from; first < to; first += stride) {
-      const count = select(first, Math.min(first + stride, to))
+    for (let first = from; first < to; first += statesPerYield) {
+      const count = select(first, Math.min(first + statesPerYield, to))
       for (let index = 0; index < count; index++) {
         const state = this.memory.at(this.#selected + 4 * index)
-        found.push({ state, fraction: this.fractionOf(state) })
+        found.push({ state, fraction: this.unitHashOf(state) })
       }
       yield
     }

@@ -18,7 +18,7 @@ import { exceedsInFlight, type Limits } from '../limits.js'
 import { PropertyTest } from './propertyTest.js'
 
 /** How a counterexample or witness ends: with a last step, or with none if the last state is deadlocked. */
-export interface Ending {
+export interface RunEnding {
   readonly last: Successor | undefined
 }
 
@@ -26,7 +26,7 @@ export interface Ending {
  * Finds the final step with which a run decides a property. Uses its own tables, because the search has ended. States
  * in which a machine or predicate throws are skipped: the search may never have reached them.
  */
-export class Endings {
+export class RunEndings {
   readonly test: PropertyTest
   /** State views used only by this property, so that they record exactly what it reads. */
   readonly views: RoleViews
@@ -47,16 +47,18 @@ export class Endings {
   }
 
   /** The first ending, in {@link firstStep} order, that decides the property from a state; `undefined` if none. */
-  from(state: VectorPair, step = firstStep): Ending | undefined {
+  from(state: VectorPair, step = firstStep): RunEnding | undefined {
     const [successors, before] = [this.#successors, this.numbered(state)]
-    const { isOfStuckStates } = this.test
+    const { isAboutDeadlocks } = this.test
     return unlessFailing(() => {
       const last = step(
         successors,
         state,
-        (action) => !isOfStuckStates && this.judge(before, action, successors) === 'decides',
+        (action) => !isAboutDeadlocks && this.judge(before, action, successors) === 'decides',
       )
-      const isEnd = isOfStuckStates ? !successors.progress && this.test.isDecidedIn(before) : last !== undefined
+      const isEnd = isAboutDeadlocks
+        ? !successors.progress && this.test.isDecidedByDeadlock(before)
+        : last !== undefined
       return isEnd ? { last } : undefined
     })
   }

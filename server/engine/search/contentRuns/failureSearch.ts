@@ -64,8 +64,8 @@ export class FailureSearch {
     this.#judge = new Judge(model, views)
     this.#order = new ContentOrder(model)
     const tests = task.names.map((name) => new PropertyTest(name, this.#judge, views))
-    this.#invariantTests = tests.filter((test) => !test.isOfStuckStates)
-    this.#deadlockTests = tests.filter((test) => test.isOfStuckStates)
+    this.#invariantTests = tests.filter((test) => !test.isAboutDeadlocks)
+    this.#deadlockTests = tests.filter((test) => test.isAboutDeadlocks)
   }
 
   /** True after an aborted check, since this search may then take steps that the check never reached. */
@@ -121,7 +121,7 @@ export class FailureSearch {
       !this.task.isRelative || relative!.isInside(successors) ? [{ action, step, pair: copyOf(successors) }] : [],
     ).flat()
     if (!successors.progress && timerBudgets.overdrawn(before.locals).length === 0) {
-      for (const test of this.#deadlockTests) if (test.isDecidedIn(before)) this.#report(test, state, before)
+      for (const test of this.#deadlockTests) if (test.isDecidedByDeadlock(before)) this.#report(test, state, before)
     }
     for (const { action, step, pair } of this.#order.sorted(steps)) {
       const after = this.#addIfInside(pair, state)

@@ -24,13 +24,13 @@ export class PropertyTest {
   }
 
   /** Whether the property is evaluated only in deadlocked states. */
-  get isOfStuckStates(): boolean {
+  get isAboutDeadlocks(): boolean {
     return this.property.decidedBy === 'deadlock'
   }
 
-  /** Does a step, or the state after it, decide the property? Never if it {@link isOfStuckStates}. */
+  /** Does a step, or the state after it, decide the property? Never if it {@link isAboutDeadlocks}. */
   isDecidedBy(before: StateVectors, action: CodedAction, after: StateVectors): boolean {
-    if (this.isOfStuckStates) return false
+    if (this.isAboutDeadlocks) return false
     const { name, property, judge, views } = this
     const { model } = judge
     if (property.judges === 'steps') {
@@ -48,8 +48,8 @@ export class PropertyTest {
     return this.#predicate.at(configuration, locals, network) === this.property.decisive
   }
 
-  /** Whether a deadlocked state violates the property. Only for properties where {@link isOfStuckStates} is true. */
-  isDecidedIn({ configuration, locals, network }: StateVectors): boolean {
+  /** Whether a deadlocked state violates the property. Only for properties where {@link isAboutDeadlocks} is true. */
+  isDecidedByDeadlock({ configuration, locals, network }: StateVectors): boolean {
     return !this.#predicate?.at(configuration, locals, network)
   }
 }

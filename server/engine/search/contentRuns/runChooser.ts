@@ -11,28 +11,28 @@ import type { ShownRun } from '../parts.js'
 import type { Search } from '../search.js'
 import { pairOf } from '../vectorPairs.js'
 import type { ContentIndex } from './contentIndex.js'
-import { Endings, firstStep } from './endings.js'
+import { firstStep, RunEndings } from './endings.js'
 import { runOf, runThrough, statesThrough } from './runs.js'
 
 /** Half-open range of state numbers. */
-export type Range = readonly [from: number, to: number]
+export type StateRange = readonly [from: number, to: number]
 
 /**
  * The candidates with the lowest rank. Distinct states can tie, for example if they differ only in their observers. All
  * ties are kept, because their order depends on thread timing.
  */
-export interface Choice<State> {
+export interface RankedStates<State> {
   readonly rank: number
   readonly states: readonly State[]
 }
 
 /** Keeps the lowest-ranked of the states offered to it. */
-export class Least<State> {
+export class LowestRanked<State> {
   rank = Number.POSITIVE_INFINITY
   #states: State[] = []
 
   /** `undefined` if there was no candidate. */
-  get choice(): Choice<State> | undefined {
+  get choice(): RankedStates<State> | undefined {
     return this.#states.length > 0 ? { rank: this.rank, states: this.#states } : undefined
   }
 
@@ -44,19 +44,19 @@ export class Least<State> {
   }
 }
 
-/** Size of the cache of {@link LastStates}: `least` entries plus one per `statesForOne` states, up to `most`. */
-const cacheSize = { least: 1 << 10, most: 1 << 21, statesForOne: 8 }
+/** Size of the cache of {@link LastStateChooser}: `least` entries plus one per `statesPerEntry` states, up to `most`. */
+const cacheSize = { least: 1 << 10, most: 1 << 21, statesPerEntry: 8 }
 
 export class RunChooser {
-  readonly #cache: LastStates['cache']
+  readonly #cache: LastStateChooser['cache']
 
   /** @param search a finished breadth-first search without partial-order reduction */
   constructor(
     readonly search: Search,
     readonly contents: ContentIndex,
   ) {
-    const { least, most, statesForOne } = cacheSize
-    const entries = Math.min(most, least + Math.floor(search.states.size / statesForOne))
+    const { least, most, statesPerEntry } = cacheSize
+    const entries = Math.min(most, least + Math.floor(search.states.size / statesPerEntry))
     this.#cache = { address: contents.memory.allocate(8 * entries), entries }
   }
 
@@ -85,21 +85,30 @@ export class RunChooser {
     )
   }
 
-  /** Chooses the last state of a trace from a range of states; see {@link LastStates.lastStates}. */
-  *lastStates(range: Range, property: string, found?: number): Generator<void, Choice<VectorPair> | undefined> {
+  /** Chooses the last state of a trace from a range of states; see {@link LastStateChooser.lastStates}. */
+  *lastStates(
+    range: StateRange,
+    property: string,
+    found?: number,
+  ): Generator<void, RankedStates<VectorPair> | undefined> {
     const { search, contents } = this
-    yield* contents.facts.updating()
-    const endings = new Endings(search.model, search.limits, property)
-    return this.#withVectors(yield* new LastStates(search, contents, endings, this.#cache).lastStates(range, found))
+    yield* contents.summaries.updating()
+    const endings = new RunEndings(search.model, search.limits, property)
+    return this.#withVectors(
+      yield* new LastStateChooser(search, contents, endings, this.#cache).lastStates(range, found),
+    )
   }
 
   /** Chooses a predecessor of the targets from a range of states; see {@link statesBefore}. */
-  *statesBefore(range: Range, targets: readonly VectorPair[]): Generator<void, Choice<VectorPair> | undefined> {
-    yield* this.contents.facts.updating()
+  *statesBefore(
+    range: StateRange,
+    targets: readonly VectorPair[],
+  ): Generator<void, RankedStates<VectorPair> | undefined> {
+    yield* this.contents.summaries.updating()
     return this.#withVectors(yield* statesBefore(this.search, this.contents, range, targets))
   }
 
-  #withVectors(choice: Choice<number> | undefined): Choice<VectorPair> | undefined {
+  #withVectors(choice: RankedStates<number> | undefined): RankedStates<VectorPair> | undefined {
     return choice && { ...choice, states: choice.states.map((state) => pairOf(this.search, state)) }
   }
 }
@@ -115,10 +124,10 @@ export function* reducedRunTo(
 ): Generator<void, ShownRun> {
   const { model, levelEnds } = search
   const levelOf = (state: number) => levelEnds.filter((end) => end <= state).length
-  const endings = new Endings(model, search.limits, property)
+  const endings = new RunEndings(model, search.limits, property)
   const decides = (state: VectorPair) =>
-    endings.test.isOfStuckStates ? endings.from(state) : endings.test.isDecidedAt(endings.numbered(state))
-  yield* contents.facts.updating()
+    endings.test.isAboutDeadlocks ? endings.from(state) : endings.test.isDecidedAt(endings.numbered(state))
+  yield* contents.summaries.updating()
   let [state, end] = rangeOf(search, levelOf(found))
   const path = [found]
   for (let least = Number.POSITIVE_INFINITY; state < end; state++) {
@@ -134,7 +143,7 @@ export function* reducedRunTo(
   return runOf(search, statesThrough(model, tests), { property })
 }
 
-const rangeOf = ({ levelEnds, states }: Search, level: number): Range => [
+const rangeOf = ({ levelEnds, states }: Search, level: number): StateRange => [
   levelEnds[level - 1] ?? 0,
   levelEnds[level] ?? states.size,
 ]
@@ -148,17 +157,17 @@ const rangeOf = ({ levelEnds, states }: Search, level: number): Range => [
 function* statesBefore(
   search: Search,
   contents: ContentIndex,
-  range: Range,
+  range: StateRange,
   targets: readonly VectorPair[],
-): Generator<void, Choice<number> | undefined> {
+): Generator<void, RankedStates<number> | undefined> {
   const { successors } = search
   const isTarget = contents.isOneOf(targets)
-  const least = new Least<number>()
-  for (const state of yield* contents.near(...range, targets[0])) {
-    const fraction = contents.fractionOf(state)
-    if (fraction > least.rank) break
+  const least = new LowestRanked<number>()
+  for (const state of yield* contents.possiblePredecessors(...range, targets[0])) {
+    const unitHash = contents.unitHashOf(state)
+    if (unitHash > least.rank) break
     const step = firstStep(successors, pairOf(search, state), () => isTarget(successors))
-    if (step) least.offer(faultCost(step.action.kind) + fraction, state)
+    if (step) least.offer(faultCost(step.action.kind) + unitHash, state)
     yield
   }
   return least.choice
@@ -171,13 +180,13 @@ function* statesBefore(
 
 /** What a property is evaluated on; must match assembly/order/lastStates.ts. */
 const subject = { state: 0, step: 1, stuckState: 2 } as const
-/** Byte offsets of the action in the core's record of a buffered successor; must match assembly/rows.ts. */
-const ofRow = { kind: 4, a: 8, b: 12 } as const
-/** Range of content hashes (`fractionOf`) for each pass. A hit with a small hash lets later passes skip most states. */
-const passes = [0, 1 / 64, 1 / 8, 1]
-const stride = 1 << 12
+/** Byte offsets of the action in the core's record of a buffered successor; must match assembly/successorBuffer.ts. */
+const successorOffset = { kind: 4, a: 8, b: 12 } as const
+/** Range of content hashes (`unitHashOf`) for each pass. A hit with a small hash lets later passes skip most states. */
+const passBoundaries = [0, 1 / 64, 1 / 8, 1]
+const statesPerYield = 1 << 12
 
-class LastStates {
+class LastStateChooser {
   /** Size of the property's read set when it was last sent to the core; see `#noteReads`. */
   #reads = -1
   #readsNetwork = false
@@ -186,7 +195,7 @@ class LastStates {
   constructor(
     readonly search: Search,
     readonly contents: ContentIndex,
-    readonly endings: Endings,
+    readonly endings: RunEndings,
     readonly cache: { readonly address: number; readonly entries: number },
   ) {}
 
@@ -195,19 +204,19 @@ class LastStates {
    *
    * @param found a state of the range where the trace probably can end
    */
-  *lastStates([from, to]: Range, found?: number): Generator<void, Choice<number> | undefined> {
+  *lastStates([from, to]: StateRange, found?: number): Generator<void, RankedStates<number> | undefined> {
     const { search, contents, endings, cache } = this
     const { core } = contents.memory
     const hasEnding = (state: number) => endings.from(pairOf(search, state)) !== undefined
-    const least = new Least<number>()
+    const least = new LowestRanked<number>()
     if (found !== undefined && hasEnding(found)) least.offer(contents.rankOf(found), found)
     core.beginCandidates(this.#subject, cache.address, cache.entries)
-    for (let pass = 1; pass < passes.length; pass++) {
+    for (let pass = 1; pass < passBoundaries.length; pass++) {
       for (let state = from; state < to; yield) {
-        const end = Math.min(state + stride, to)
-        state = core.nextCandidate(state, end, passes[pass - 1], passes[pass], least.rank)
+        const end = Math.min(state + statesPerYield, to)
+        state = core.nextCandidate(state, end, passBoundaries[pass - 1], passBoundaries[pass], least.rank)
         if (state === end) continue
-        if (state !== found && !this.#isCleared(state) && hasEnding(state)) least.offer(contents.rankOf(state), state)
+        if (state !== found && !this.#isRuledOut(state) && hasEnding(state)) least.offer(contents.rankOf(state), state)
         state++
       }
     }
@@ -215,30 +224,34 @@ class LastStates {
   }
 
   get #subject(): number {
-    const { isOfStuckStates, property } = this.endings.test
-    return isOfStuckStates ? subject.stuckState : property.decidedBy === 'step' ? subject.step : subject.state
+    const { isAboutDeadlocks, property } = this.endings.test
+    return isAboutDeadlocks ? subject.stuckState : property.decidedBy === 'step' ? subject.step : subject.state
   }
 
   /**
    * Judges the successors of a state that are not in the core's cache.
    * @returns `true` if none can decide the property
    */
-  #isCleared(candidate: number): boolean {
+  #isRuledOut(candidate: number): boolean {
     const { search, endings } = this
     const { memory } = this.contents
-    const { components } = this.contents.facts
+    const { components } = this.contents.summaries
     const { core } = memory
-    if (core.lacksMoves.value || endings.test.isOfStuckStates) return false
+    if (core.lacksMoves.value || endings.test.isAboutDeadlocks) return false
     const before = endings.numbered(pairOf(search, candidate))
     const after = search.successors
-    for (let row = core.showDoubtful(); row !== 0; row = core.showDoubtful()) {
-      components.shown(after.configuration, after.network)
-      const action = { kind: memory.at(row + ofRow.kind), a: memory.at(row + ofRow.a), b: memory.at(row + ofRow.b) }
+    for (let successor = core.showNextUntested(); successor !== 0; successor = core.showNextUntested()) {
+      components.readShown(after.configuration, after.network)
+      const action = {
+        kind: memory.at(successor + successorOffset.kind),
+        a: memory.at(successor + successorOffset.a),
+        b: memory.at(successor + successorOffset.b),
+      }
       const judged = endings.judge(before, action, after)
       if (judged === 'decides') return false
       if (judged === undefined) continue
       this.#noteReads()
-      core.noteHarmlessRow(row)
+      core.markSuccessorHarmless(successor)
     }
     return true
   }

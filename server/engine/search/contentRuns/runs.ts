@@ -7,14 +7,14 @@ import type { Limits } from '../limits.js'
 import type { ShownRun, StoredRun } from '../parts.js'
 import { TableStore } from '../storage/tableStore.js'
 import type { StateTest } from '../vectorPairs.js'
-import { Endings, firstStep } from './endings.js'
+import { firstStep, RunEndings } from './endings.js'
 
-interface Searched extends Pick<StoredRun, 'model' | 'shortest'> {
+interface SearchContext extends Pick<StoredRun, 'model' | 'shortest'> {
   readonly limits: Limits
 }
 
 /** Creates a run with its own empty store. */
-export function emptyRun({ model, shortest }: Searched): { readonly run: StoredRun; readonly store: TableStore } {
+export function emptyRun({ model, shortest }: SearchContext): { readonly run: StoredRun; readonly store: TableStore } {
   const states = new TableStore(new Successors(model))
   const { configurations, successors } = states
   const load = (state: number) => states.load(state)
@@ -25,7 +25,7 @@ export function emptyRun({ model, shortest }: Searched): { readonly run: StoredR
 
 /** Builds a run from a path of consecutive states, dropping any cycles. */
 export function runOf(
-  searched: Searched,
+  searched: SearchContext,
   path: readonly VectorPair[],
   { property, last }: Omit<Finding, 'state'>,
 ): ShownRun {
@@ -38,9 +38,9 @@ export function runOf(
  *
  * @param tests one per level. Each accepted state has a step into the next level, or finally one that ends the run.
  */
-export function runThrough(search: Searched, property: string, tests: readonly StateTest[]): ShownRun {
+export function runThrough(search: SearchContext, property: string, tests: readonly StateTest[]): ShownRun {
   const states = statesThrough(search.model, tests)
-  const endings = new Endings(search.model, search.limits, property)
+  const endings = new RunEndings(search.model, search.limits, property)
   const { last } = endings.from(states.at(-1)!) ?? fail(search.model)
   if (endings.test.property.decidedBy === 'step') return runOf(search, states, { property, last: last?.action })
   return runOf(search, last ? [...states, last] : states, { property })
@@ -53,15 +53,15 @@ export function runThrough(search: Searched, property: string, tests: readonly S
  * @param refusal error to throw if there is no such run, which shows that the nodes are not symmetric
  */
 export function runThroughOrbits(
-  search: Searched,
+  search: SearchContext,
   orbits: readonly StateTest[],
   { property, last }: Finding,
   refusal?: Error,
 ): ShownRun {
   const { model, limits } = search
   const states = statesThrough(model, orbits, anyStep, refusal)
-  const endings = new Endings(model, limits, property)
-  if (!last && !endings.test.isOfStuckStates) return runOf(search, states, { property })
+  const endings = new RunEndings(model, limits, property)
+  if (!last && !endings.test.isAboutDeadlocks) return runOf(search, states, { property })
   const ending = endings.from(states.at(-1)!, anyStep) ?? fail(model, refusal)
   return runOf(search, states, { property, last: ending.last?.action })
 }

@@ -19,8 +19,8 @@ import type { Search } from '../search.js'
 import { shorterLists } from '../shorterLists.js'
 import { TableStore } from '../storage/tableStore.js'
 import { pairOf, pathTo } from '../vectorPairs.js'
-import { Counterparts } from './counterparts.js'
-import { Endings } from './endings.js'
+import { ActionTranslator } from './actionTranslator.js'
+import { RunEndings } from './endings.js'
 import { runOf } from './runs.js'
 
 /** State limits for the breadth-first search. Lower after a random walk, whose trace is usually too long anyway. */
@@ -30,12 +30,12 @@ const maxStates = { afterWalk: 2000, otherwise: 20_000 }
 const maxSteps = { inVain: 50_000, all: 500_000 }
 
 /** A path as a linked list: its last step, and the path before it. */
-interface Path {
+interface LinkedPath {
   readonly state: VectorPair
   readonly action?: CodedAction
   /** The envelopes that the last step has sent. */
   readonly sent?: readonly number[] | undefined
-  readonly before?: Path
+  readonly before?: LinkedPath
   /** Does the last step, or the state after it, decide the property? */
   readonly decides?: boolean
 }
@@ -50,7 +50,7 @@ export function* shorterRun(
   onShorter?: (run: ShownRun) => void,
 ): Generator<void, ShownRun> {
   const { model, successors, limits } = search
-  const endings = new Endings(model, limits, finding.property)
+  const endings = new RunEndings(model, limits, finding.property)
   let [taken, takenAtBest] = [0, 0]
   let { computed } = model.localStates
   /** Whether a machine has run since the last call. Cached steps are too fast to be worth a yield. */
@@ -59,16 +59,16 @@ export function* shorterRun(
     computed = model.localStates.computed
     return computed > before
   }
-  const isEnd = ({ state, decides }: Path) =>
-    endings.test.isOfStuckStates ? endings.from(state) !== undefined : decides
+  const isEnd = ({ state, decides }: LinkedPath) =>
+    endings.test.isAboutDeadlocks ? endings.from(state) !== undefined : decides
 
   /** Extends a path by each enabled action that matches one of `actions`. No other step is computed. */
-  function longer(before: Path, actions: readonly CodedAction[]): Path[] {
-    const paths: Path[] = []
+  function longer(before: LinkedPath, actions: readonly CodedAction[]): LinkedPath[] {
+    const paths: LinkedPath[] = []
     taken++
     copyInto(successors, before.state)
     const sink: SuccessorSink = {
-      wants: (kind, a, b) => actions.some((action) => comesOf(action, kind, a, b)),
+      wants: (kind, a, b) => actions.some((action) => isOutcomeOf(action, kind, a, b)),
       successor(kind, a, b, step) {
         const action = { kind, a, b }
         if (actions.some((each) => isLike(action, each)))
@@ -82,15 +82,15 @@ export function* shorterRun(
   }
 
   /** @returns `undefined` if a bound excludes the last step */
-  function judged(path: Path): Path | undefined {
+  function judged(path: LinkedPath): LinkedPath | undefined {
     const verdict = endings.judge(endings.numbered(path.before!.state), path.action!, path.state)
     return verdict && { ...path, decides: verdict === 'decides' }
   }
 
   /** Replays the given steps in order, skipping disabled ones. @returns the path up to a finding, if any */
-  function* attempt(steps: readonly Path[]): Generator<void, Path | undefined> {
+  function* attempt(steps: readonly LinkedPath[]): Generator<void, LinkedPath | undefined> {
     // Random walks contain needless protocol rounds. Removing one changes the terms in all later messages.
-    const counterparts = search.sampled ? new Counterparts(model) : undefined
+    const counterparts = search.sampled ? new ActionTranslator(model) : undefined
     let path = start
     for (const step of steps) {
       if (isEnd(path)) return path
@@ -99,14 +99,14 @@ export function* shorterRun(
         ? undefined
         : (counterparts?.of(step.action!, step.before!.state, path.state) ?? step.action)
       const next = action ? firstResult(longer(path, [action]), judged) : step
-      if (next && action) counterparts?.pair(step.sent, next.sent)
+      if (next && action) counterparts?.matchSent(step.sent, next.sent)
       path = next ?? path
       if (hasComputed()) yield
     }
     return isEnd(path) ? path : undefined
   }
 
-  function shown(end: Path): ShownRun {
+  function shown(end: LinkedPath): ShownRun {
     const last = finding.last && end.action
     const path = chainTo(last ? end.before! : end).map(({ state }) => state)
     return runOf(search, path, { property: finding.property, last })
@@ -114,15 +114,15 @@ export function* shorterRun(
 
   const found = search.runTo(finding)
   const states = pathTo(found.run.states, found.finding.state).map((state) => pairOf(found.run, state))
-  const start: Path = { state: states[0] }
-  let needed: Path[] = []
+  const start: LinkedPath = { state: states[0] }
+  let needed: LinkedPath[] = []
   for (let at = 1; at < states.length; at++) {
     needed.push(stepBetween(successors, states[at - 1], states[at]))
     if (hasComputed()) yield
   }
   if (found.finding.last)
     needed.push({ state: states.at(-1)!, action: found.finding.last, before: needed.at(-1) ?? start })
-  let best: Path | undefined
+  let best: LinkedPath | undefined
   for (const rest of shorterLists(() => needed, search.sampled ? 'thorough' : 'forward')) {
     const shorter = yield* attempt(rest)
     if (shorter) {
@@ -150,12 +150,12 @@ export function* shorterRun(
 }
 
 /** Finds the step between two states. It is usually cached, so uncached deliveries are tried last. */
-function stepBetween(successors: Successors, before: VectorPair, state: VectorPair): Path {
+function stepBetween(successors: Successors, before: VectorPair, state: VectorPair): LinkedPath {
   const { localStates, envelopes } = successors.model
   const isCheap = (kind: number, a: number) =>
     kind !== ActionKind.deliver ||
     localStates.hasMet(before.configuration[envelopes.all[a].to], envelopes.all[a].content)
-  let path: Path | undefined
+  let path: LinkedPath | undefined
   const successor: SuccessorSink['successor'] = (kind, a, b, step) => {
     if (!isSameState(successors, state)) return true
     path = { state, action: { kind, a, b }, sent: step?.sent, before: { state: before } }
@@ -167,7 +167,7 @@ function stepBetween(successors: Successors, before: VectorPair, state: VectorPa
 }
 
 /** Whether `action` can be an outcome of the action passed to `SuccessorSink.wants`. */
-function comesOf(action: CodedAction, kind: number, a: number, b: number): boolean {
+function isOutcomeOf(action: CodedAction, kind: number, a: number, b: number): boolean {
   if (action.a !== a || (isDelivery(action.kind) ? ActionKind.deliver : action.kind) !== kind) return false
   return isAboutMessage(kind) || kind === ActionKind.crash || indexIn(action.b) === b
 }

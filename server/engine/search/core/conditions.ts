@@ -4,24 +4,24 @@ import type { CoreStore } from './coreStore.js'
 
 /** Results of a condition; must match assembly/tables/conditions.ts. */
 export const answers = { false: 1, true: 2 } as const
-/** The cache is cleared once it exceeds both `least` entries and one entry per `statesForOne` states. */
-const memoSize = { least: 1 << 15, statesForOne: 16 }
+/** The cache is cleared once it exceeds both `minEntries` entries and one entry per `statesPerEntry` states. */
+const memoSize = { minEntries: 1 << 15, statesPerEntry: 16 }
 
 /** The parts of states that a condition has read so far. */
-interface Reads {
+interface ConditionReads {
   readonly parts: Set<number>
   /** The read set as last published to the core, and its address. */
-  listed?: { readonly size: number; readonly parts: readonly number[]; readonly address: number }
+  published?: { readonly size: number; readonly parts: readonly number[]; readonly address: number }
 }
 
 /**
  * Evaluates the inputs' `when` conditions for the core. A result holds in all states that agree on what the condition
  * has read, so the core caches it by those parts; see assembly/tables/conditions.ts.
  */
-export class Conditions {
+export class CoreConditions {
   readonly #views: NodeReads
   readonly #state: Successors
-  readonly #reads: readonly Reads[]
+  readonly #reads: readonly ConditionReads[]
   readonly #memo: number
   readonly #block: number
 
@@ -34,7 +34,7 @@ export class Conditions {
     this.#state = new Successors(model, this.#views)
     // In a timed model, conditions can also read whether the network is stable, which is in the environment.
     this.#reads = model.conditions.all.map(() => ({ parts: new Set(model.clock ? [model.nodes.length] : []) }))
-    this.#memo = memory.memo()
+    this.#memo = memory.createMemo()
     this.#block = memory.allocateWords(1 + model.conditions.count)
     memory.put(this.#block, this.#memo)
     memory.set(field.conditions, this.#block)
@@ -43,7 +43,7 @@ export class Conditions {
   /** See `judgeCondition` in assembly/imports.ts. */
   judge(condition: number): number {
     const { parts } = this.#reads[condition]
-    this.store.components.shown(this.#state.configuration, this.#state.network)
+    this.store.components.readShown(this.#state.configuration, this.#state.network)
     this.#views.forget()
     this.#views.read = parts
     const answer = this.#state.meetsCondition(condition) ? answers.true : answers.false
@@ -54,12 +54,12 @@ export class Conditions {
 
   /** Empties the memo if it is full. Single-threaded. */
   makeRoom(): void {
-    if (this.#isFull) this.store.memory.core.forgetAll(this.#memo)
+    if (this.#isFull) this.store.memory.core.clearMemo(this.#memo)
   }
 
   get #isFull(): boolean {
     const entries = this.store.memory.at(this.#memo)
-    return entries > memoSize.least && entries > this.store.size / memoSize.statesForOne
+    return entries > memoSize.minEntries && entries > this.store.size / memoSize.statesPerEntry
   }
 
   #noteNetwork(parts: Set<number>): void {
@@ -74,31 +74,31 @@ export class Conditions {
 
   #remember(condition: number, answer: number): void {
     const { memory, components } = this.store
-    const { parts, address } = this.#listed(condition)
-    const shown = memory.core.view()
+    const { parts, address } = this.#publishReads(condition)
+    const shown = memory.core.shownAddress()
     const valueIn = (part: number) =>
       part < components.count ? memory.at(shown + 4 * part) : part === components.count ? this.#state.inFlight() : 0
     for (let at = 0, branch = address; at < parts.length && !memory.isCrowded; at += 2) {
       const first = valueIn(parts[at])
       const second = valueIn(parts[at + 1])
-      const known = memory.core.remembered(this.#memo, branch, first, second)
+      const known = memory.core.memoGet(this.#memo, branch, first, second)
       // Branch ids are odd, so that none equals the address of a trie's root.
       const next = known || (at + 2 === parts.length ? answer : 2 * memory.at(this.#memo) + 1)
-      if (!known) memory.remember(this.#memo, branch, first, second, next)
+      if (!known) memory.memoSet(this.#memo, branch, first, second, next)
       branch = next
     }
   }
 
   /** Publishes a condition's read set if it has grown. The old list stays, because other threads may be reading it. */
-  #listed(condition: number): NonNullable<Reads['listed']> {
+  #publishReads(condition: number): NonNullable<ConditionReads['published']> {
     const reads = this.#reads[condition]
-    if (reads.listed?.size === reads.parts.size) return reads.listed
+    if (reads.published?.size === reads.parts.size) return reads.published
     const { memory, components } = this.store
     const parts = [...reads.parts]
     while (parts.length === 0 || parts.length % 2 !== 0) parts.push(components.count + 1)
     const address = memory.store([parts.length, ...parts])
     Atomics.store(memory.words, (this.#block >>> 2) + 1 + condition, address)
-    reads.listed = { size: reads.parts.size, parts, address }
-    return reads.listed
+    reads.published = { size: reads.parts.size, parts, address }
+    return reads.published
   }
 }

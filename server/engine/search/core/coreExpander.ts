@@ -3,9 +3,9 @@ import { exceedsInFlight } from '../limits.js'
 import type { Expander, RecordedEdges } from '../parts.js'
 import type { Search } from '../search.js'
 import type { CoreJudging } from './coreJudging.js'
-import { type CoreMemory, field, Trap } from './coreMemory.js'
+import { type CoreMemory, field, WasmTrap } from './coreMemory.js'
 import type { CoreStore } from './coreStore.js'
-import { type Round, type RoundReport, Rounds, roundList } from './rounds.js'
+import { type ParallelRound, ParallelRounds, type RoundReport, roundList } from './rounds.js'
 import { maxThreads } from './threads.js'
 
 const none = -1
@@ -14,7 +14,7 @@ const none = -1
 const maxEdges = 512
 
 /** Within this many states of the `states` limit, only one thread works, so that the search stops exactly there. */
-const marginOfStates = 1 << 20
+const stateLimitMargin = 1 << 20
 
 /**
  * Expands states in the core, a WebAssembly module (assembly/), in one thread or in several. The core applies moves that
@@ -22,23 +22,23 @@ const marginOfStates = 1 << 20
  */
 export class CoreExpander implements Expander {
   /** State count at which small components are first grouped, even if the layout has not overflowed. Tests lower it. */
-  static groupedFrom = 1 << 16
+  static minStatesForGrouping = 1 << 16
   readonly memory: CoreMemory
   cursor = 0
-  #rounds: Rounds | undefined
+  #rounds: ParallelRounds | undefined
   /** Whether the stored states are being repacked, during which the tables cannot be read. */
   #repacking = false
   #hasTriedGrouping = false
   /** The main thread's remaining work after a parallel round; `undefined` if there is none. */
   #restOfRound: Iterator<void, void> | undefined
   /** States that the workers have deferred, for the main thread to expand after the round. */
-  #postponed: number[] = []
+  #deferred: number[] = []
   /** Value of `cursor` once the deferred states are expanded. */
-  #cursorAfterPostponed = 0
+  #cursorAfterDeferred = 0
   /** Worker threads are used only if at least this many states remain in the level. */
-  #fewestForThreads = 0
+  #minStatesForThreads = 0
   /** Each thread's counters when last read: all successors, those outside `within`, those with too many messages. */
-  readonly #counted: (readonly number[])[] = []
+  readonly #lastCounts: (readonly number[])[] = []
 
   constructor(
     readonly search: Search,
@@ -56,11 +56,11 @@ export class CoreExpander implements Expander {
    * Starts the worker threads, unless they are running. The search uses them as soon as all are ready.
    *
    * @param count number of threads, including the main thread
-   * @param worth workers are used only if at least this many states remain in the level
+   * @param minStates workers are used only if at least this many states remain in the level
    */
-  startThreads(count: number, worth = 2048): void {
-    if (count > 1) this.#rounds ??= new Rounds(this.memory, Math.min(count, maxThreads))
-    this.#fewestForThreads = worth
+  startThreads(count: number, minStates = 2048): void {
+    if (count > 1) this.#rounds ??= new ParallelRounds(this.memory, Math.min(count, maxThreads))
+    this.#minStatesForThreads = minStates
   }
 
   /** Whether all worker threads have started. */
@@ -88,7 +88,7 @@ export class CoreExpander implements Expander {
   }
 
   get isConsistent(): boolean {
-    return !this.#restOfRound && !this.#repacking && this.#postponed.length === 0 && !this.#rounds?.isOpen
+    return !this.#restOfRound && !this.#repacking && this.#deferred.length === 0 && !this.#rounds?.isInterrupted
   }
 
   advance(to: number, levelEnd: number): void {
@@ -97,47 +97,47 @@ export class CoreExpander implements Expander {
     const end = mustFetch ? Math.min(levelEnd, this.store.fetch(this.cursor, to, this.#rounds?.count ?? 1)) : levelEnd
     if (this.#repacking) this.#repackPiece()
     else if (this.#restOfRound) this.#continueRound(this.#restOfRound)
-    else if (this.#postponed.length > 0) this.#expandPostponed()
+    else if (this.#deferred.length > 0) this.#expandDeferred()
     else if (this.#isGroupingNext()) this.#beginRepacking()
     else if (this.#rounds && this.#isRoundNext(this.#rounds, end)) this.#advanceInRound(this.#rounds, end)
-    else this.#advanceAlone(to)
+    else this.#advanceSingleThreaded(to)
     const { core } = this.memory
     this.#count(0, [core.generated.value, core.outside.value, core.cutByInFlight.value])
     if (this.memory.get(field.cutByStates)) this.search.cutByStates = true
   }
 
   #count(thread: number, counts: readonly number[]): void {
-    const [generated, outside, cutByInFlight] = counts.map((count, at) => count - (this.#counted[thread]?.[at] ?? 0))
-    this.#counted[thread] = counts
+    const [generated, outside, cutByInFlight] = counts.map((count, at) => count - (this.#lastCounts[thread]?.[at] ?? 0))
+    this.#lastCounts[thread] = counts
     this.search.generated += generated
     this.search.outside += outside
     this.search.cutByInFlight += cutByInFlight
   }
 
-  #advanceAlone(to: number): void {
+  #advanceSingleThreaded(to: number): void {
     const { core } = this.memory
     try {
       this.cursor = core.run(this.cursor, to)
     } catch (error) {
-      if (error instanceof Trap) throw error
-      this.memory.set(field.mayWait, 0)
+      if (error instanceof WasmTrap) throw error
+      this.memory.set(field.mayDefer, 0)
       // Judge the successors buffered before the error. If they decide all properties, the error is irrelevant.
-      core.settle()
+      core.flushSuccessors()
       if (!this.search.stopped) throw error
     }
     if (this.memory.get(field.stopped)) this.search.stopped = true
-    this.#repackIfOutgrown()
+    this.#repackIfOverflowed()
   }
 
   /** Repacks the stored states if a value id has overflowed the key layout. */
-  #repackIfOutgrown(): void {
-    if (!this.memory.get(field.outgrown)) return
-    if (this.search.stopped) this.memory.core.adapt()
+  #repackIfOverflowed(): void {
+    if (!this.memory.get(field.layoutOverflow)) return
+    if (this.search.stopped) this.memory.core.changeLayout()
     else this.#beginRepacking()
   }
 
   #beginRepacking(): void {
-    this.memory.core.beginAdapting()
+    this.memory.core.beginLayoutChange()
     this.#repacking = true
   }
 
@@ -147,27 +147,27 @@ export class CoreExpander implements Expander {
 
   /** Is it time to try a key layout that groups small components? Returns `true` at most once. */
   #isGroupingNext(): boolean {
-    if (this.#hasTriedGrouping || this.store.size < CoreExpander.groupedFrom) return false
+    if (this.#hasTriedGrouping || this.store.size < CoreExpander.minStatesForGrouping) return false
     this.#hasTriedGrouping = true
     return this.memory.core.mayBeginGrouping() !== 0
   }
 
   /** Expands the deferred states for at most one {@link slice}, or until the search stops or must repack. */
-  #expandPostponed(): void {
-    const states = this.#postponed
+  #expandDeferred(): void {
+    const states = this.#deferred
     const until = now() + slice
-    this.#postponed = []
+    this.#deferred = []
     try {
       for (const [at, state] of states.entries()) {
         if (this.search.stopped) return
         if (at > 0 && now() >= until) {
-          this.#postponed = states.slice(at)
+          this.#deferred = states.slice(at)
           return
         }
         this.cursor = state
-        this.#advanceAlone(state + 1)
+        this.#advanceSingleThreaded(state + 1)
         if (this.#repacking) {
-          this.#postponed = states.slice(at)
+          this.#deferred = states.slice(at)
           return
         }
       }
@@ -177,25 +177,25 @@ export class CoreExpander implements Expander {
       if (fault) throw fault
     } catch (error) {
       // Rewind, so that the search re-expands all states of an interrupted round one at a time.
-      if (this.#rounds?.isOpen) this.cursor = this.#cursorAfterPostponed
-      this.#rounds?.leave()
+      if (this.#rounds?.isInterrupted) this.cursor = this.#cursorAfterDeferred
+      this.#rounds?.abandon()
       throw error
     }
-    this.cursor = this.#cursorAfterPostponed
+    this.cursor = this.#cursorAfterDeferred
   }
 
   /** Whether to expand the next states in a parallel round. */
-  #isRoundNext(rounds: Rounds, levelEnd: number): boolean {
-    if (rounds.isOpen) return true
-    if (!rounds.ready || levelEnd - this.cursor < this.#fewestForThreads) return false
+  #isRoundNext(rounds: ParallelRounds, levelEnd: number): boolean {
+    if (rounds.isInterrupted) return true
+    if (!rounds.ready || levelEnd - this.cursor < this.#minStatesForThreads) return false
     const { states } = this.search.limits
     // Use one thread near the state limit, so that the search stops exactly there.
-    return states === undefined || this.store.size + marginOfStates < states
+    return states === undefined || this.store.size + stateLimitMargin < states
   }
 
   /** Runs a round in all threads, and then does the work that only the main thread can do. */
-  #advanceInRound(rounds: Rounds, levelEnd: number): void {
-    this.judging.judgedUntil = now() + slice
+  #advanceInRound(rounds: ParallelRounds, levelEnd: number): void {
+    this.judging.judgingDeadline = now() + slice
     this.store.moves.makeRoom()
     const round = rounds.work(this.cursor, levelEnd)
     this.#continueRound(this.#judgeRound(round))
@@ -213,27 +213,27 @@ export class CoreExpander implements Expander {
       }
     } catch (error) {
       // Drop the round, so that the search re-expands all its states one at a time.
-      this.#postponed = []
-      this.#rounds?.leave()
+      this.#deferred = []
+      this.#rounds?.abandon()
       throw error
     }
-    this.#repackIfOutgrown()
-    if (!this.#repacking) this.#expandPostponed()
+    this.#repackIfOverflowed()
+    if (!this.#repacking) this.#expandDeferred()
   }
 
   /** Judges the states and transitions that could not be judged during the round. Yields often. */
-  *#judgeRound(round: Round): Generator<void, void> {
+  *#judgeRound(round: ParallelRound): Generator<void, void> {
     const { from, to, isOver, reports } = round
     const { core } = this.memory
     const gaps = reports.map((report) => report.list(roundList.gaps))
     const moved = closeGaps(gaps, this.store.size, (to) => core.moveLast(this.store.table, to))
-    const putOff = reports.flatMap((report) => [...report.list(roundList.putOff).filter((state) => state !== none)])
+    const putOff = reports.flatMap((report) => [...report.list(roundList.deferred).filter((state) => state !== none)])
     const stuck = reports.flatMap((report) => [...report.list(roundList.stuck)])
     reports.forEach((report, index) => {
       if (index > 0) this.#count(index, report.counts)
     })
-    this.#postponed = putOff.sort((a, b) => a - b)
-    this.#cursorAfterPostponed = isOver ? to : from
+    this.#deferred = putOff.sort((a, b) => a - b)
+    this.#cursorAfterDeferred = isOver ? to : from
     for (const state of reports.flatMap((report) => report.unjudgedStates)) {
       if (!this.search.stopped) this.judging.judgeShown(moved(state), this.judging.show(moved(state)))
       yield

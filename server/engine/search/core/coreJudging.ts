@@ -11,33 +11,33 @@ import {
 } from '../../semantics/index.js'
 import { messagesIn } from '../limits.js'
 import type { Search } from '../search.js'
-import { answers, Conditions } from './conditions.js'
-import { type CoreImports, type CoreMemory, field, Trap } from './coreMemory.js'
+import { answers, CoreConditions } from './conditions.js'
+import { type CoreImports, type CoreMemory, field, WasmTrap } from './coreMemory.js'
 import type { CoreStore } from './coreStore.js'
 
 /** Facts about a configuration, as bits; see assembly/tables/configurations.ts. */
-const flag = { judged: 1, inside: 2, depends: 4, decidesNothing: 8 } as const
+const flag = { judged: 1, inside: 2, dependsOnMessages: 4, decidesNothing: 8 } as const
 
 const none = -1
 
 /** Encodes a limit as a 32-bit word. One too large to fit is unreachable, and so means no limit. */
 const limitOf = (limit: number | undefined): number => (limit === undefined || limit >= 2 ** 32 ? none : limit)
 
-const stride = 1024
+const statesPerYield = 1024
 
 /** The symmetry operations that the core needs to store one state per orbit; see assembly/symmetry. */
-export interface Orbits extends Pick<CoreImports, 'describe' | 'rename'> {
+export interface OrbitOperations extends Pick<CoreImports, 'describe' | 'rename'> {
   /** Hash of a value that is invariant under renaming of nodes. */
-  outlineOf(value: unknown): number
+  symmetricHashOf(value: unknown): number
   /** Returns a test: is a state a renaming of one of `states`? */
   isOneOf(states: readonly VectorPair[]): (state: VectorPair) => boolean
 }
 
 /** What the core needs to expand states in macro steps; see assembly/macroSteps.ts. */
-export interface MacroAnswers extends Pick<CoreImports, 'fill'> {
+export interface MacroStepCallbacks extends Pick<CoreImports, 'fill'> {
   /** The state after a macro step, as far as predicates read it. */
   vectorsAfter(state: number, action: CodedAction): StateVectors
-  /** Records that a configuration decides no property, in place of {@link HarmlessExcerpts}. */
+  /** Records that a configuration decides no property, in place of {@link HarmlessProjections}. */
   addHarmless(configuration: number, locals: Int32Array): void
 }
 
@@ -50,13 +50,13 @@ export const judgesSuccessors = ({ protocol }: Model): boolean =>
 /** Implements the core's callbacks, which evaluate machines and properties, and tells it which results it may cache. */
 export class CoreJudging {
   /** Deadline after which a parallel round stops judging states. */
-  judgedUntil = 0
+  judgingDeadline = 0
   /** The first error thrown by a machine or predicate in a round. Its state is deferred, and usually throws again. */
   errorInRound: unknown
   readonly memory: CoreMemory
   readonly judge: Judge
-  readonly conditions: Conditions | undefined
-  readonly #harmless: HarmlessExcerpts
+  readonly conditions: CoreConditions | undefined
+  readonly #harmless: HarmlessProjections
   /** Scratch vectors for the state that the core passes to a callback. */
   readonly #vectors: VectorPair
   /** Number of states that were judged during rounds. */
@@ -66,28 +66,28 @@ export class CoreJudging {
     readonly search: Search,
     readonly store: CoreStore,
     views: RoleViews,
-    readonly orbits?: Orbits,
-    readonly macros?: MacroAnswers,
+    readonly orbits?: OrbitOperations,
+    readonly macros?: MacroStepCallbacks,
   ) {
     const { model, limits, judge } = search
     const { memory, moves } = store
     this.memory = memory
     this.judge = judge
-    // `within` and step properties intern every configuration anyway, so turn `HarmlessExcerpts` off.
+    // `within` and step properties intern every configuration anyway, so turn `HarmlessProjections` off.
     if (model.protocol.within || judge.judgesSteps) views.unread.clear()
-    this.#harmless = new HarmlessExcerpts(memory, views)
+    this.#harmless = new HarmlessProjections(memory, views)
     this.#vectors = copyOf(search.successors)
-    this.conditions = model.hasConditions ? new Conditions(model, store) : undefined
+    this.conditions = model.hasConditions ? new CoreConditions(model, store) : undefined
     memory.checker = {
-      fill: (what, node, position) => this.#answer(() => (macros ?? moves).fill(what, node, position), 0),
-      putIn: (mailbox, envelope) => this.#answer(() => moves.putIn(mailbox, envelope), none),
+      fill: (what, node, position) => this.#guardCallback(() => (macros ?? moves).fill(what, node, position), 0),
+      putIn: (mailbox, envelope) => this.#guardCallback(() => moves.putIn(mailbox, envelope), none),
       observe: (observer, state, observations) =>
-        this.#answer(() => moves.observe(observer, state, observations), none),
-      judgeCondition: (condition) => this.#answer(() => this.conditions!.judge(condition), 0),
-      isPremature: (node, timer) => this.#answer(() => this.#isPremature(node, timer), 0),
-      describe: (component, value) => this.#answer(() => orbits!.describe(component, value), 0),
-      rename: (...question) => this.#answer(() => orbits!.rename(...question), none),
-      judgeConfiguration: (number) => this.#answer(() => this.#judgeConfiguration(number), 0),
+        this.#guardCallback(() => moves.observe(observer, state, observations), none),
+      judgeCondition: (condition) => this.#guardCallback(() => this.conditions!.judge(condition), 0),
+      isPremature: (node, timer) => this.#guardCallback(() => this.#isPremature(node, timer), 0),
+      describe: (component, value) => this.#guardCallback(() => orbits!.describe(component, value), 0),
+      rename: (...question) => this.#guardCallback(() => orbits!.rename(...question), none),
+      judgeConfiguration: (number) => this.#guardCallback(() => this.#judgeConfiguration(number), 0),
       isInside: (number) => this.#isInside(number),
       judgeState: (state, number) => this.judgeShown(state, number),
       judgeInRound: (number) => this.#judgeInRound(number),
@@ -96,8 +96,8 @@ export class CoreJudging {
     }
     memory.set(field.maxStates, limitOf(limits.states))
     memory.set(field.maxInFlight, limitOf(limits.inFlight))
-    memory.set(field.insideByCount, memory.memo())
-    memory.set(field.sound, memory.memo())
+    memory.set(field.insideByCount, memory.createMemo())
+    memory.set(field.safeObserverStates, memory.createMemo())
     memory.set(field.judgesNodes, Number(this.#judgesNodes))
     memory.set(field.bounded, Number(model.protocol.within !== undefined))
     memory.set(field.judgesStuck, Number(this.judge.judgesStuck))
@@ -112,8 +112,8 @@ export class CoreJudging {
   /** Judges the stored states from `first` on. Yields often. @returns `false` if one of them is outside `within` */
   *judgeStored(first: number): Generator<void, boolean> {
     const { size } = this.store
-    for (let from = first; from < size && !this.search.stopped; from += stride, yield)
-      if (!this.memory.core.judgeStored(from, Math.min(from + stride, size))) return false
+    for (let from = first; from < size && !this.search.stopped; from += statesPerYield, yield)
+      if (!this.memory.core.judgeStored(from, Math.min(from + statesPerYield, size))) return false
     return true
   }
 
@@ -127,8 +127,8 @@ export class CoreJudging {
     this.judge.forget()
     this.search.load(0)
     for (let number = 0; number < this.search.configurations.size; number++) {
-      const flags = this.memory.core.marks(number)
-      if (flags & flag.depends) return false
+      const flags = this.memory.core.configurationFlags(number)
+      if (flags & flag.dependsOnMessages) return false
       if (!(flags & flag.judged) || flags & flag.inside) continue
       this.search.configurations.read(number, configuration)
       if (this.search.admitsConfiguration(this.search.successors, number) !== false) return false
@@ -141,12 +141,12 @@ export class CoreJudging {
   /**
    * Runs a callback. If a machine or predicate throws during a parallel round, saves the error and returns `nothing`.
    */
-  #answer(ask: () => number, nothing: number): number {
-    if (!this.memory.isRound) return ask()
+  #guardCallback(ask: () => number, nothing: number): number {
+    if (!this.memory.isInParallelRound) return ask()
     try {
       return ask()
     } catch (error) {
-      if (error instanceof Trap) throw error
+      if (error instanceof WasmTrap) throw error
       this.errorInRound ??= error
       return nothing
     }
@@ -155,8 +155,8 @@ export class CoreJudging {
   #judgeConfiguration(number: number): number {
     const inside = this.search.admitsConfiguration(this.#shown(), number)
     for (const each of this.search.reducers) each.noteBound?.(this.#vectors, number)
-    const flags = flag.judged | (inside === undefined ? flag.depends : inside ? flag.inside : 0)
-    this.memory.core.mark(number, flags)
+    const flags = flag.judged | (inside === undefined ? flag.dependsOnMessages : inside ? flag.inside : 0)
+    this.memory.core.setConfigurationFlags(number, flags)
     return flags
   }
 
@@ -167,27 +167,27 @@ export class CoreJudging {
       const { core } = this.memory
       const count = messagesIn(this.search.model, this.#vectors.network)
       const memo = this.memory.get(field.insideByCount)
-      if (core.remembered(memo, number, count, 0) === 0) this.memory.remember(memo, number, count, 0, 1 + inside)
+      if (core.memoGet(memo, number, count, 0) === 0) this.memory.memoSet(memo, number, count, 0, 1 + inside)
     }
     return inside
   }
 
-  /** Judges the state in the core's `shown` vector. @param number id of its configuration */
+  /** Judges the state in the core's `readShown` vector. @param number id of its configuration */
   judgeShown(state: number, number: number): void {
     const { configuration: locals, network } = this.#shown()
     if (!this.judge.knowsState(number)) this.search.judgeVectors(state, number, locals, network)
-    this.#noteKnown(number, locals)
+    this.#cacheIfHarmless(number, locals)
     this.updateFlags()
   }
 
   /**
-   * Judges the state in the core's `shown` vector during a parallel round.
+   * Judges the state in the core's `readShown` vector during a parallel round.
    *
    * @returns 0 if it must be judged again after the round, because it decides a property or a predicate throws
    */
   #judgeInRound(number: number): number {
     // End a round that takes too long. The remaining states are judged afterwards, where the search can pause.
-    if ((++this.#judged & 63) === 0 && now() > this.judgedUntil) this.memory.endRound()
+    if ((++this.#judged & 63) === 0 && now() > this.judgingDeadline) this.memory.endRound()
     const { configuration: locals, network } = this.#shown()
     const { judge } = this
     try {
@@ -196,36 +196,36 @@ export class CoreJudging {
       // The predicate will throw again after the round, and the error is reported then.
       return 0
     }
-    this.#noteKnown(number, locals)
+    this.#cacheIfHarmless(number, locals)
     return 1
   }
 
   /** Lets the core cache that a configuration decides no property, if that holds for any messages in flight. */
-  #noteKnown(number: number, locals: Int32Array): void {
+  #cacheIfHarmless(number: number, locals: Int32Array): void {
     const { core } = this.memory
     for (const each of this.search.reducers) each.noteProperties?.(this.#vectors)
     if (!this.judge.knowsState(number)) return
-    core.mark(number, core.marks(number) | flag.decidesNothing)
-    this.#rememberSound(locals)
+    core.setConfigurationFlags(number, core.configurationFlags(number) | flag.decidesNothing)
+    this.#markObserversSafe(locals)
     if (this.macros) this.macros.addHarmless(number, locals)
     else if (this.judge.judgesNodes) this.#harmless.add(number)
   }
 
   /** Records that the observers' states in a configuration violate nothing. */
-  #rememberSound(locals: Int32Array): void {
+  #markObserversSafe(locals: Int32Array): void {
     const memory = this.memory
-    const memo = memory.get(field.sound)
+    const memo = memory.get(field.safeObserverStates)
     this.search.model.observers.all.forEach((_, observer) => {
       const component = this.search.model.observers.first + observer
       const state = this.store.components.number(component, locals[component])
-      if (memory.core.remembered(memo, observer, state, 0) === 0) memory.remember(memo, observer, state, 0, 1)
+      if (memory.core.memoGet(memo, observer, state, 0) === 0) memory.memoSet(memo, observer, state, 0, 1)
     })
   }
 
   /**
    * Judges a step. With symmetry the core passes only a representative, so the actual successor is recomputed.
    *
-   * @param configuration id of the successor's configuration; `undefined` if the successor is not in `shown`
+   * @param configuration id of the successor's configuration; `undefined` if the successor is not in `readShown`
    * @returns `true` if the same action in the same configuration need not be judged again
    */
   judgeStep(state: number, action: CodedAction, configuration: number | undefined): boolean {
@@ -255,7 +255,7 @@ export class CoreJudging {
     if (this.search.stopped) this.memory.set(field.stopped, 1)
   }
 
-  /** Unpacks a state into the core's `shown` vector. @returns the id of its configuration */
+  /** Unpacks a state into the core's `readShown` vector. @returns the id of its configuration */
   show(state: number): number {
     const { core } = this.memory
     const configuration = core.configurationOf(state)
@@ -270,9 +270,9 @@ export class CoreJudging {
     return premature!.in(state)(node, place, timer) ? answers.true : answers.false
   }
 
-  /** Reads the state in the core's `shown` vector. The next call overwrites the result. */
+  /** Reads the state in the core's `readShown` vector. The next call overwrites the result. */
   #shown(): VectorPair {
-    this.store.components.shown(this.#vectors.configuration, this.#vectors.network)
+    this.store.components.readShown(this.#vectors.configuration, this.#vectors.network)
     return this.#vectors
   }
 }
@@ -281,9 +281,9 @@ export class CoreJudging {
  * Lets the core skip judging a state if, in all roles that predicates read, it equals a state that decided no property.
  * See assembly/tables/harmless.ts.
  */
-export class HarmlessExcerpts {
+export class HarmlessProjections {
   /** The cache is worth its memory only from this many configurations on. Tests lower it. */
-  static worth = 1 << 14
+  static minConfigurations = 1 << 14
   /** Number of roles that no predicate had read when the core's cache was created; `undefined` if there is none yet. */
   #unread: number | undefined
 
@@ -295,7 +295,7 @@ export class HarmlessExcerpts {
   /** Records that a configuration decides no property. The predicates must have read it through `views`. */
   add(configuration: number): void {
     const { size } = this.views.unread
-    if (size === 0 || (this.#unread === undefined && configuration < HarmlessExcerpts.worth)) return
+    if (size === 0 || (this.#unread === undefined && configuration < HarmlessProjections.minConfigurations)) return
     // A predicate has read another role, so start a new cache whose keys include that role.
     if (size !== this.#unread) this.#begin()
     this.memory.core.markHarmless(configuration)

@@ -1,6 +1,6 @@
 /** Instantiates the core's WebAssembly module, and manages the tables and memos in its shared memory. */
 
-import { arrayOf, type Words } from '../checkpoint/fileFormat.js'
+import { arrayOf, type WordStream } from '../checkpoint/fileFormat.js'
 import { RecordFiles } from '../storage/recordFiles.js'
 import { coreBinary } from './coreBinary.js'
 
@@ -12,7 +12,7 @@ export interface CoreImports {
   judgeCondition(input: number): number
   isPremature(node: number, timer: number): number
   describe(component: number, value: number): number
-  rename(...question: Renamed): number
+  rename(...question: RenameArguments): number
   judgeConfiguration(configuration: number): number
   isInside(configuration: number): number
   judgeState(state: number, configuration: number): void
@@ -22,7 +22,7 @@ export interface CoreImports {
 }
 
 /** Arguments of the core's call to `rename`; see assembly/imports.ts. */
-export type Renamed = [
+export type RenameArguments = [
   component: number,
   value: number,
   toLow: number,
@@ -52,35 +52,35 @@ interface CoreExports {
   forgetJudgements(keepsOutside: number): void
   judgeStored(from: number, to: number): number
   moveLast(table: number, to: number): void
-  view(): number
+  shownAddress(): number
   run(from: number, to: number): number
-  settle(): void
+  flushSuccessors(): void
   ampleSetIn(state: number): number
-  nextOverturned(from: number, to: number): number
-  fractionOf(state: number): number
-  selectByFraction(from: number, to: number, low: number, high: number): number
+  nextInvalidatedState(from: number, to: number): number
+  unitHashOf(state: number): number
+  selectByUnitHash(from: number, to: number, low: number, high: number): number
   rankOf(state: number): number
-  selectNear(from: number, to: number, target: number, hasClock: number): number
+  selectPossiblePredecessors(from: number, to: number, target: number, hasClock: number): number
   readonly lacksMoves: { readonly value: number }
   beginCandidates(subject: number, cache: number, entries: number): void
   noteRead(component: number): void
   nextCandidate(from: number, to: number, low: number, high: number, most: number): number
-  showDoubtful(): number
-  noteHarmlessRow(row: number): void
+  showNextUntested(): number
+  markSuccessorHarmless(row: number): void
   countReduced(from: number, to: number): number
   unmarkReduced(state: number): void
   showRepresentative(vector: number): void
   predecessorOf(state: number): number
   layOut(): void
-  outgrows(component: number, value: number): number
-  adapt(): void
-  beginAdapting(): void
+  overflowsLayout(component: number, value: number): number
+  changeLayout(): void
+  beginLayoutChange(): void
   mayBeginGrouping(): number
   repackPiece(): number
   chooseSharedPiece(threads: number): number
   sharePiece(): void
   forgetShapes(): void
-  forgetRows(): void
+  resetSuccessorBuffer(): void
   readState(state: number): void
   findState(vector: number): number
   writeEdges(state: number, targets: number, actions: number, most: number): number
@@ -88,19 +88,19 @@ interface CoreExports {
   internConfiguration(vector: number): number
   configurationOf(state: number): number
   readConfiguration(number: number): void
-  marks(configuration: number): number
-  mark(configuration: number, marks: number): void
+  configurationFlags(configuration: number): number
+  setConfigurationFlags(configuration: number, marks: number): void
   beginHarmless(components: number, width: number): void
   markHarmless(configuration: number): void
-  furnish(table: number, bytes: number): void
+  initialiseTable(table: number, bytes: number): void
   makeRoom(table: number): void
-  chooseEarlyParts(): void
-  reachFurther(table: number): void
+  chooseEarlySegments(): void
+  ensureDirectoryHeadroom(table: number): void
   size(table: number): number
-  remember(memo: number, a: number, b: number, c: number, value: number): void
-  rememberAll(memo: number, oldSlots: number, oldCount: number): void
-  remembered(memo: number, a: number, b: number, c: number): number
-  forgetAll(memo: number): void
+  memoSet(memo: number, a: number, b: number, c: number, value: number): void
+  rehashMemo(memo: number, oldSlots: number, oldCount: number): void
+  memoGet(memo: number, a: number, b: number, c: number): number
+  clearMemo(memo: number): void
   allocate(bytes: number): number
   free(at: number, bytes: number): void
   freeBytes(): number
@@ -124,8 +124,8 @@ interface CoreExports {
   beginShards(partitions: number, level: number): void
   shardOf(partition: number): number
   emptyShard(partition: number): void
-  entryOf(component: number, value: number): number
-  nameValue(component: number, value: number, entry: number, hash: number): void
+  dictionaryIdOf(component: number, value: number): number
+  setDictionaryId(component: number, value: number, entry: number, hash: number): void
 }
 
 /** Byte offsets of the header's fields; must match assembly/memory.ts. */
@@ -135,7 +135,7 @@ export const field = {
   states: 8,
   configurations: 12,
   messages: 20,
-  with: 24,
+  mailboxAfterSend: 24,
   observed: 28,
   global: 32,
   steps: 36,
@@ -151,7 +151,7 @@ export const field = {
   from: 88,
   to: 92,
   components: 96,
-  sound: 100,
+  safeObserverStates: 100,
   judgesNodes: 104,
   configuration: 108,
   stepsReadNetwork: 116,
@@ -164,7 +164,7 @@ export const field = {
   threads: 532,
 
   expected: 544,
-  outgrown: 548,
+  layoutOverflow: 548,
   messageBytes: 552,
   keyBytes: 560,
   configurationBytes: 564,
@@ -177,34 +177,34 @@ export const field = {
   catalogue: 700,
   postpones: 704,
   symmetry: 708,
-  nextPart: 832,
-  madeRoom: 836,
-  mayWait: 896,
+  nextSegment: 832,
+  enlargedSegments: 836,
+  mayDefer: 896,
 } as const
 
 export const header = 1024
 /** Converts an offset in the header into an address. */
 export const addressOf = (offset: number): number => header + offset
 /** Byte range of the header that threads use to synchronise; see threads.ts. */
-const threadWords = 128
-const endOfThreadWords = 512
+const syncWordsOffset = 128
+const syncWordsEnd = 512
 const pageBytes = 65536
 /** Number of bytes that 32-bit addresses can reach. */
-const addressable = 65536 * pageBytes
+const addressableBytes = 65536 * pageBytes
 /**
  * Slots kept free in each hash index segment during a parallel round: a base, plus more per thread. The reserve must
  * exceed what threads insert before they notice that a segment is nearly full.
  */
 const spareSlots = 64
-const spareSlotsOfThread = 128
+const spareSlotsPerThread = 128
 /** What a thread does about a nearly full table: enlarge it, report it, or stop; see assembly/tables/table.ts. */
-export const crowded = { enlarge: 0, tell: 1, full: 2 } as const
+export const crowded = { enlarge: 0, report: 1, full: 2 } as const
 /** Size of the arenas from which small blocks are allocated. */
-const smallBytes = 4096
+const arenaBytes = 4096
 /** The core may read this many bytes past a block; must match assembly/memory.ts. */
-const readBehind = 16
+const overreadBytes = 16
 /** Size of the block that describes a table, in bytes; see assembly/tables/keys.ts. */
-const bytesOfTable = 256
+const tableHeaderBytes = 256
 /** Kinds of extra value that a table stores with each key; must match assembly/tables/keys.ts. */
 const extraKinds = { byte: 1, predecessor: 2 } as const
 
@@ -216,17 +216,17 @@ declare const WebAssembly: {
   readonly Instance: new (module: object, imports: object) => { readonly exports: unknown }
 }
 /** The error that a WebAssembly trap throws. */
-export const Trap = WebAssembly.RuntimeError
+export const WasmTrap = WebAssembly.RuntimeError
 /** Is the error a failed allocation? V8 throws a RangeError, and the core traps. Any other trap is a bug in the core. */
 export const isOutOfMemory = (error: unknown): boolean =>
-  (error instanceof Trap && error.message === 'unreachable') ||
+  (error instanceof WasmTrap && error.message === 'unreachable') ||
   (error instanceof RangeError && /allocat|Invalid typed array length|Array buffer/i.test(error.message))
 
 const compiled = new WebAssembly.Module(Buffer.from(coreBinary, 'base64'))
 
 export class CoreMemory {
   /** Limit on the size of the memory. Tests lower it to simulate running out. */
-  static maxBytes = addressable
+  static maxBytes = addressableBytes
   readonly core: CoreExports
   /** Address of the main thread's report about a round; see assembly/thread.ts. */
   readonly report: number
@@ -240,8 +240,8 @@ export class CoreMemory {
   readonly #tables: number[] = []
   readonly #memos: number[] = []
   /** The free range of the current arena for small blocks. */
-  #small = 0
-  #endOfSmall = 0
+  #arenaNext = 0
+  #arenaEnd = 0
 
   constructor() {
     const maximum = CoreMemory.maxBytes / pageBytes
@@ -251,7 +251,7 @@ export class CoreMemory {
       ...Object.fromEntries(
         WebAssembly.Module.imports(compiled).map(({ name }) => [
           name,
-          (...operands: Renamed) => (this.checker[name] as CoreImports['rename'])(...operands),
+          (...operands: RenameArguments) => (this.checker[name] as CoreImports['rename'])(...operands),
         ]),
       ),
       readFile: (file: number, index: number, into: number, bytes: number) =>
@@ -275,22 +275,22 @@ export class CoreMemory {
     return this.get(field.top) >>> 0
   }
 
-  /** A view of the used memory, for {@link putBack}. Nothing may write to the memory until the caller has read it. */
+  /** A view of the used memory, for {@link restoreImage}. Nothing may write to the memory until the caller has read it. */
   image(): Int32Array {
     return this.words.subarray(header >>> 2, this.bytes >>> 2)
   }
 
   /** Restores a memory image. It must come from a memory that was set up for the same model. */
-  putBack(image: Words): void {
-    const room = header + 4 * image.length + readBehind - this.words.byteLength
+  restoreImage(image: WordStream): void {
+    const room = header + 4 * image.length + overreadBytes - this.words.byteLength
     if (room > 0) this.shared.grow(Math.ceil(room / pageBytes))
     const target = this.words.subarray(header >>> 2, (header >>> 2) + image.length)
     arrayOf(image, target)
     // The image does not record the arena's free range, so start a new arena.
-    this.#small = this.#endOfSmall = 0
+    this.#arenaNext = this.#arenaEnd = 0
     // Clear the synchronisation words, because the threads of the saved search do not exist here.
-    this.words.fill(0, (header + threadWords) >>> 2, (header + endOfThreadWords) >>> 2)
-    this.core.forgetRows()
+    this.words.fill(0, (header + syncWordsOffset) >>> 2, (header + syncWordsEnd) >>> 2)
+    this.core.resetSuccessorBuffer()
   }
 
   get(offset: number): number {
@@ -302,25 +302,25 @@ export class CoreMemory {
   }
 
   at(address: number): number {
-    return this.#reaching(address)[address >>> 2]
+    return this.#wordsCovering(address)[address >>> 2]
   }
 
   put(address: number, value: number): void {
-    this.#reaching(address)[address >>> 2] = value
+    this.#wordsCovering(address)[address >>> 2] = value
   }
 
   /** Atomically publishes a pointer, so that a thread that reads it also sees all earlier writes. */
   publish(address: number, value: number): void {
-    Atomics.store(this.#reaching(address), address >>> 2, value)
+    Atomics.store(this.#wordsCovering(address), address >>> 2, value)
   }
 
   /** Writes consecutive 32-bit words, starting at an address. */
   write(address: number, numbers: readonly number[]): void {
-    this.#reaching(address + 4 * numbers.length - 4).set(numbers, address >>> 2)
+    this.#wordsCovering(address + 4 * numbers.length - 4).set(numbers, address >>> 2)
   }
 
   /** A 32-bit view of the memory that covers an address. The view is cached, because creating one is slow. */
-  #reaching(address: number): Int32Array {
+  #wordsCovering(address: number): Int32Array {
     if (address >>> 2 < this.#words.length) return this.#words
     // Another thread may have enlarged the memory. `grow` makes this thread notice.
     this.shared.grow(0)
@@ -329,7 +329,7 @@ export class CoreMemory {
 
   /** A view of the bytes of a block, not a copy. */
   block(address: number, bytes: number): Uint8Array {
-    return new Uint8Array(this.#reaching(address + bytes - 1).buffer, address >>> 0, bytes)
+    return new Uint8Array(this.#wordsCovering(address + bytes - 1).buffer, address >>> 0, bytes)
   }
 
   /** Allocates a block of zeros. @returns its address */
@@ -340,13 +340,13 @@ export class CoreMemory {
   /** Allocates a small zeroed block from an arena. It is never freed. */
   allocateWords(words: number): number {
     const bytes = 4 * words
-    if (bytes > this.#endOfSmall - this.#small) {
-      if (bytes > smallBytes / 8) return this.allocate(bytes)
-      this.#small = this.allocate(smallBytes)
-      this.#endOfSmall = this.#small + smallBytes
+    if (bytes > this.#arenaEnd - this.#arenaNext) {
+      if (bytes > arenaBytes / 8) return this.allocate(bytes)
+      this.#arenaNext = this.allocate(arenaBytes)
+      this.#arenaEnd = this.#arenaNext + arenaBytes
     }
-    const at = this.#small
-    this.#small += bytes
+    const at = this.#arenaNext
+    this.#arenaNext += bytes
     return at
   }
 
@@ -364,10 +364,10 @@ export class CoreMemory {
    * @param extra kind of the number that is stored with each key
    * @returns the address of the table
    */
-  table(bytes: number, extra: keyof typeof extraKinds): number {
-    const at = this.allocate(bytesOfTable)
+  createTable(bytes: number, extra: keyof typeof extraKinds): number {
+    const at = this.allocate(tableHeaderBytes)
     this.put(at + 4, extraKinds[extra])
-    this.core.furnish(at, bytes)
+    this.core.initialiseTable(at, bytes)
     this.#tables.push(at)
     return at
   }
@@ -379,16 +379,16 @@ export class CoreMemory {
    */
   beginRound(threads: number): void {
     this.set(field.threads, threads)
-    this.set(field.spareSlots, threads > 1 ? spareSlots + threads * spareSlotsOfThread : 0)
+    this.set(field.spareSlots, threads > 1 ? spareSlots + threads * spareSlotsPerThread : 0)
     if (threads === 1) return
     for (const memo of this.#memos) if (this.#isFilled(memo, 6) || this.#freeInRound(memo) < 128) this.#enlarge(memo)
     const states = this.get(field.states)
     for (const table of this.#tables) if (table !== states) this.core.makeRoom(table)
-    this.core.reachFurther(states)
+    this.core.ensureDirectoryHeadroom(states)
   }
 
   /** Whether a parallel round is in progress. */
-  get isRound(): boolean {
+  get isInParallelRound(): boolean {
     return this.get(field.threads) > 1
   }
 
@@ -403,7 +403,7 @@ export class CoreMemory {
   }
 
   /** Creates a memo, a table from three numbers to one; see assembly/tables/memo.ts. @returns its address */
-  memo(): number {
+  createMemo(): number {
     const slots = 256
     const at = this.allocate(12)
     this.put(at + 4, this.allocate(16 * slots))
@@ -418,11 +418,11 @@ export class CoreMemory {
    *
    * @param value must not be 0
    */
-  remember(memo: number, a: number, b: number, c: number, value: number): void {
-    if (this.isRound) {
+  memoSet(memo: number, a: number, b: number, c: number, value: number): void {
+    if (this.isInParallelRound) {
       if (this.#isFilled(memo, 7)) this.endRound()
     } else if (this.#isFilled(memo, 6)) this.#enlarge(memo)
-    if (!this.isCrowded) this.core.remember(memo, a, b, c, value)
+    if (!this.isCrowded) this.core.memoSet(memo, a, b, c, value)
   }
 
   /** Are more than `eighths` eighths of a memo's slots in use? */
@@ -441,7 +441,7 @@ export class CoreMemory {
     const larger = count + (count >>> 1)
     this.put(memo + 4, this.allocate(16 * larger))
     this.put(memo + 8, larger)
-    this.core.rememberAll(memo, slots, count)
+    this.core.rehashMemo(memo, slots, count)
     this.core.free(slots, 16 * count)
   }
 }

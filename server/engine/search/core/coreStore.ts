@@ -1,15 +1,15 @@
 import type { Successors, VectorPair, Vectors } from '../../semantics/index.js'
 import type { StateStore } from '../parts.js'
-import { Components } from './components.js'
+import { ComponentIds } from './componentIds.js'
 import { CoreMemory, field } from './coreMemory.js'
 import { MoveLists } from './moveLists.js'
 
 /** Must be a multiple of the core's chunk size, because only whole chunks are spilled to disk. */
-const stride = 1 << 15
+const statesPerYield = 1 << 15
 /** Id of the file of predecessors; must match assembly/storage/disk.ts. */
 const predecessorFile = 0
 /** A compacted store keeps at most 1/256 of the states queued in memory, and caches configurations for 1/64. */
-const statesForOne = { queued: 256, configuration: 64 }
+const statesPerEntry = { queued: 256, configuration: 64 }
 
 /**
  * State store in the core's memory, with a packed key and a predecessor per state. Configurations are interned on
@@ -17,10 +17,10 @@ const statesForOne = { queued: 256, configuration: 64 }
  */
 export class CoreStore implements StateStore {
   /** Minimum allowances of a compacted store: queued states per thread, and configurations. Tests lower them. */
-  static allowed = { queued: 1 << 13, configurations: 1 << 15 }
+  static minAllowance = { queued: 1 << 13, configurations: 1 << 15 }
   readonly memory = new CoreMemory()
   readonly files = this.memory.files
-  readonly components: Components
+  readonly components: ComponentIds
   readonly configurations: Vectors
   readonly moves: MoveLists
   /** Address of the state table. */
@@ -37,15 +37,15 @@ export class CoreStore implements StateStore {
   constructor(successors: Successors) {
     const { memory } = this
     const { model } = successors
-    const components = new Components(memory, model)
+    const components = new ComponentIds(memory, model)
     this.components = components
     memory.set(field.components, components.count)
     memory.set(field.configuration, model.width)
     memory.set(field.nodes, model.nodes.length)
     memory.set(field.observers, model.observers.all.length)
     memory.core.layOut()
-    memory.set(field.configurations, memory.table(memory.get(field.configurationBytes), 'byte'))
-    this.table = memory.table(memory.get(field.keyBytes), 'predecessor')
+    memory.set(field.configurations, memory.createTable(memory.get(field.configurationBytes), 'byte'))
+    this.table = memory.createTable(memory.get(field.keyBytes), 'predecessor')
     memory.set(field.states, this.table)
     this.moves = new MoveLists(model, successors, memory, components)
     this.configurations = {
@@ -55,7 +55,7 @@ export class CoreStore implements StateStore {
       intern: (source) => memory.core.internConfiguration(components.put(source, undefined)),
       read(id, into) {
         memory.core.readConfiguration(id)
-        components.shown(into, undefined)
+        components.readShown(into, undefined)
       },
     }
   }
@@ -96,7 +96,7 @@ export class CoreStore implements StateStore {
 
   read(state: number, locals: Int32Array, network: Int32Array): void {
     this.memory.core.readState(state)
-    this.components.shown(locals, network)
+    this.components.readShown(locals, network)
   }
 
   numberOf({ configuration, network }: VectorPair): number {
@@ -116,8 +116,8 @@ export class CoreStore implements StateStore {
     this.#wasMemoryFull = isMemoryFull
     core.beginCompacting()
     this.#limitConfigurations()
-    for (let from = 0; from < size; from += stride) {
-      core.spillStates(from, from + stride)
+    for (let from = 0; from < size; from += statesPerYield) {
+      core.spillStates(from, from + statesPerYield)
       yield from / size / 2
     }
     for (let left = core.fingerprintPiece(); left > 0; left = core.fingerprintPiece()) yield 1 - left / size / 2
@@ -131,7 +131,11 @@ export class CoreStore implements StateStore {
   /** Loads a compacted store's next queued states from disk. @returns the state number after the last one loaded */
   fetch(from: number, to: number, threads: number): number {
     const { size } = this
-    const queued = Math.max(to - from, CoreStore.allowed.queued * threads, Math.floor(size / statesForOne.queued))
+    const queued = Math.max(
+      to - from,
+      CoreStore.minAllowance.queued * threads,
+      Math.floor(size / statesPerEntry.queued),
+    )
     this.#limitConfigurations()
     if (to > this.#fetchedEnd || size > this.#spilledSize + queued) this.#keepInMemory(from, from + queued)
     return this.#fetchedEnd
@@ -148,7 +152,7 @@ export class CoreStore implements StateStore {
   }
 
   #limitConfigurations(): void {
-    const most = Math.max(CoreStore.allowed.configurations, this.size / statesForOne.configuration)
+    const most = Math.max(CoreStore.minAllowance.configurations, this.size / statesPerEntry.configuration)
     if (this.configurations.size > most) this.#forgetConfigurations()
   }
 

@@ -1,5 +1,5 @@
 /** Thrown if a checkpoint's steps or states do not match the model. */
-export class OtherSteps extends Error {
+export class StepMismatch extends Error {
   constructor(why = 'is of another protocol, or of an earlier version in which this protocol had other steps') {
     super(why)
   }
@@ -12,13 +12,13 @@ export const firstCustomKind = 8
  * Log of the calls that interned the model's values. The core's memory holds only ids, so restoring a checkpoint
  * replays these calls in order, to give each id its value back.
  */
-export class Journal {
+export class InterningJournal {
   /** `undefined` while nothing is recorded. */
   words: number[] | undefined
   readonly replayers: ((operands: Int32Array) => void)[] = []
 
   /** Registers a kind of entry with its replay function. @returns the function that records such an entry */
-  kind(replay: (operands: Int32Array) => void): (...operands: Iterable<number>[]) => void {
+  registerKind(replay: (operands: Int32Array) => void): (...operands: Iterable<number>[]) => void {
     const kind = firstCustomKind + this.replayers.push(replay) - 1
     return (...operands) => {
       if (!this.words) return

@@ -9,16 +9,16 @@ import {
   slot,
   withOutcome,
 } from '../../semantics/index.js'
-import type { Components } from './components.js'
+import type { ComponentIds } from './componentIds.js'
+import { CoreIntArray } from './coreIntArray.js'
 import { addressOf, type CoreMemory, field } from './coreMemory.js'
-import { firstCustomKind, Journal, OtherSteps } from './journal.js'
-import { Numbers } from './numbers.js'
+import { firstCustomKind, InterningJournal, StepMismatch } from './journal.js'
 
 /** Parts of the list of a node's own moves, in the order of actions: timers, inputs, and the rest. */
 const ownParts = 3
 const ownPart = (kind: number): number => (kind === ActionKind.timer ? 0 : kind === ActionKind.input ? 1 : 2)
 /** A memo's key packs `environment * nodesOfKey + node` into one word; must match assembly/tables/moveLists.ts. */
-const nodesOfKey = 512
+const nodeKeyFactor = 512
 /**
  * Layout of a message in a mailbox's contents: the index of its delivery word, and the flags in its first word. Must
  * match assembly/tables/moveLists.ts.
@@ -33,9 +33,18 @@ const envelopeShift = 2
 const isGate = 0x200
 
 /** Kinds of requests from the core, as in assembly/imports.ts. An entry of the journal is a kind and its operands. */
-const asked = { contents: 0, effects: 1, delivered: 2, lost: 3, own: 4, mailboxMoves: 5, putIn: 6, observe: 7 } as const
+const requestKind = {
+  contents: 0,
+  effects: 1,
+  delivered: 2,
+  lost: 3,
+  own: 4,
+  mailboxMoves: 5,
+  putIn: 6,
+  observe: 7,
+} as const
 /** Requests that are never journalled, because checkpointed checks with gates or `capacity` use the direct expander. */
-const alsoAsked = { gated: 8, rejections: 9 } as const
+const unjournalledRequestKind = { gated: 8, rejections: 9 } as const
 
 /** Notified of each step after its moves are recorded. All ids are the model's. */
 export interface StepListener {
@@ -51,23 +60,23 @@ export class MoveLists {
   readonly #own: number
   readonly #mailboxMoves: number
   readonly #global: number
-  readonly #with: number
+  readonly #mailboxAfterSend: number
   readonly #observed: number
   readonly #rejected: number = 0
   /** Number of words of a message in the contents of a mailbox. */
   readonly #messageWords: number
   /** Receiver of each envelope. */
-  readonly #receivers: Numbers
+  readonly #receivers: CoreIntArray
   /** For each node, the address of the contents of each of its mailboxes. */
-  readonly #contents: readonly Numbers[]
+  readonly #contents: readonly CoreIntArray[]
   /**
    * Address of an empty list with one part, and after it of one with {@link ownParts}. All empty lists share them, so
    * that they stay in the processor's cache.
    */
-  readonly #nothing: number
+  readonly #emptyList: number
   readonly #locals: Int32Array
   readonly #mailboxes: Int32Array
-  readonly journal = new Journal()
+  readonly journal = new InterningJournal()
   listener: StepListener | undefined
   /** Whether a journal is being replayed. Recomputed moves must then match those in the restored memory. */
   #isRestoring = false
@@ -76,35 +85,35 @@ export class MoveLists {
     readonly model: Model,
     readonly successors: Successors,
     readonly memory: CoreMemory,
-    readonly components: Components,
+    readonly components: ComponentIds,
   ) {
-    this.#messages = memory.memo()
-    this.#own = memory.memo()
+    this.#messages = memory.createMemo()
+    this.#own = memory.createMemo()
     // Two kinds of moves depend on a whole mailbox: Byzantine nodes never send a message that is already there, and
     // time cannot pass while a message is due.
-    this.#mailboxMoves = model.lies.length > 0 || model.clock ? memory.memo() : 0
-    this.#global = memory.memo()
-    this.#with = memory.memo()
-    this.#observed = memory.memo()
+    this.#mailboxMoves = model.lies.length > 0 || model.clock ? memory.createMemo() : 0
+    this.#global = memory.createMemo()
+    this.#mailboxAfterSend = memory.createMemo()
+    this.#observed = memory.createMemo()
     memory.set(field.messages, this.#messages)
     memory.set(field.own, this.#own)
     memory.set(field.mailboxMoves, this.#mailboxMoves)
     memory.set(field.global, this.#global)
-    memory.set(field.with, this.#with)
+    memory.set(field.mailboxAfterSend, this.#mailboxAfterSend)
     memory.set(field.observed, this.#observed)
     this.#messageWords = model.mailboxes.discipline === 'set' ? 3 : 2
     memory.set(field.messageBytes, 4 * this.#messageWords)
-    this.#receivers = new Numbers(memory, addressOf(field.receivers))
+    this.#receivers = new CoreIntArray(memory, addressOf(field.receivers))
     const contents = memory.allocate(4 * model.nodes.length)
     memory.set(field.contents, contents)
-    this.#contents = model.nodes.map((_, node) => new Numbers(memory, contents + 4 * node))
-    this.#nothing = memory.allocate(4 * (1 + ownParts))
-    memory.put(this.#nothing, 4)
+    this.#contents = model.nodes.map((_, node) => new CoreIntArray(memory, contents + 4 * node))
+    this.#emptyList = memory.allocate(4 * (1 + ownParts))
+    memory.put(this.#emptyList, 4)
     this.#locals = new Int32Array(successors.configuration.length)
     this.#mailboxes = new Int32Array(successors.network.length)
     const { queues } = model
     if (!queues) return
-    this.#rejected = memory.memo()
+    this.#rejected = memory.createMemo()
     const fullAt = model.nodes.map((_, node) => Math.min(queues.fullOf(node) ?? 2 ** 30, 2 ** 30))
     memory.set(field.queues, memory.store([this.#rejected, ...fullAt]))
   }
@@ -118,15 +127,15 @@ export class MoveLists {
 
   /** Enlarges the arrays before a round, if they are nearly full. */
   makeRoom(): void {
-    for (const numbers of this.#growing) numbers.makeRoom()
+    for (const numbers of this.#growableArrays) numbers.makeRoom()
   }
 
   /** Length and capacity of each array in the core's memory. */
-  get room(): readonly (readonly number[])[] {
-    return this.#growing.map(({ room }) => room)
+  get arraySizes(): readonly (readonly number[])[] {
+    return this.#growableArrays.map(({ lengthAndCapacity }) => lengthAndCapacity)
   }
 
-  get #growing(): readonly Numbers[] {
+  get #growableArrays(): readonly CoreIntArray[] {
     return [this.#receivers, ...this.#contents]
   }
 
@@ -140,8 +149,8 @@ export class MoveLists {
     const { model } = this
     this.#isRestoring = true
     this.journal.words = undefined
-    this.#growing.forEach((numbers, index) => {
-      numbers.room = room[index]
+    this.#growableArrays.forEach((numbers, index) => {
+      numbers.lengthAndCapacity = room[index]
     })
     const [width, nodes] = [this.#locals.length, this.#mailboxes.length]
     for (let at = 0; at < journal.length;) {
@@ -150,12 +159,12 @@ export class MoveLists {
         const operands = journal.slice(at + 1, at + 1 + journal[at])
         at += 1 + operands.length
         this.journal.replayers[entry - firstCustomKind](operands)
-      } else if (entry === asked.putIn) {
+      } else if (entry === requestKind.putIn) {
         const [before, envelope] = [journal[at++], journal[at++]]
         const component = this.components.width + model.envelopes.all[envelope].to
         const after = model.mailboxes.put(before, envelope)
-        this.#compare(component, after, this.#with, this.#numberOf(component, before), envelope, 0)
-      } else if (entry === asked.observe) {
+        this.#compare(component, after, this.#mailboxAfterSend, this.#numberOf(component, before), envelope, 0)
+      } else if (entry === requestKind.observe) {
         const [observer, before, observations] = [journal[at++], journal[at++], journal[at++]]
         const after = model.observers.after(observer, before, observations)
         const component = model.observers.first + observer
@@ -177,40 +186,40 @@ export class MoveLists {
   /** @throws OtherSteps if the recorded receivers of envelopes, or the contents of mailboxes, are not those of the model */
   #compareMailboxes(): void {
     const { memory, components, model } = this
-    for (const [envelope, { to }] of model.envelopes.all.slice(0, this.#receivers.room[0]).entries())
-      if (this.#receivers.get(envelope) !== to) throw new OtherSteps()
+    for (const [envelope, { to }] of model.envelopes.all.slice(0, this.#receivers.lengthAndCapacity[0]).entries())
+      if (this.#receivers.get(envelope) !== to) throw new StepMismatch()
     for (const [node, contents] of this.#contents.entries()) {
       const component = components.width + node
-      for (let number = 0; number < components.valuesOf(component); number++) {
+      for (let number = 0; number < components.valueCount(component); number++) {
         const at = contents.get(number)
         if (at === 0) continue
-        const words = this.#wordsOf(components.meaning(component, number))
+        const words = this.#wordsOf(components.modelIdOf(component, number))
         const differs = (word: number, position: number) =>
           memory.at(at + 4 + 4 * this.#messageWords * position) !== word
-        if (memory.at(at) !== words.length || words.some(differs)) throw new OtherSteps()
+        if (memory.at(at) !== words.length || words.some(differs)) throw new StepMismatch()
       }
     }
   }
 
   /** Compares the new value of a component with the recorded one, if there is one. @throws OtherSteps if they differ */
   #compare(component: number, after: number, ...place: [memo: number, a: number, b: number, c: number]): void {
-    const known = this.memory.core.remembered(...place)
-    if (known !== 0 && known !== this.#numberOf(component, after) + 1) throw new OtherSteps()
+    const known = this.memory.core.memoGet(...place)
+    if (known !== 0 && known !== this.#numberOf(component, after) + 1) throw new StepMismatch()
   }
 
   /** See `fill` in assembly/imports.ts. */
   fill(what: number, node: number, position: number): number {
-    this.components.shown(this.#locals, this.#mailboxes)
+    this.components.readShown(this.#locals, this.#mailboxes)
     this.journal.words?.push(what, node, position, ...this.#locals, ...this.#mailboxes)
     this.#fill(what, node, position)
     return 1
   }
 
-  #tell(listener: StepListener, what: number, node: number, position: number): void {
+  #notify(listener: StepListener, what: number, node: number, position: number): void {
     const nodes = this.#mailboxes.length
     const local = this.#locals[node]
-    if (what === asked.own && node < nodes) listener.ownSteps(local, this.#locals[nodes])
-    if (what === asked.effects) listener.delivery(local, this.model.mailboxes.at(this.#mailboxes[node], position))
+    if (what === requestKind.own && node < nodes) listener.ownSteps(local, this.#locals[nodes])
+    if (what === requestKind.effects) listener.delivery(local, this.model.mailboxes.at(this.#mailboxes[node], position))
   }
 
   #fill(what: number, node: number, position: number): void {
@@ -226,30 +235,37 @@ export class MoveLists {
       successors.expand({ successor: () => true })
       throw error
     }
-    if (this.listener) this.#tell(this.listener, what, node, position)
+    if (this.listener) this.#notify(this.listener, what, node, position)
   }
 
   #record(what: number, node: number, position: number): void {
     const nodes = this.#mailboxes.length
     const mailbox = this.#mailboxes[node]
     const environment = this.#numberOf(nodes, this.#locals[nodes])
-    if (node === nodes) this.#remember(this.#global, environment, 0, 0, [this.#ofEnvironment()])
-    else if (what === asked.contents) this.#mailbox(node, mailbox)
-    else if (what === asked.delivered || what === asked.lost) this.#leave(what, node, mailbox, position)
+    if (node === nodes) this.#storeMoves(this.#global, environment, 0, 0, [this.#environmentMoves()])
+    else if (what === requestKind.contents) this.#mailbox(node, mailbox)
+    else if (what === requestKind.delivered || what === requestKind.lost)
+      this.#recordRemoval(what, node, mailbox, position)
     else {
       const local = this.#numberOf(node, this.#locals[node])
-      if (what === asked.effects) this.#ofMessage(node, local, environment, position)
-      else if (what === asked.own) this.#remember(this.#own, local, environment, node, this.#ofNode(node))
-      else if (what === alsoAsked.gated) this.#ofGate(node, local, environment, position)
-      else if (what === alsoAsked.rejections) this.#ofRejections(node, local, environment)
+      if (what === requestKind.effects) this.#recordMessage(node, local, environment, position)
+      else if (what === requestKind.own) this.#storeMoves(this.#own, local, environment, node, this.#ownMovesOf(node))
+      else if (what === unjournalledRequestKind.gated) this.#recordGate(node, local, environment, position)
+      else if (what === unjournalledRequestKind.rejections) this.#recordRejections(node, local, environment)
       else {
         const number = this.#mailbox(node, mailbox)
-        this.#remember(this.#mailboxMoves, local, number, environment * nodesOfKey + node, this.#ofMailbox(node))
+        this.#storeMoves(
+          this.#mailboxMoves,
+          local,
+          number,
+          environment * nodeKeyFactor + node,
+          this.#mailboxMovesOf(node),
+        )
       }
     }
   }
 
-  #ofEnvironment(): number[] {
+  #environmentMoves(): number[] {
     const { successors } = this
     const list: number[] = []
     const sink = this.#sinkInto(() => list, successors.network.length)
@@ -258,7 +274,7 @@ export class MoveLists {
     return list
   }
 
-  #ofNode(node: number): number[][] {
+  #ownMovesOf(node: number): number[][] {
     const { conditions, inputs } = this.model
     const lists = Array.from({ length: ownParts }, (): number[] => [])
     this.successors.expandOwn(node, {
@@ -274,7 +290,7 @@ export class MoveLists {
         ),
       conditionalTimer: (timer) =>
         lists[ownPart(ActionKind.timer)].push(
-          this.#word(ActionKind.timer | isGate, undefined),
+          this.#moveHeader(ActionKind.timer | isGate, undefined),
           node,
           inputs.length + 2 * timer,
           timer,
@@ -287,35 +303,35 @@ export class MoveLists {
   }
 
   /** Records the conditional moves behind a gate. The loaded state selects which of a timer's two gates this is. */
-  #ofGate(node: number, local: number, environment: number, gate: number): void {
+  #recordGate(node: number, local: number, environment: number, gate: number): void {
     const { successors } = this
     const timer = (gate - this.model.inputs.length) >> 1
     const list = this.#listOf(node, (sink) =>
       timer < 0 ? successors.expandInput(node, gate, sink) : successors.expandTimer(node, timer, sink),
     )
-    this.#remember(this.#own, local, environment, (gate + 1) * nodesOfKey + node, [list])
+    this.#storeMoves(this.#own, local, environment, (gate + 1) * nodeKeyFactor + node, [list])
   }
 
   /** Records which messages a node's full queue may reject, and their moves; see assembly/tables/moveLists.ts. */
-  #ofRejections(node: number, local: number, environment: number): void {
+  #recordRejections(node: number, local: number, environment: number): void {
     const { successors, model, memory } = this
     const nodes = this.#mailboxes.length
     const mailbox = this.#mailboxes[node]
     const positions = successors.rejectable(node)
     for (const position of positions) {
       const list = this.#listOf(node, (sink) => successors.expandRejection(node, position, sink))
-      const word = memory.at(this.#placeOf(node, mailbox, position)) | isRejected
-      this.#remember(this.#messages, local, word, environment, [list])
+      const word = memory.at(this.#messageAddress(node, mailbox, position)) | isRejected
+      this.#storeMoves(this.#messages, local, word, environment, [list])
     }
     const partition = model.environment.at(this.#locals[nodes], slot.partition)
     const stance = 1 + model.queues!.stanceOf(this.#locals[node]) * (model.partitions.length + 1) + partition
-    this.#remember(this.#rejected, this.#mailbox(node, mailbox), stance, nodes + node, [positions])
-    if (this.hasRoom && memory.core.remembered(this.#rejected, local, environment, node) === 0)
-      memory.remember(this.#rejected, local, environment, node, stance)
+    this.#storeMoves(this.#rejected, this.#mailbox(node, mailbox), stance, nodes + node, [positions])
+    if (this.hasRoom && memory.core.memoGet(this.#rejected, local, environment, node) === 0)
+      memory.memoSet(this.#rejected, local, environment, node, stance)
   }
 
   /** Moves that depend on a node's whole mailbox: Byzantine messages to it, and the effect of the next time step. */
-  #ofMailbox(node: number): number[][] {
+  #mailboxMovesOf(node: number): number[][] {
     const { successors, model } = this
     const lies = this.#listOf(node, (sink) => successors.expandLies(node, sink))
     const time: number[] = []
@@ -326,32 +342,32 @@ export class MoveLists {
   }
 
   /** Records the moves of the message at a position of a node's mailbox. */
-  #ofMessage(node: number, local: number, environment: number, position: number): void {
+  #recordMessage(node: number, local: number, environment: number, position: number): void {
     const list = this.#listOf(node, (sink) => this.successors.expandMessage(node, position, sink))
-    const word = this.memory.at(this.#placeOf(node, this.#mailboxes[node], position))
-    this.#remember(this.#messages, local, word, environment, [list])
+    const word = this.memory.at(this.#messageAddress(node, this.#mailboxes[node], position))
+    this.#storeMoves(this.#messages, local, word, environment, [list])
   }
 
   /** Records the mailbox of a node after the message at a position was delivered or lost. */
-  #leave(what: number, node: number, mailbox: number, position: number): void {
+  #recordRemoval(what: number, node: number, mailbox: number, position: number): void {
     const { mailboxes } = this.model
-    const isDelivery = what === asked.delivered
+    const isDelivery = what === requestKind.delivered
     const word = isDelivery ? deliveredWord : this.#messageWords - 1
     const left = isDelivery ? mailboxes.afterDelivery(mailbox, position) : mailboxes.without(mailbox, position)
     const number = this.#mailbox(node, left)
     if (!this.hasRoom) return
-    const place = this.#placeOf(node, mailbox, position) + 4 * word
-    if (this.#isRestoring && ![0, number + 1].includes(this.memory.at(place))) throw new OtherSteps()
+    const place = this.#messageAddress(node, mailbox, position) + 4 * word
+    if (this.#isRestoring && ![0, number + 1].includes(this.memory.at(place))) throw new StepMismatch()
     this.memory.put(place, number + 1)
   }
 
   /** Address of the words of the message at a position of a mailbox. */
-  #placeOf(node: number, mailbox: number, position: number): number {
+  #messageAddress(node: number, mailbox: number, position: number): number {
     return this.#contents[node].get(this.#mailbox(node, mailbox)) + 4 + 4 * this.#messageWords * position
   }
 
   /** Writes the contents of a mailbox; see assembly/tables/moveLists.ts. @returns the address */
-  #written(mailbox: number): number {
+  #writeContents(mailbox: number): number {
     const { memory } = this
     const words = this.#wordsOf(mailbox)
     const contents = memory.allocateWords(1 + this.#messageWords * words.length)
@@ -390,7 +406,7 @@ export class MoveLists {
         const local = node < successors.network.length ? this.#numberOf(node, successors.configuration[node]) : 0
         const ofMessage = isAboutMessage(kind)
         const list = into(kind)
-        list.push(this.#word(kind, step), ofMessage ? 0 : a, ofMessage ? withOutcome(0, outcomeIn(b)) : b, local)
+        list.push(this.#moveHeader(kind, step), ofMessage ? 0 : a, ofMessage ? withOutcome(0, outcomeIn(b)) : b, local)
         list.push(this.#environment(), step?.observations ?? 0)
         if (step) list.push(...step.sent)
         return true
@@ -415,7 +431,7 @@ export class MoveLists {
   /**
    * First word of a move: its kind, a bit that is set if it is not a fault, and the number of messages that it sends.
    */
-  #word(kind: number, step: Step | undefined): number {
+  #moveHeader(kind: number, step: Step | undefined): number {
     const word = kind | (this.successors.progress ? 0x100 : 0) | ((step?.sent.length ?? 0) << 16)
     this.successors.progress = false
     return word
@@ -425,10 +441,10 @@ export class MoveLists {
   putIn(mailbox: number, envelope: number): number {
     const { components, model, memory } = this
     const { to } = model.envelopes.all[envelope]
-    const before = components.meaning(components.width + to, mailbox)
-    this.journal.words?.push(asked.putIn, before, envelope)
+    const before = components.modelIdOf(components.width + to, mailbox)
+    this.journal.words?.push(requestKind.putIn, before, envelope)
     const after = this.#mailbox(to, model.mailboxes.put(before, envelope))
-    if (this.hasRoom) memory.remember(this.#with, mailbox, envelope, 0, after + 1)
+    if (this.hasRoom) memory.memoSet(this.#mailboxAfterSend, mailbox, envelope, 0, after + 1)
     return after
   }
 
@@ -436,10 +452,10 @@ export class MoveLists {
   observe(observer: number, state: number, observations: number): number {
     const { components, model, memory } = this
     const component = model.observers.first + observer
-    const before = components.meaning(component, state)
-    this.journal.words?.push(asked.observe, observer, before, observations)
+    const before = components.modelIdOf(component, state)
+    this.journal.words?.push(requestKind.observe, observer, before, observations)
     const after = this.#numberOf(component, model.observers.after(observer, before, observations))
-    if (this.hasRoom) memory.remember(this.#observed, observer, state, observations, after + 1)
+    if (this.hasRoom) memory.memoSet(this.#observed, observer, state, observations, after + 1)
     this.listener?.observation(observer, before, observations)
     return after
   }
@@ -452,7 +468,7 @@ export class MoveLists {
    */
   record(component: number, value: number, place: readonly [memo: number, a: number, b: number, c: number]): number {
     const number = this.numberOf(component, value)
-    if (this.hasRoom) this.memory.remember(...place, number + 1)
+    if (this.hasRoom) this.memory.memoSet(...place, number + 1)
     return number
   }
 
@@ -462,9 +478,9 @@ export class MoveLists {
     return node < 0 ? this.#numberOf(component, value) : this.#mailbox(node, value)
   }
 
-  /** See {@link Components.number}. @throws OtherSteps if a replay produces a value that the saved search never saw */
+  /** See {@link ComponentIds.number}. @throws OtherSteps if a replay produces a value that the saved search never saw */
   #numberOf(component: number, modelNumber: number): number {
-    if (this.#isRestoring && !this.components.has(component, modelNumber)) throw new OtherSteps()
+    if (this.#isRestoring && !this.components.has(component, modelNumber)) throw new StepMismatch()
     return this.components.number(component, modelNumber)
   }
 
@@ -477,7 +493,7 @@ export class MoveLists {
   #mailbox(node: number, mailbox: number): number {
     const number = this.#numberOf(this.components.width + node, mailbox)
     const contents = this.#contents[node]
-    if (contents.get(number) === 0) contents.set(number, this.#written(mailbox))
+    if (contents.get(number) === 0) contents.set(number, this.#writeContents(mailbox))
     return number
   }
 
@@ -486,12 +502,12 @@ export class MoveLists {
    * could read an id that they cannot store.
    */
   get hasRoom(): boolean {
-    return this.memory.get(field.outgrown) === 0 && !this.memory.isCrowded
+    return this.memory.get(field.layoutOverflow) === 0 && !this.memory.isCrowded
   }
 
-  #remember(memo: number, a: number, b: number, c: number, list: readonly number[][]): void {
+  #storeMoves(memo: number, a: number, b: number, c: number, list: readonly number[][]): void {
     const { memory } = this
-    const known = this.hasRoom ? memory.core.remembered(memo, a, b, c) : 0
+    const known = this.hasRoom ? memory.core.memoGet(memo, a, b, c) : 0
     if (!this.hasRoom || (known !== 0 && !this.#isRestoring)) return
     const words = list.map(() => 0)
     list.forEach((part, index) => {
@@ -499,12 +515,13 @@ export class MoveLists {
       words[index] = 4 * words.length
     })
     if (known !== 0) {
-      if (words.some((word, index) => memory.at(known + 4 * index) !== word)) throw new OtherSteps()
+      if (words.some((word, index) => memory.at(known + 4 * index) !== word)) throw new StepMismatch()
       return
     }
     const isEmptyOwn = list.length === ownParts && words.length === ownParts
-    const at = words.length === 1 ? this.#nothing : isEmptyOwn ? this.#nothing + 4 : memory.allocateWords(words.length)
+    const at =
+      words.length === 1 ? this.#emptyList : isEmptyOwn ? this.#emptyList + 4 : memory.allocateWords(words.length)
     memory.write(at, words)
-    memory.remember(memo, a, b, c, at)
+    memory.memoSet(memo, a, b, c, at)
   }
 }

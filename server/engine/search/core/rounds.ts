@@ -2,14 +2,14 @@
 
 import { now } from '../../confinement/index.js'
 import { type CoreMemory, crowded, field } from './coreMemory.js'
-import { roundSize, Threads } from './threads.js'
+import { roundSize, WorkerThreads } from './threads.js'
 
 const none = -1
 /** Target duration of a parallel round. It is short because an interrupt has to wait for the round to end. */
 const roundMs = 60
 
 /** Result of expanding the states from `from` to `to` (exclusive) in parallel. */
-export interface Round {
+export interface ParallelRound {
   readonly from: number
   readonly to: number
   /** True if all states of the round are expanded or deferred; false if it was interrupted. */
@@ -18,23 +18,23 @@ export interface Round {
   readonly reports: readonly RoundReport[]
 }
 
-export class Rounds {
-  readonly #threads: Threads
+export class ParallelRounds {
+  readonly #threads: WorkerThreads
   /** Number of states per thread in a batch. It adapts to the speed of the computer. */
-  #size = roundSize.first
+  #statesPerThread = roundSize.first
   /** New states per expanded state in the last batch. */
   #growth = 1
   /** Time at which the threads started the current batch of states. */
-  #began = 0
+  #startTime = 0
   /** End of the batch of states that was interrupted and is partly expanded; {@link none} if there is no such batch. */
-  #open = none
+  #interruptedEnd = none
 
   /** @param count number of threads, including the main thread */
   constructor(
     readonly memory: CoreMemory,
     readonly count: number,
   ) {
-    this.#threads = new Threads(memory, count - 1)
+    this.#threads = new WorkerThreads(memory, count - 1)
   }
 
   /** Have all threads started? */
@@ -43,8 +43,8 @@ export class Rounds {
   }
 
   /** Was a batch of states interrupted, so that the next call of {@link work} continues it? */
-  get isOpen(): boolean {
-    return this.#open !== none
+  get isInterrupted(): boolean {
+    return this.#interruptedEnd !== none
   }
 
   /**
@@ -54,12 +54,12 @@ export class Rounds {
    * @param levelEnd end of the level's states (exclusive)
    * @throws RangeError if memory is exhausted. The tables can still be read.
    */
-  work(from: number, levelEnd: number): Round {
+  work(from: number, levelEnd: number): ParallelRound {
     const memory = this.memory
-    const isNew = !this.isOpen
-    if (isNew) this.#began = now()
-    const to = isNew ? Math.min(from + this.#size * this.count, levelEnd) : this.#open
-    this.#open = none
+    const isNew = !this.isInterrupted
+    if (isNew) this.#startTime = now()
+    const to = isNew ? Math.min(from + this.#statesPerThread * this.count, levelEnd) : this.#interruptedEnd
+    this.#interruptedEnd = none
     const states = memory.get(field.states)
     const maxStates = memory.get(field.maxStates)
     const { core } = memory
@@ -72,10 +72,10 @@ export class Rounds {
       for (const report of reports) report.clear()
       memory.set(field.expected, Math.min((to - from) * this.#growth, before / 4))
       memory.set(field.maxStates, none)
-      memory.set(field.crowded, crowded.tell)
+      memory.set(field.crowded, crowded.report)
       const isOver = this.#threads.work()
       if (isNew && isOver) this.#growth = (core.size(states) - before) / (to - from)
-      if (!isOver) this.#open = to
+      if (!isOver) this.#interruptedEnd = to
       return { from, to, isOver, reports }
     } finally {
       memory.set(field.crowded, crowded.enlarge)
@@ -98,16 +98,17 @@ export class Rounds {
   }
 
   /** Finishes a round after its states are judged, and adapts the size of the next to the time it took. */
-  end({ from, to, isOver }: Round): void {
+  end({ from, to, isOver }: ParallelRound): void {
     if (!isOver) return
-    const [tookMs, states] = [now() - this.#began, (to - from) / this.count]
-    if (tookMs > roundMs) this.#size = Math.max(roundSize.least, Math.ceil((states * roundMs) / tookMs))
-    else if (states >= this.#size) this.#size = Math.min(roundSize.most, Math.ceil(this.#size * 1.5))
+    const [tookMs, states] = [now() - this.#startTime, (to - from) / this.count]
+    if (tookMs > roundMs) this.#statesPerThread = Math.max(roundSize.least, Math.ceil((states * roundMs) / tookMs))
+    else if (states >= this.#statesPerThread)
+      this.#statesPerThread = Math.min(roundSize.most, Math.ceil(this.#statesPerThread * 1.5))
   }
 
   /** Drops the rest of an interrupted batch of states. */
-  leave(): void {
-    this.#open = none
+  abandon(): void {
+    this.#interruptedEnd = none
   }
 
   /** Ends the threads. */
@@ -118,7 +119,7 @@ export class Rounds {
 
 /** The lists in a thread's report: `index` is the position of the list's address, and `width` the words per item. */
 export const roundList = {
-  putOff: { index: 0, width: 1 },
+  deferred: { index: 0, width: 1 },
   /** Words of an item: parent, kind, a, b, successor. */
   unjudgedSteps: { index: 2, width: 5 },
   stuck: { index: 3, width: 1 },
@@ -126,7 +127,7 @@ export const roundList = {
 } as const
 
 /** Ring buffer of the states that are not judged; see assembly/unjudged.ts. */
-const ring = { index: 1, taken: 16, items: 32, room: 1 << 14 } as const
+const ring = { index: 1, taken: 16, items: 32, capacity: 1 << 14 } as const
 
 /**
  * A thread's report on one parallel batch of states; see `report` in assembly/thread.ts. Read it before the next batch
@@ -159,7 +160,7 @@ export class RoundReport {
     const first = words[at + ring.taken]
     return Array.from(
       { length: words[at] - first },
-      (_, index) => words[at + ring.items + ((first + index) % ring.room)],
+      (_, index) => words[at + ring.items + ((first + index) % ring.capacity)],
     )
   }
 

@@ -5,7 +5,7 @@ import { unguarded } from '../../confinement/index.js'
 import { type CoreMemory, field, header, isOutOfMemory } from './coreMemory.js'
 
 /** Byte offsets of the header words that threads use to synchronise. */
-const word = { ready: 128, round: 132, done: 136, failed: 140, over: 144, repacks: 148, reports: 160 } as const
+const syncOffset = { ready: 128, round: 132, done: 136, failed: 140, over: 144, repacks: 148, reports: 160 } as const
 /** Index of the word that is set when a thread has failed, so that no other thread waits for it. */
 const exhausted = field.exhausted / 4
 /** Largest number of threads, because the header has room for no more. */
@@ -17,10 +17,10 @@ export const roundSize = { least: 1024, first: 16384, most: 65536 }
  * Source of the worker threads. They run only the core: machines and properties stay on the main thread. It is a
  * string, so that the bundles need no extra file.
  */
-const thread = `
+const workerSource = `
 const { workerData: { module, memory, number } } = require('node:worker_threads')
 const words = new Int32Array(memory.buffer, ${header}, 256)
-const [ready, round, done, failed, over, repacks, reports] = ${JSON.stringify(Object.values(word).map((offset) => offset / 4))}
+const [ready, round, done, failed, over, repacks, reports] = ${JSON.stringify(Object.values(syncOffset).map((offset) => offset / 4))}
 const refuse = () => { throw new Error('a thread of the search asked the checker') }
 const imports = new Proxy({}, { get: () => refuse })
 const core = new WebAssembly.Instance(module, { imports, env: { memory } }).exports
@@ -49,7 +49,7 @@ for (;;) {
 }
 `
 
-export class Threads {
+export class WorkerThreads {
   readonly #workers: readonly Worker[]
   readonly #words: Int32Array
   #prepared = false
@@ -63,7 +63,7 @@ export class Threads {
     this.#workers = Array.from({ length: count }, (_, number) => {
       const workerData = { module: memory.module, memory: memory.shared, number }
       // An inherited `--input-type=module` would make the program a module, which has no `require`.
-      const worker = unguarded(() => new Worker(thread, { eval: true, workerData, execArgv: [] }))
+      const worker = unguarded(() => new Worker(workerSource, { eval: true, workerData, execArgv: [] }))
       worker.unref()
       return worker
     })
@@ -71,12 +71,12 @@ export class Threads {
 
   /** Have all threads started? */
   get ready(): boolean {
-    return Atomics.load(this.#words, word.ready / 4) === this.count
+    return Atomics.load(this.#words, syncOffset.ready / 4) === this.count
   }
 
   /** Addresses of the threads' reports on the last batch of states, starting with the main thread's. */
   get reports(): number[] {
-    const first = word.reports / 4
+    const first = syncOffset.reports / 4
     return [this.memory.report, ...this.#words.subarray(first, first + this.count)]
   }
 
@@ -89,7 +89,7 @@ export class Threads {
     this.#wake()
     this.#wait()
     this.#prepared = true
-    this.#assertWhole()
+    this.#assertNoWorkerFailed()
   }
 
   /** Sets up the parallel expansion of the states from `from` to `to` (exclusive). */
@@ -107,22 +107,22 @@ export class Threads {
    * @throws RangeError if memory is exhausted
    */
   work(): boolean {
-    this.memory.set(field.nextPart, 0)
-    this.memory.set(field.madeRoom, 0)
-    this.memory.core.chooseEarlyParts()
-    this.#together(() => this.memory.core.work(1))
+    this.memory.set(field.nextSegment, 0)
+    this.memory.set(field.enlargedSegments, 0)
+    this.memory.core.chooseEarlySegments()
+    this.#runInParallel(() => this.memory.core.work(1))
     return this.memory.core.isRoundOver() !== 0
   }
 
   /** Repacks the chosen piece of a table in all threads. @throws RangeError if memory is exhausted */
   repack(): void {
-    Atomics.store(this.#words, word.repacks / 4, 1)
-    this.#together(() => this.memory.core.sharePiece())
-    Atomics.store(this.#words, word.repacks / 4, 0)
+    Atomics.store(this.#words, syncOffset.repacks / 4, 1)
+    this.#runInParallel(() => this.memory.core.sharePiece())
+    Atomics.store(this.#words, syncOffset.repacks / 4, 0)
   }
 
   /** Wakes the workers, runs the main thread's share, and waits for the workers. */
-  #together(ownPart: () => void): void {
+  #runInParallel(ownPart: () => void): void {
     this.#wake()
     let fault: unknown
     try {
@@ -135,31 +135,31 @@ export class Threads {
     // A thread that stops because another one has failed reports a false out-of-memory error. So any other error takes
     // precedence.
     if (fault !== undefined && !isOutOfMemory(fault)) throw fault
-    this.#assertWhole()
+    this.#assertNoWorkerFailed()
     if (fault !== undefined) throw fault
   }
 
-  #assertWhole(): void {
-    const failed = Atomics.load(this.#words, word.failed / 4)
+  #assertNoWorkerFailed(): void {
+    const failed = Atomics.load(this.#words, syncOffset.failed / 4)
     if (failed === 1) throw new RangeError('Array buffer allocation failed')
     if (failed) throw new Error('a thread of the search failed')
   }
 
   /** Ends the threads. */
   close(): void {
-    Atomics.store(this.#words, word.over / 4, 1)
+    Atomics.store(this.#words, syncOffset.over / 4, 1)
     this.#wake()
     for (const worker of this.#workers) void worker.terminate()
   }
 
   #wake(): void {
-    Atomics.store(this.#words, word.done / 4, 0)
-    Atomics.add(this.#words, word.round / 4, 1)
-    Atomics.notify(this.#words, word.round / 4)
+    Atomics.store(this.#words, syncOffset.done / 4, 0)
+    Atomics.add(this.#words, syncOffset.round / 4, 1)
+    Atomics.notify(this.#words, syncOffset.round / 4)
   }
 
   #wait(): void {
-    const done = word.done / 4
+    const done = syncOffset.done / 4
     for (let count = 0; count < this.count; count = Atomics.load(this.#words, done)) {
       Atomics.wait(this.#words, done, count, 1000)
     }

@@ -10,17 +10,17 @@ import { clockStart, isTime } from '../../../common/wording/times.js'
 import type { Model } from '../../semantics/index.js'
 
 /** How many new maxima a value needs before it counts as growing, which may end a check. */
-export const recordsOfSearch = 32
+export const minRecordsForGrowth = 32
 /** One call of `measure` examines at most this many of the newest local states, and as many mailboxes. */
-const maxAtOnce = 500
+const maxPerMeasurement = 500
 /** Limits on the fields examined per object, and on the nesting depth. */
 const maxFields = 64
-const deepest = 4
+const maxDepth = 4
 /** A value no longer counts as growing after this many measurements without a new maximum. */
-const maxQuietRounds = 8
+const maxRoundsWithoutRecord = 8
 
-/** Statistics on the sizes seen at one {@link Place}, in one unit (entries, characters, ...). */
-interface Sizes {
+/** Statistics on the sizes seen at one {@link MeasuredPath}, in one unit (entries, characters, ...). */
+interface SizeStatistics {
   largest: number
   /** How many times a new maximum was reached. */
   records: number
@@ -29,7 +29,7 @@ interface Sizes {
 }
 
 /** A new maximum size at one path. */
-export interface Rise extends Growing {
+export interface SizeRecord extends Growing {
   readonly site: NonNullable<Growing['site']>
   /** Identifies the path and the unit. */
   readonly key: string
@@ -38,11 +38,11 @@ export interface Rise extends Growing {
 }
 
 /** A path into the contexts of a role, such as `log[].term`. All entries of a list share one path. */
-class Place {
-  readonly #parts = new Map<string, Place>()
+class MeasuredPath {
+  readonly #parts = new Map<string, MeasuredPath>()
   /** Objects that have already been measured. */
   readonly examined = new WeakSet<object>()
-  readonly #sizes = new Map<Growing['unit'], Sizes>()
+  readonly #sizes = new Map<Growing['unit'], SizeStatistics>()
 
   constructor(
     readonly role: string,
@@ -54,10 +54,10 @@ class Place {
     return this.path ? `${this.path} of ${this.role}` : this.role
   }
 
-  part(key: string): Place {
+  part(key: string): MeasuredPath {
     const known = this.#parts.get(key)
     if (known) return known
-    const part = new Place(
+    const part = new MeasuredPath(
       this.role,
       key === '[]' || !this.path ? this.path + key : `${this.path}.${key}`,
       this.isInMessage,
@@ -75,19 +75,19 @@ class Place {
   }
 
   /** The statistics of this path and of all paths below it. */
-  *all(): Iterable<Growing & Sizes> {
+  *all(): Iterable<Growing & SizeStatistics> {
     const { of } = this
     for (const [unit, sizes] of this.#sizes) yield { of, site: { role: this.role, path: this.path }, unit, ...sizes }
     for (const part of this.#parts.values()) yield* part.all()
   }
 }
 
-export class Growth {
+export class GrowthDetector {
   #local = 0
   #mailbox = 0
   #rounds = 0
-  readonly #roles = new Map<string, Place>()
-  readonly #messages = new Map<string, Place>()
+  readonly #roles = new Map<string, MeasuredPath>()
+  readonly #messages = new Map<string, MeasuredPath>()
   /** Time on the clock of the node that is examined, in milliseconds since the start. */
   #now = 0
 
@@ -96,7 +96,7 @@ export class Growth {
    */
   constructor(
     readonly model: Model,
-    readonly onRecord?: (rise: Rise) => void,
+    readonly onRecord?: (rise: SizeRecord) => void,
   ) {}
 
   /** Examines the local states and mailboxes that are new since the last call. */
@@ -107,10 +107,11 @@ export class Growth {
     this.#local = Math.min(this.#local, all.length)
     this.#mailbox = Math.min(this.#mailbox, mailboxes.size)
     this.#rounds++
-    for (let at = Math.max(this.#local, all.length - maxAtOnce); at < all.length; at++) this.measureLocal(all[at])
-    for (let at = Math.max(this.#mailbox, mailboxes.size - maxAtOnce); at < mailboxes.size; at++) {
+    for (let at = Math.max(this.#local, all.length - maxPerMeasurement); at < all.length; at++)
+      this.measureLocal(all[at])
+    for (let at = Math.max(this.#mailbox, mailboxes.size - maxPerMeasurement); at < mailboxes.size; at++) {
       const count = mailboxes.count(at)
-      if (count > 0) this.#place(envelopes.all[mailboxes.at(at, 0)].to).note('messages', count, this.#rounds)
+      if (count > 0) this.#rootOf(envelopes.all[mailboxes.at(at, 0)].to).note('messages', count, this.#rounds)
     }
     this.#local = all.length
     this.#mailbox = mailboxes.size
@@ -119,13 +120,13 @@ export class Growth {
   /** @param passed microseconds that have elapsed on the node's clock beyond what the local state records */
   measureLocal({ node, context, up, timerList }: Model['localStates']['all'][number], passed = 0): void {
     this.#now = (timerList.clock + passed) / 1000
-    if (up) this.#value(this.#place(node), context)
+    if (up) this.#measureValue(this.#rootOf(node), context)
   }
 
   /** Messages are measured too, because a counter may exist only in messages. */
   measureMessage(message: { readonly type: string }): void {
-    this.#value(
-      getOrMake(this.#messages, message.type, () => new Place(message.type, '', true)),
+    this.#measureValue(
+      getOrMake(this.#messages, message.type, () => new MeasuredPath(message.type, '', true)),
       message,
     )
   }
@@ -152,7 +153,10 @@ export class Growth {
   get all(): Growing[] {
     const growing = [...this.#roles.values()]
       .flatMap((role) => [...role.all()])
-      .filter(({ records, lastRecord }) => records >= recordsOfSearch && this.#rounds - lastRecord < maxQuietRounds)
+      .filter(
+        ({ records, lastRecord }) =>
+          records >= minRecordsForGrowth && this.#rounds - lastRecord < maxRoundsWithoutRecord,
+      )
       .filter(({ site }) => !this.#isHistory(site!))
     const isMessages = ({ unit }: Growing) => Number(unit === 'messages')
     growing.sort((a, b) => isMessages(a) - isMessages(b) || b.records - a.records)
@@ -160,28 +164,28 @@ export class Growth {
   }
 
   /** The history of a handler's run grows with each `await`, but `maxAwaits` bounds it. */
-  #isHistory({ role, path }: Rise['site']): boolean {
+  #isHistory({ role, path }: SizeRecord['site']): boolean {
     return path === 'runs[].history' && this.model.nodes.some((node) => node.role === role && node.kind.isReplayed)
   }
 
-  #note(place: Place, unit: Growing['unit'], size: number): void {
+  #note(place: MeasuredPath, unit: Growing['unit'], size: number): void {
     if (!place.note(unit, size, this.#rounds) || !this.onRecord || this.#isHistory(place)) return
     const { of, role, path, isInMessage } = place
     this.onRecord({ of, site: { role, path }, unit, largest: size, key: `${isInMessage} ${unit} ${of}`, isInMessage })
   }
 
   /** Whether timestamps of different ages always give different states, with no horizon to merge old ones. */
-  get #agesCount(): boolean {
+  get #areAgesUnbounded(): boolean {
     return this.model.times!.horizon === Number.POSITIVE_INFINITY || this.model.datesMatter
   }
 
   /** The root of the size statistics for a node's role, which covers its contexts and its mailboxes. */
-  #place(node: number): Place {
+  #rootOf(node: number): MeasuredPath {
     const { role } = this.model.nodes[node]
-    return getOrMake(this.#roles, role, () => new Place(role))
+    return getOrMake(this.#roles, role, () => new MeasuredPath(role))
   }
 
-  #value(place: Place, value: unknown, depth = 0): void {
+  #measureValue(place: MeasuredPath, value: unknown, depth = 0): void {
     // Contexts share objects. Skip one that was measured before, unless it may hold a time, whose age changes.
     if (depth > 0 && typeof value === 'object' && value !== null && !this.model.times && !this.onRecord) {
       if (place.examined.has(value)) return
@@ -189,7 +193,8 @@ export class Growth {
     }
     // With clocks, times always grow, so measure their age, which stays bounded if machines drop old times.
     if (this.model.times && isTime(value)) {
-      if (this.#agesCount && !place.isInMessage) this.#note(place, 'age', Math.max(0, this.#now + clockStart - value))
+      if (this.#areAgesUnbounded && !place.isInMessage)
+        this.#note(place, 'age', Math.max(0, this.#now + clockStart - value))
     } else if (typeof value === 'number') this.#note(place, 'value', Math.abs(value))
     else if (typeof value === 'bigint') this.#note(place, 'value', Math.abs(Number(value)))
     else if (typeof value === 'string') this.#note(place, 'characters', value.length)
@@ -197,17 +202,17 @@ export class Growth {
     else if (value instanceof Set || value instanceof Map) {
       this.#note(place, 'entries', value.size)
       // Iterate only in a single run: a search may be ignoring insertion order, and iterating would force a restart.
-      if (this.onRecord && depth < deepest && value.size <= maxFields)
-        for (const each of value.values()) this.#value(place.part('[]'), each, depth + 1)
+      if (this.onRecord && depth < maxDepth && value.size <= maxFields)
+        for (const each of value.values()) this.#measureValue(place.part('[]'), each, depth + 1)
     } else if (Array.isArray(value)) {
       this.#note(place, 'entries', value.length)
       // List entries are usually alike, so sample the last two.
-      if (depth < deepest) for (const each of value.slice(-2)) this.#value(place.part('[]'), each, depth + 1)
-    } else if (depth < deepest) {
+      if (depth < maxDepth) for (const each of value.slice(-2)) this.#measureValue(place.part('[]'), each, depth + 1)
+    } else if (depth < maxDepth) {
       const keys = Object.keys(value)
       this.#note(place, 'entries', keys.length)
       for (const key of keys.slice(0, maxFields))
-        this.#value(place.part(key), (value as Record<string, unknown>)[key], depth + 1)
+        this.#measureValue(place.part(key), (value as Record<string, unknown>)[key], depth + 1)
     }
   }
 }

@@ -10,12 +10,14 @@ import { memoize } from '../../code/syntax.js'
 import { stateNodes, transitionsOf } from '../../confinement/index.js'
 
 /** How long to execute a suspected infinite loop: in rounds, or in steps if a condition computes with a counter. */
-const taken = { rounds: 200, relativeSteps: 2500, steps: 20_000 }
+const loopBudget = { rounds: 200, relativeSteps: 2500, steps: 20_000 }
 
 /** @param length number of steps in one round of the loop */
 export function roundsToTake(protocol: Protocol, keys: readonly string[], length: number): number {
-  const steps = computingWith(protocol, keys).map(({ isRelative }) => (isRelative ? taken.relativeSteps : taken.steps))
-  return Math.max(taken.rounds, Math.max(...steps) / length)
+  const steps = computingWith(protocol, keys).map(({ isRelative }) =>
+    isRelative ? loopBudget.relativeSteps : loopBudget.steps,
+  )
+  return Math.max(loopBudget.rounds, Math.max(...steps) / length)
 }
 
 /** Whether a condition computes with one of these counters, other than to compare it with another counter. */
@@ -26,16 +28,18 @@ export const mayHaveLimit = (protocol: Protocol, keys: readonly string[]): boole
 export function mayBeLimited(protocol: Protocol, { site, unit }: Growing): boolean {
   const key = site?.path.split(/\W/).findLast(Boolean)
   if (unit !== 'value' || !key) return true
-  return getOrMake(limited(protocol), key, () =>
+  return getOrMake(mayBeLimitedCache(protocol), key, () =>
     conditionsIn(protocol, [key]).some(({ isRelative, isPlain }) => !isRelative && !isPlain),
   )
 }
 
-const limited = memoize((_: Protocol) => new Map<string, boolean>())
-const known = memoize((_: Protocol) => new Map<string, Condition[]>())
+const mayBeLimitedCache = memoize((_: Protocol) => new Map<string, boolean>())
+const conditionCache = memoize((_: Protocol) => new Map<string, Condition[]>())
 
 const computingWith = (protocol: Protocol, keys: readonly string[]): Condition[] =>
-  getOrMake(known(protocol), keys.join(), () => conditionsIn(protocol, keys).filter(({ isLiteral }) => !isLiteral))
+  getOrMake(conditionCache(protocol), keys.join(), () =>
+    conditionsIn(protocol, keys).filter(({ isLiteral }) => !isLiteral),
+  )
 
 export function conditionsIn(protocol: Protocol, keys: readonly string[]): Condition[] {
   const { nodes, properties, within, inputs } = protocol

@@ -1,7 +1,7 @@
 import { getOrMake } from '../../../common/util/collections.js'
 import { fieldsOf, hasItems, isObject, keysIn, partsOf } from '../../confinement/index.js'
 import type { Model } from '../../semantics/index.js'
-import { eachEntry, stepsOf } from './sites.js'
+import { eachEntry, pathSegmentsOf } from './sites.js'
 
 /** Calls `visit` for each integer in a value, with the innermost key that could name a counter in `growing`. */
 export function visitNumbers(
@@ -20,18 +20,18 @@ export function visitNumbers(
   for (const name of keysIn(fields)) {
     // Keys that start with `$` are internal to the library.
     if (name.startsWith('$')) continue
-    visitNumbers(model, fields[name as never], visit, isOfTable(model, name) ? key : name)
+    visitNumbers(model, fields[name as never], visit, isIdOrIndex(model, name) ? key : name)
   }
 }
 
 /** The key that {@link visitNumbers} reports for a path such as `log[].term`, as a list of at most one. */
 export function keyOf(model: Model, path: string): string[] {
-  const names = stepsOf(path).filter((step) => step !== eachEntry && !isOfTable(model, step))
+  const names = pathSegmentsOf(path).filter((step) => step !== eachEntry && !isIdOrIndex(model, step))
   return names.some((name) => name.startsWith('$')) ? [] : names.slice(-1)
 }
 
 /** Whether a key is a node id or an index. Such entries are named after the object that contains them. */
-const isOfTable = ({ nodes }: Model, name: string): boolean => /^\d/.test(name) || nodes.some(({ id }) => id === name)
+const isIdOrIndex = ({ nodes }: Model, name: string): boolean => /^\d/.test(name) || nodes.some(({ id }) => id === name)
 
 /** Whether the search has seen two different integers under one key. If not, no counter can be rising. */
 export function hasCounters(model: Model): boolean {

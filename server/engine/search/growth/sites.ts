@@ -1,11 +1,11 @@
-/** Helpers for paths into a context, such as `log[].term`, at which `Growth` measures sizes. */
+/** Helpers for paths into a context, such as `log[].term`, at which `GrowthDetector` measures sizes. */
 import { isPlainObject } from '../../code/objects.js'
 
 /** The path segment that stands forevery entry of a list. */
 export const eachEntry = '[]'
 
 /** Splits a path into segments: `log[].term` gives `log`, `[]` and `term`. */
-export const stepsOf = (path: string): string[] => path.match(/\[\]|[^.[]+/g) ?? []
+export const pathSegmentsOf = (path: string): string[] => path.match(/\[\]|[^.[]+/g) ?? []
 
 /** All values at a path. A missing object along the path gives `undefined`. */
 export const valuesAt = (context: unknown, steps: readonly string[]): unknown[] =>
@@ -16,9 +16,9 @@ export const valuesAt = (context: unknown, steps: readonly string[]): unknown[] 
   )
 
 /** Whether the number occurs in a message, at most `depth` levels deep. */
-export function carries(message: unknown, number: number, depth = 4): boolean {
+export function containsNumber(message: unknown, number: number, depth = 4): boolean {
   if (typeof message !== 'object' || message === null) return message === number
-  return depth > 0 && Object.values(message).some((part) => carries(part, number, depth - 1))
+  return depth > 0 && Object.values(message).some((part) => containsNumber(part, number, depth - 1))
 }
 
 /** Counts the values in a context, down to `depth`. A class instance counts as one. */
@@ -32,8 +32,8 @@ export function sizeOf(value: unknown, depth = 6): number {
 }
 
 /** A run stops once a context exceeds both this many values and this multiple of its initial size: steps get slow. */
-const overgrown = { values: 1000, factor: 10 }
+const contextSizeLimit = { values: 1000, factor: 10 }
 
 /** @param size see {@link sizeOf} */
 export const isOvergrown = (size: number, first: number): boolean =>
-  size > Math.max(overgrown.values, overgrown.factor * first)
+  size > Math.max(contextSizeLimit.values, contextSizeLimit.factor * first)

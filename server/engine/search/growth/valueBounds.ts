@@ -9,17 +9,17 @@ import { fromJson } from '../../../common/util/json.js'
 import { quotedText } from '../../../common/wording/source.js'
 import { pure } from '../../confinement/index.js'
 import { type Model, Successors } from '../../semantics/index.js'
-import { withoutCopies } from './rises.js'
-import { eachEntry, stepsOf, valuesAt } from './sites.js'
+import { withoutCopies } from './growthFindings.js'
+import { eachEntry, pathSegmentsOf, valuesAt } from './sites.js'
 
 /** A smaller variant of the model: the argument to `with`, and its source text without the braces. */
-export interface Change {
+export interface BoundedVariant {
   readonly fields: object
   readonly code: string
 }
 
 /** Builds a `within` that extends the user's own. It is compiled from the very text that the report suggests. */
-export function withinOf(declared: Protocol, all: readonly Condition[]): Change | undefined {
+export function withinOf(declared: Protocol, all: readonly BoundCondition[]): BoundedVariant | undefined {
   if (all.length === 0) return undefined
   const tests = (owner: string) => all.map(({ member, test }) => `${owner}${member}${test}`).join(' && ')
   const source = (nonNull: string) =>
@@ -32,42 +32,42 @@ export function withinOf(declared: Protocol, all: readonly Condition[]): Change 
 }
 
 /** One conjunct of a `within`. Its source text is `member` followed by `test`. */
-export interface Condition {
+export interface BoundCondition {
   /** A role, or `messages`. */
   readonly member: string
   readonly test: string
 }
 
 export class ValueBounds {
-  readonly #sites: readonly Site[]
-  readonly #given: readonly string[]
+  readonly #values: readonly GrowingValue[]
+  readonly #coveredNames: readonly string[]
 
-  /** @param model must already have seen several sizes of each value @param copies see `Rises.copies` */
+  /** @param model must already have seen several sizes of each value @param copies see `GrowthFindings.copies` */
   constructor(model: Model, copies: readonly string[], growing: readonly Growing[]) {
     const sources = withoutCopies(growing, copies)
     const start = new Successors(model)
     if (growing.length > 0) pure(() => start.initialise())
-    this.#given = sources.map(({ of }) => of)
-    this.#sites = sources.flatMap((each) => siteOf(model, start.configuration, copies, each) ?? [])
+    this.#coveredNames = sources.map(({ of }) => of)
+    this.#values = sources.flatMap((each) => growingValueOf(model, start.configuration, copies, each) ?? [])
   }
 
   /** Whether these bounds were built for all the given values. */
   covers(growing: readonly Growing[], copies: readonly string[]): boolean {
-    return withoutCopies(growing, copies).every(({ of }) => this.#given.includes(of))
+    return withoutCopies(growing, copies).every(({ of }) => this.#coveredNames.includes(of))
   }
 
   get size(): number {
-    return this.#sites.length
+    return this.#values.length
   }
 
   /** Whether nodes start with different values, such as ballots, and so compete even if no value rises. */
   get differAtStart(): boolean {
-    return this.#sites.some(({ differsAtStart }) => differsAtStart)
+    return this.#values.some(({ differsAtStart }) => differsAtStart)
   }
 
   /** One condition per role, which allows each value to rise `rises` times. */
-  conditions(rises: number): Condition[] {
-    return [...Map.groupBy(this.#sites, ({ role }) => role)].map(([role, own]) => ({
+  conditions(rises: number): BoundCondition[] {
+    return [...Map.groupBy(this.#values, ({ role }) => role)].map(([role, own]) => ({
       member: role,
       test: `.every(({ context }) => ${own.map((site) => site.testUpTo(this.#limitOf(site, rises))).join(' && ')})`,
     }))
@@ -79,28 +79,28 @@ export class ValueBounds {
 
   /** The bounds that the given traces need. @returns `undefined` if a value occurs in none of them */
   neededBy(runs: readonly Trace[], rises: number): Required<Pick<TriedBound, 'needed' | 'includesBug'>> | undefined {
-    const largest = new Map(this.#sites.map((site) => [site, Math.max(...runs.flatMap((run) => sizesIn(run, site)))]))
+    const largest = new Map(this.#values.map((site) => [site, Math.max(...runs.flatMap((run) => sizesIn(run, site)))]))
     if (![...largest.values()].every(Number.isFinite)) return undefined
     return {
       needed: this.#byName((site) => largest.get(site)!, Math.max),
-      includesBug: this.#sites.every((site) => largest.get(site)! <= this.#limitOf(site, rises)),
+      includesBug: this.#values.every((site) => largest.get(site)! <= this.#limitOf(site, rises)),
     }
   }
 
   /** Related counters share a limit: terms are compared across roles, so the lowest limit would cap them all. */
-  #limitOf({ family }: Site, rises: number): number {
-    const related = this.#sites.filter((each) => !family || each.family === family)
-    return Math.max(...related.map(({ first, by }) => first + rises * by))
+  #limitOf({ family }: GrowingValue, rises: number): number {
+    const related = this.#values.filter((each) => !family || each.family === family)
+    return Math.max(...related.map(({ initialSize, increment }) => initialSize + rises * increment))
   }
 
-  #byName(sizeOf: (site: Site) => number, join: typeof Math.max): TriedBound['limits'] {
-    const named = [...Map.groupBy(this.#sites, ({ name }) => name)]
+  #byName(sizeOf: (site: GrowingValue) => number, join: typeof Math.max): TriedBound['limits'] {
+    const named = [...Map.groupBy(this.#values, ({ name }) => name)]
     return Object.fromEntries(named.map(([name, alike]) => [name, join(...alike.map(sizeOf))]))
   }
 }
 
 /** The sizes of a value in all states of a run. */
-function sizesIn({ nodes, initial, steps }: Trace, { role, steps: path }: Site): number[] {
+function sizesIn({ nodes, initial, steps }: Trace, { role, steps: path }: GrowingValue): number[] {
   const ids = nodes.flatMap((node) => (node.role === role ? node.id : []))
   const states = [initial, ...steps].flatMap((step) => ids.flatMap((id) => step.nodes[id] ?? []))
   const values = states.flatMap(({ context }) => valuesAt(fromJson(context), path))
@@ -109,7 +109,7 @@ function sizesIn({ nodes, initial, steps }: Trace, { role, steps: path }: Site):
   return path.includes(eachEntry) ? [0, ...sizes] : sizes
 }
 
-interface Site {
+interface GrowingValue {
   readonly role: string
   /** Path to the value in the context, and the name of its size in reports. */
   readonly steps: readonly string[]
@@ -117,8 +117,8 @@ interface Site {
   /** Counters with the same name share a limit. A copied value has no family: it could come from any counter. */
   readonly family: string | undefined
   /** The largest size in the initial state, and the smallest difference between two sizes. */
-  readonly first: number
-  readonly by: number
+  readonly initialSize: number
+  readonly increment: number
   readonly differsAtStart: boolean
   testUpTo(limit: number): string
 }
@@ -126,15 +126,15 @@ interface Site {
 const isIdentifier = (name: string): boolean => /^[a-z_$][\w$]*$/i.test(name)
 
 /** @returns `undefined` if no `within` condition can be written for the value */
-function siteOf(
+function growingValueOf(
   model: Model,
   start: Int32Array,
   copies: readonly string[],
   { of, site, unit }: Growing,
-): Site | undefined {
+): GrowingValue | undefined {
   if (!site?.path || unit === 'age' || !isIdentifier(site.role)) return undefined
   const { role } = site
-  const steps = stepsOf(site.path)
+  const steps = pathSegmentsOf(site.path)
   // Properties may not read the internals of a handler's runs.
   if (steps.length > 1 && model.nodes.some((node) => node.role === role && node.kind.isReplayed)) return undefined
   const contextsIn = (locals: typeof model.localStates.all) =>
@@ -146,8 +146,8 @@ function siteOf(
   const sizes = [...new Set(sizesOf(seen))].sort((one, other) => one - other)
   if (sizes.length === 0) return undefined
   const initial = sizesOf(contextsIn([...start.slice(0, model.nodes.length)].map((at) => model.localStates.all[at])))
-  const first = initial.length > 0 ? Math.max(...initial) : sizes[0]
-  const by = sizes.slice(1).reduce((least, size, at) => Math.min(least, size - sizes[at]), sizes.at(-1) || 1)
+  const initialSize = initial.length > 0 ? Math.max(...initial) : sizes[0]
+  const increment = sizes.slice(1).reduce((least, size, at) => Math.min(least, size - sizes[at]), sizes.at(-1) || 1)
   const mayLack = (depth: number) => valuesIn(seen, depth).some((value) => value === undefined || value === null)
   const values = valuesIn(seen).filter((value) => sizeOf(value) !== undefined)
   const testFrom = (at: number, holder: string, isOptional: boolean, limit: number): string => {
@@ -161,15 +161,15 @@ function siteOf(
     return testFrom(at + 1, `${holder}${lacks ? '?.' : ''}${member}`, isOptional || lacks, limit)
   }
   const family = unit !== 'value' ? of : copies.includes(of) ? undefined : steps.findLast(isIdentifier)
-  const differsAtStart = initial.some((size) => size < first)
+  const differsAtStart = initial.some((size) => size < initialSize)
   const name = unit === 'value' ? site.path : sizeText(site.path, values, false)
   return {
     role,
     steps,
     name,
     family,
-    first,
-    by,
+    initialSize,
+    increment,
     differsAtStart,
     testUpTo: (limit) => testFrom(0, 'context', false, limit),
   }

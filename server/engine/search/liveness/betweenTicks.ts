@@ -5,42 +5,49 @@
  */
 
 import { getOrMake } from '../../../common/util/collections.js'
-import { type Draws, endComponentsIn, type Fork, type Passage } from './endComponents.js'
+import { endComponentsIn, type OutcomeTree, type RandomChoices, type TimerEffect } from './endComponents.js'
 import type { FairComponents, SetTest } from './fairComponents.js'
-import { type FairGraph, isSettled, Level, type StateTest } from './fairGraph.js'
+import { type FairGraph, isDischarged, LabelLevel, type StateTest } from './fairGraph.js'
 
 /** The options of a scheduler that knows neither the random delays nor when within a tick each timer is due. */
-export interface Waiting {
+export interface WaitOptions {
   /** What may happen first if the scheduler waits: each timer that may fire, and the tick. */
-  readonly ends: readonly Fork[]
+  readonly ends: readonly OutcomeTree[]
   /** Edges that the scheduler cannot rely on taking. */
-  readonly barred: readonly number[]
+  readonly unreliable: readonly number[]
 }
 
-export interface TimedDraws extends Draws {
+export interface TimedRandomChoices extends RandomChoices {
   /** Whether real delays can fall between two ticks. */
   readonly areRounded: boolean
   /** The waiting options of the state that the graph expanded last. @param edges its number of edges */
-  waitingIn(state: number, edges: number): Waiting
+  waitOptionsIn(state: number, edges: number): WaitOptions
 }
 
-type Components = FairComponents<FairGraph>
+type GraphComponents = FairComponents<FairGraph>
 
-const possible: Passage = { due: 0, notDue: 0, carried: [] }
+const enabledEdge: TimerEffect = { due: 0, notDue: 0, carried: [] }
 /** Disables an edge: it requires a due timer, and the draws below have no open timers. */
-const impossible: Passage = { due: 1, notDue: 0, carried: [] }
+const disabledEdge: TimerEffect = { due: 1, notDue: 0, carried: [] }
 
-const edgesOf = (fork: Fork): number[] => (typeof fork === 'number' ? [fork] : fork.branches.flatMap(edgesOf))
+const edgesOf = (fork: OutcomeTree): number[] => (typeof fork === 'number' ? [fork] : fork.branches.flatMap(edgesOf))
 
 /** The end components in which every random timer is cancelled or reset before its delay matters. */
-export const withoutDelays = (ends: Components, draws: Draws, isWanted: SetTest): Generator<void, Components> =>
+export const componentsWithoutDelays = (
+  ends: GraphComponents,
+  draws: RandomChoices,
+  isWanted: SetTest,
+): Generator<void, GraphComponents> =>
   endComponentsIn(
     ends,
     {
       openIn: () => 0,
       at(state, edges) {
-        const { forks, passages } = draws.at(state, edges)
-        return { forks, passages: passages.map(({ due, notDue }) => (due || notDue ? impossible : possible)) }
+        const { forks, timerEffects } = draws.at(state, edges)
+        return {
+          forks,
+          timerEffects: timerEffects.map(({ due, notDue }) => (due || notDue ? disabledEdge : enabledEdge)),
+        }
       },
     },
     isWanted,
@@ -52,9 +59,9 @@ export const withoutDelays = (ends: Components, draws: Draws, isWanted: SetTest)
  * @param isWantedStep the run must take such steps infinitely often
  * @returns a membership test for their states
  */
-export function* despiteDelays(
-  ends: Components,
-  draws: TimedDraws,
+export function* componentsDespiteDelays(
+  ends: GraphComponents,
+  draws: TimedRandomChoices,
   isWanted: SetTest,
   isWantedStep: (from: number, to: number) => boolean,
 ): Generator<void, StateTest> {
@@ -63,47 +70,52 @@ export function* despiteDelays(
     {
       openIn: () => 0,
       at(state, edges) {
-        const { ends: branches, barred } = draws.waitingIn(state, edges)
-        const passages = Array.from({ length: edges }, (_, edge) => (barred.includes(edge) ? impossible : possible))
-        return { forks: [...draws.at(state, edges).forks, { isChance: true, branches }], passages }
+        const { ends: branches, unreliable } = draws.waitOptionsIn(state, edges)
+        const timerEffects = Array.from({ length: edges }, (_, edge) =>
+          unreliable.includes(edge) ? disabledEdge : enabledEdge,
+        )
+        return { forks: [...draws.at(state, edges).forks, { isChance: true, branches }], timerEffects }
       },
     },
     isWanted,
   )
   const sure = new Set<number>()
-  for (const [component, places] of yield* placesOf(blind, draws)) {
+  for (const [component, places] of yield* statesByComponent(blind, draws)) {
     const unwanted = yield* avoiding(places, ({ state }, { to }) => isWantedStep(state, to))
     if (unwanted.size === 0 && (yield* isSurelyFair(blind.graph, places))) sure.add(component)
   }
   return (state) => sure.has(blind.of[state])
 }
 
-interface Move {
+interface InnerEdge {
   readonly to: number
-  readonly settled: readonly number[]
+  readonly discharged: readonly number[]
 }
 
 /** A state and its edges inside its component: those that the scheduler picks, and those that end a wait. */
-interface Place {
+interface ComponentState {
   readonly state: number
-  readonly owed: readonly number[]
-  readonly own: Move[]
-  readonly awaited: Move[]
+  readonly enabled: readonly number[]
+  readonly own: InnerEdge[]
+  readonly awaited: InnerEdge[]
 }
 
 /** The states of each component with their internal edges, by component id. Yields often. */
-function* placesOf({ graph, of }: Components, draws: TimedDraws): Generator<void, Map<number, Place[]>> {
-  const places = new Map<number, Place[]>()
+function* statesByComponent(
+  { graph, of }: GraphComponents,
+  draws: TimedRandomChoices,
+): Generator<void, Map<number, ComponentState[]>> {
+  const places = new Map<number, ComponentState[]>()
   for (const [state, component] of of.entries()) {
     if (component === 0) continue
     yield
     const edges = graph.expand(state)
-    const place: Place = { state, owed: [...graph.owed], own: [], awaited: [] }
-    const awaited = draws.waitingIn(state, edges).ends.flatMap(edgesOf)
+    const place: ComponentState = { state, enabled: [...graph.enabled], own: [], awaited: [] }
+    const awaited = draws.waitOptionsIn(state, edges).ends.flatMap(edgesOf)
     for (let edge = 0; edge < edges; edge++) {
       const to = graph.targets[edge]
       if (of[to] === component)
-        place[awaited.includes(edge) ? 'awaited' : 'own'].push({ to, settled: [...graph.settled[edge]] })
+        place[awaited.includes(edge) ? 'awaited' : 'own'].push({ to, discharged: [...graph.discharged[edge]] })
     }
     getOrMake(places, component, () => []).push(place)
   }
@@ -111,28 +123,28 @@ function* placesOf({ graph, of }: Components, draws: TimedDraws): Generator<void
 }
 
 /** Whether the scheduler can meet its fairness obligations forevery order of the timers. Yields often. */
-function* isSurelyFair(graph: FairGraph, places: readonly Place[]): Generator<void, boolean> {
-  const debtors = new Map<number, Place[]>()
-  for (const place of places) for (const label of place.owed) getOrMake(debtors, label, () => []).push(place)
-  for (const [label, owing] of debtors) {
-    const among = graph.levelOf(label) === Level.weak ? owing : places
-    const unsettled = yield* avoiding(among, (_, { settled }) => isSettled(graph, label, settled))
-    if (owing.some(({ state }) => unsettled.has(state))) return false
+function* isSurelyFair(graph: FairGraph, places: readonly ComponentState[]): Generator<void, boolean> {
+  const statesByLabel = new Map<number, ComponentState[]>()
+  for (const place of places) for (const label of place.enabled) getOrMake(statesByLabel, label, () => []).push(place)
+  for (const [label, enabling] of statesByLabel) {
+    const among = graph.levelOf(label) === LabelLevel.weak ? enabling : places
+    const undischarged = yield* avoiding(among, (_, { discharged }) => isDischarged(graph, label, discharged))
+    if (enabling.some(({ state }) => undischarged.has(state))) return false
   }
   return true
 }
 
 /** The states from which some order of the timers keeps a run inside `places` and away from a goal. Yields often. */
 function* avoiding(
-  places: readonly Place[],
-  isGoal: (from: Place, move: Move) => boolean,
+  places: readonly ComponentState[],
+  isGoal: (from: ComponentState, move: InnerEdge) => boolean,
 ): Generator<void, Set<number>> {
   const kept = new Set(places.map(({ state }) => state))
-  const isKept = (place: Place) => {
-    const avoids = (move: Move) => kept.has(move.to) && !isGoal(place, move)
+  const isKept = (place: ComponentState) => {
+    const avoids = (move: InnerEdge) => kept.has(move.to) && !isGoal(place, move)
     const { state, own, awaited } = place
     // A state without edges stutters forever.
-    if (own.length + awaited.length === 0) return avoids({ to: state, settled: [] })
+    if (own.length + awaited.length === 0) return avoids({ to: state, discharged: [] })
     return own.every(avoids) && (awaited.length === 0 || awaited.some(avoids))
   }
   for (let before = -1; before !== kept.size;) {

@@ -13,8 +13,8 @@ import {
   statesPassed,
 } from '../../semantics/index.js'
 import type { Search } from '../search.js'
-import type { LeastStems } from './leastStem.js'
-import { FaultlessGraph, firstTrap, type RunToTrap } from './traps.js'
+import type { MinimalStems } from './minimalStem.js'
+import { FaultFreeGraph, firstTrap, type RunToTrap } from './traps.js'
 
 export interface StateOfNode {
   readonly node: number
@@ -37,11 +37,11 @@ export interface DeadEnds {
 export function* findDeadEnds(
   search: Search,
   { except = [], finishes = false }: DeadEndOptions,
-  stems: LeastStems | undefined,
+  stems: MinimalStems | undefined,
   size: number,
 ): Generator<void, DeadEnds> {
   const ends: DeadEnds = { found: [], undecided: [] }
-  const graph = new FaultlessGraph(search, size)
+  const graph = new FaultFreeGraph(search, size)
   for (const [node, { role, kind, stepper }] of search.model.nodes.entries()) {
     if (kind.isGenerated) continue
     const { root } = stepper.machine
@@ -51,9 +51,9 @@ export function* findDeadEnds(
       isListed(except, role, path.join('.')) || reported.some((other) => other.path.join() === path.join())
     const stops = all.filter(isNamed)
     // Check inner states first, because a dead end also keeps the node in all enclosing states.
-    const asked = all.filter((state) => needsWayOut(state) && !stops.includes(state)).reverse()
+    const asked = all.filter((state) => needsExit(state) && !stops.includes(state)).reverse()
     for (const state of finishes && hasEnd(root) ? [...asked, root] : asked) {
-      const way = new WayOut(graph, node, state, stops)
+      const way = new ExitGraph(graph, node, state, stops)
       if (!(yield* firstTrap(graph, (from) => way.targetsOf(from, false), undefined))) continue
       const mayLeaveLater = state === root || exitsOf(state).length > 0
       const run = yield* firstTrap(graph, (from) => way.targetsOf(from, mayLeaveLater), stems)
@@ -69,7 +69,7 @@ export function* findDeadEnds(
 }
 
 /** Exempts parallel regions and only children, which can be left only together with their parent. */
-const needsWayOut = (state: AnyStateNode): boolean =>
+const needsExit = (state: AnyStateNode): boolean =>
   state.parent?.type === 'compound' &&
   state.type !== 'final' &&
   state.type !== 'history' &&
@@ -80,19 +80,19 @@ const isExpanded = ({ done, shortest, states, schedule }: Search, state: number)
   done || (shortest && state < states.size - schedule.queue)
 
 /** The subgraph in which one node stays in one machine state. The root state is left by finishing. */
-class WayOut {
+class ExitGraph {
   readonly #locals: Int32Array
   /** Descendant states that count as exits: they are exempt, or already reported as dead ends. */
-  readonly #stops: readonly AnyStateNode[]
+  readonly #exemptStates: readonly AnyStateNode[]
 
   constructor(
-    readonly graph: FaultlessGraph,
+    readonly graph: FaultFreeGraph,
     readonly node: number,
     readonly state: AnyStateNode,
     stops: readonly AnyStateNode[],
   ) {
     this.#locals = new Int32Array(graph.search.model.width)
-    this.#stops = stops.filter((stop) => isWithin(stop, state))
+    this.#exemptStates = stops.filter((stop) => isWithin(stop, state))
   }
 
   /**
@@ -104,7 +104,7 @@ class WayOut {
     if (!isExpanded(this.graph.search, from)) return trustsCuts ? undefined : []
     const edges = this.graph.edgesOf(from).filter(({ target }) => target < 0 || !this.#hasFailed(this.#localAt(target)))
     const targets = edges.map(({ target }) => target).filter((target) => target >= 0)
-    if (trustsCuts && (targets.length < edges.length || this.graph.isOverdrawn(from))) return undefined
+    if (trustsCuts && (targets.length < edges.length || this.graph.isTimerOverBudget(from))) return undefined
     if (targets.some((target) => this.#isOutside(this.#localAt(target)))) return undefined
     return edges.some(({ action }) => this.#leaves(from, action)) ? undefined : targets
   }
@@ -128,7 +128,7 @@ class WayOut {
   #isOutside(local: number): boolean {
     const { up, chart } = this.graph.search.model.localStates.all[local]
     if (!up || chart?.status !== 'active') return true
-    return !chart._nodes.includes(this.state) || this.#stops.some((stop) => chart._nodes.includes(stop))
+    return !chart._nodes.includes(this.state) || this.#exemptStates.some((stop) => chart._nodes.includes(stop))
   }
 
   /** Detects exits that the stored states miss: a truncated step, or one that re-enters at once through `always`. */

@@ -11,10 +11,10 @@ import { FairComponents, type SetTest } from './fairComponents.js'
 import type { FairGraph, LabelledGraph } from './fairGraph.js'
 
 /** Tree of a step's outcomes, with a branch point for each random or scheduler choice. A leaf is an edge index. */
-export type Fork = number | { readonly isChance: boolean; readonly branches: readonly Fork[] }
+export type OutcomeTree = number | { readonly isChance: boolean; readonly branches: readonly OutcomeTree[] }
 
-/** How an edge affects the open timers of its state; see {@link Draws}. Sets of timers are bit masks. */
-export interface Passage {
+/** How an edge affects the open timers of its state; see {@link RandomChoices}. Sets of timers are bit masks. */
+export interface TimerEffect {
   /** Timers that must be due in this tick for the edge to be enabled, and timers that must not be. */
   readonly due: number
   readonly notDue: number
@@ -26,16 +26,19 @@ export interface Passage {
  * The random choices in a graph: coin flips and random delays. A timer is *open* if it may fire either in this tick or
  * in a later one. That is decided at random as soon as it opens, and the scheduler sees the result.
  */
-export interface Draws {
+export interface RandomChoices {
   /** Number of open timers in a state. */
   openIn(state: number): number
   /** The random choices of the state that the graph expanded last. @param edges its number of edges */
-  at(state: number, edges: number): { readonly forks: readonly Fork[]; readonly passages: readonly Passage[] }
+  at(
+    state: number,
+    edges: number,
+  ): { readonly forks: readonly OutcomeTree[]; readonly timerEffects: readonly TimerEffect[] }
   /** Names of the random results that an edge of that state represents, such as heads at one node. May be empty. */
   resultsOf(state: number, edge: number): readonly string[]
 }
 
-const stride = 256
+const statesPerYield = 256
 
 /**
  * Finds the fair end components. Yields often.
@@ -46,10 +49,10 @@ const stride = 256
  */
 export function* endComponentsIn(
   fair: FairComponents<FairGraph>,
-  draws: Pick<Draws, 'openIn' | 'at'>,
+  draws: Pick<RandomChoices, 'openIn' | 'at'>,
   isWanted: SetTest,
 ): Generator<void, FairComponents<FairGraph>> {
-  const positions = yield* Positions.of(fair, draws)
+  const positions = yield* PositionGraph.of(fair, draws)
   const isWantedThere: SetTest = (some) => isWanted(Array.from(some, (position) => positions.stateOf(position)))
   for (let isStable = false; !isStable;) {
     const finer = new FairComponents(positions)
@@ -63,11 +66,11 @@ export function* endComponentsIn(
 }
 
 /** Estimates the cost of {@link endComponentsIn}, as the number of positions in its graph. */
-export const positionsIn = ({ of }: FairComponents, draws: Draws): number =>
+export const positionsIn = ({ of }: FairComponents, draws: RandomChoices): number =>
   of.reduce((sum, component, state) => (component === 0 ? sum : sum + 2 ** draws.openIn(state)), 0)
 
 /** Copy of a state of a fair component. */
-interface Copy {
+interface StateCopy {
   readonly state: number
   /** Index of its first position, and its number of open timers. */
   readonly first: number
@@ -75,31 +78,31 @@ interface Copy {
   /** Index of its first edge among those of all copies. */
   readonly start: number
   readonly edges: number
-  readonly owed: readonly number[]
-  readonly forks: readonly Fork[]
+  readonly enabled: readonly number[]
+  readonly forks: readonly OutcomeTree[]
 }
 
 /**
  * Graph of positions: pairs of a state and the subset of its open timers that fire in this tick. It keeps only the
  * edges that stay in the same candidate component forevery random outcome.
  */
-class Positions implements LabelledGraph {
+class PositionGraph implements LabelledGraph {
   size = 0
   /** The candidate component of each position; 0 for none. */
   parts: Int32Array = new Int32Array(0)
   targets = new Int32Array(64)
-  readonly settled: (readonly number[])[] = []
-  owed: readonly number[] = []
+  readonly discharged: (readonly number[])[] = []
+  enabled: readonly number[] = []
   #partCount: number
-  readonly #copies: Copy[] = []
+  readonly #copies: StateCopy[] = []
   /** Index of the copy of each state, and of each position. */
   readonly #copyOfState: Int32Array
   #copyOf = new Int32Array(0)
   /** Per edge: its target state (-1 if outside the component), the labels it discharges, and its effect on timers. */
   readonly #to: number[] = []
-  readonly #settles: (readonly number[])[] = []
-  readonly #passages: Passage[] = []
-  /** Equal lists and passages are stored once. */
+  readonly #discharges: (readonly number[])[] = []
+  readonly #timerEffects: TimerEffect[] = []
+  /** Equal label lists and timer effects are stored once. */
   readonly #shared = new Map<string, unknown>()
   /** For each edge of the last expanded state, whether it surely stays in the component. */
   readonly #stays: boolean[] = []
@@ -109,10 +112,10 @@ class Positions implements LabelledGraph {
     this.#partCount = fair.count
   }
 
-  static *of(fair: FairComponents, draws: Pick<Draws, 'openIn' | 'at'>): Generator<void, Positions> {
-    const positions = new Positions(fair)
+  static *of(fair: FairComponents, draws: Pick<RandomChoices, 'openIn' | 'at'>): Generator<void, PositionGraph> {
+    const positions = new PositionGraph(fair)
     for (let state = 0; state < fair.of.length; state++) {
-      if (state % stride === 0) yield
+      if (state % statesPerYield === 0) yield
       if (fair.of[state] !== 0) positions.#copy(state, draws)
     }
     positions.parts = new Int32Array(positions.size)
@@ -124,25 +127,25 @@ class Positions implements LabelledGraph {
     return positions
   }
 
-  #copy(state: number, draws: Pick<Draws, 'openIn' | 'at'>): void {
+  #copy(state: number, draws: Pick<RandomChoices, 'openIn' | 'at'>): void {
     const { graph, of } = this.fair
     const edges = graph.expand(state)
     const start = this.#to.length
-    const owed = this.#once(graph.owed)
+    const enabled = this.#intern(graph.enabled)
     for (let edge = 0; edge < edges; edge++) {
       const to = graph.targets[edge]
       this.#to.push(to >= 0 && of[to] === of[state] ? to : -1)
-      this.#settles.push(this.#once(graph.settled[edge]))
+      this.#discharges.push(this.#intern(graph.discharged[edge]))
     }
-    const { forks, passages } = draws.at(state, edges)
-    for (const passage of passages) this.#passages.push(this.#once(passage))
+    const { forks, timerEffects } = draws.at(state, edges)
+    for (const effect of timerEffects) this.#timerEffects.push(this.#intern(effect))
     const open = draws.openIn(state)
     this.#copyOfState[state] = this.#copies.length
-    this.#copies.push({ state, first: this.size, open, start, edges, owed, forks: this.#once(forks) })
+    this.#copies.push({ state, first: this.size, open, start, edges, enabled, forks: this.#intern(forks) })
     this.size += 2 ** open
   }
 
-  #once<T>(value: T): T {
+  #intern<T>(value: T): T {
     return getOrMake(this.#shared, JSON.stringify(value), () => value) as T
   }
 
@@ -162,9 +165,9 @@ class Positions implements LabelledGraph {
   *keptEdges(): Generator<void, Map<number, Set<number>>> {
     const kept = new Map<number, Set<number>>()
     for (let position = 0; position < this.size; position++) {
-      if (position % stride === 0) yield
+      if (position % statesPerYield === 0) yield
       if (this.parts[position] === 0) continue
-      const { state, edges } = this.#judgeEdges(position)
+      const { state, edges } = this.#findStayingEdges(position)
       const own = getOrMake(kept, state, () => new Set<number>())
       for (let edge = 0; edge < edges; edge++) if (this.#stays[edge]) own.add(edge)
     }
@@ -172,28 +175,28 @@ class Positions implements LabelledGraph {
   }
 
   expand(position: number): number {
-    const { first, start, edges, owed } = this.#judgeEdges(position)
+    const { first, start, edges, enabled } = this.#findStayingEdges(position)
     let count = 0
     for (let edge = 0; edge < edges; edge++) {
       if (!this.#stays[edge]) continue
       this.#everyTarget(start + edge, position - first, (target) => {
         if (count === this.targets.length) this.targets = grown(this.targets, count)
         this.targets[count] = target
-        this.settled[count++] = this.#settles[start + edge]
+        this.discharged[count++] = this.#discharges[start + edge]
         return true
       })
     }
-    this.owed = owed
+    this.enabled = enabled
     return count
   }
 
   /** Computes {@link #stays}. */
-  #judgeEdges(position: number): Copy {
+  #findStayingEdges(position: number): StateCopy {
     const copy = this.#copies[this.#copyOf[position]]
     const firing = position - copy.first
     const isInside = (target: number) => this.parts[target] === this.parts[position]
     for (let edge = 0; edge < copy.edges; edge++) {
-      const { due, notDue } = this.#passages[copy.start + edge]
+      const { due, notDue } = this.#timerEffects[copy.start + edge]
       const isPossible = (firing & due) === due && (firing & notDue) === 0 && this.#to[copy.start + edge] >= 0
       this.#stays[edge] = isPossible && this.#everyTarget(copy.start + edge, firing, isInside)
     }
@@ -204,7 +207,7 @@ class Positions implements LabelledGraph {
   /** Whether every position that an edge may lead to passes a test. There is one per subset of newly open timers. */
   #everyTarget(edge: number, firing: number, test: (position: number) => boolean): boolean {
     const { first, open } = this.#copies[this.#copyOfState[this.#to[edge]]]
-    const { carried } = this.#passages[edge]
+    const { carried } = this.#timerEffects[edge]
     let opened = (1 << open) - 1
     let known = 0
     for (let timer = 0; timer < carried.length; timer++) {
@@ -229,7 +232,7 @@ class Positions implements LabelledGraph {
  * To stay in the component, one branch of a scheduler choice must stay, but every branch of a random choice. Drops the
  * edges of a random choice that may leave. @returns whether the scheduler can stay
  */
-function prune(fork: Fork, stays: boolean[]): boolean {
+function prune(fork: OutcomeTree, stays: boolean[]): boolean {
   if (typeof fork === 'number') return stays[fork]
   const staying = fork.branches.filter((branch) => prune(branch, stays)).length
   if (!fork.isChance || staying === fork.branches.length) return staying > 0
@@ -237,7 +240,7 @@ function prune(fork: Fork, stays: boolean[]): boolean {
   return false
 }
 
-function drop(fork: Fork, stays: boolean[]): void {
+function drop(fork: OutcomeTree, stays: boolean[]): void {
   if (typeof fork === 'number') stays[fork] = false
   else for (const branch of fork.branches) drop(branch, stays)
 }
@@ -255,12 +258,12 @@ class Subgraph implements FairGraph {
     this.size = whole.size
   }
 
-  get settled(): readonly (readonly number[])[] {
-    return this.whole.settled
+  get discharged(): readonly (readonly number[])[] {
+    return this.whole.discharged
   }
 
-  get owed(): readonly number[] {
-    return this.whole.owed
+  get enabled(): readonly number[] {
+    return this.whole.enabled
   }
 
   expand(state: number): number {

@@ -7,12 +7,12 @@
  */
 
 import { grown } from '../../interning/index.js'
-import { isSettled, type LabelledGraph, Level, type StateTest } from './fairGraph.js'
+import { isDischarged, LabelLevel, type LabelledGraph, type StateTest } from './fairGraph.js'
 
 /** Value in `#part` for a state that is excluded from the search, or whose component is already judged. */
-const out = 0
+const excluded = 0
 
-const stride = 1024
+const visitsPerYield = 1024
 
 /** A predicate on a set of states. */
 export type SetTest = (states: ArrayLike<number> & Iterable<number>) => boolean
@@ -25,7 +25,7 @@ export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
   open = 0
   /** Component id of each state, from 1; 0 if it is in no fair component. */
   readonly of: Int32Array
-  /** The subgraph that each state belongs to, or {@link out}. Subgraphs are decomposed one at a time. */
+  /** The subgraph that each state belongs to, or {@link excluded}. Subgraphs are decomposed one at a time. */
   readonly #part: Int32Array
   /** Depth-first visit index of each state, from 1; 0 if unvisited. */
   readonly #index: Int32Array
@@ -33,7 +33,7 @@ export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
   readonly #low: Int32Array
   readonly #labels: LabelCounts
   #parts = 0
-  #worked = 0
+  #visits = 0
 
   constructor(readonly graph: Graph) {
     this.of = new Int32Array(graph.size)
@@ -93,7 +93,7 @@ export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
     const enter = (state: number) => {
       const start = edges.size
       const edgeCount = this.#pushEdges(state, part, edges)
-      if (edges.size === start) return this.#single(state, edgeCount, isWanted)
+      if (edges.size === start) return this.#testSingleState(state, edgeCount, isWanted)
       index[state] = low[state] = ++visits
       path.push(state)
       starts.push(start)
@@ -102,12 +102,12 @@ export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
     }
     // Start from the last state: most edges point to later states, whose components are then already complete.
     for (let next = count - 1; next >= 0; next--) {
-      if (++this.#worked % stride === 0) yield
+      if (++this.#visits % visitsPerYield === 0) yield
       const root = states ? states[next] : next
       if (inPart[root] !== part || index[root] !== 0) continue
       enter(root)
       while (path.size > 0) {
-        if (++this.#worked % stride === 0) yield
+        if (++this.#visits % visitsPerYield === 0) yield
         const state = path.at(path.size - 1)
         if (edges.size > starts.at(path.size - 1)) {
           const target = edges.pop()
@@ -126,8 +126,8 @@ export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
         if (low[state] !== index[state]) continue
         let first = open.size - 1
         while (open.at(first) !== state) first--
-        if (first === open.size - 1) this.#single(state, this.graph.expand(state), isWanted)
-        else yield* this.#judge(open.from(first), isWanted, work)
+        if (first === open.size - 1) this.#testSingleState(state, this.graph.expand(state), isWanted)
+        else yield* this.#testComponent(open.from(first), isWanted, work)
         open.size = first
       }
     }
@@ -145,17 +145,17 @@ export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
   }
 
   /** Tests a single-state component. It is fair if its self-loops discharge all its enabled labels. */
-  #single(state: number, edges: number, isWanted: SetTest): void {
-    this.#part[state] = out
+  #testSingleState(state: number, edges: number, isWanted: SetTest): void {
+    this.#part[state] = excluded
     if (this.graph.mustLeave) return
-    for (const label of this.graph.owed) if (!this.#doesLoopSettle(state, edges, label)) return
+    for (const label of this.graph.enabled) if (!this.#doesSelfLoopDischarge(state, edges, label)) return
     if (isWanted([state])) this.of[state] = ++this.count
   }
 
-  #doesLoopSettle(state: number, edges: number, label: number): boolean {
-    const { targets, settled } = this.graph
+  #doesSelfLoopDischarge(state: number, edges: number, label: number): boolean {
+    const { targets, discharged } = this.graph
     for (let edge = 0; edge < edges; edge++)
-      if (targets[edge] === state && isSettled(this.graph, label, settled[edge])) return true
+      if (targets[edge] === state && isDischarged(this.graph, label, discharged[edge])) return true
     return false
   }
 
@@ -164,7 +164,7 @@ export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
    *
    * @param work receives the remaining states, if only a subset can be fair
    */
-  *#judge(states: Int32Array, isWanted: SetTest, work: Int32Array[]): Generator<void, void> {
+  *#testComponent(states: Int32Array, isWanted: SetTest, work: Int32Array[]): Generator<void, void> {
     const component = ++this.#parts
     // Sort for locality: states with nearby numbers are close in memory and share many successors.
     states.sort()
@@ -173,7 +173,7 @@ export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
     const labels = this.#labels
     labels.start()
     for (const state of states) {
-      if (++this.#worked % stride === 0) yield
+      if (++this.#visits % visitsPerYield === 0) yield
       this.#countLabels(state, component)
     }
     const missing = labels.missing(states.length)
@@ -183,50 +183,50 @@ export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
     }
     const rest: number[] = []
     for (const state of states) {
-      if (++this.#worked % stride === 0) yield
-      this.#part[state] = out
+      if (++this.#visits % visitsPerYield === 0) yield
+      this.#part[state] = excluded
       if (!missing?.size) continue
       graph.expand(state)
-      if (!graph.owed.some((label) => missing.has(label))) rest.push(state)
+      if (!graph.enabled.some((label) => missing.has(label))) rest.push(state)
     }
     if (rest.length > 0) work.push(Int32Array.from(rest))
   }
 
   #countLabels(state: number, component: number): void {
     const count = this.graph.expand(state)
-    const { owed, targets, settled } = this.graph
-    this.#labels.owe(owed)
+    const { enabled, targets, discharged } = this.graph
+    this.#labels.enable(enabled)
     for (let edge = 0; edge < count; edge++)
-      if (targets[edge] >= 0 && this.#part[targets[edge]] === component) this.#labels.settle(settled[edge])
+      if (targets[edge] >= 0 && this.#part[targets[edge]] === component) this.#labels.discharge(discharged[edge])
   }
 }
 
 /** For each label, counts the states of a component that enable it, and notes whether an inner edge discharges it. */
 class LabelCounts {
   #component = 0
-  #owed: number[] = []
+  #enabled: number[] = []
   /** By label: the number of states that enable it, and the last component that discharged it. */
   readonly #counts: number[] = []
-  readonly #settledIn: number[] = []
+  readonly #dischargedIn: number[] = []
 
   constructor(readonly graph: LabelledGraph) {}
 
   start(): void {
     this.#component++
-    for (const label of this.#owed) this.#counts[label] = 0
-    this.#owed = []
+    for (const label of this.#enabled) this.#counts[label] = 0
+    this.#enabled = []
   }
 
-  owe(labels: readonly number[]): void {
+  enable(labels: readonly number[]): void {
     for (let at = 0; at < labels.length; at++) {
       const count = this.#counts[labels[at]] ?? 0
-      if (count === 0) this.#owed.push(labels[at])
+      if (count === 0) this.#enabled.push(labels[at])
       this.#counts[labels[at]] = count + 1
     }
   }
 
-  settle(labels: readonly number[]): void {
-    for (let at = 0; at < labels.length; at++) this.#settledIn[labels[at]] = this.#component
+  discharge(labels: readonly number[]): void {
+    for (let at = 0; at < labels.length; at++) this.#dischargedIn[labels[at]] = this.#component
   }
 
   /**
@@ -238,10 +238,10 @@ class LabelCounts {
   missing(states: number): Set<number> | undefined {
     const { graph } = this
     const missing = new Set<number>()
-    for (const label of this.#owed) {
-      if (this.#settledIn[label] === this.#component || this.#settledIn[graph.groupOf(label)] === this.#component)
+    for (const label of this.#enabled) {
+      if (this.#dischargedIn[label] === this.#component || this.#dischargedIn[graph.groupOf(label)] === this.#component)
         continue
-      if (graph.levelOf(label) === Level.strong) missing.add(label)
+      if (graph.levelOf(label) === LabelLevel.strong) missing.add(label)
       else if (this.#counts[label] === states) return undefined
     }
     return missing

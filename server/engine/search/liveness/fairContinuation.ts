@@ -3,7 +3,7 @@
  * run. So if the network never drains, no run is fair, and every liveness property would hold vacuously.
  */
 import { ActionKind, isKeptOut } from '../../semantics/index.js'
-import { isSettled } from './fairGraph.js'
+import { isDischarged } from './fairGraph.js'
 import type { StateGraph } from './stateGraph.js'
 import { markStates, trapped } from './traps.js'
 
@@ -18,7 +18,7 @@ export function* hasFairContinuations(graph: StateGraph): Generator<void, boolea
   const { model, successors } = graph.search
   const isForced = (edge: number): boolean => {
     const { kind, a } = graph.actionAt(edge)
-    if (kind !== ActionKind.lose) return graph.isOwed(edge)
+    if (kind !== ActionKind.lose) return graph.isForcedByFairness(edge)
     return isKeptOut(model.losses.causeOf(model.envelopes.all[a], successors.configuration[model.nodes.length], true))
   }
   const edgesOf = (state: number): number[] => {
@@ -30,17 +30,19 @@ export function* hasFairContinuations(graph: StateGraph): Generator<void, boolea
   }
   const targetsOf = (state: number): number[] | undefined => {
     const targets = edgesOf(state).map((edge) => graph.targets[edge])
-    // Runs truncated by other bounds are handled by `debtsAtCuts`.
+    // Runs truncated by other bounds are handled by `pendingAtBounds`.
     const isCut = targets.includes(-1) || model.timerBudgets.overdrawn(successors.configuration).length > 0
     return isCut ? undefined : targets
   }
   const isFair = (component: readonly number[]): boolean => {
-    let unsettled: readonly number[] | undefined
+    let undischarged: readonly number[] | undefined
     return component.some((state) => {
-      const settled = edgesOf(state).flatMap((edge) => graph.settled[edge])
-      const { owed } = graph
-      unsettled = (unsettled ?? owed).filter((label) => owed.includes(label) && !isSettled(graph, label, settled))
-      return unsettled.length === 0
+      const discharged = edgesOf(state).flatMap((edge) => graph.discharged[edge])
+      const { enabled } = graph
+      undischarged = (undischarged ?? enabled).filter(
+        (label) => enabled.includes(label) && !isDischarged(graph, label, discharged),
+      )
+      return undischarged.length === 0
     })
   }
   return !(yield* markStates(graph.size, targetsOf, isFair)).includes(trapped)

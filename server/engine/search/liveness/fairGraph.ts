@@ -1,35 +1,35 @@
 /** Fairness level of a label; see `FairnessLevel` in the library. An action without fairness has no label. */
-export const Level = { weak: 1, strong: 2 } as const
+export const LabelLevel = { weak: 1, strong: 2 } as const
 
 /**
  * A label names a fairness obligation, such as delivering a message. States enable labels, and edges discharge them. A
  * path is unfair if from some point on it never discharges a weak label that is continuously enabled, or a strong label
  * that is enabled infinitely often.
  */
-export interface Labels {
-  /** Returns the {@link Level} of a label. */
+export interface FairnessLabels {
+  /** Returns the {@link LabelLevel} of a label. */
   levelOf(label: number): number
   /** The label's group: a label that is never enabled, but discharges all its members. The label itself if none. */
   groupOf(label: number): number
 }
 
 /** Whether a label is discharged, directly or through its group. */
-export const isSettled = (labels: Labels, label: number, settled: readonly number[]): boolean =>
-  settled.includes(label) || settled.includes(labels.groupOf(label))
+export const isDischarged = (labels: FairnessLabels, label: number, discharged: readonly number[]): boolean =>
+  discharged.includes(label) || discharged.includes(labels.groupOf(label))
 
 /**
  * A state graph with fairness labels. Edges are not stored: `expand` computes them for one state at a time.
  * Every state has an implicit stuttering self-loop that discharges nothing, so staying in a state forever is fair only
  * if it enables no label.
  */
-export interface LabelledGraph extends Labels {
+export interface LabelledGraph extends FairnessLabels {
   readonly size: number
   /** State to which each edge leads; -1 if the search has not stored that state. */
   readonly targets: Int32Array
   /** Labels that each edge discharges. */
-  readonly settled: readonly (readonly number[])[]
+  readonly discharged: readonly (readonly number[])[]
   /** Labels enabled in the expanded state, without duplicates. */
-  readonly owed: readonly number[]
+  readonly enabled: readonly number[]
   /** Fast path: `true` means that the state enables a label that none of its self-loops discharges. */
   readonly mustLeave?: boolean
   /** Computes the edges and labels of a state, always in the same order. @returns the number of edges */

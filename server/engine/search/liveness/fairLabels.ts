@@ -4,7 +4,7 @@ import type { Fairness, FairnessLevel } from '../../../../protocols/model/index.
 import { actionNames, actionTraits } from '../../../common/report/actionKinds.js'
 import { getOrMake } from '../../../common/util/collections.js'
 import { ActionKind, isAboutMessage, isOwed, type Model, timerIdentity } from '../../semantics/index.js'
-import { type Labels, Level } from './fairGraph.js'
+import { type FairnessLabels, LabelLevel } from './fairGraph.js'
 
 /** The kinds of actions whose fairness can be configured. */
 export type FairKind = Exclude<keyof Fairness, 'rejections' | 'chance'>
@@ -18,41 +18,41 @@ export const defaultFairness = {
   heals: 'none',
 } as const satisfies { [K in FairKind]: FairnessLevel }
 
-/** An event whose growing counters are normalised, so that it looks the same in every state; see `Shifts`. */
-export interface Unshifted {
+/** An event whose growing counters are normalised, so that it looks the same in every state; see `CounterBases`. */
+export interface NormalisedEvent {
   readonly event: EventObject
   /** The newest block of counter values that occurs in the event. */
   readonly block: number
 }
 
 /** Normalises an event of one state. @returns `undefined` if it has no growing counters or times */
-export type Unshift = (event: EventObject) => Unshifted | undefined
+export type EventNormaliser = (event: EventObject) => NormalisedEvent | undefined
 
 /** Keeps a separate label cache for each normaliser, because labels depend on it. Many states share a normaliser. */
-export class ByUnshift<Cache> {
+export class CacheByNormaliser<Cache> {
   readonly #plain: Cache
-  readonly #others = new WeakMap<Unshift, Cache>()
+  readonly #others = new WeakMap<EventNormaliser, Cache>()
 
   constructor(readonly make: () => Cache) {
     this.#plain = make()
   }
 
-  of(unshift: Unshift | undefined): Cache {
-    if (!unshift) return this.#plain
-    return this.#others.get(unshift) ?? this.#others.set(unshift, this.make()).get(unshift)!
+  of(normalise: EventNormaliser | undefined): Cache {
+    if (!normalise) return this.#plain
+    return this.#others.get(normalise) ?? this.#others.set(normalise, this.make()).get(normalise)!
   }
 }
 
 type NamedTimer = Model['localStates']['all'][number]['timers'][number]
 
 /** Interns the fairness labels of actions. `Fairness` in the library defines which actions have one. */
-export class FairLabels implements Labels {
+export class FairLabels implements FairnessLabels {
   readonly #levels: number[] = []
   readonly #groups: number[] = []
   readonly #numbers = new Map<string, number>()
-  readonly #ofEnvelopes = new ByUnshift<(readonly number[])[]>(() => [])
+  readonly #ofEnvelopes = new CacheByNormaliser<(readonly number[])[]>(() => [])
   /** Cached labels of timers, at index `timer.number * nodes.length + node`. */
-  readonly #ofTimers = new ByUnshift<(readonly number[])[]>(() => [])
+  readonly #ofTimers = new CacheByNormaliser<(readonly number[])[]>(() => [])
   readonly #ofOthers: (readonly number[])[][] = []
 
   /**
@@ -73,7 +73,7 @@ export class FairLabels implements Labels {
     return this.#groups[label]
   }
 
-  /** Group label for the messages and timers whose newest growing number is in `block`; see `Shifts`. */
+  /** Group label for the messages and timers whose newest growing number is in `block`; see `CounterBases`. */
   ofBlock(block: number): number {
     return this.#labels(`block ${block}`, 'strong')[0]
   }
@@ -87,33 +87,33 @@ export class FairLabels implements Labels {
    * Labels of a message. Equal messages share labels, because a state does not record which is older. A duplicate has
    * none.
    */
-  ofMessage(envelope: number, unshift?: Unshift): readonly number[] {
+  ofMessage(envelope: number, normalise?: EventNormaliser): readonly number[] {
     const { envelopes, values } = this.model
     const { to, event, arrived } = envelopes.all[envelope]
     if (arrived) return none
-    const known = this.#ofEnvelopes.of(unshift)
+    const known = this.#ofEnvelopes.of(normalise)
     if (known[envelope]) return known[envelope]
-    const unshifted = unshift?.(event)
-    const name = `message ${to} ${values.of(unshifted?.event ?? event).name}`
-    const labels = this.#timed(name, this.levelOfMessage(envelope), envelopes.isDue(envelope), unshifted)
+    const normalised = normalise?.(event)
+    const name = `message ${to} ${values.of(normalised?.event ?? event).name}`
+    const labels = this.#timed(name, this.levelOfMessage(envelope), envelopes.isDue(envelope), normalised)
     known[envelope] = labels
     return labels
   }
 
   /** Labels of a pending timer. They are never strong, because a timer that is reset counts as a new timer. */
-  ofTimer(node: number, timer: NamedTimer, unshift?: Unshift): readonly number[] {
+  ofTimer(node: number, timer: NamedTimer, normalise?: EventNormaliser): readonly number[] {
     if (timer.held !== undefined) return this.ofSending(node)
     // A timer that XState tracks by id is identified by that id alone, so its event needs no normalising.
-    const own = timer.id === undefined || timer.forgotten ? unshift : undefined
+    const own = timer.id === undefined || timer.forgotten ? normalise : undefined
     const key = timer.number * this.model.nodes.length + node
     const known = this.#ofTimers.of(own)
     if (known[key]) return known[key]
-    const unshifted = own?.(timer.event)
-    const name = `timer ${node} ${timerIdentity({ ...timer, event: unshifted?.event ?? timer.event }, this.model.values)}`
+    const normalised = own?.(timer.event)
+    const name = `timer ${node} ${timerIdentity({ ...timer, event: normalised?.event ?? timer.event }, this.model.values)}`
     // A promise settles regardless of the timers' fairness.
     const isFair = timer.outcome ? isOwed(timer.outcome) : this.declaredFor('timers', timer.name) !== 'none'
     const level = isFair ? 'weak' : 'none'
-    const labels = this.#timed(name, level, timer.left?.latest === 0, unshifted)
+    const labels = this.#timed(name, level, timer.left?.latest === 0, normalised)
     known[key] = labels
     return labels
   }
@@ -124,8 +124,8 @@ export class FairLabels implements Labels {
   }
 
   /** State-independent labels of an action. Empty for timers and losses, whose labels depend on the state. */
-  ofAction(kind: number, a: number, b: number, unshift?: Unshift): readonly number[] {
-    if (kind === ActionKind.deliver) return this.ofMessage(a, unshift)
+  ofAction(kind: number, a: number, b: number, normalise?: EventNormaliser): readonly number[] {
+    if (kind === ActionKind.deliver) return this.ofMessage(a, normalise)
     return isAboutMessage(kind) || kind === ActionKind.timer ? none : this.ofOther(kind, a, b)
   }
 
@@ -153,8 +153,13 @@ export class FairLabels implements Labels {
    * Labels of a message or timer. One that is due gets a second, weak label even if it has no fairness, because time
    * cannot pass until it is handled. Equal ones that are not due do not discharge that label.
    */
-  #timed(name: string, level: FairnessLevel, isDue: boolean, unshifted: Unshifted | undefined): readonly number[] {
-    const group = unshifted && this.ofBlock(unshifted.block)
+  #timed(
+    name: string,
+    level: FairnessLevel,
+    isDue: boolean,
+    normalised: NormalisedEvent | undefined,
+  ): readonly number[] {
+    const group = normalised && this.ofBlock(normalised.block)
     return [...this.#labels(name, level, group), ...this.#labels(`due ${name}`, isDue ? 'weak' : 'none', group)]
   }
 
@@ -174,7 +179,7 @@ export class FairLabels implements Labels {
     if (level === 'none') return none
     const label = getOrMake(this.#numbers, name, () => {
       this.#groups.push(group ?? this.#levels.length)
-      return this.#levels.push(Level[level]) - 1
+      return this.#levels.push(LabelLevel[level]) - 1
     })
     return [label]
   }

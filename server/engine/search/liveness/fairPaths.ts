@@ -2,27 +2,34 @@
 
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { pathTo } from '../vectorPairs.js'
-import { despiteDelays, type TimedDraws, withoutDelays } from './betweenTicks.js'
-import { type Draws, endComponentsIn, positionsIn } from './endComponents.js'
+import { componentsDespiteDelays, componentsWithoutDelays, type TimedRandomChoices } from './betweenTicks.js'
+import { endComponentsIn, positionsIn, type RandomChoices } from './endComponents.js'
 import { FairComponents, type SetTest } from './fairComponents.js'
 import type { FairGraph, StateTest } from './fairGraph.js'
-import { type Forbidden, isOneValue } from './forbidden.js'
-import { type Edge, type Lasso, Loops, type Luck, leastLoop, type Tour } from './lasso.js'
-import type { LeastStem } from './leastStem.js'
+import {
+  type ChanceDependence,
+  FairLoops,
+  type GraphEdge,
+  type Lasso,
+  type ResultsToCover,
+  shortestFairLoop,
+} from './lasso.js'
+import type { MinimalStem } from './minimalStem.js'
+import { isOneValue, type ViolatingPaths } from './violatingPaths.js'
 
-/** Chooses one of several shortest stems; see `LeastStems`. */
-interface Stems {
-  of(forbidden: Forbidden, isEnd: StateTest, length: number): Generator<void, LeastStem | undefined>
+/** Chooses one of several shortest stems; see `MinimalStems`. */
+interface StemChooser {
+  of(forbidden: ViolatingPaths, isEnd: StateTest, length: number): Generator<void, MinimalStem | undefined>
 }
 
 /** A graph's random choices, and whether only violations with a positive probability count. */
-interface Chance {
-  readonly draws: TimedDraws
+interface ChanceModel {
+  readonly draws: TimedRandomChoices
   readonly isFair: boolean
 }
 
-type Components = FairComponents<FairGraph>
-type Numbered = Pick<Components, 'of' | 'count'>
+type GraphComponents = FairComponents<FairGraph>
+type ComponentNumbering = Pick<GraphComponents, 'of' | 'count'>
 
 const all = () => true
 
@@ -31,15 +38,15 @@ function hasOne(states: Iterable<number>, test: StateTest): boolean {
   return false
 }
 
-const stride = 512
+const statesPerYield = 512
 /** A component counts as large above both this many states and this fraction of the graph. */
-const large = { least: 2048, share: 1 / 32 }
+const largeComponent = { least: 2048, share: 1 / 32 }
 /** Cost limit for testing whether a loop has probability 0. It is low because the answer is only a hint. */
 const maxPositionsForAdvice = 500_000
 
 /** Searches a graph for fair lassos. */
 export class FairPaths {
-  #core: Components | 'large' | undefined
+  #sharedComponents: GraphComponents | 'large' | undefined
 
   /**
    * @param stems chooses among the shortest stems. By default, any of them is taken.
@@ -47,9 +54,9 @@ export class FairPaths {
    */
   constructor(
     readonly graph: FairGraph,
-    readonly stems?: Stems,
+    readonly stems?: StemChooser,
     readonly whole = graph,
-    readonly chance?: Chance,
+    readonly chance?: ChanceModel,
   ) {}
 
   /**
@@ -57,7 +64,7 @@ export class FairPaths {
    *
    * @returns `undefined` if there is no such path
    */
-  *lasso(forbidden: Forbidden): Generator<void, Lasso | undefined> {
+  *lasso(forbidden: ViolatingPaths): Generator<void, Lasso | undefined> {
     const { among, entered, visiting = all, valueIn } = forbidden
     const isWanted: SetTest = (states) =>
       hasOne(states, visiting) || (valueIn !== undefined && !isOneValue(states, valueIn))
@@ -73,11 +80,11 @@ export class FairPaths {
     const component = components.of[start]
     const inside = (state: number) => components.of[state] === component
     const visited = valueIn ? (state: number) => visiting(state) || valueIn(state) !== valueIn(start) : visiting
-    const tour = chance?.isFair ? yield* tourOf(components.graph, inside, chance.draws) : undefined
-    const first: Edge[] = new Loops(components.graph).from(start, inside, visited, tour)
-    const shorter = tour ? 'unknown' : yield* leastLoop(components.graph, start, inside, visited, first.length)
+    const tour = chance?.isFair ? yield* randomResultsIn(components.graph, inside, chance.draws) : undefined
+    const first: GraphEdge[] = new FairLoops(components.graph).from(start, inside, visited, tour)
+    const shorter = tour ? 'unknown' : yield* shortestFairLoop(components.graph, start, inside, visited, first.length)
     const loop = shorter === undefined || shorter === 'unknown' ? first : shorter
-    const luck: Luck | undefined = tour
+    const luck: ChanceDependence | undefined = tour
       ? { kind: 'no help', states: components.of.filter((each) => each === component).length }
       : yield* this.#badLuckOf(loop, fair, forbidden, isWanted)
     const lasso = { stem, loop, isLeastLoop: shorter !== 'unknown', ...(least && { least }), ...(luck && { luck }) }
@@ -87,18 +94,18 @@ export class FairPaths {
   }
 
   /** Whether a violating path can stay in the end components even if random delays fall between ticks. */
-  *#staysBetweenTicks(forbidden: Forbidden, ends: Components, isWanted: SetTest): Generator<void, boolean> {
+  *#staysBetweenTicks(forbidden: ViolatingPaths, ends: GraphComponents, isWanted: SetTest): Generator<void, boolean> {
     const { draws } = this.chance!
     const { visiting = all, valueIn } = forbidden
-    if (yield* this.#stem(forbidden, yield* withoutDelays(ends, draws, isWanted))) return true
+    if (yield* this.#stem(forbidden, yield* componentsWithoutDelays(ends, draws, isWanted))) return true
     const isWantedStep = (from: number, to: number) => visiting(from) || valueIn?.(from) !== valueIn?.(to)
-    const isSure = yield* despiteDelays(ends, draws, isWanted, isWantedStep)
+    const isSure = yield* componentsDespiteDelays(ends, draws, isWanted, isWantedStep)
     const of = ends.of.map((_, state) => Number(isSure(state)))
     return (yield* this.#stem(forbidden, { of, count: Number(of.includes(1)) })) !== undefined
   }
 
   /** A shortest stem of a forbidden path that ends in one of the components. */
-  *#stem({ among, entered }: Forbidden, components: Numbered): Generator<void, number[] | undefined> {
+  *#stem({ among, entered }: ViolatingPaths, components: ComponentNumbering): Generator<void, number[] | undefined> {
     if (components.count === 0) return undefined
     if (entered) return yield* this.#stemWithin(among, entered, components)
     return pathTo(this.graph, components.of.findIndex(Boolean))
@@ -106,14 +113,14 @@ export class FairPaths {
 
   /** Tests whether a loop with random choices has probability 0. @param components those in which it was found */
   *#badLuckOf(
-    loop: readonly Edge[],
-    components: Components,
-    forbidden: Forbidden,
+    loop: readonly GraphEdge[],
+    components: GraphComponents,
+    forbidden: ViolatingPaths,
     isWanted: SetTest,
-  ): Generator<void, Luck | undefined> {
+  ): Generator<void, ChanceDependence | undefined> {
     const { chance, graph } = this
     if (!chance || chance.isFair) return undefined
-    const isDrawn = ({ from, edge }: Edge) => {
+    const isDrawn = ({ from, edge }: GraphEdge) => {
       graph.expand(from)
       return chance.draws.resultsOf(from, edge).length > 0
     }
@@ -131,9 +138,11 @@ export class FairPaths {
   }
 
   /** The fair components within a set of states. */
-  *#components(among: StateTest, isWanted: SetTest): Generator<void, Components> {
-    this.#core ??= yield* this.#fairCore(Math.max(large.least, this.graph.size * large.share))
-    const core = this.#core
+  *#components(among: StateTest, isWanted: SetTest): Generator<void, GraphComponents> {
+    this.#sharedComponents ??= yield* this.#allFairComponents(
+      Math.max(largeComponent.least, this.graph.size * largeComponent.share),
+    )
+    const core = this.#sharedComponents
     if (core !== 'large' && core.count === 0) return core
     try {
       const components = new FairComponents(this.graph)
@@ -142,7 +151,7 @@ export class FairPaths {
     } catch (error) {
       if (core !== 'large') throw error
       // A predicate may throw outside all fair components. Retry on those alone: the size estimate varies by run.
-      this.#core = yield* this.#fairCore(Number.POSITIVE_INFINITY)
+      this.#sharedComponents = yield* this.#allFairComponents(Number.POSITIVE_INFINITY)
       return yield* this.#components(among, isWanted)
     }
   }
@@ -150,9 +159,9 @@ export class FairPaths {
   /**
    * Fair components of the whole graph. All properties share them, because every fair path ends in one.
    *
-   * @returns `large` if a component seems to exceed `most` states, in which case sharing costs more than it saves
+   * @returns `largeComponent` if a component seems to exceed `most` states, in which case sharing costs more than it saves
    */
-  *#fairCore(most: number): Generator<void, Components | 'large'> {
+  *#allFairComponents(most: number): Generator<void, GraphComponents | 'large'> {
     const core = new FairComponents(this.graph)
     for (const _ of core.find(all, all)) {
       if (core.open > most) return 'large'
@@ -162,7 +171,11 @@ export class FairPaths {
   }
 
   /** Shortest path to a fair component that enters `among` in a state of `entered`, and then does not leave `among`. */
-  *#stemWithin(among: StateTest, entered: StateTest, components: Numbered): Generator<void, number[] | undefined> {
+  *#stemWithin(
+    among: StateTest,
+    entered: StateTest,
+    components: ComponentNumbering,
+  ): Generator<void, number[] | undefined> {
     const graph = this.whole
     /** Predecessor of each state inside `among`: itself where the path enters, and -1 if unreached. */
     const before = new Int32Array(graph.size).fill(-1)
@@ -172,7 +185,7 @@ export class FairPaths {
     while (level.length > 0 || entry < graph.size) {
       // Adds the states in which a path of the same length can enter. Initial states have the predecessor -1.
       for (; entry < graph.size && graph.predecessor(entry) < levelStart; entry++) {
-        if (entry % stride === 0) yield
+        if (entry % statesPerYield === 0) yield
         if (before[entry] >= 0 || !among(entry) || !entered(entry)) continue
         before[entry] = entry
         level.push(entry)
@@ -188,7 +201,7 @@ export class FairPaths {
         }
       }
       for (const [position, state] of level.entries()) {
-        if (position % stride === 0) yield
+        if (position % statesPerYield === 0) yield
         const count = graph.expand(state)
         for (let edge = 0; edge < count; edge++) {
           const to = graph.targets[edge]
@@ -209,15 +222,19 @@ export class FairPaths {
  *
  * @returns `undefined` if the component has no random choices
  */
-function* tourOf(graph: FairGraph, inside: StateTest, draws: Draws): Generator<void, Tour | undefined> {
+function* randomResultsIn(
+  graph: FairGraph,
+  inside: StateTest,
+  draws: RandomChoices,
+): Generator<void, ResultsToCover | undefined> {
   const results = new Set<string>()
   for (let state = 0; state < graph.size; state++) {
-    if (state % stride === 0) yield
+    if (state % statesPerYield === 0) yield
     const count = inside(state) ? graph.expand(state) : 0
     for (let edge = 0; edge < count; edge++) {
       if (graph.targets[edge] < 0 || !inside(graph.targets[edge])) continue
       for (const result of draws.resultsOf(state, edge)) results.add(result)
     }
   }
-  return results.size > 0 ? { all: results, shownBy: ({ from, edge }) => draws.resultsOf(from, edge) } : undefined
+  return results.size > 0 ? { all: results, coveredBy: ({ from, edge }) => draws.resultsOf(from, edge) } : undefined
 }

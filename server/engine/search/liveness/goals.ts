@@ -5,17 +5,17 @@ import { fairnessFor, propertiesOf } from '../../properties/index.js'
 import { ActionKind, type Model } from '../../semantics/index.js'
 import type { StateTest } from './fairGraph.js'
 import { FairLabels } from './fairLabels.js'
-import { type Forbidden, forbiddenBy } from './forbidden.js'
+import { type ViolatingPaths, violatingPathsOf } from './violatingPaths.js'
 
 /** A liveness property, or one instance of its `forEach`. */
-export interface Goal {
+export interface LivenessGoal {
   readonly property: string
   readonly instance: number
   readonly fairness: Fairness
   readonly labels: FairLabels
   /** The tests in `forbidden` read the run's current state. */
-  readonly forbidden: Forbidden
-  readonly isOwedAtStart: boolean
+  readonly forbidden: ViolatingPaths
+  readonly isPendingAtStart: boolean
 }
 
 /**
@@ -28,7 +28,7 @@ export function goalsOf(
   holds: (name: string, predicate: (state: never) => boolean) => StateTest,
   numberOf: (name: string, value: (state: never) => unknown) => (state: number) => number,
   configuration: () => Int32Array,
-): Goal[] {
+): LivenessGoal[] {
   const { observers, protocol } = model
   return propertiesOf(protocol).flatMap(([name, property]) => {
     if (!property.demand || property.demand === 'possible') return []
@@ -40,37 +40,42 @@ export function goalsOf(
     }
     const fairness = fairnessFor(protocol, property)
     const labels = new FairLabels(model, fairness)
-    return instancesOf(property).map((each, instance): Goal => {
-      const forbidden = forbiddenBy(each, holds.bind(null, name), numberOf.bind(null, name), observed, () => false)
-      return { property: name, instance, fairness, labels, forbidden, isOwedAtStart: property.demand === 'once' }
+    return instancesOf(property).map((each, instance): LivenessGoal => {
+      const forbidden = violatingPathsOf(each, holds.bind(null, name), numberOf.bind(null, name), observed, () => false)
+      return { property: name, instance, fairness, labels, forbidden, isPendingAtStart: property.demand === 'once' }
     })
   })
 }
 
 /** Whether the goal must eventually hold forever, as for `stabilizes`, rather than just be reached. */
-export const mustLast = ({ forbidden }: Goal): boolean => forbidden.visiting !== undefined
+export const mustHoldForever = ({ forbidden }: LivenessGoal): boolean => forbidden.visiting !== undefined
 
 /** The indices of the goals that are pending before a run begins. @param start one of `Successors.starts` */
-export function owedAt({ prefixRuns }: Model, goals: readonly Goal[], start: number): number[] {
+export function pendingAtStart({ prefixRuns }: Model, goals: readonly LivenessGoal[], start: number): number[] {
   const prefix = prefixRuns?.[start]
-  return goals.flatMap(({ property, instance, isOwedAtStart }, index) =>
-    (prefix?.owes(property, instance) ?? isOwedAtStart) ? index : [],
+  return goals.flatMap(({ property, instance, isPendingAtStart }, index) =>
+    (prefix?.owes(property, instance) ?? isPendingAtStart) ? index : [],
   )
 }
 
 /**
- * Whether a goal is pending after a run enters a state. If it {@link mustLast}, any bad state leaves it pending.
+ * Whether a goal is pending after a run enters a state. If it {@link mustHoldForever}, any bad state leaves it pending.
  *
  * @param hasChanged whether the step changed a value that has to converge
  */
-export function isPendingAfter(forbidden: Forbidden, wasPending: boolean, state: number, hasChanged: boolean): boolean {
+export function isPendingAfter(
+  forbidden: ViolatingPaths,
+  wasPending: boolean,
+  state: number,
+  hasChanged: boolean,
+): boolean {
   const { among, entered, visiting } = forbidden
   if (visiting) return wasPending || hasChanged || visiting(state)
   return among(state) && (wasPending || !entered || entered(state))
 }
 
 /** The actions, other than deliveries and timers, that the goal's fairness assumptions force when enabled. */
-export function fairActionsOf(model: Model, { labels }: Goal): { kind: number; a?: number; b?: number }[] {
+export function fairActionsOf(model: Model, { labels }: LivenessGoal): { kind: number; a?: number; b?: number }[] {
   const { nodes, inputs, protocol, partitions } = model
   const { stabilise, heal, restart, join, input } = ActionKind
   const all: ReturnType<typeof fairActionsOf> = [

@@ -1,9 +1,9 @@
 /** Lassos: infinite paths that consist of a stem into a fair component and a fair loop in it. */
-import { type FairGraph, isSettled, Level, type StateTest } from './fairGraph.js'
-import type { LeastStem } from './leastStem.js'
+import { type FairGraph, isDischarged, LabelLevel, type StateTest } from './fairGraph.js'
+import type { MinimalStem } from './minimalStem.js'
 
 /** Edge between two states. `edge` is its index among the edges of `from`. */
-export interface Edge {
+export interface GraphEdge {
   readonly from: number
   readonly edge: number
   readonly to: number
@@ -14,33 +14,33 @@ export interface Lasso {
   /** States from the initial state to the one in which the loop starts. */
   readonly stem: readonly number[]
   /** Edges of the loop, back to the state in which it starts. Empty if the path stays in the last state of the stem. */
-  readonly loop: readonly Edge[]
+  readonly loop: readonly GraphEdge[]
   /** Whether it is known that no fair loop from the end of the stem is shorter. */
   readonly isLeastLoop: boolean
   /** The stem with its steps. `undefined` if another stem of its length may have fewer faults or nodes. */
-  readonly least?: LeastStem
+  readonly least?: MinimalStem
   /** `undefined` if the loop has no random choices, or if it is unknown whether they could end it. */
-  readonly luck?: Luck | undefined
+  readonly luck?: ChanceDependence | undefined
   /** For a check with probability 1: the violation may exist only because random delays are rounded to ticks. */
   readonly mayRestOnTicks?: boolean
 }
 
 /** How a loop with random choices depends on their outcomes. */
-export type Luck =
+export type ChanceDependence =
   /** For any outcomes, the scheduler can stay within this many states. The loop shows each outcome once or more. */
   | { readonly kind: 'no help'; readonly states: number }
   /** The loop has probability 0. `isOnlyCause` means that so does every other violation in the graph. */
   | { readonly kind: 'bad'; readonly isOnlyCause: boolean }
 
 /** Random results that a loop must cover, each with at least one edge. */
-export interface Tour {
+export interface ResultsToCover {
   readonly all: Iterable<string>
   /** The results covered by an edge of the state that the graph expanded last. */
-  shownBy(edge: Edge): readonly string[]
+  coveredBy(edge: GraphEdge): readonly string[]
 }
 
 /** Finds fair loops in a graph. */
-export class Loops {
+export class FairLoops {
   readonly #from: Int32Array
   readonly #edge: Int32Array
 
@@ -57,30 +57,30 @@ export class Loops {
    * @param inside membership test for its fair component
    * @param visited the loop must visit at least one of these states
    */
-  from(start: number, inside: StateTest, visited: StateTest, tour?: Tour): Edge[] {
+  from(start: number, inside: StateTest, visited: StateTest, tour?: ResultsToCover): GraphEdge[] {
     const { graph } = this
-    const demands = new Demands(graph, start, tour)
+    const requirements = new LoopRequirements(graph, start, tour)
     let met = visited(start)
     let here = start
-    const loop: Edge[] = []
-    const walk = (found: readonly Edge[]) => {
+    const loop: GraphEdge[] = []
+    const walk = (found: readonly GraphEdge[]) => {
       for (const step of found) {
         loop.push(step)
-        demands.take(step)
-        demands.visit(step.to)
+        requirements.take(step)
+        requirements.visit(step.to)
         met ||= visited(step.to)
         here = step.to
       }
     }
     for (;;) {
-      while (demands.open || !met) {
-        const edge = (step: Edge) => demands.settledByTaking(step) || (!met && visited(step.to))
-        walk(this.#shortest(here, inside, edge, () => demands.settledByVisiting()))
+      while (requirements.open || !met) {
+        const edge = (step: GraphEdge) => requirements.isMetByTaking(step) || (!met && visited(step.to))
+        walk(this.#shortest(here, inside, edge, () => requirements.isMetByVisiting()))
       }
       if (here === start) return loop
       // The way back may enable a strongly fair action for the first time, which adds a requirement.
       walk(this.#shortest(here, inside, ({ to }) => to === start))
-      if (!demands.open) return loop
+      if (!requirements.open) return loop
     }
   }
 
@@ -90,7 +90,12 @@ export class Loops {
    * @param withEdge test of an edge
    * @param inState test of the state whose edges the graph holds
    */
-  #shortest(start: number, inside: StateTest, withEdge: (step: Edge) => boolean, inState = () => false): Edge[] {
+  #shortest(
+    start: number,
+    inside: StateTest,
+    withEdge: (step: GraphEdge) => boolean,
+    inState = () => false,
+  ): GraphEdge[] {
     const { graph } = this
     const from = this.#from
     const reached = [start]
@@ -113,8 +118,8 @@ export class Loops {
     throw new Error('A fair component is not strongly connected.')
   }
 
-  #pathTo(reached: readonly number[], end: number): Edge[] {
-    const path: Edge[] = []
+  #pathTo(reached: readonly number[], end: number): GraphEdge[] {
+    const path: GraphEdge[] = []
     for (let state = end; state !== reached[0]; state = this.#from[state]) {
       path.push({ from: this.#from[state], edge: this.#edge[state], to: state })
     }
@@ -124,57 +129,57 @@ export class Loops {
 }
 
 /** What a loop under construction still lacks: labels to discharge, and random results to cover. */
-class Demands {
-  readonly #settled: number[] = []
+class LoopRequirements {
+  readonly #discharged: number[] = []
   #open: readonly number[]
-  readonly #unshown: Set<string>
+  readonly #uncovered: Set<string>
 
   constructor(
     readonly graph: FairGraph,
     start: number,
-    readonly tour: Tour | undefined,
+    readonly tour: ResultsToCover | undefined,
   ) {
-    this.#unshown = new Set(tour?.all)
+    this.#uncovered = new Set(tour?.all)
     graph.expand(start)
-    this.#open = [...graph.owed]
+    this.#open = [...graph.enabled]
   }
 
   get open(): boolean {
-    return this.#open.length > 0 || this.#unshown.size > 0
+    return this.#open.length > 0 || this.#uncovered.size > 0
   }
 
   /** Whether taking the edge meets an open requirement. Its source must be the state that the graph expanded last. */
-  settledByTaking(step: Edge): boolean {
-    if (this.tour?.shownBy(step).some((each) => this.#unshown.has(each))) return true
-    return this.#open.some((label) => isSettled(this.graph, label, this.graph.settled[step.edge]))
+  isMetByTaking(step: GraphEdge): boolean {
+    if (this.tour?.coveredBy(step).some((each) => this.#uncovered.has(each))) return true
+    return this.#open.some((label) => isDischarged(this.graph, label, this.graph.discharged[step.edge]))
   }
 
   /** Whether the last expanded state disables a weak label that is still open. */
-  settledByVisiting(): boolean {
+  isMetByVisiting(): boolean {
     return this.#open.some((label) => this.#isInterrupted(label))
   }
 
-  take(step: Edge): void {
+  take(step: GraphEdge): void {
     const { graph } = this
     const { from, edge } = step
     graph.expand(from)
-    for (const shown of this.tour?.shownBy(step) ?? []) this.#unshown.delete(shown)
-    this.#settled.push(...graph.settled[edge].filter((label) => !this.#settled.includes(label)))
-    this.#open = this.#open.filter((label) => !isSettled(graph, label, graph.settled[edge]))
+    for (const shown of this.tour?.coveredBy(step) ?? []) this.#uncovered.delete(shown)
+    this.#discharged.push(...graph.discharged[edge].filter((label) => !this.#discharged.includes(label)))
+    this.#open = this.#open.filter((label) => !isDischarged(graph, label, graph.discharged[edge]))
   }
 
   visit(state: number): void {
     const { graph } = this
     graph.expand(state)
-    const strong = graph.owed.filter(
-      (label) => graph.levelOf(label) === Level.strong && !isSettled(graph, label, this.#settled),
+    const strong = graph.enabled.filter(
+      (label) => graph.levelOf(label) === LabelLevel.strong && !isDischarged(graph, label, this.#discharged),
     )
     this.#open = [...new Set([...this.#open.filter((label) => !this.#isInterrupted(label)), ...strong])]
   }
 
   /** A weakly fair label need not be discharged if some state of the loop does not enable it. */
   #isInterrupted(label: number): boolean {
-    return this.graph.levelOf(label) === Level.weak && !this.graph.owed.includes(label)
+    return this.graph.levelOf(label) === LabelLevel.weak && !this.graph.enabled.includes(label)
   }
 }
 
@@ -182,7 +187,7 @@ class Demands {
 // requirements. Ties are broken in an order that does not depend on state numbers.
 
 /** A partial loop: its current state and its unmet fairness requirements. Sets of labels are sorted lists. */
-interface Place {
+interface PartialLoop {
   readonly state: number
   /** Whether the loop has visited one of its required states. */
   readonly met: boolean
@@ -192,12 +197,12 @@ interface Place {
   readonly strong: readonly number[]
   /** Strongly fair labels and groups that have been discharged. */
   readonly taken: readonly number[]
-  readonly before?: { readonly place: Place; readonly edge: Edge }
+  readonly before?: { readonly partial: PartialLoop; readonly edge: GraphEdge }
 }
 
 /** Limit on the partial loops examined. A count, not a time, so that every computer gives the same result. */
-const maxPlaces = 20_000
-const stride = 64
+const maxPartialLoops = 20_000
+const loopsPerYield = 64
 
 /**
  * Finds the shortest fair loop. Yields often.
@@ -208,16 +213,16 @@ const stride = 64
  * @param length length of the best loop known
  * @returns `undefined` if no loop is shorter; `'unknown'` if the search exceeds its limit
  */
-export function* leastLoop(
+export function* shortestFairLoop(
   graph: FairGraph,
   start: number,
   inside: StateTest,
   visited: StateTest,
   length: number,
-): Generator<void, readonly Edge[] | undefined | 'unknown'> {
-  const possible = owedIn(graph, start)
-  const isStrong = (label: number) => graph.levelOf(label) === Level.strong
-  const first: Place = {
+): Generator<void, readonly GraphEdge[] | undefined | 'unknown'> {
+  const possible = enabledIn(graph, start)
+  const isStrong = (label: number) => graph.levelOf(label) === LabelLevel.strong
+  const first: PartialLoop = {
     state: start,
     met: visited(start),
     taken: [],
@@ -229,12 +234,12 @@ export function* leastLoop(
   let level = [first]
   let visits = 0
   for (let steps = 1; steps < length && level.length > 0; steps++) {
-    const next: Place[] = []
-    for (const place of level) {
-      if (++visits > maxPlaces) return 'unknown'
-      if (visits % stride === 0) yield
-      for (const edge of edgesOf(graph, place.state, inside)) {
-        const reached = after(graph, place, edge, visited)
+    const next: PartialLoop[] = []
+    for (const partial of level) {
+      if (++visits > maxPartialLoops) return 'unknown'
+      if (visits % loopsPerYield === 0) yield
+      for (const edge of edgesOf(graph, partial.state, inside)) {
+        const reached = after(graph, partial, edge, visited)
         if (edge.to === start && isFair(graph, reached)) return edgesTo(reached)
         const key = keyOf(reached)
         if (known.has(key)) continue
@@ -247,48 +252,53 @@ export function* leastLoop(
   return undefined
 }
 
-const keyOf = ({ state, met, weak, strong, taken }: Place): string => `${state} ${met} ${weak} ${strong} ${taken}`
+const keyOf = ({ state, met, weak, strong, taken }: PartialLoop): string => `${state} ${met} ${weak} ${strong} ${taken}`
 
 /** Whether a partial loop would be fair if it closed here. */
-const isFair = (graph: FairGraph, { met, weak, strong, taken }: Place): boolean =>
-  met && weak.length === 0 && strong.every((label) => isSettled(graph, label, taken))
+const isFair = (graph: FairGraph, { met, weak, strong, taken }: PartialLoop): boolean =>
+  met && weak.length === 0 && strong.every((label) => isDischarged(graph, label, taken))
 
-interface Labelled extends Edge {
-  readonly settled: readonly number[]
+interface LabelledEdge extends GraphEdge {
+  readonly discharged: readonly number[]
 }
 
-function edgesOf(graph: FairGraph, state: number, inside: StateTest): Labelled[] {
-  const edges: Labelled[] = []
+function edgesOf(graph: FairGraph, state: number, inside: StateTest): LabelledEdge[] {
+  const edges: LabelledEdge[] = []
   for (const edge of graph.inOrder(graph.expand(state))) {
     const to = graph.targets[edge]
-    if (to >= 0 && inside(to)) edges.push({ from: state, edge, to, settled: graph.settled[edge] })
+    if (to >= 0 && inside(to)) edges.push({ from: state, edge, to, discharged: graph.discharged[edge] })
   }
   return edges
 }
 
-function after(graph: FairGraph, place: Place, { settled, ...edge }: Labelled, visited: StateTest): Place {
-  const possible = owedIn(graph, edge.to)
-  const isStrong = (each: number) => graph.levelOf(each) === Level.strong
+function after(
+  graph: FairGraph,
+  partial: PartialLoop,
+  { discharged, ...edge }: LabelledEdge,
+  visited: StateTest,
+): PartialLoop {
+  const possible = enabledIn(graph, edge.to)
+  const isStrong = (each: number) => graph.levelOf(each) === LabelLevel.strong
   return {
     state: edge.to,
-    met: place.met || visited(edge.to),
-    weak: place.weak.filter((each) => !isSettled(graph, each, settled) && possible.includes(each)),
-    strong: inOrder([...place.strong, ...possible.filter(isStrong)]),
-    taken: inOrder([...place.taken, ...settled.filter(isStrong)]),
-    before: { place, edge },
+    met: partial.met || visited(edge.to),
+    weak: partial.weak.filter((each) => !isDischarged(graph, each, discharged) && possible.includes(each)),
+    strong: inOrder([...partial.strong, ...possible.filter(isStrong)]),
+    taken: inOrder([...partial.taken, ...discharged.filter(isStrong)]),
+    before: { partial, edge },
   }
 }
 
 /** The labels enabled in a state, sorted. */
-function owedIn(graph: FairGraph, state: number): number[] {
+function enabledIn(graph: FairGraph, state: number): number[] {
   graph.expand(state)
-  return inOrder(graph.owed)
+  return inOrder(graph.enabled)
 }
 
 const inOrder = (labels: readonly number[]): number[] => [...new Set(labels)].sort((a, b) => a - b)
 
-function edgesTo(end: Place): Edge[] {
-  const edges: Edge[] = []
-  for (let place: Place = end; place.before; place = place.before.place) edges.push(place.before.edge)
+function edgesTo(end: PartialLoop): GraphEdge[] {
+  const edges: GraphEdge[] = []
+  for (let partial: PartialLoop = end; partial.before; partial = partial.before.partial) edges.push(partial.before.edge)
   return edges.reverse()
 }

@@ -17,18 +17,18 @@ import { ActionKind, copyOf, isRejection, type PrefixRun } from '../../semantics
 import type { LoopStep, PendingGoalCuts, Recurrence, StoredRun } from '../parts.js'
 import { mayPend } from '../plan.js'
 import type { Search } from '../search.js'
+import { CounterBases } from './counterBases.js'
 import { type DeadEnds, findDeadEnds } from './deadEnds.js'
-import { debtsAtCuts, isCutByCount } from './debtsAtCuts.js'
 import { hasFairContinuations } from './fairContinuation.js'
 import type { StateTest } from './fairGraph.js'
 import { FairPaths } from './fairPaths.js'
-import { type Forbidden, forbiddenBy, type ObserverTests } from './forbidden.js'
-import type { Lasso, Luck } from './lasso.js'
-import { type LeastStem, LeastStems } from './leastStem.js'
-import { Shifts } from './shifts.js'
-import { StateDraws } from './stateDraws.js'
+import type { ChanceDependence, Lasso } from './lasso.js'
+import { type MinimalStem, MinimalStems } from './minimalStem.js'
+import { isCutByCount, pendingAtBounds } from './pendingAtBounds.js'
 import { StateGraph } from './stateGraph.js'
+import { StateRandomChoices } from './stateRandomChoices.js'
 import { findTrap, type RunToTrap } from './traps.js'
+import { type ObserverTests, type ViolatingPaths, violatingPathsOf } from './violatingPaths.js'
 
 /** Fair path that violates a property; see {@link Lasso}. */
 export interface FairViolation {
@@ -40,8 +40,8 @@ export interface FairViolation {
   /** Holds the path's states, if they are not in the search's store. */
   readonly run?: StoredRun
   /** Steps of the stem; `undefined` unless it is known to be minimal in faults, and then in nodes, for its length. */
-  readonly least?: LeastStem | undefined
-  readonly luck?: Luck | undefined
+  readonly least?: MinimalStem | undefined
+  readonly luck?: ChanceDependence | undefined
   readonly mayRestOnTicks?: boolean | undefined
   readonly recurrence?: Recurrence
 }
@@ -62,13 +62,13 @@ export class Liveness {
    */
   readonly timelocked: string[] = []
   /** Properties that are neither violated nor proved, because `prematureTimeouts` holds a timer back forever. */
-  readonly heldUp: string[] = []
+  readonly blockedByTimeouts: string[] = []
   /** Properties that fail with positive probability if random delays are whole ticks, but perhaps not otherwise. */
-  readonly drawnInTicks: string[] = []
+  readonly violatedOnlyInTicks: string[] = []
   /**
    * For each `eventually` and `leadsTo`, the bounds that truncate a run with a pending goal. Needs a complete search.
    */
-  readonly debts: Map<string, PendingGoalCuts>
+  readonly pendingAtBounds: Map<string, PendingGoalCuts>
   /** Whether all liveness properties have been checked. */
   finished = false
 
@@ -77,7 +77,7 @@ export class Liveness {
     readonly search: Search,
     readonly size = search.states.size,
   ) {
-    this.debts = new Map(search.schedule.debts)
+    this.pendingAtBounds = new Map(search.schedule.debts)
     this.violations.push(...(search.schedule.stuck?.violations.values() ?? []))
   }
 
@@ -103,72 +103,76 @@ export class Liveness {
     const { search, size, undecided } = this
     const isOpen = ([name]: readonly [string, ...unknown[]]) => undecided.includes(name)
     const open = forbiddenPaths(search).filter(isOpen)
-    const stems = this.isNeeded && search.shortest ? new LeastStems(search, size) : undefined
+    const stems = this.isNeeded && search.shortest ? new MinimalStems(search, size) : undefined
     for (const [name, isGoal, instance] of goalsOf(search).filter(isOpen)) {
       const run = yield* findTrap(search, isGoal, stems, size)
       const shown = run && search.shownPath(name, run)
       if (shown && isShorter(shown, this.traps.get(name))) this.traps.set(name, { ...shown, instance })
-      if (!run && this.#mayBeHeldUp && (yield* findTrap(search, isGoal, undefined, size, false))) this.heldUp.push(name)
+      if (!run && this.#mayTimeoutsBlock && (yield* findTrap(search, isGoal, undefined, size, false)))
+        this.blockedByTimeouts.push(name)
     }
     for (const [name, property] of propertiesOf(search.model.protocol).filter(isOpen))
       if (property.kind === 'noDeadEnd')
         this.deadEnds.set(name, yield* findDeadEnds(search, property.states, stems, size))
     if (open.length > 0) {
-      const shifts = yield* Shifts.of(search, size)
+      const shifts = yield* CounterBases.of(search, size)
       /** One graph per fairness setting, because the fair components depend on it. */
       const known = new Map<string, { graph: StateGraph; paths: FairPaths; goesOn?: boolean }>()
-      const graphFor = (fairness: Fairness, owesEveryTimer: boolean) =>
-        getOrMake(known, JSON.stringify([fairness, owesEveryTimer]), () => {
-          const graph = new StateGraph(search, fairness, shifts, owesEveryTimer, size)
+      const graphFor = (fairness: Fairness, enablesEveryTimer: boolean) =>
+        getOrMake(known, JSON.stringify([fairness, enablesEveryTimer]), () => {
+          const graph = new StateGraph(search, fairness, shifts, enablesEveryTimer, size)
           const loops =
-            fairness.rejections === 'finite' ? new LoopGraph(search, fairness, shifts, owesEveryTimer, size) : graph
-          const chance = { draws: new StateDraws(loops), isFair: fairness.chance === 'fair' }
+            fairness.rejections === 'finite' ? new LoopGraph(search, fairness, shifts, enablesEveryTimer, size) : graph
+          const chance = { draws: new StateRandomChoices(loops), isFair: fairness.chance === 'fair' }
           return { graph, paths: new FairPaths(loops, stems, graph, chance) }
         })
-      function* violationOf([property, forbidden, fairness, instance]: ForbiddenPath, owesEveryTimer: boolean) {
-        const found = graphFor(fairness, owesEveryTimer)
+      function* violationOf([property, forbidden, fairness, instance]: ForbiddenPath, enablesEveryTimer: boolean) {
+        const found = graphFor(fairness, enablesEveryTimer)
         const lasso = yield* found.paths.lasso(forbidden)
         return lasso && search.shownPath(property, { property, instance, ...withActions(found.graph, lasso) })
       }
       for (const path of open) {
         const first = yield* violationOf(path, false)
-        if (!first && this.#mayBeHeldUp) {
+        if (!first && this.#mayTimeoutsBlock) {
           const found = graphFor(path[2], false)
           found.goesOn ??= yield* hasFairContinuations(found.graph)
-          if (!found.goesOn) this.heldUp.push(path[0])
+          if (!found.goesOn) this.blockedByTimeouts.push(path[0])
         }
         if (!first) continue
         const violation = search.model.clock && takesNoTime(first.loop) ? yield* violationOf(path, true) : first
         if (violation && !('run' in violation))
           for (const each of search.reducers) yield* each.verifyLoop?.(violation) ?? []
-        if (violation?.mayRestOnTicks) this.drawnInTicks.push(first.property)
+        if (violation?.mayRestOnTicks) this.violatedOnlyInTicks.push(first.property)
         else if (violation) this.#note(violation)
         else this.timelocked.push(first.property)
       }
     }
-    for (const [name, forbidden] of open) yield* this.#noteDebts(name, forbidden)
+    for (const [name, forbidden] of open) yield* this.#notePendingAtBounds(name, forbidden)
     this.finished = true
   }
 
-  get #mayBeHeldUp(): boolean {
+  get #mayTimeoutsBlock(): boolean {
     const { model, done, states } = this.search
     return model.premature !== undefined && done && this.size === states.size
   }
 
-  *#noteDebts(name: string, forbidden: Forbidden): Generator<void, void> {
+  *#notePendingAtBounds(name: string, forbidden: ViolatingPaths): Generator<void, void> {
     const { search } = this
     const { model } = search
     const mayBeCut = search.outside > 0 || model.timerBudgets.slots.size > 0
     const isViolated = this.violations.some(({ property }) => property === name)
     if (!forbidden.entered || !search.done || !mayBeCut || isViolated) return
     const graph = new StateGraph(search, {}, undefined, false)
-    const debts = yield* debtsAtCuts(graph, forbidden)
+    const truncated = yield* pendingAtBounds(graph, forbidden)
     // A bound on the message count always counts as truncating: beyond it, the `leadsTo` trigger may occur again.
-    if (propertyOf(model.protocol, name)!.demand === 'each') debts.isOutside ||= yield* isCutByCount(graph)
-    if (search.hasStartOutside && isOwedAtStart(model, name)) debts.isOutside = true
+    if (propertyOf(model.protocol, name)!.demand === 'each') truncated.isOutside ||= yield* isCutByCount(graph)
+    if (search.hasStartOutside && isOwedAtStart(model, name)) truncated.isOutside = true
     // A `forEach` is truncated with a pending goal if any of its instances is.
-    const { isOutside = false, timers = [] } = this.debts.get(name) ?? {}
-    this.debts.set(name, { isOutside: isOutside || debts.isOutside, timers: new Set([...timers, ...debts.timers]) })
+    const { isOutside = false, timers = [] } = this.pendingAtBounds.get(name) ?? {}
+    this.pendingAtBounds.set(name, {
+      isOutside: isOutside || truncated.isOutside,
+      timers: new Set([...timers, ...truncated.timers]),
+    })
   }
 
   /** Keeps one violation of each property: the shortest among its instances. */
@@ -211,7 +215,7 @@ const goalsOf = (search: Search): [name: string, isGoal: StateTest, instance: nu
       : [],
   )
 
-type ForbiddenPath = [name: string, Forbidden, Fairness, instance: number]
+type ForbiddenPath = [name: string, ViolatingPaths, Fairness, instance: number]
 
 /** The violating paths and the fairness assumptions of each instance of a liveness property. */
 const forbiddenPaths = (search: Search): ForbiddenPath[] =>
@@ -222,14 +226,14 @@ const forbiddenPaths = (search: Search): ForbiddenPath[] =>
     const holds = (predicate: (state: never) => boolean) => testOf(search, search.judge.predicate(name, predicate))
     const numberOf = (value: (state: never) => unknown) => numberIn(search, search.judge.value(name, value))
     return instancesOf(property).map((each, instance) => {
-      const isOwed = owedFromStart(search, name, each, instance)
-      const forbidden = forbiddenBy(each, holds, numberOf, testsOf(search, observer), isOwed)
+      const isPending = pendingFromStart(search, name, each, instance)
+      const forbidden = violatingPathsOf(each, holds, numberOf, testsOf(search, observer), isPending)
       return [name, forbidden, fairnessFor(search.model.protocol, property), instance]
     })
   })
 
 /** Returns a test for the states in which a run starts, or its `from` prefix ends, with the goal already pending. */
-function owedFromStart(search: Search, name: string, { demand }: KnownProperty, instance: number): StateTest {
+function pendingFromStart(search: Search, name: string, { demand }: KnownProperty, instance: number): StateTest {
   if (!search.model.prefixRuns) return (state) => demand === 'once' && search.isInitial(state)
   let runs: ReadonlyMap<number, PrefixRun> | undefined
   return (state) => (runs ??= prefixRunsByEnd(search, name, instance)).get(state)?.owes(name, instance) ?? false

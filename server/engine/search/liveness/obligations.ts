@@ -18,65 +18,65 @@ import {
   type Successors,
   timerIdentity,
 } from '../../semantics/index.js'
-import { Level } from './fairGraph.js'
-import { ByUnshift, type FairLabels, type Unshift } from './fairLabels.js'
+import { LabelLevel } from './fairGraph.js'
+import { CacheByNormaliser, type EventNormaliser, type FairLabels } from './fairLabels.js'
 
-export class Obligations implements SuccessorSink {
+export class FairnessObligations implements SuccessorSink {
   /** Labels enabled in the state that was expanded last, without duplicates. */
-  owed: number[] = []
+  enabled: number[] = []
   /** Local states and mailboxes of the state that is expanded. */
   readonly #configuration: Int32Array
   readonly #network: Int32Array
   /** Cache of the labels of the timers that each step ends. */
-  readonly #ended = new ByUnshift(() => new Map<Step, readonly number[]>())
+  readonly #ended = new CacheByNormaliser(() => new Map<Step, readonly number[]>())
   /** The same labels, cached by local state and action code, for {@link label}. */
   readonly #endedByAction: Map<number, readonly number[]>[] = []
-  readonly #mayHold: boolean
+  readonly #maySplitSteps: boolean
   /** FIFO links whose first message must eventually be delivered. */
-  #moving: number[] = []
-  #unshift: Unshift | undefined
+  #advancingLinks: number[] = []
+  #normalise: EventNormaliser | undefined
   #onEdge: OnEdge | undefined
 
   /**
-   * @param owesEveryTimer whether timers that cannot fire yet count as enabled in a timed model. This rules out loops
+   * @param enablesEveryTimer whether timers that cannot fire yet count as enabled in a timed model. This rules out loops
    * that take no time and so starve a timer.
    */
   constructor(
     readonly successors: Successors,
     readonly labels: FairLabels,
-    readonly owesEveryTimer = true,
+    readonly enablesEveryTimer = true,
   ) {
     this.#configuration = successors.configuration.slice()
     this.#network = successors.network.slice()
-    this.#mayHold = successors.model.nodes.some(({ breaksOff }) => breaksOff)
+    this.#maySplitSteps = successors.model.nodes.some(({ breaksOff }) => breaksOff)
   }
 
-  /** Expands the state in the vectors of `successors`, and computes {@link owed}. */
-  expand(onEdge: OnEdge, unshift?: Unshift): void {
-    this.#unshift = unshift
+  /** Expands the state in the vectors of `successors`, and computes {@link enabled}. */
+  expand(onEdge: OnEdge, normalise?: EventNormaliser): void {
+    this.#normalise = normalise
     this.#expand(onEdge)
-    if (this.#mayHold) this.#oweRestOfSteps()
+    if (this.#maySplitSteps) this.#enableRestOfSteps()
   }
 
   /**
    * Like {@link expand}, for a state whose actions are already known. Computes no successors.
    *
    * @param actions `kind`, `a` and `b` of each of the `count` actions
-   * @param settled receives the labels that each action discharges
+   * @param discharged receives the labels that each action discharges
    */
-  label(actions: Int32Array, count: number, settled: (readonly number[])[]): void {
+  label(actions: Int32Array, count: number, discharged: (readonly number[])[]): void {
     this.#begin()
     for (let edge = 0; edge < count; edge++) {
       const kind = actions[3 * edge]
       const a = actions[3 * edge + 1]
       const b = actions[3 * edge + 2]
-      settled[edge] = joined(this.#own(kind, a, b), this.#timersEndedAt(kind, a, b))
+      discharged[edge] = joined(this.#labelAction(kind, a, b), this.#timersEndedAt(kind, a, b))
     }
-    this.#oweTimers()
-    if (this.#mayHold) this.#oweRestOfSteps()
+    this.#enableTimers()
+    if (this.#maySplitSteps) this.#enableRestOfSteps()
   }
 
-  #oweRestOfSteps(): void {
+  #enableRestOfSteps(): void {
     const { configuration, network, model } = this.successors
     const isSending = (node: number) => model.localStates.all[configuration[node]].isSending
     if (!model.nodes.some((_, node) => isSending(node))) return
@@ -85,7 +85,7 @@ export class Obligations implements SuccessorSink {
     const [locals, mailboxes] = [configuration.slice(), network.slice()]
     for (const node of sending) this.successors.finishStep(node)
     this.#expand(undefined)
-    for (const node of sending) this.#owe(this.labels.ofSending(node))
+    for (const node of sending) this.#enable(this.labels.ofSending(node))
     configuration.set(locals)
     network.set(mailboxes)
   }
@@ -94,35 +94,35 @@ export class Obligations implements SuccessorSink {
     this.#onEdge = onEdge
     this.#begin()
     this.successors.expand(this)
-    this.#oweTimers()
+    this.#enableTimers()
   }
 
   #begin(): void {
     const { configuration, network } = this.successors
-    this.owed = []
-    if (this.#moving.length > 0) this.#moving = []
+    this.enabled = []
+    if (this.#advancingLinks.length > 0) this.#advancingLinks = []
     for (let node = 0; node < network.length; node++) {
       this.#configuration[node] = configuration[node]
       this.#network[node] = network[node]
     }
   }
 
-  #oweTimers(): void {
+  #enableTimers(): void {
     const { clock, nodes, localStates, timerBudgets, premature } = this.successors.model
     for (const { node, timer } of timerBudgets.overdrawn(this.successors.configuration))
-      this.#owe(this.labels.ofTimer(node, timer, this.#unshift))
+      this.#enable(this.labels.ofTimer(node, timer, this.#normalise))
     // Premature timers count as enabled too, so that every fair run is also fair without `prematureTimeouts`.
-    if (!premature && (!clock || !this.owesEveryTimer)) return
+    if (!premature && (!clock || !this.enablesEveryTimer)) return
     for (const node of nodes.keys()) {
       const { timers, isSending } = localStates.all[this.#configuration[node]]
       if (premature && isSending) continue
-      for (const timer of timers) this.#owe(this.labels.ofTimer(node, timer, this.#unshift))
+      for (const timer of timers) this.#enable(this.labels.ofTimer(node, timer, this.#normalise))
     }
   }
 
   /** Receives a successor; see {@link SuccessorSink}. */
   successor(kind: number, a: number, b: number, step: Step | undefined): boolean {
-    const own = this.#own(kind, a, b)
+    const own = this.#labelAction(kind, a, b)
     this.#onEdge?.(
       kind,
       a,
@@ -133,25 +133,25 @@ export class Obligations implements SuccessorSink {
   }
 
   /** Marks an action's labels as enabled. @returns the labels it discharges, except those of timers that it ends */
-  #own(kind: number, a: number, b: number): readonly number[] {
+  #labelAction(kind: number, a: number, b: number): readonly number[] {
     const { labels } = this
     const { localStates, mailboxes, envelopes } = this.successors.model
     // All outcomes of a choice share their labels, so fairness forces no particular outcome.
     const index = indexIn(b)
-    if (kind === ActionKind.lose) return this.#lost(a, index)
+    if (kind === ActionKind.lose) return this.#dischargedByLoss(a, index)
     if (kind === ActionKind.timer)
-      return this.#owe(labels.ofTimer(a, localStates.all[this.#configuration[a]].timers[index], this.#unshift))
+      return this.#enable(labels.ofTimer(a, localStates.all[this.#configuration[a]].timers[index], this.#normalise))
     // Deliveries that only overlapping connections allow are never forced, so that they cannot hide a fair run.
-    if (kind === ActionKind.deliver && this.#isOptional(a, index)) return this.#settledByOptional(a, index)
+    if (kind === ActionKind.deliver && this.#isOptional(a, index)) return this.#dischargedByOptional(a, index)
     if (kind === ActionKind.deliver && mailboxes.discipline === 'fifo' && labels.levelOfMessage(a) !== 'none')
-      this.#moving.push(this.#linkOf(a))
-    const own = this.#owe(labels.ofAction(kind, a, index, this.#unshift))
+      this.#advancingLinks.push(this.#linkOf(a))
+    const own = this.#enable(labels.ofAction(kind, a, index, this.#normalise))
     if (kind !== ActionKind.deliver || !envelopes.all[a].isNotice) return own
     // A disconnect notice drops the messages that it overtakes. Only the first of them had an enabled label.
     const mailbox = this.#network[envelopes.all[a].to]
     const positions = mailboxes.positionsFrom(mailbox, envelopes.all[a].from)
     const first = positions[currentStart(mailboxes.envelopesAt(mailbox, positions))]
-    return first === index ? own : joined(own, this.#lost(mailboxes.at(mailbox, first), first))
+    return first === index ? own : joined(own, this.#dischargedByLoss(mailboxes.at(mailbox, first), first))
   }
 
   #isOptional(envelope: number, position: number): boolean {
@@ -160,34 +160,34 @@ export class Obligations implements SuccessorSink {
   }
 
   /** A message that opens a new connection also discharges the old one's disconnect notice and first message. */
-  #settledByOptional(envelope: number, position: number): readonly number[] {
+  #dischargedByOptional(envelope: number, position: number): readonly number[] {
     const { mailboxes, envelopes } = this.successors.model
     const mailbox = this.#network[envelopes.all[envelope].to]
     const positions = mailboxes.positionsFrom(mailbox, envelopes.all[envelope].from)
     const first = positions[currentStart(mailboxes.envelopesAt(mailbox, positions))]
-    const own = this.labels.ofMessage(envelope, this.#unshift)
+    const own = this.labels.ofMessage(envelope, this.#normalise)
     if (first === undefined || position < first) return own
-    const notice = this.labels.ofMessage(mailboxes.at(mailbox, position - 1), this.#unshift)
-    return joined(joined(own, notice), this.#lost(mailboxes.at(mailbox, first), first))
+    const notice = this.labels.ofMessage(mailboxes.at(mailbox, position - 1), this.#normalise)
+    return joined(joined(own, notice), this.#dischargedByLoss(mailboxes.at(mailbox, first), first))
   }
 
-  #owe(labels: readonly number[]): readonly number[] {
-    for (let at = 0; at < labels.length; at++) if (!this.owed.includes(labels[at])) this.owed.push(labels[at])
+  #enable(labels: readonly number[]): readonly number[] {
+    for (let at = 0; at < labels.length; at++) if (!this.enabled.includes(labels[at])) this.enabled.push(labels[at])
     return labels
   }
 
   /**
    * A loss discharges only a message's weak labels. Strong fairness requires that one of the equal messages arrives.
    */
-  #lost(envelope: number, position: number): readonly number[] {
+  #dischargedByLoss(envelope: number, position: number): readonly number[] {
     const { envelopes, mailboxes, localStates, protocol } = this.successors.model
     const { to } = envelopes.all[envelope]
-    const labels = this.labels.ofMessage(envelope, this.#unshift)
-    const isStrong = (label: number) => this.labels.levelOf(label) === Level.strong
+    const labels = this.labels.ofMessage(envelope, this.#normalise)
+    const isStrong = (label: number) => this.labels.levelOf(label) === LabelLevel.strong
     if (mailboxes.deliverable(this.#network[to], position)) return labels.filter((label) => !isStrong(label))
     // Strong fairness also covers a message always lost before its turn, if its queue advances and it is accepted.
     const isTaken = protocol.network.unhandled !== 'keep' && localStates.all[this.#configuration[to]].isReachable
-    if (isTaken && this.#moving.includes(this.#linkOf(envelope))) this.#owe(labels.filter(isStrong))
+    if (isTaken && this.#advancingLinks.includes(this.#linkOf(envelope))) this.#enable(labels.filter(isStrong))
     return none
   }
 
@@ -214,7 +214,7 @@ export class Obligations implements SuccessorSink {
   #timersEndedBy(step: Step, node: number): readonly number[] {
     // Ended timers need discharging only if the step sets a new timer, which could have the same label.
     if (step.timers.put.length === 0) return none
-    return getOrMake(this.#ended.of(this.#unshift), step, () => {
+    return getOrMake(this.#ended.of(this.#normalise), step, () => {
       const { all } = this.successors.model.localStates
       const [before, after] = [all[this.#configuration[node]].timers, all[step.next].timers]
       const origins = [...before.keys()]
@@ -227,14 +227,14 @@ export class Obligations implements SuccessorSink {
           later &&
           later.forgotten === timer.forgotten &&
           (later.event === timer.event || timerIdentity(later, values) === timerIdentity(timer, values))
-        return isSame ? [] : this.labels.ofTimer(node, timer, this.#unshift)
+        return isSame ? [] : this.labels.ofTimer(node, timer, this.#normalise)
       })
     })
   }
 }
 
 /** Receives an action and the labels it discharges, while `successors` holds the resulting state. */
-type OnEdge = (kind: number, a: number, b: number, settled: readonly number[]) => void
+type OnEdge = (kind: number, a: number, b: number, discharged: readonly number[]) => void
 
 const joined = (own: readonly number[], ended: readonly number[]): readonly number[] =>
   ended.length > 0 ? [...own, ...ended] : own

@@ -2,14 +2,14 @@
 
 import type { VectorPair } from '../../semantics/index.js'
 import type { Search } from '../search.js'
-import { type Goal, goalsOf, isPendingAfter } from './goals.js'
+import { goalsOf, isPendingAfter, type LivenessGoal } from './goals.js'
 
 /** The indices of the goals that are pending. */
-export type Pending = readonly number[]
+export type PendingGoals = readonly number[]
 
-export class Goals {
+export class GoalTracker {
   /** The goals. Their tests take a configuration id. */
-  readonly all: readonly Goal[]
+  readonly all: readonly LivenessGoal[]
   /** Whether any goal has read the messages in flight. */
   readsMessages = false
   #state: VectorPair
@@ -18,11 +18,11 @@ export class Goals {
     const { model, judge } = search
     const holds = (name: string, predicate: (state: never) => boolean) => {
       const test = judge.predicate(name, predicate)
-      return this.#reading(test, (id) => test.knownValue(id))
+      return this.#trackingReads(test, (id) => test.knownValue(id))
     }
     const numberOf = (name: string, read: (state: never) => unknown) => {
       const value = judge.value(name, read)
-      return this.#reading(value, (id) => value.known(id))
+      return this.#trackingReads(value, (id) => value.known(id))
     }
     this.#state = search.successors
     this.all = goalsOf(model, holds, numberOf, () => this.#state.configuration)
@@ -35,7 +35,7 @@ export class Goals {
    * @param id id of the state's configuration
    * @param before returns the state before the step
    */
-  after(pending: Pending, state: VectorPair, id: number, before: () => VectorPair): Pending {
+  after(pending: PendingGoals, state: VectorPair, id: number, before: () => VectorPair): PendingGoals {
     let next = pending
     for (let index = 0; index < this.all.length; index++) {
       const { forbidden } = this.all[index]
@@ -49,12 +49,12 @@ export class Goals {
     return next
   }
 
-  afterWaiting(pending: Pending, state: VectorPair): Pending {
+  afterWaiting(pending: PendingGoals, state: VectorPair): PendingGoals {
     return pending.filter((index) => this.all[index].forbidden.visiting?.(this.#load(state)) ?? true)
   }
 
   /** Whether repeating these states forever would violate a pending goal. */
-  isMissedIn({ forbidden: { among, visiting, valueIn } }: Goal, loop: readonly VectorPair[]): boolean {
+  isMissedIn({ forbidden: { among, visiting, valueIn } }: LivenessGoal, loop: readonly VectorPair[]): boolean {
     const valuesOf = <T>(test: (id: number) => T) => new Set(loop.map((state) => test(this.#load(state))))
     if (!visiting) return !valuesOf(among).has(false)
     return valuesOf(visiting).has(true) || (valueIn !== undefined && valuesOf(valueIn).size > 1)
@@ -66,7 +66,10 @@ export class Goals {
   }
 
   /** Wraps a state function to track reads of messages. @param known its value, if the configuration decides it */
-  #reading<T>(of: { at(id: number, locals: Int32Array, network: Int32Array): T }, known: (id: number) => unknown) {
+  #trackingReads<T>(
+    of: { at(id: number, locals: Int32Array, network: Int32Array): T },
+    known: (id: number) => unknown,
+  ) {
     return (id: number): T => {
       const value = of.at(id, this.#state.configuration, this.#state.network)
       this.readsMessages ||= known(id) === undefined

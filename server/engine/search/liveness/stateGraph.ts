@@ -4,10 +4,10 @@ import { ActionKind, type CodedAction, indexIn } from '../../semantics/index.js'
 import { ContentOrder } from '../leastPaths.js'
 import type { RecordedEdges } from '../parts.js'
 import type { Search } from '../search.js'
+import type { CounterBases, ShiftFrame } from './counterBases.js'
 import type { FairGraph } from './fairGraph.js'
 import { FairLabels } from './fairLabels.js'
-import { Obligations } from './obligations.js'
-import type { Frame, Shifts } from './shifts.js'
+import { FairnessObligations } from './obligations.js'
 
 /**
  * The graph of a search's stored states. Successors are recomputed on demand, by the core if possible. An edge to a
@@ -17,9 +17,9 @@ export class StateGraph implements FairGraph {
   targets: Int32Array
   /** Actions of the edges, each as three numbers: `kind`, `a` and `b`. */
   #actions: Int32Array
-  readonly #settled: (readonly number[])[] = []
+  readonly #discharged: (readonly number[])[] = []
   readonly #labels: FairLabels
-  readonly #obligations: Obligations
+  readonly #obligations: FairnessObligations
   readonly #order: ContentOrder
   readonly #recorded: RecordedEdges | undefined
   /** Buffers for the edges that `Successors` computes. */
@@ -27,37 +27,37 @@ export class StateGraph implements FairGraph {
   /** The expanded state if its labels are not computed yet, otherwise -1. Most expansions need only the targets. */
   #unlabelled = -1
   /** Frame of the state that is expanded; `undefined` if no numbers shift. */
-  #frame: Frame | undefined
+  #frame: ShiftFrame | undefined
   #count = 0
 
   /**
-   * @param owesEveryTimer see {@link Obligations}
+   * @param enablesEveryTimer see {@link FairnessObligations}
    * @param size the graph has the states numbered below this. Edges to later states count as truncated.
    */
   constructor(
     readonly search: Search,
     fairness: Fairness,
-    readonly shifts: Shifts | undefined,
-    owesEveryTimer: boolean,
+    readonly shifts: CounterBases | undefined,
+    enablesEveryTimer: boolean,
     readonly size = search.states.size,
   ) {
     this.targets = this.#computed.targets
     this.#actions = this.#computed.actions
     this.#labels = new FairLabels(search.model, fairness)
     this.#order = new ContentOrder(search.model)
-    this.#obligations = new Obligations(search.successors, this.#labels, owesEveryTimer)
+    this.#obligations = new FairnessObligations(search.successors, this.#labels, enablesEveryTimer)
     // The core's recorded edges lead to actual successors, not to the representatives that a reduction stores.
     this.#recorded = search.reductions ? undefined : search.expander.recordedEdges?.()
   }
 
-  get owed(): readonly number[] {
+  get enabled(): readonly number[] {
     this.#label()
-    return this.#obligations.owed
+    return this.#obligations.enabled
   }
 
-  get settled(): readonly (readonly number[])[] {
+  get discharged(): readonly (readonly number[])[] {
     this.#label()
-    return this.#settled
+    return this.#discharged
   }
 
   get mustLeave(): boolean {
@@ -66,12 +66,12 @@ export class StateGraph implements FairGraph {
     for (let edge = 0; edge < this.#count; edge++) {
       if (this.targets[edge] === state) continue
       const labels = this.#plainLabelsOf(edge)
-      if (labels.length > 0) return !this.#mayLoopSettle(state, labels[0])
+      if (labels.length > 0) return !this.#maySelfLoopDischarge(state, labels[0])
     }
     return false
   }
 
-  #mayLoopSettle(state: number, label: number): boolean {
+  #maySelfLoopDischarge(state: number, label: number): boolean {
     for (let edge = 0; edge < this.#count; edge++) {
       if (this.targets[edge] !== state) continue
       if (this.#actions[3 * edge] === ActionKind.lose || this.#plainLabelsOf(edge).includes(label)) return true
@@ -85,7 +85,7 @@ export class StateGraph implements FairGraph {
   }
 
   /** Whether fairness forces the action of an edge. `successors` must hold the state that was expanded last. */
-  isOwed(edge: number): boolean {
+  isForcedByFairness(edge: number): boolean {
     const { kind, a, b } = this.actionAt(edge)
     if (kind !== ActionKind.timer) return this.#plainLabelsOf(edge).length > 0
     const { model, successors } = this.search
@@ -96,7 +96,7 @@ export class StateGraph implements FairGraph {
     if (this.#unlabelled < 0) return
     this.search.load(this.#unlabelled)
     this.#unlabelled = -1
-    this.#obligations.label(this.#actions, this.#count, this.#settled)
+    this.#obligations.label(this.#actions, this.#count, this.#discharged)
   }
 
   groupOf(label: number): number {
@@ -125,7 +125,7 @@ export class StateGraph implements FairGraph {
     this.#count = 0
     this.search.load(state)
     this.#frame = this.shifts?.frameOf(state)
-    this.#obligations.expand(this.#addEdge, this.#frame?.unshift)
+    this.#obligations.expand(this.#addEdge, this.#frame?.normalise)
     return this.#computed
   }
 
@@ -140,7 +140,7 @@ export class StateGraph implements FairGraph {
     return { kind: actions[3 * place], a: actions[3 * place + 1], b: actions[3 * place + 2] }
   }
 
-  readonly #addEdge = (kind: number, a: number, b: number, settled: readonly number[]): void => {
+  readonly #addEdge = (kind: number, a: number, b: number, discharged: readonly number[]): void => {
     const edges = this.#computed
     const count = this.#count++
     if (count === edges.targets.length) {
@@ -149,11 +149,11 @@ export class StateGraph implements FairGraph {
     }
     const target = this.search.find(this.search.representative())
     const blocks =
-      target < 0 || target >= this.size ? undefined : this.#frame?.settledBlocks(this.search.successors, target)
+      target < 0 || target >= this.size ? undefined : this.#frame?.dischargedBlocks(this.search.successors, target)
     edges.targets[count] = target
-    this.#settled[count] = blocks?.length
-      ? [...settled, ...blocks.map((block) => this.#labels.ofBlock(block))]
-      : settled
+    this.#discharged[count] = blocks?.length
+      ? [...discharged, ...blocks.map((block) => this.#labels.ofBlock(block))]
+      : discharged
     edges.actions[3 * count] = kind
     edges.actions[3 * count + 1] = a
     edges.actions[3 * count + 2] = b

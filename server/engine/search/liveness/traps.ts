@@ -14,19 +14,19 @@ import {
 import type { Search } from '../search.js'
 import { pathTo } from '../vectorPairs.js'
 import type { StateTest } from './fairGraph.js'
-import type { LeastStem, LeastStems } from './leastStem.js'
+import type { MinimalStem, MinimalStems } from './minimalStem.js'
 import { StateGraph } from './stateGraph.js'
 
 /** A run whose last state is its first trap. */
 export interface RunToTrap {
   readonly stem: readonly number[]
-  readonly least: LeastStem | undefined
+  readonly least: MinimalStem | undefined
 }
 
 /** State marks. A state on the search stack has a positive mark instead: its position there, from 1. */
-const [unvisited, free] = [0, -1]
+const [unvisited, reachesGoal] = [0, -1]
 export const trapped = -2
-const stride = 256
+const statesPerYield = 256
 
 /**
  * Finds a shortest run into a trap. Yields often.
@@ -37,19 +37,19 @@ const stride = 256
 export function* findTrap(
   search: Search,
   isGoal: StateTest,
-  stems: LeastStems | undefined,
+  stems: MinimalStems | undefined,
   size = search.states.size,
   trustsTimeouts = true,
 ): Generator<void, RunToTrap | undefined> {
-  const graph = new FaultlessGraph(search, size, trustsTimeouts)
+  const graph = new FaultFreeGraph(search, size, trustsTimeouts)
   return yield* firstTrap(graph, (state) => (isGoal(state) ? undefined : graph.targetsOf(state)), stems)
 }
 
 /** Like {@link findTrap}. @param targetsOf returns a state's successors, or `undefined` if it counts as a goal */
 export function* firstTrap(
-  { search, size }: FaultlessGraph,
+  { search, size }: FaultFreeGraph,
   targetsOf: (state: number) => number[] | undefined,
-  stems: LeastStems | undefined,
+  stems: MinimalStems | undefined,
 ): Generator<void, RunToTrap | undefined> {
   const marks = yield* markStates(size, targetsOf)
   // Every state has a higher number than its predecessor.
@@ -66,12 +66,12 @@ export function* firstTrap(
  * reach a goal once it does. A component that completes before that is trapped.
  *
  * @param targetsOf returns a state's successors, or `undefined` if it counts as a goal
- * @param isFree whether a component that reaches no goal counts as one itself
+ * @param countsAsGoal whether a component that reaches no goal counts as one itself
  */
 export function* markStates(
   size: number,
   targetsOf: (state: number) => number[] | undefined,
-  isFree: (component: readonly number[]) => boolean = () => false,
+  countsAsGoal: (component: readonly number[]) => boolean = () => false,
 ): Generator<void, Int32Array> {
   const marks = new Int32Array(size)
   let visits = 0
@@ -86,26 +86,26 @@ export function* markStates(
       if (next === undefined) {
         path.pop()
         if (roots.at(-1) !== place) continue
-        if (isFree(open.slice(place - 1))) break
+        if (countsAsGoal(open.slice(place - 1))) break
         for (const state of open.splice(roots.pop()! - 1)) marks[state] = trapped
       } else if (marks[next] === unvisited) {
-        if (++visits % stride === 0) yield
+        if (++visits % statesPerYield === 0) yield
         marks[next] = open.push(next)
         const later = targetsOf(next)
-        if (!later || later.some((state) => marks[state] === free)) break
+        if (!later || later.some((state) => marks[state] === reachesGoal)) break
         roots.push(marks[next])
         path.push({ place: marks[next], targets: later })
       } else if (marks[next] !== trapped) {
         while (roots.at(-1)! > marks[next]) roots.pop()
       }
     }
-    for (const state of open) marks[state] = free
+    for (const state of open) marks[state] = reachesGoal
   }
   return marks
 }
 
 /** The state graph without its fault edges. */
-export class FaultlessGraph extends StateGraph {
+export class FaultFreeGraph extends StateGraph {
   constructor(
     search: Search,
     size: number,
@@ -116,13 +116,13 @@ export class FaultlessGraph extends StateGraph {
 
   /** A state's successors; `undefined` if a bound, limit or timer budget cuts one off, since it may reach the goal. */
   targetsOf(state: number): number[] | undefined {
-    if (this.isOverdrawn(state)) return undefined
+    if (this.isTimerOverBudget(state)) return undefined
     const found = this.edgesOf(state).map(({ target }) => target)
     return found.includes(-1) ? undefined : found
   }
 
   /** Whether only a budget keeps some timer from firing in the state. */
-  isOverdrawn(state: number): boolean {
+  isTimerOverBudget(state: number): boolean {
     const { model, successors } = this.search
     const premature = this.trustsTimeouts ? model.premature : undefined
     if (model.timerBudgets.slots.size === 0 && !premature) return false

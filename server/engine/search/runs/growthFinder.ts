@@ -8,11 +8,11 @@ import type { Growing } from '../../../common/report/estimate.js'
 import { getOrMake, runToEnd } from '../../../common/util/collections.js'
 import { unlessThrown } from '../../../common/util/errors.js'
 import { ActionKind, isDelivery, Model, type Step } from '../../semantics/index.js'
-import { Growth, type Rise } from '../growth/growth.js'
+import { GrowthDetector, type SizeRecord } from '../growth/growth.js'
+import type { GrowthFindings } from '../growth/growthFindings.js'
 import { mayBeLimited } from '../growth/limits.js'
 import { keyOf } from '../growth/numbersByKey.js'
-import type { Rises } from '../growth/rises.js'
-import { carries, eachEntry } from '../growth/sites.js'
+import { containsNumber, eachEntry } from '../growth/sites.js'
 import { Random } from '../random.js'
 import type { FaultPhase } from './faultPhase.js'
 import type { Rates } from './rates.js'
@@ -23,7 +23,7 @@ import type { RunObserver } from './world/world.js'
 /** How one value grew during one run. */
 interface ValueTrend {
   /** The value's latest record, that is, its highest so far. */
-  rise: Rise
+  rise: SizeRecord
   readonly first: number
   /** For each record, the length of the run in moves when it was set. */
   readonly recordMoves: number[]
@@ -99,7 +99,7 @@ export class GrowthFinder implements RunObserver {
   readonly #bestRuns = new Map<string, BestRun>()
   readonly #exploration = this.#explore()
   #trends = new Map<string, ValueTrend>()
-  #growth!: Growth
+  #growth!: GrowthDetector
   /** The message whose delivery is being measured. */
   #message: object | undefined
   #freshRuns = 0
@@ -129,7 +129,7 @@ export class GrowthFinder implements RunObserver {
     return this.#freshRuns >= freshRuns.enough && this.#open.length === 0
   }
 
-  get rises(): Rises {
+  get rises(): GrowthFindings {
     const { protocol } = this.model
     // With `growing`, a search may end although numbers rise.
     const risen = protocol.growing ? [] : this.#risen
@@ -220,7 +220,7 @@ export class GrowthFinder implements RunObserver {
   begin(): void {
     this.#trends = new Map()
     this.#message = undefined
-    this.#growth = new Growth(this.model, (rise) => this.#noteRecord(rise))
+    this.#growth = new GrowthDetector(this.model, (rise) => this.#noteRecord(rise))
     for (const node of this.model.nodes.keys()) this.#measure(node)
   }
 
@@ -262,7 +262,7 @@ export class GrowthFinder implements RunObserver {
     this.#growth.measureLocal(world.localOf(node), world.alarms.times[node])
   }
 
-  #noteRecord(rise: Rise): void {
+  #noteRecord(rise: SizeRecord): void {
     const moves = this.#runs.world.moves.length
     const trend = getOrMake(this.#trends, rise.key, () => ({
       rise,
@@ -274,11 +274,12 @@ export class GrowthFinder implements RunObserver {
     trend.recordMoves.push(moves)
     // A number in a list entry usually just copies a counter, as the term of a log entry does.
     if (moves > 0 && trend.isCopy)
-      trend.isCopy = rise.site.path.includes(eachEntry) || carries(this.#message, rise.largest) || this.#isOfCopy(rise)
+      trend.isCopy =
+        rise.site.path.includes(eachEntry) || containsNumber(this.#message, rise.largest) || this.#isOfCopy(rise)
   }
 
   /** Does another field of the same role, itself a copy, already hold this value? */
-  #isOfCopy({ key, site, largest, isInMessage }: Rise): boolean {
+  #isOfCopy({ key, site, largest, isInMessage }: SizeRecord): boolean {
     const hasSame = ({ rise, isCopy, recordMoves }: ValueTrend) =>
       isCopy &&
       recordMoves.at(-1)! > 0 &&
@@ -290,7 +291,7 @@ export class GrowthFinder implements RunObserver {
   }
 
   /** The keys of the fastest-rising counter, and of the counters that rise along with it, if perhaps less often. */
-  #countersAmong(rising: readonly ValueTrend[]): Rises['counters'] {
+  #countersAmong(rising: readonly ValueTrend[]): GrowthFindings['counters'] {
     const keysOf = ({ rise }: ValueTrend) => (rise.unit === 'value' ? keyOf(this.model, rise.site.path) : [])
     const highest = rising.find((trend) => keysOf(trend).length > 0)
     if (!highest) return undefined

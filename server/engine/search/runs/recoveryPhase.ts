@@ -1,7 +1,7 @@
 /** The fault-free phase that follows a fault phase, and reveals whether the system is stuck. */
 import { ActionKind } from '../../semantics/index.js'
 import { longRunTimerMultiple, maxBurst, waitLimits } from '../agenda.js'
-import { fairActionsOf, mustLast } from '../liveness/goals.js'
+import { fairActionsOf, mustHoldForever } from '../liveness/goals.js'
 import type { FaultPhase } from './faultPhase.js'
 import type { RunWatcher } from './runWatcher.js'
 import { awaitTimer } from './world/time.js'
@@ -63,7 +63,7 @@ export class RecoveryPhase {
         let spell = spells[goal]
         if (pendingSince[goal] >= 0) {
           const stem = Math.max(first, pendingSince[goal])
-          const isNew = !spell || (stem > spell.stem && !mustLast(goals[goal]))
+          const isNew = !spell || (stem > spell.stem && !mustHoldForever(goals[goal]))
           if (isNew) spell = spells[goal] = { stem, waits, now: alarms.now, lastWait: 0, lastTime: 0 }
           spell!.lastWait = waits
           spell!.lastTime = alarms.now
@@ -74,7 +74,7 @@ export class RecoveryPhase {
           const staysRight =
             waits - spell.lastWait >= waitLimits.few &&
             alarms.now - spell.lastTime >= Math.min(1, least.times) * longest
-          if (staysRight || !mustLast(goals[goal])) spells[goal] = undefined
+          if (staysRight || !mustHoldForever(goals[goal])) spells[goal] = undefined
         }
       }
       const isLong = (waits >= least.waits && alarms.now - start >= least.times * longest) || world.work > least.work

@@ -1,12 +1,12 @@
 /** Evaluates the properties during a random run. A finding counts only once the reference semantics has replayed it. */
 import { Judge, noConfiguration } from '../../properties/index.js'
 import { ActionKind, actionOf, isAboutMessage, type Step } from '../../semantics/index.js'
-import { type Goal, goalsOf, isPendingAfter, mustLast, owedAt } from '../liveness/goals.js'
+import { goalsOf, isPendingAfter, type LivenessGoal, mustHoldForever, pendingAtStart } from '../liveness/goals.js'
 import type { RunMove } from './world/moves.js'
 import type { RunObserver, RunSetting, World } from './world/world.js'
 
 export class RunWatcher implements RunObserver {
-  readonly goals: readonly Goal[]
+  readonly goals: readonly LivenessGoal[]
   /** For each goal, the move count at which it became pending; -1 if it is not pending. */
   readonly pendingSince: number[]
   /** The property that the run has decided, which ends the run. */
@@ -47,7 +47,7 @@ export class RunWatcher implements RunObserver {
   }
 
   begin({ start }: RunSetting): void {
-    const pending = owedAt(this.world.model, this.goals, start)
+    const pending = pendingAtStart(this.world.model, this.goals, start)
     this.found = undefined
     this.#judge.restart()
     if (this.ignored.length > 0) this.#judge.decide(this.ignored)
@@ -73,7 +73,8 @@ export class RunWatcher implements RunObserver {
   /** Called when time advances. Clears each pending goal that must stay true, if it holds in the current state. */
   afterWaiting(): void {
     for (const [index, goal] of this.goals.entries())
-      if (this.pendingSince[index] >= 0 && mustLast(goal) && !goal.forbidden.visiting!(0)) this.pendingSince[index] = -1
+      if (this.pendingSince[index] >= 0 && mustHoldForever(goal) && !goal.forbidden.visiting!(0))
+        this.pendingSince[index] = -1
   }
 
   #judgeState(): void {

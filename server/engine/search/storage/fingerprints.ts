@@ -33,56 +33,59 @@ export class Fingerprint {
     low = mix(low + high)
     this.high = high
     // An all-zero slot means empty, so no fingerprint may be stored as zero.
-    this.low = low === 0 && (high & storedOfHigh) === 0 ? 1 : low
+    this.low = low === 0 && (high & storedHighMask) === 0 ? 1 : low
   }
 }
 
 /** The top bits of a fingerprint select a segment of the set, and are not stored. */
-const partBits = 10
+const segmentBits = 10
 /** Mask for the remaining bits of the high half, which fit into three bytes. */
-const storedOfHigh = 2 ** (32 - partBits) - 1
+const storedHighMask = 2 ** (32 - segmentBits) - 1
 /** Initial capacity of a segment. Capacities differ, so that the segments do not all grow at the same time. */
-const firstCapacity = (part: number): number => 16 + (part % 16)
+const initialCapacity = (segment: number): number => 16 + (segment % 16)
 /**
  * Maximum load factor of a segment, and its growth factor. The load stays above 85%, so a fingerprint takes 7.6 to 8.2
  * bytes.
  */
-const fullest = 0.92
-const growth = 1.08
+const maxLoadFactor = 0.92
+const growthFactor = 1.08
 
 /**
  * A set of fingerprints, split into many small open-addressing hash tables (segments) that resize independently and
  * cheaply. Entries are sorted except for collisions, so a resize is one sequential pass.
  */
 export class FingerprintSet {
-  readonly #parts = Array.from({ length: 1 << partBits }, (_, part) => new Part(firstCapacity(part)))
+  readonly #segments = Array.from(
+    { length: 1 << segmentBits },
+    (_, segment) => new FingerprintSegment(initialCapacity(segment)),
+  )
   size = 0
-  bytes = sumOf(this.#parts, ({ bytes }) => bytes)
+  bytes = sumOf(this.#segments, ({ bytes }) => bytes)
 
   has(high: number, low: number): boolean {
-    const part = this.#parts[high >>> (32 - partBits)]
-    return !part.isFree(part.slotOf(high & storedOfHigh, low))
+    const segment = this.#segments[high >>> (32 - segmentBits)]
+    return !segment.isFree(segment.slotOf(high & storedHighMask, low))
   }
 
   /** Adds a fingerprint. @returns `true` if it is new */
   add(high: number, low: number): boolean {
-    const number = high >>> (32 - partBits)
-    const part = this.#parts[number]
-    const slot = part.slotOf(high & storedOfHigh, low)
-    if (!part.isFree(slot)) return false
-    part.put(slot, high & storedOfHigh, low)
+    const number = high >>> (32 - segmentBits)
+    const segment = this.#segments[number]
+    const slot = segment.slotOf(high & storedHighMask, low)
+    if (!segment.isFree(slot)) return false
+    segment.put(slot, high & storedHighMask, low)
     this.size++
-    if (part.count > part.capacity * fullest) {
-      const larger = part.enlarged(Math.ceil(part.capacity * growth))
-      this.#parts[number] = larger
-      this.bytes += larger.bytes - part.bytes
+    if (segment.count > segment.capacity * maxLoadFactor) {
+      const larger = segment.enlarged(Math.ceil(segment.capacity * growthFactor))
+      this.#segments[number] = larger
+      this.bytes += larger.bytes - segment.bytes
     }
     return true
   }
 }
 
 /** One hash table of a fingerprint set. A slot holds three bytes of the high half, and the whole low half. */
-class Part {
+class FingerprintSegment {
   count = 0
   readonly #highs: Uint8Array
   readonly #lows: Int32Array
@@ -122,8 +125,8 @@ class Part {
   }
 
   /** Returns a larger table with the same fingerprints. */
-  enlarged(capacity: number): Part {
-    const larger = new Part(capacity)
+  enlarged(capacity: number): FingerprintSegment {
+    const larger = new FingerprintSegment(capacity)
     for (let slot = 0; slot < this.capacity; slot++) {
       if (this.isFree(slot)) continue
       const [high, low] = [this.#high(slot), this.#lows[slot]]

@@ -8,11 +8,11 @@ import { copyInto, copyOf, type Relative, type VectorPair } from '../../semantic
 /** Look-ups in `Math` are slow while `pure()` replaces `Math.random`. */
 const { min, max } = Math
 
-/** Columns of {@link Rows}: smallest and largest number, slowest clock, last shift, and id of the shifted vector. */
-const [leastAt, mostAt, clockAt, byAt, movedAt, rowWidth] = [0, 1, 2, 3, 4, 5]
+/** Columns of {@link ShiftCache}: smallest and largest number, slowest clock, last shift, and id of the shifted vector. */
+const [leastAt, mostAt, clockAt, shiftAt, shiftedIdAt, rowWidth] = [0, 1, 2, 3, 4, 5]
 
 /** Cached shift data for the store's configurations or networks, one row each. */
-class Rows {
+class ShiftCache {
   /** NaN marks a cell that has not been computed. */
   cells = new Float64Array(0)
 
@@ -37,9 +37,9 @@ export class NormalForms {
   #table = new StateTable()
   readonly #configurations: TupleTree
   #networks: TupleTree
-  #ofConfigurations = new Rows()
-  #ofNetworks = new Rows()
-  readonly #room: VectorPair
+  #ofConfigurations = new ShiftCache()
+  #ofNetworks = new ShiftCache()
+  readonly #scratch: VectorPair
   /** Configuration and network ids of the last normal form computed. */
   #configuration = -1
   #network = -1
@@ -51,7 +51,7 @@ export class NormalForms {
   ) {
     this.#configurations = new TupleTree(like.configuration.length)
     this.#networks = new TupleTree(like.network.length)
-    this.#room = copyOf(like)
+    this.#scratch = copyOf(like)
     this.loaded = copyOf(like)
   }
 
@@ -62,7 +62,7 @@ export class NormalForms {
 
   /** Normal form of a state. It is valid until the next call. */
   of(state: VectorPair): VectorPair {
-    return this.relative.normal(state, this.#room)
+    return this.relative.normal(state, this.#scratch)
   }
 
   /** Loads the normal form of a stored state. @param number its state number */
@@ -86,8 +86,8 @@ export class NormalForms {
 
   /** Clears the caches after the store has renumbered its configurations and networks. */
   forgetVectors(): void {
-    this.#ofConfigurations = new Rows()
-    this.#ofNetworks = new Rows()
+    this.#ofConfigurations = new ShiftCache()
+    this.#ofNetworks = new ShiftCache()
   }
 
   /**
@@ -127,11 +127,11 @@ export class NormalForms {
       this.#internWhole(state)
       return
     }
-    if (configurations[one + byAt] !== by) this.#shiftConfiguration(state, one, by)
+    if (configurations[one + shiftAt] !== by) this.#shiftConfiguration(state, one, by)
     const networkBy = inNetwork === Number.POSITIVE_INFINITY ? 0 : by
-    if (networks[other + byAt] !== networkBy) this.#shiftNetwork(state, other, networkBy)
-    this.#configuration = configurations[one + movedAt] | 0
-    this.#network = networks[other + movedAt] | 0
+    if (networks[other + shiftAt] !== networkBy) this.#shiftNetwork(state, other, networkBy)
+    this.#configuration = configurations[one + shiftedIdAt] | 0
+    this.#network = networks[other + shiftedIdAt] | 0
   }
 
   #measureConfiguration({ configuration }: VectorPair, row: number): void {
@@ -149,14 +149,18 @@ export class NormalForms {
   #shiftConfiguration(state: VectorPair, row: number, by: number): void {
     const { cells } = this.#ofConfigurations
     // Shift the mailboxes too, because interned ids depend on the order in which values are first seen.
-    cells[row + movedAt] = this.#configurations.intern(this.relative.shifts.shift(state, by, this.#room).configuration)
-    cells[row + byAt] = by
+    cells[row + shiftedIdAt] = this.#configurations.intern(
+      this.relative.shifts.shift(state, by, this.#scratch).configuration,
+    )
+    cells[row + shiftAt] = by
   }
 
   #shiftNetwork({ network }: VectorPair, row: number, by: number): void {
     const { cells } = this.#ofNetworks
-    cells[row + movedAt] = this.#networks.intern(this.relative.shifts.shiftNetwork(network, by, this.#room.network))
-    cells[row + byAt] = by
+    cells[row + shiftedIdAt] = this.#networks.intern(
+      this.relative.shifts.shiftNetwork(network, by, this.#scratch.network),
+    )
+    cells[row + shiftAt] = by
   }
 
   #internWhole(state: VectorPair): void {

@@ -14,7 +14,7 @@ interface OpenFile {
 
 export class RecordFiles {
   /** Limit on the total size of the files. Tests lower it to simulate a full disk. */
-  static roomBytes = Number.POSITIVE_INFINITY
+  static maxTotalBytes = Number.POSITIVE_INFINITY
   /** Peak total size of the files. */
   peakBytes = 0
   readonly folder = new TemporaryFolder()
@@ -27,7 +27,7 @@ export class RecordFiles {
     return this.folder.tryToWrite(() => {
       const open = this.#open(file)
       const more = Math.max(0, position + record.length - open.bytes)
-      if (this.#bytes + more > RecordFiles.roomBytes) throw new Error('no room is left')
+      if (this.#bytes + more > RecordFiles.maxTotalBytes) throw new Error('no room is left')
       // Loop on partial writes. If the disk is full, the next call throws the reason.
       for (let at = 0; at < record.length;)
         at += unguarded(() => writeSync(open.descriptor, record, at, record.length - at, position + at))
@@ -74,8 +74,8 @@ export class RecordFiles {
 /** A search's folder in the system's temporary directory. */
 class TemporaryFolder {
   #created: { readonly path: string; readonly unmark: () => void } | undefined
-  #unwritten: string | undefined
-  #unremoved: string | undefined
+  #writeWarning: string | undefined
+  #removalWarning: string | undefined
 
   /** Path of a file in the folder. The first call creates the folder. */
   file(name: string): string {
@@ -89,12 +89,12 @@ class TemporaryFolder {
 
   /** Has a write failed? */
   get isFull(): boolean {
-    return this.#unwritten !== undefined
+    return this.#writeWarning !== undefined
   }
 
   /** One message for each operation that failed. */
   get warnings(): string[] {
-    return [this.#unwritten, this.#unremoved].filter((warning) => warning !== undefined)
+    return [this.#writeWarning, this.#removalWarning].filter((warning) => warning !== undefined)
   }
 
   /** @returns `false` if `write` throws */
@@ -104,7 +104,7 @@ class TemporaryFolder {
       return true
     } catch (error) {
       const { message } = error as Error
-      this.#unwritten ??= `States could not be moved to "${tmpdir()}", so they stayed in memory: ${message}.`
+      this.#writeWarning ??= `States could not be moved to "${tmpdir()}", so they stayed in memory: ${message}.`
       return false
     }
   }
@@ -115,7 +115,7 @@ class TemporaryFolder {
     const { path, unmark } = this.#created
     this.#created = undefined
     const error = tryToRemove(path)
-    if (error) this.#unremoved = `The temporary folder "${path}" could not be removed: ${error.message}.`
+    if (error) this.#removalWarning = `The temporary folder "${path}" could not be removed: ${error.message}.`
     unmark()
   }
 

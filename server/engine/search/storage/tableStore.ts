@@ -7,7 +7,7 @@ import { Fingerprint, FingerprintSet } from './fingerprints.js'
 import { NormalForms } from './normalForms.js'
 import { RecordFiles, Spool } from './recordFiles.js'
 
-const stride = 4096
+const statesPerYield = 4096
 
 /** State store in TypeScript: a hash table of (configuration, network) ids or, once compacted, vectors on disk. */
 export class TableStore implements StateStore {
@@ -172,7 +172,7 @@ export class TableStore implements StateStore {
     for (let state = 0; state < size; state++) {
       append(records, this.predecessor(state), this.#vectorsOf(state))
       if (isMemoryFull && this.files.folder.isFull) return
-      if (state % stride === 0) yield (state + 1) / size / 2
+      if (state % statesPerYield === 0) yield (state + 1) / size / 2
     }
     this.#disk = { records, visited }
     this.#table = new StateTable()
@@ -182,7 +182,7 @@ export class TableStore implements StateStore {
     for (let state = 0; state < size; state++) {
       const { high, low } = this.#fingerprintOf(this.#vectorsOf(state))
       visited.add(high, low)
-      if (state % stride === 0) yield (size + state) / size / 2
+      if (state % statesPerYield === 0) yield (size + state) / size / 2
     }
   }
 

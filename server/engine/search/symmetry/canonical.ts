@@ -16,33 +16,33 @@ import type { Renaming } from './renaming.js'
 import type { Permutation, SymmetricNodes } from './symmetricNodes.js'
 
 /** Properties of a node that depend only on its own local state and mailbox. */
-interface Own {
+interface NodeSignature {
   /** Id of the node's local state and mailbox with node ids erased. */
   readonly colour: number
   /**
    * Bit set of the nodes whose ids occur in the local state or mailbox. Includes the node itself if it has messages.
    */
-  readonly known: number
+  readonly mentioned: number
   /** For each node, an id for the pattern in which its name occurs; 0 if it does not occur. */
   readonly relations: Int32Array
 }
 
-export class Canonical {
+export class Canonicaliser {
   /** Vectors of the representative that {@link of} has found. */
   readonly configuration: Int32Array
   readonly network: Int32Array
   /** Bit set of the representative's nodes that can be swapped with the previous node of their role without effect. */
-  alike = 0
+  interchangeable = 0
   /** The renaming that leads to the representative. */
   readonly permutation: number[] = []
   readonly #pairs = new NumberedPairs()
-  /** Index in `#all` for each pair of a local state and a mailbox. */
-  readonly #places = new PairMemo()
-  readonly #all: Own[] = []
+  /** Index in `#allSignatures` for each pair of a local state and a mailbox. */
+  readonly #signatureIndex = new PairMemo()
+  readonly #allSignatures: NodeSignature[] = []
   readonly #count: number
   readonly #observers: number
   /** Name-independent description of each node in the current state. */
-  readonly #own: Own[]
+  readonly #signatures: NodeSignature[]
   /** Nodes whose local state or mailbox contains ids of other nodes. */
   readonly #referring: number[] = []
   readonly #noRelations: Int32Array
@@ -69,7 +69,7 @@ export class Canonical {
     this.configuration = new Int32Array(model.width)
     this.network = new Int32Array(this.#count)
     this.#noRelations = new Int32Array(this.#count)
-    this.#own = model.nodes.map(() => ({ colour: 0, known: 0, relations: this.#noRelations }))
+    this.#signatures = model.nodes.map(() => ({ colour: 0, mentioned: 0, relations: this.#noRelations }))
     this.#terms = new Int32Array(this.#count - 1)
     this.#order = new Int32Array(this.#count)
     let start = 0
@@ -81,7 +81,7 @@ export class Canonical {
   }
 
   get bytes(): number {
-    return this.#pairs.bytes + this.#places.bytes + this.#all.length * (64 + 4 * this.#count)
+    return this.#pairs.bytes + this.#signatureIndex.bytes + this.#allSignatures.length * (64 + 4 * this.#count)
   }
 
   /** Finds the representative of a state. The given vectors do not change. */
@@ -93,15 +93,15 @@ export class Canonical {
     const inForce = this.model.environment.at(configuration[count], slot.partition)
     this.#referring.length = 0
     for (let node = 0; node < count; node++) {
-      const own = this.#ownOf(node)
-      this.#own[node] = own
-      if ((own.known & ~(1 << node)) !== 0) this.#referring.push(node)
+      const own = this.#signatureOf(node)
+      this.#signatures[node] = own
+      if ((own.mentioned & ~(1 << node)) !== 0) this.#referring.push(node)
     }
-    if (inForce !== 0) this.#cut(this.model.partitions[inForce - 1].links)
+    if (inForce !== 0) this.#addPartitionLinks(this.model.partitions[inForce - 1].links)
     const colours = this.#colours()
     // The initial colours often suffice, which saves the refinement.
-    const open = this.#openClass(colours)
-    if (open) this.#descend(this.#refine(colours))
+    const open = this.#firstTiedClass(colours)
+    if (open) this.#breakTies(this.#refine(colours))
     else this.#leaf(colours)
   }
 
@@ -130,7 +130,7 @@ export class Canonical {
   }
 
   /** Renames the current state node by node. Checkpoints depend on the order in which this interns new values. */
-  #imageOfOwn(to: Permutation, into: VectorPair): void {
+  #imageOfCurrent(to: Permutation, into: VectorPair): void {
     for (let node = 0; node < this.#count; node++) {
       into.configuration[to[node]] = this.renaming.local(this.#locals[node], to)
       into.network[to[node]] = this.renaming.mailbox(this.#mailboxes[node], to)
@@ -141,12 +141,12 @@ export class Canonical {
   #colours(): Int32Array {
     const colours = new Int32Array(this.#count)
     for (let node = 0; node < this.#count; node++) {
-      const { colour, relations } = this.#own[node]
+      const { colour, relations } = this.#signatures[node]
       colours[node] = colour
       for (let i = 0; i < this.#fixed.length; i++) {
         const fixed = this.#fixed[i]
         const there = relations[fixed]
-        const back = this.#own[fixed].relations[node]
+        const back = this.#signatures[fixed].relations[node]
         // Pair ids are never negative, so encoding `n` as `-1 - n` avoids clashes with other pairs.
         if (there !== 0) colours[node] = this.#pairs.of(-1 - colours[node], this.#pairs.of(-1 - there, -1 - back))
         else if (back !== 0) colours[node] = this.#pairs.of(-1 - colours[node], -1 - back)
@@ -159,20 +159,20 @@ export class Canonical {
     return colours
   }
 
-  #ownOf(node: number): Own {
+  #signatureOf(node: number): NodeSignature {
     const local = this.#locals[node]
     const mailbox = this.#mailboxes[node]
-    const place = this.#places.get(local, mailbox)
-    if (place >= 0) return this.#all[place]
+    const place = this.#signatureIndex.get(local, mailbox)
+    if (place >= 0) return this.#allSignatures[place]
     const { renaming, nodes } = this
     const here = this.#pairs.of(renaming.erasedLocal(local, -1), renaming.erasedMailbox(mailbox, -1))
     const own = {
       // A node whose role is not symmetric has a colour of its own.
       colour: this.#pairs.of(-1 - here, nodes.classOf[node] < 0 ? -1 - node : nodes.classOf[node]),
-      known: renaming.knownIn(local, mailbox),
+      mentioned: renaming.nodesMentionedIn(local, mailbox),
       relations: this.#relationsOf(local, mailbox),
     }
-    this.#places.add(local, mailbox, this.#all.push(own) - 1)
+    this.#signatureIndex.add(local, mailbox, this.#allSignatures.push(own) - 1)
     return own
   }
 
@@ -190,13 +190,13 @@ export class Canonical {
   }
 
   /** Adds the links that a partition cuts to the relations between nodes. */
-  #cut(links: readonly (readonly [from: number, to: number])[]): void {
+  #addPartitionLinks(links: readonly (readonly [from: number, to: number])[]): void {
     for (let node = 0; node < this.#count; node++) {
-      const own = this.#own[node]
-      this.#own[node] = { ...own, relations: own.relations.slice() }
+      const own = this.#signatures[node]
+      this.#signatures[node] = { ...own, relations: own.relations.slice() }
     }
     for (const [from, to] of links) {
-      const { relations } = this.#own[from]
+      const { relations } = this.#signatures[from]
       relations[to] = 1 + this.#pairs.of(relations[to], -1)
     }
   }
@@ -223,8 +223,8 @@ export class Canonical {
     let at = 0
     for (let other = 0; other < count; other++) {
       if (other === node) continue
-      const there = this.#own[node].relations[other]
-      const back = this.#own[other].relations[node]
+      const there = this.#signatures[node].relations[other]
+      const back = this.#signatures[other].relations[node]
       const both = there === 0 && back === 0 ? 0 : 1 + this.#pairs.of(-1 - there, -1 - back)
       terms[at++] = this.#pairs.of(colours[other], -1 - both)
     }
@@ -234,8 +234,8 @@ export class Canonical {
     return colour
   }
 
-  #descend(colours: Int32Array): void {
-    const open = this.#openClass(colours)
+  #breakTies(colours: Int32Array): void {
+    const open = this.#firstTiedClass(colours)
     if (open === undefined) {
       this.#leaf(colours)
       return
@@ -246,7 +246,7 @@ export class Canonical {
       tried.push(node)
       const individual = colours.slice()
       individual[node] = this.#pairs.of(-1 - colours[node], -1)
-      this.#descend(this.#refine(individual))
+      this.#breakTies(this.#refine(individual))
     }
   }
 
@@ -255,7 +255,7 @@ export class Canonical {
    *
    * @returns the nodes of the smallest colour in which swapping two nodes changes the state; `undefined` if none
    */
-  #openClass(colours: Int32Array): readonly number[] | undefined {
+  #firstTiedClass(colours: Int32Array): readonly number[] | undefined {
     const { classes } = this.nodes
     const order = this.#order
     let found: readonly number[] | undefined
@@ -296,14 +296,14 @@ export class Canonical {
     const moved = (1 << a) | (1 << b)
     // If `a` and `b` mention no other node, equal colours mean that they are equal up to ids. Otherwise it suffices to
     // rename `a`, because a swap is its own inverse.
-    const { known } = this.#own[a]
-    if ((known & ~(1 << a)) !== 0) {
+    const { mentioned } = this.#signatures[a]
+    if ((mentioned & ~(1 << a)) !== 0) {
       if (renaming.local(locals[a], to) !== locals[b] || renaming.mailbox(mailboxes[a], to) !== mailboxes[b])
         return false
     }
     for (let i = 0; i < this.#referring.length; i++) {
       const node = this.#referring[i]
-      if (node === a || node === b || (this.#own[node].known & moved) === 0) continue
+      if (node === a || node === b || (this.#signatures[node].mentioned & moved) === 0) continue
       if (renaming.local(locals[node], to) !== locals[node]) return false
       if (renaming.mailbox(mailboxes[node], to) !== mailboxes[node]) return false
     }
@@ -333,11 +333,11 @@ export class Canonical {
     if (!this.#found) {
       this.#found = true
       this.#choose(alike)
-      this.#imageOfOwn(to, this)
+      this.#imageOfCurrent(to, this)
       return
     }
     const other = { configuration: new Int32Array(this.configuration.length), network: new Int32Array(this.#count) }
-    this.#imageOfOwn(to, other)
+    this.#imageOfCurrent(to, other)
     const before = compare(other.configuration, this.configuration) || compare(other.network, this.network)
     if (before >= 0) return
     this.#choose(alike)
@@ -346,7 +346,7 @@ export class Canonical {
   }
 
   #choose(alike: number): void {
-    this.alike = alike
+    this.interchangeable = alike
     for (let node = 0; node < this.#count; node++) this.permutation[node] = this.#to[node]
   }
 }

@@ -9,17 +9,17 @@ import { ReductionRefused } from '../reductions/refusal.js'
 import { sortIdLists } from './renamedValues.js'
 import type { Permutation, SymmetricNodes } from './symmetricNodes.js'
 
-export type Context = Readonly<Record<string, unknown>>
+export type MachineContext = Readonly<Record<string, unknown>>
 
 /** Renaming of ids in values. */
-interface Names {
+interface IdRenamer {
   value(value: unknown, to: Permutation): unknown
   numberOf(text: string): number | undefined
 }
 
-export class Constants {
+export class ContextConstants {
   /** Initial context of each node, and the keys that are constants in it. */
-  readonly #initial: readonly Context[]
+  readonly #initial: readonly MachineContext[]
   readonly #keys: readonly ReadonlySet<string>[]
 
   /**
@@ -29,11 +29,11 @@ export class Constants {
   constructor(
     readonly model: Model,
     readonly nodes: SymmetricNodes,
-    names: Names,
+    names: IdRenamer,
     initial: ArrayLike<number>,
   ) {
-    this.#initial = model.nodes.map((_, node) => model.localStates.all[initial[node]].context as Context)
-    this.#keys = this.#found(names)
+    this.#initial = model.nodes.map((_, node) => model.localStates.all[initial[node]].context as MachineContext)
+    this.#keys = this.#findConstants(names)
   }
 
   /** Is a key of a node's context a constant? */
@@ -54,7 +54,7 @@ export class Constants {
   }
 
   /** @throws ReductionRefused if a constant has changed in the context */
-  verify(node: number, context: Context): void {
+  verify(node: number, context: MachineContext): void {
     const { nodes, values } = this.model
     const initial = this.#initial[node]
     for (const key of this.#keys[node]) {
@@ -69,7 +69,7 @@ export class Constants {
   }
 
   /** Finds each node's constants: keys whose initial value matches a peer's after renaming, except for the id order. */
-  #found(names: Names): ReadonlySet<string>[] {
+  #findConstants(names: IdRenamer): ReadonlySet<string>[] {
     const { model, nodes } = this
     const found = model.nodes.map(() => new Set<string>())
     const key = (value: unknown) => model.values.of(value).name

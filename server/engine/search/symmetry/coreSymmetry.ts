@@ -9,25 +9,25 @@ import { PairMemo } from '../../interning/index.js'
 import type { StatePredicate } from '../../properties/index.js'
 import { type CodedAction, copyOf, type Model, RoleViews, type VectorPair } from '../../semantics/index.js'
 import { hashOf } from '../contentRuns/valueHashes.js'
-import type { Orbits } from '../core/coreJudging.js'
-import type { Renamed } from '../core/coreMemory.js'
-import type { Journal } from '../core/journal.js'
+import type { OrbitOperations } from '../core/coreJudging.js'
+import type { RenameArguments } from '../core/coreMemory.js'
+import type { InterningJournal } from '../core/journal.js'
 import type { MoveLists, StepListener } from '../core/moveLists.js'
 import type { Reduction } from '../parts.js'
 import { ReductionRefused } from '../reductions/refusal.js'
 import { pairIn, type StateTest } from '../vectorPairs.js'
-import type { Reads } from './projection.js'
+import type { PredicateReads } from './projection.js'
 import { erasedKey } from './renamedValues.js'
-import { Shapes } from './shapes.js'
+import { ValueShapes } from './shapes.js'
 import type { Symmetry } from './symmetry.js'
 
-export class CoreSymmetry implements Reduction, Orbits, StepListener {
+export class CoreSymmetry implements Reduction, OrbitOperations, StepListener {
   readonly report: ReductionReport
   readonly finishesLevels = true
   /** State views for the judge, which also track what a predicate reads in the other states of an orbit. */
   readonly views: RoleViews
-  readonly #shapes: Shapes
-  readonly #recordStep: ReturnType<Journal['kind']>
+  readonly #shapes: ValueShapes
+  readonly #recordStep: ReturnType<InterningJournal['registerKind']>
 
   constructor(
     readonly symmetry: Symmetry,
@@ -35,11 +35,11 @@ export class CoreSymmetry implements Reduction, Orbits, StepListener {
   ) {
     const { model, properties } = symmetry
     this.report = { symmetry: symmetry.report }
-    this.#shapes = new Shapes(symmetry, moves)
+    this.#shapes = new ValueShapes(symmetry, moves)
     moves.listener = this
     // Journal uncached comparisons: renaming may intern new values, which a restored checkpoint must intern too.
-    const record = moves.journal.kind((words) => properties.compareOne(words[0], pairIn(model, words, 1)))
-    this.#recordStep = moves.journal.kind((words) => {
+    const record = moves.journal.registerKind((words) => properties.compareOne(words[0], pairIn(model, words, 1)))
+    this.#recordStep = moves.journal.registerKind((words) => {
       const [kind, a, b] = words
       properties.compareStep(pairIn(model, words, 3), { kind, a, b }, pairIn(model, words, 3 + moves.components.count))
     })
@@ -80,7 +80,7 @@ export class CoreSymmetry implements Reduction, Orbits, StepListener {
     const { memory, components } = this.moves
     const found = copyOf(state)
     memory.core.showRepresentative(components.put(state.configuration, state.network))
-    components.shown(found.configuration, found.network)
+    components.readShown(found.configuration, found.network)
     return found
   }
 
@@ -92,7 +92,7 @@ export class CoreSymmetry implements Reduction, Orbits, StepListener {
     this.#shapes.restore()
   }
 
-  outlineOf(value: unknown): number {
+  symmetricHashOf(value: unknown): number {
     const { renaming } = this.symmetry
     return hashOf(erasedKey(value, (text) => (renaming.numberOf(text) === undefined ? undefined : '#')))[0]
   }
@@ -106,7 +106,7 @@ export class CoreSymmetry implements Reduction, Orbits, StepListener {
     return this.symmetry.verifying(() => this.#shapes.describe(component, value))
   }
 
-  rename(...question: Renamed): number {
+  rename(...question: RenameArguments): number {
     return this.symmetry.verifying(() => this.#shapes.rename(...question))
   }
 
@@ -132,7 +132,7 @@ class ComparingViews extends RoleViews {
 
   constructor(
     model: Model,
-    readonly compare: (predicate: unknown, state: VectorPair) => Reads | undefined,
+    readonly compare: (predicate: unknown, state: VectorPair) => PredicateReads | undefined,
   ) {
     super(model)
   }

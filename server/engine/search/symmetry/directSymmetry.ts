@@ -18,16 +18,16 @@ import type { SymmetricNodes } from './symmetricNodes.js'
 import type { Symmetry } from './symmetry.js'
 
 interface Representative extends VectorPair {
-  /** Bit set of the nodes that can be swapped with the previous node of their class; see `Canonical.alike`. */
-  readonly alike: number
+  /** Bit set of the nodes that can be swapped with the previous node of their class; see `Canonicaliser.alike`. */
+  readonly interchangeable: number
 }
 
 /** Symmetry reduction for a {@link DirectExpander}. */
 export class DirectSymmetry implements Reduction {
   readonly report: ReductionReport
-  readonly #actions: LikeActions
+  readonly #actions: SymmetricActions
   /** Whether to skip actions that are renamings of others. Not with step properties, `within` or `inFlight`. */
-  readonly #skipsLikeActions: boolean
+  readonly #skipsSymmetricActions: boolean
   readonly #before: VectorPair
 
   constructor(
@@ -36,8 +36,9 @@ export class DirectSymmetry implements Reduction {
   ) {
     const { model, judge, limits, successors } = expander.search
     this.report = { symmetry: symmetry.report }
-    this.#actions = new LikeActions(model, symmetry.nodes, symmetry.renaming)
-    this.#skipsLikeActions = !judge.judgesSteps && model.protocol.within === undefined && limits.inFlight === undefined
+    this.#actions = new SymmetricActions(model, symmetry.nodes, symmetry.renaming)
+    this.#skipsSymmetricActions =
+      !judge.judgesSteps && model.protocol.within === undefined && limits.inFlight === undefined
     this.#before = copyOf(successors)
   }
 
@@ -78,16 +79,16 @@ export class DirectSymmetry implements Reduction {
     const actions = this.#actions
     const before = this.#before
     copyInto(before, search.successors)
-    actions.of(this.#skipsLikeActions ? this.represent(before).alike : 0)
+    actions.of(this.#skipsSymmetricActions ? this.represent(before).interchangeable : 0)
     const successor: SuccessorSink['successor'] = (kind, a, b, step) => {
       if (step?.observations) this.symmetry.observers.verify(before.configuration, step.observations)
-      if (actions.others === 0) return sink.successor(kind, a, b, step)
+      if (actions.redundantNodes === 0) return sink.successor(kind, a, b, step)
       // Skipped actions count as generated, too.
       const isSkipped = actions.isRepeated(kind, a)
-      search.generated += actions.likeOf(kind, a) + Number(isSkipped)
+      search.generated += actions.countRepresented(kind, a) + Number(isSkipped)
       return isSkipped || sink.successor(kind, a, b, step)
     }
-    search.successors.expand({ successor }, actions.others)
+    search.successors.expand({ successor }, actions.redundantNodes)
     return true
   }
 }
@@ -97,9 +98,9 @@ export class DirectSymmetry implements Reduction {
  * state unchanged, their actions are renamings of each other, so only the first node's need exploring. Likewise for
  * messages to one node that differ only in the ids of such nodes.
  */
-class LikeActions {
+class SymmetricActions {
   /** Bit set of the nodes whose actions are redundant, because each can be swapped with an earlier node. */
-  others = 0
+  redundantNodes = 0
   /** Size of each group of interchangeable nodes, indexed by its first node. */
   readonly #sizes: number[]
   /** For each node, the first node of its group of interchangeable nodes; possibly the node itself. */
@@ -117,9 +118,9 @@ class LikeActions {
     this.#sizes = model.nodes.map(() => 1)
   }
 
-  /** Prepares for the actions of the next state. @param alike `Canonical.alike` of that state */
+  /** Prepares for the actions of the next state. @param alike `Canonicaliser.alike` of that state */
   of(alike: number): void {
-    this.others = alike
+    this.redundantNodes = alike
     for (const members of this.nodes.classes) {
       for (let i = 0; i < members.length; i++) {
         const node = members[i]
@@ -141,7 +142,7 @@ class LikeActions {
    *
    * @param a see `SuccessorSink`
    */
-  likeOf(kind: number, a: number): number {
+  countRepresented(kind: number, a: number): number {
     if (kind === ActionKind.byzantine) return 0
     const actor = actorOf(this.model, kind, a)
     return actor < 0 ? 0 : this.#sizes[actor] - 1

@@ -11,19 +11,25 @@ import { inAnyOrder } from '../../confinement/index.js'
 import { PairMemo } from '../../interning/index.js'
 import { doesAsExpected, emptyMailbox, type Model, Step, type StepOutcome, slot } from '../../semantics/index.js'
 import { ReductionRefused } from '../reductions/refusal.js'
-import { ComparedSteps, inOrder } from './comparedSteps.js'
 import type { RenamedObservers } from './renamedObservers.js'
 import type { Renaming } from './renaming.js'
-import { arrange, moved, type Permutation, type SymmetricNodes, setsOf } from './symmetricNodes.js'
+import { inOrder, StepComparison } from './stepComparison.js'
+import {
+  forEachArrangement,
+  interchangeableSets,
+  movedNodes,
+  type Permutation,
+  type SymmetricNodes,
+} from './symmetricNodes.js'
 
 export class Equivariance {
   /** Local states whose timer, crash and restart steps are verified, separately for whether time passes. */
   readonly #locals: readonly [untimed: boolean[], timed: boolean[]] = [[], []]
   /** Local states whose steps on inputs have been compared with their renamings. */
-  readonly #given: boolean[] = []
+  readonly #verifiedInputs: boolean[] = []
   /** Pairs of a local state and a message or input whose step has been compared with its renamings. */
-  readonly #occasions = new PairMemo()
-  readonly #compared: ComparedSteps
+  readonly #verifiedSteps = new PairMemo()
+  readonly #comparison: StepComparison
   /** Pairs of a local state and a mailbox whose deliveries have been compared with their renamings. */
   readonly #mailboxes = new PairMemo()
 
@@ -33,8 +39,8 @@ export class Equivariance {
     readonly renaming: Renaming,
     readonly observers: RenamedObservers,
   ) {
-    this.#compared = new ComparedSteps(model, nodes, renaming, observers)
-    this.#verifyLies()
+    this.#comparison = new StepComparison(model, nodes, renaming, observers)
+    this.#verifyByzantineMessages()
   }
 
   /**
@@ -68,7 +74,7 @@ export class Equivariance {
     const isTimed = clock !== undefined && environment !== undefined && all.at(environment, slot.stabilise) === 0
     const verified = this.#locals[isTimed ? 1 : 0]
     if (!verified[local]) this.#verifyLocal(local, verified, isTimed)
-    if (!this.#given[local]) this.#verifyInputs(local)
+    if (!this.#verifiedInputs[local]) this.#verifyInputs(local)
   }
 
   /** Verifies the delivery of a message under all renamings. @throws ReductionRefused as {@link verify} */
@@ -78,13 +84,13 @@ export class Equivariance {
   }
 
   /** @throws ReductionRefused if the messages that Byzantine nodes may send are not closed under renaming */
-  #verifyLies(): void {
+  #verifyByzantineMessages(): void {
     const { lies, nodes, envelopes } = this.model
     const all = new Set(lies.map(({ envelope }) => envelope))
     for (const { envelope, node } of lies) {
       for (const to of this.nodes.generators) {
         if (all.has(this.renaming.envelope(envelope, to))) continue
-        const [a, b] = moved(to).map((index) => nodes[index].id)
+        const [a, b] = movedNodes(to).map((index) => nodes[index].id)
         throw new ReductionRefused(
           'symmetry',
           `${nodes[node].id} is byzantine and may send ${eventText(envelopes.all[envelope].sent)}, but with ${a} and ${b} ` +
@@ -102,9 +108,9 @@ export class Equivariance {
     const { faults, membership } = this.model.protocol
     if (up && timers.length === 0 && !faults.crash?.max && !membership) return
     for (let local = open.pop(); local !== undefined; local = open.pop()) {
-      for (const to of this.nodes.fewest) {
+      for (const to of this.nodes.minimalGenerators) {
         const other = this.renaming.local(local, to)
-        this.#compared.compareOwn(local, to, isTimed)
+        this.#comparison.compareOwn(local, to, isTimed)
         if (verified[other]) continue
         verified[other] = true
         open.push(other)
@@ -114,19 +120,19 @@ export class Equivariance {
 
   /** Verifies a local state's inputs. Its renamings accept the same inputs, since that depends only on their type. */
   #verifyInputs(local: number): void {
-    this.#given[local] = true
+    this.#verifiedInputs[local] = true
     const { inputs, nodes, localStates } = this.model
     const { role } = nodes[localStates.all[local].node]
     for (let input = 0; input < inputs.length; input++) {
       if (inputs[input].role !== role || !localStates.accepts(local, inputs[input].event)) continue
-      if (this.#occasions.get(local, -1 - input) >= 0) continue
+      if (this.#verifiedSteps.get(local, -1 - input) >= 0) continue
       this.#verifyOrbit(local, -1 - input, this.#inputOf(local, input))
     }
   }
 
   #verifyDelivery(local: number, envelope: number): void {
     const { localStates, envelopes } = this.model
-    if (this.#occasions.get(local, envelope) >= 0) return
+    if (this.#verifiedSteps.get(local, envelope) >= 0) return
     // Renamings of an ignored delivery are ignored too, unless the message type is itself a node id.
     if (
       localStates.ignores(local, envelope) &&
@@ -152,15 +158,15 @@ export class Equivariance {
     const cells = renaming.locals.cells(local)
     const ofCause =
       cause < 0 ? renaming.inputs.named[-1 - cause].map((node) => 1 << node) : renaming.envelopes.cells(cause)
-    const sets = setsOf(nodes, [cells, ofCause])
+    const sets = interchangeableSets(nodes, [cells, ofCause])
     for (const set of sets.flat()) {
       for (let i = 1; i < set.length; i++) {
         const to = nodes.exchange(set[i - 1], set[i])
-        if (!outcome || !isSameOutcome(this.#renamed(outcome, to), outcome)) this.#compared.compare(local, cause, to)
+        if (!outcome || !isSameOutcome(this.#renamed(outcome, to), outcome)) this.#comparison.compare(local, cause, to)
       }
     }
     let repeated = !outcome
-    arrange(nodes, sets, (to) => {
+    forEachArrangement(nodes, sets, (to) => {
       const at = renaming.local(local, to)
       const by = renaming.cause(cause, to)
       const { event } = cause < 0 ? model.inputs[-1 - by] : model.envelopes.all[by]
@@ -169,9 +175,9 @@ export class Equivariance {
       if (!asExpected) {
         if (!repeated) this.#repeat(local, cause)
         repeated = true
-        this.#compared.compare(local, cause, to)
+        this.#comparison.compare(local, cause, to)
       }
-      if (this.#occasions.get(at, by) < 0) this.#occasions.add(at, by, 0)
+      if (this.#verifiedSteps.get(at, by) < 0) this.#verifiedSteps.add(at, by, 0)
     })
   }
 

@@ -8,13 +8,13 @@ import { contextIdentity, type RoleFact, slot, type VectorPair, type Views } fro
 import { NumberedPairs, NumberedTexts } from '../reductions/numbered.js'
 
 /** Arguments of a predicate: one state, or for a step property two states and the action between them. */
-export interface Subject {
+export interface PredicateArguments {
   readonly states: readonly VectorPair[]
   readonly action?: Action
 }
 
 /** The read set of a predicate, over one or more evaluations. */
-export interface Reads {
+export interface PredicateReads {
   readonly facts: ReadonlySet<RoleFact>
   /** `network`: the messages in flight were at least counted. `contents`: they were also inspected. */
   readonly network: boolean
@@ -33,7 +33,7 @@ export class Projection {
 
   /** @param views plain views, which do not record reads */
   constructor(
-    readonly reads: Reads,
+    readonly reads: PredicateReads,
     readonly views: Views,
   ) {
     const nodesWith = (facts: readonly RoleFact[]) =>
@@ -48,7 +48,7 @@ export class Projection {
   }
 
   /** Whether this projection includes all the given reads. */
-  covers({ facts, network, contents, action }: Reads): boolean {
+  covers({ facts, network, contents, action }: PredicateReads): boolean {
     const { reads } = this
     if ((network && !reads.network) || (contents && !reads.contents) || (action && !reads.action)) return false
     for (const fact of facts) if (!reads.facts.has(fact)) return false
@@ -56,7 +56,7 @@ export class Projection {
   }
 
   /** Returns this projection extended by further reads. */
-  with({ facts, network, contents, action }: Reads): Projection {
+  with({ facts, network, contents, action }: PredicateReads): Projection {
     const { reads } = this
     const joined = {
       facts: new Set([...reads.facts, ...facts]),
@@ -68,7 +68,7 @@ export class Projection {
   }
 
   /** An id that is equal for two sets of predicate arguments if and only if their projections are. */
-  keyOf({ states, action }: Subject): number {
+  keyOf({ states, action }: PredicateArguments): number {
     const { reads } = this
     const { localStates, mailboxes, environment, nodes, values } = this.views.model
     let key = -1

@@ -9,7 +9,7 @@ import type { Model } from '../../semantics/index.js'
 import type { Permutation, SymmetricNodes } from './symmetricNodes.js'
 
 /** The methods of `Renaming` that work on plain values. */
-interface Values {
+interface ValueRenamer {
   value(value: unknown, to: Permutation): unknown
   nodesIn(value: unknown): number[]
 }
@@ -34,17 +34,17 @@ export class RenamedInputs {
   constructor(
     readonly model: Model,
     { generators }: SymmetricNodes,
-    readonly values: Values,
+    readonly values: ValueRenamer,
   ) {
     const { inputs, environment } = model
     this.named = inputs.map(({ event }) => values.nodesIn(event))
     const naming = [...inputs.keys()].filter((input) => this.named[input].length > 0)
     this.#byKey = Map.groupBy(naming, (input) => this.#keyOf(input))
     const kindOf = (input: number): string => `${inputs[input].role} ${inputs[input].event.type}`
-    const lopsided = new Set(
+    const asymmetric = new Set(
       naming.filter((input) => generators.some((to) => this.#counterpart(input, to) === undefined)).map(kindOf),
     )
-    this.#isRenamed = this.named.map(({ length }, input) => length > 0 && !lopsided.has(kindOf(input)))
+    this.#isRenamed = this.named.map(({ length }, input) => length > 0 && !asymmetric.has(kindOf(input)))
     this.budgets = naming
       .map((input) => ({ input, slot: inputs[input].budget, nodes: values.nodesIn(inputs[input].declared.event) }))
       .filter(
@@ -69,7 +69,7 @@ export class RenamedInputs {
   }
 
   /** Whether the input mentions a node, but lacks a counterpart under some renaming. */
-  isLopsided(input: number): boolean {
+  isAsymmetric(input: number): boolean {
     return this.named[input].length > 0 && !this.#isRenamed[input]
   }
 

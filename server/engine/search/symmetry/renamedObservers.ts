@@ -15,10 +15,10 @@ import { ReductionRefused } from '../reductions/refusal.js'
 import { RenamedParts } from './renamedParts.js'
 import { erasedKey, sortIdLists } from './renamedValues.js'
 import type { Renaming } from './renaming.js'
-import { moved, type Permutation, type SymmetricNodes } from './symmetricNodes.js'
+import { movedNodes, type Permutation, type SymmetricNodes } from './symmetricNodes.js'
 
 /** How node ids occur in one state of an observer. */
-interface Known {
+interface IdOccurrences {
   /** Symmetric nodes that occur in the state. */
   readonly support: readonly number[]
   /** The nodes of `support`, as a bit set. */
@@ -31,7 +31,7 @@ type Context = Readonly<Record<string, unknown>>
 
 export class RenamedObservers {
   /** Nodes in each state, by observer and state. */
-  readonly #known: Known[][]
+  readonly #occurrences: IdOccurrences[][]
   /** Per observer, a cache of renamed states. `chains` interns its key: the state, and the new names of its nodes. */
   readonly #images: readonly { readonly chains: NumberedPairs; readonly states: number[] }[]
   readonly #observations: RenamedParts
@@ -48,7 +48,7 @@ export class RenamedObservers {
     readonly renaming: Renaming,
   ) {
     const { all } = model.observers
-    this.#known = all.map(() => [])
+    this.#occurrences = all.map(() => [])
     this.#images = all.map(() => ({ chains: new NumberedPairs(), states: [] }))
     this.#compared = all.map(() => new PairMemo())
     this.#observations = new RenamedParts(
@@ -68,14 +68,14 @@ export class RenamedObservers {
 
   get bytes(): number {
     const tables = [...this.#images.map(({ chains }) => chains), ...this.#compared, this.#observations]
-    const states = sumOf(this.#known, (known) => known.length)
+    const states = sumOf(this.#occurrences, (known) => known.length)
     return sumOf(tables, ({ bytes }) => bytes) + states * (64 + 4 * this.model.nodes.length)
   }
 
   /** Finds how node ids occur in a state of an observer. */
-  of(observer: number, state: number): Known {
-    this.#known[observer][state] ??= this.#lookAt(observer, state)
-    return this.#known[observer][state]
+  of(observer: number, state: number): IdOccurrences {
+    this.#occurrences[observer][state] ??= this.#findOccurrences(observer, state)
+    return this.#occurrences[observer][state]
   }
 
   /** Renames a state of an observer. */
@@ -127,7 +127,7 @@ export class RenamedObservers {
     const open = [{ state: first, observations: number }]
     for (let edge = open.pop(); edge; edge = open.pop()) {
       const after = observers.after(observer, edge.state, edge.observations)
-      for (const to of this.nodes.fewest) {
+      for (const to of this.nodes.minimalGenerators) {
         const state = this.state(observer, edge.state, to)
         const observations = this.observations(edge.observations, to)
         if (this.state(observer, after, to) !== unlessThrown(() => observers.after(observer, state, observations)))
@@ -154,9 +154,9 @@ export class RenamedObservers {
     })
   }
 
-  #lookAt(observer: number, state: number): Known {
+  #findOccurrences(observer: number, state: number): IdOccurrences {
     const { place, data } = this.model.observers.all[observer].content(state)
-    const variable = this.#variable(observer, data)
+    const variable = this.#withoutConstants(observer, data)
     const support = this.renaming.nodesIn(variable)
     const relations = new Int32Array(this.model.nodes.length)
     for (const node of support) {
@@ -174,7 +174,7 @@ export class RenamedObservers {
    *
    * @throws ReductionRefused if a constant has changed
    */
-  #variable(observer: number, data: object): unknown {
+  #withoutConstants(observer: number, data: object): unknown {
     const constants = this.#constants[observer]
     if (constants.size === 0) return data
     const { context, ...rest } = data as { context: Context }
@@ -229,7 +229,7 @@ export class RenamedObservers {
   }
 
   #names(to: Permutation): string {
-    return moved(to)
+    return movedNodes(to)
       .map((node) => this.model.nodes[node].id)
       .join(', ')
   }

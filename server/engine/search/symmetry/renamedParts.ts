@@ -77,7 +77,7 @@ export class RenamedParts {
    * which the part belongs; it is 0 if that node is not symmetric.
    */
   cells(part: number): readonly number[] {
-    return this.#cells[part] ?? this.#found(part)
+    return this.#cells[part] ?? this.#findCells(part)
   }
 
   /** The first part seen among all renamings of this one. */
@@ -95,10 +95,10 @@ export class RenamedParts {
     return -1
   }
 
-  #found(part: number): readonly number[] {
+  #findCells(part: number): readonly number[] {
     const { kind, nodes } = this
     const given = kind.cells?.(part)
-    if (given) return this.#begin(part, given)
+    if (given) return this.#registerRoot(part, given)
     const own = kind.own(part)
     const others = kind.others(part)
     const cells = [own < 0 || nodes.classOf[own] < 0 ? 0 : 1 << own]
@@ -112,10 +112,10 @@ export class RenamedParts {
       if (like >= 0) cells[like] |= 1 << node
       else labels[cells.push(1 << node) - 1] = label
     }
-    return this.#begin(part, cells)
+    return this.#registerRoot(part, cells)
   }
 
-  #begin(part: number, cells: readonly number[]): readonly number[] {
+  #registerRoot(part: number, cells: readonly number[]): readonly number[] {
     this.#roots[part] = part
     this.#cells[part] = cells
     return cells

@@ -11,7 +11,7 @@ import { hashOf } from '../contentRuns/valueHashes.js'
 import { NumberedPairs, NumberedTexts } from '../reductions/numbered.js'
 import { ReductionRefused } from '../reductions/refusal.js'
 import { envelopesIn } from '../vectorPairs.js'
-import { Constants, type Context } from './constants.js'
+import { ContextConstants, type MachineContext } from './constants.js'
 import { RenamedInputs } from './renamedInputs.js'
 import { nodesOf, RenamedParts } from './renamedParts.js'
 import { erasedKey, renameIds } from './renamedValues.js'
@@ -24,7 +24,7 @@ export class Renaming {
    * machine's states.
    */
   readonly #contexts: RenamedParts
-  readonly #allContexts: { readonly node: number; readonly context: Context }[] = []
+  readonly #allContexts: { readonly node: number; readonly context: MachineContext }[] = []
   /** Per node, the index of each context in `#allContexts`. */
   readonly #contextNumbers: readonly Map<object, number>[]
   /** Context index of each local state; -1 if the local state is not plain. */
@@ -41,7 +41,7 @@ export class Renaming {
   readonly #envelopeHashes: ((number | undefined)[] | undefined)[] = []
   /** Index of each symmetric node, by id. */
   readonly #numbers: ReadonlyMap<string, number>
-  readonly #constants: Constants
+  readonly #constants: ContextConstants
   /** Index of each network partition plus 1, keyed by the links that it cuts. */
   readonly #partitions: ReadonlyMap<string, number>
 
@@ -57,7 +57,7 @@ export class Renaming {
     const symmetric = model.nodes.flatMap(({ id }, node) => (nodes.classOf[node] >= 0 ? [[id, node] as const] : []))
     this.#numbers = new Map(symmetric)
     this.inputs = new RenamedInputs(model, nodes, this)
-    this.#constants = new Constants(model, nodes, this, initial)
+    this.#constants = new ContextConstants(model, nodes, this, initial)
     this.#partitions = new Map(model.partitions.map(({ key }, index) => [key, index + 1]))
     this.#contextNumbers = model.nodes.map(() => new Map())
     const { all } = model.localStates
@@ -73,7 +73,7 @@ export class Renaming {
     this.locals = new RenamedParts(
       {
         own: (local) => all[local].node,
-        others: (local) => this.nodesIn(this.#variable(local)).filter((other) => other !== all[local].node),
+        others: (local) => this.nodesIn(this.#renamableParts(local)).filter((other) => other !== all[local].node),
         label: (local, node) => this.#erasedLocal(local, node),
         renamed: (local, to) => this.#renamedLocal(local, to),
         cells: (local) => {
@@ -181,7 +181,7 @@ export class Renaming {
   }
 
   /** Bit set of the symmetric nodes in a local state or mailbox. Includes the receiver of a non-empty mailbox. */
-  knownIn(local: number, mailbox: number): number {
+  nodesMentionedIn(local: number, mailbox: number): number {
     const inLocal = othersOf(this.locals.cells(local))
     return mailbox === 0 ? inLocal : this.mailboxes.cells(mailbox).reduce((bits, cell) => bits | cell, inLocal)
   }
@@ -249,7 +249,7 @@ export class Renaming {
     const number = this.#contextNumber(local)
     if (number < 0) {
       return localStates.renamed(local, to[node], {
-        context: (context) => this.#contextOfNode(context as Context, node, to),
+        context: (context) => this.#contextOfNode(context as MachineContext, node, to),
         value: (value) => this.value(value, to),
       })
     }
@@ -263,14 +263,14 @@ export class Renaming {
     if (known !== undefined) return known
     const { node, context, snapshot, timers, survivors } = this.model.localStates.all[local]
     const isMore = !snapshot || timers.length > 0 || survivors !== undefined || beyondContext(snapshot) !== undefined
-    this.#constants.verify(node, context as Context)
-    const number = isMore ? -1 : this.#numberOfContext(node, context as Context)
+    this.#constants.verify(node, context as MachineContext)
+    const number = isMore ? -1 : this.#numberOfContext(node, context as MachineContext)
     this.#contextOf[local] = number
     return number
   }
 
   /** @param context in canonical form */
-  #numberOfContext(node: number, context: Context): number {
+  #numberOfContext(node: number, context: MachineContext): number {
     const numbers = this.#contextNumbers[node]
     return getOrMake(numbers, context, () => this.#allContexts.push({ node, context }) - 1)
   }
@@ -278,10 +278,10 @@ export class Renaming {
   #renamedContext(number: number, to: Permutation): number {
     const { node, context } = this.#allContexts[number]
     const renamed = this.model.values.of(this.#contextOfNode(context, node, to)).value
-    return this.#numberOfContext(to[node], renamed as Context)
+    return this.#numberOfContext(to[node], renamed as MachineContext)
   }
 
-  #contextOfNode(context: Context, node: number, to: Permutation): object {
+  #contextOfNode(context: MachineContext, node: number, to: Permutation): object {
     const renamed: Record<string, unknown> = {}
     for (const key of Object.keys(context)) {
       const [name, value] = this.#constants.has(node, key)
@@ -316,7 +316,7 @@ export class Renaming {
   }
 
   /** Parts of a local state that can contain ids, without the constants. */
-  #variable(local: number): unknown {
+  #renamableParts(local: number): unknown {
     const { node, context, timers, snapshot, survivors } = this.model.localStates.all[local]
     const own = (of: object) => this.#constants.without(node, of)
     const pending = timers.map(({ id, event, to, left }) => [id, event, to, left])
@@ -332,7 +332,7 @@ export class Renaming {
         ? 'absent'
         : ''
     const whose = this.nodes.classOf[node] < 0 ? this.model.nodes[node].id : this.model.nodes[node].role
-    return `${whose}|${chart}|${this.#erased(this.#variable(local), node, marked)}`
+    return `${whose}|${chart}|${this.#erased(this.#renamableParts(local), node, marked)}`
   }
 
   #erasedMailbox(mailbox: number, marked: number): string {

@@ -3,8 +3,8 @@
 import { mixPair } from '../../interning/index.js'
 import { emptyMailbox, slot } from '../../semantics/index.js'
 import { hashOf, ValueHashes } from '../contentRuns/valueHashes.js'
-import { field, type Renamed } from '../core/coreMemory.js'
-import { type Journal, OtherSteps } from '../core/journal.js'
+import { field, type RenameArguments } from '../core/coreMemory.js'
+import { type InterningJournal, StepMismatch } from '../core/journal.js'
 import type { MoveLists } from '../core/moveLists.js'
 import { NumberedPairs } from '../reductions/numbered.js'
 import { type PartKind, RenamedParts } from './renamedParts.js'
@@ -12,10 +12,10 @@ import { erasedKey } from './renamedValues.js'
 import type { Permutation } from './symmetricNodes.js'
 import type { Symmetry } from './symmetry.js'
 
-export class Shapes {
+export class ValueShapes {
   /** The symmetric nodes, in the core's numbering. */
   readonly #nodes: readonly number[]
-  readonly #parts: readonly ValueParts[]
+  readonly #renamers: readonly ComponentRenamer[]
   readonly #hashes: ValueHashes
   readonly #families = new NumberedPairs()
   /** Addresses of the core's hash tables that cache the descriptions and the renamings of values. */
@@ -23,7 +23,7 @@ export class Shapes {
   readonly #images: number
   /** The words that tell the core which nodes are interchangeable. */
   readonly #setup: number[]
-  readonly #record: Record<'shape' | 'image', ReturnType<Journal['kind']>>
+  readonly #record: Record<'shape' | 'image', ReturnType<InterningJournal['registerKind']>>
 
   constructor(
     readonly symmetry: Symmetry,
@@ -33,20 +33,20 @@ export class Shapes {
     const { classes } = symmetry.nodes
     const nodes = classes.flat()
     this.#nodes = nodes
-    this.#parts = valuePartsOf(symmetry)
+    this.#renamers = componentRenamersOf(symmetry)
     this.#hashes = new ValueHashes(symmetry.model)
-    this.#shapes = memory.memo()
-    this.#images = memory.memo()
-    const firsts = listOf(classes.flatMap((members) => members.map(() => nodes.indexOf(members[0]))))
+    this.#shapes = memory.createMemo()
+    this.#images = memory.createMemo()
+    const firsts = packNibbles(classes.flatMap((members) => members.map(() => nodes.indexOf(members[0]))))
     const places = nodes.flatMap((node) => [node, components.width + node])
     this.#setup = [...firsts, nodes.length, this.#shapes, this.#images, ...places]
     memory.set(field.symmetry, memory.store(this.#setup))
     this.#record = {
-      shape: moves.journal.kind(([component, number]) => {
-        if (!memory.core.remembered(this.#shapes, component, number, 0)) this.describe(component, number)
+      shape: moves.journal.registerKind(([component, number]) => {
+        if (!memory.core.memoGet(this.#shapes, component, number, 0)) this.describe(component, number)
       }),
-      image: moves.journal.kind(([component, number, toLow, toHigh, image]) => {
-        if (this.#renamed(component, number, toLow, toHigh).image !== image) throw new OtherSteps()
+      image: moves.journal.registerKind(([component, number, toLow, toHigh, image]) => {
+        if (this.#renamed(component, number, toLow, toHigh).image !== image) throw new StepMismatch()
       }),
     }
   }
@@ -55,15 +55,15 @@ export class Shapes {
   restore(): void {
     const { memory } = this.moves
     const address = memory.get(field.symmetry)
-    if (this.#setup.some((word, index) => memory.at(address + 4 * index) !== (word | 0))) throw new OtherSteps()
+    if (this.#setup.some((word, index) => memory.at(address + 4 * index) !== (word | 0))) throw new StepMismatch()
     memory.core.forgetShapes()
   }
 
   /** Tells the core how node ids occur in a component's value. See `describe` in assembly/imports.ts. */
   describe(component: number, number: number): number {
     const { memory, components } = this.moves
-    const value = components.meaning(component, number)
-    const parts = this.#parts[component]
+    const value = components.modelIdOf(component, number)
+    const parts = this.#renamers[component]
     const owner = this.#nodes.indexOf(parts.own)
     const cells = parts.cells(value).filter((cell) => cell !== 0)
     // These hashes sort the nodes, so they must not reveal a value's owner, unless that node is never renamed.
@@ -71,20 +71,20 @@ export class Shapes {
     const weightOf = (cell: number, at: number) =>
       mixPair(place, parts.weight(value, at === 0 && owner >= 0 ? -1 : 31 - Math.clz32(cell)))
     const shape = memory.store([
-      ...listOf(this.#nodes.map((node) => 1 + cells.findIndex((cell) => (cell & (1 << node)) !== 0))),
+      ...packNibbles(this.#nodes.map((node) => 1 + cells.findIndex((cell) => (cell & (1 << node)) !== 0))),
       ...this.#hashOf(component, value),
       this.#families.of(parts.kind, parts.root(value)),
       owner,
       Number(component >= components.width),
       ...cells.map(weightOf),
     ])
-    memory.remember(this.#shapes, component, number, 0, shape)
+    memory.memoSet(this.#shapes, component, number, 0, shape)
     this.#record.shape([component, number])
     return shape
   }
 
   /** Renames the nodes in a component's value, at the core's request. See `rename` in assembly/imports.ts. */
-  rename(...[component, number, toLow, toHigh, family, low, high]: Renamed): number {
+  rename(...[component, number, toLow, toHigh, family, low, high]: RenameArguments): number {
     const { place, image } = this.#renamed(component, number, toLow, toHigh)
     this.#record.image([component, number, toLow, toHigh, image])
     return this.moves.record(place, image, [this.#images, family, low, high])
@@ -92,12 +92,12 @@ export class Shapes {
 
   /** @returns the component that holds the renamed value, and the value's id in the model */
   #renamed(component: number, number: number, toLow: number, toHigh: number): { place: number; image: number } {
-    const { own, renamed } = this.#parts[component]
+    const { own, renamed } = this.#renamers[component]
     const to = this.symmetry.model.nodes.map((_, node) => node)
     this.#nodes.forEach((node, at) => {
       to[node] = this.#nodes[((at < 8 ? toLow : toHigh) >>> (4 * (at % 8))) & 15]
     })
-    const image = renamed(this.moves.components.meaning(component, number), to)
+    const image = renamed(this.moves.components.modelIdOf(component, number), to)
     return { place: own < 0 ? component : component - own + to[own], image }
   }
 
@@ -110,13 +110,13 @@ export class Shapes {
 }
 
 /** Packs up to 16 items of 4 bits each into two 32-bit words. */
-function listOf(items: readonly number[]): readonly [low: number, high: number] {
+function packNibbles(items: readonly number[]): readonly [low: number, high: number] {
   const wordOf = (half: readonly number[]) => half.reduce((word, item, at) => word | (item << (4 * at)), 0)
   return [wordOf(items.slice(0, 8)), wordOf(items.slice(8))]
 }
 
 /** Renaming operations for the values of one state component. */
-interface ValueParts {
+interface ComponentRenamer {
   /** Node to which the values belong; -1 if there is none. */
   readonly own: number
   /** Equal for components whose values can be renamings of each other. */
@@ -131,7 +131,7 @@ interface ValueParts {
 }
 
 /** Renaming operations for each component of a state: local states, environment, observers and mailboxes. */
-function valuePartsOf(symmetry: Symmetry): readonly ValueParts[] {
+function componentRenamersOf(symmetry: Symmetry): readonly ComponentRenamer[] {
   const { nodes, observers } = symmetry.model
   return [
     ...nodes.map((_, node) => localStates(symmetry, node)),
@@ -143,7 +143,7 @@ function valuePartsOf(symmetry: Symmetry): readonly ValueParts[] {
 
 const kinds = { local: 0, mailbox: 1, environment: 2, firstObserver: 3 } as const
 
-const localStates = ({ renaming }: Symmetry, own: number): ValueParts => ({
+const localStates = ({ renaming }: Symmetry, own: number): ComponentRenamer => ({
   own,
   kind: kinds.local,
   cells: (local) => renaming.locals.cells(local),
@@ -152,7 +152,7 @@ const localStates = ({ renaming }: Symmetry, own: number): ValueParts => ({
   renamed: (local, to) => renaming.local(local, to),
 })
 
-const mailboxes = ({ renaming, nodes }: Symmetry, own: number): ValueParts => ({
+const mailboxes = ({ renaming, nodes }: Symmetry, own: number): ComponentRenamer => ({
   own,
   kind: kinds.mailbox,
   // All nodes share the empty mailbox, but the core gives it a separate id for each node.
@@ -164,7 +164,7 @@ const mailboxes = ({ renaming, nodes }: Symmetry, own: number): ValueParts => ({
 })
 
 /** Renames the environment's state, which mentions nodes as crashed, in a partition's links and in input budgets. */
-function environment(symmetry: Symmetry): ValueParts {
+function environment(symmetry: Symmetry): ComponentRenamer {
   const { model, nodes, renaming } = symmetry
   const linksOf = (value: number) => model.partitions[model.environment.at(value, slot.partition) - 1]?.links ?? []
   const cutAt = (value: number, node: number, end: number) => linksOf(value).filter((link) => link[end] === node).length
@@ -174,7 +174,7 @@ function environment(symmetry: Symmetry): ValueParts {
       .map((budget) => model.environment.at(value, budget.slot))
       .sort()
   const isDown = (value: number, node: number) => model.environment.isDown(value, node)
-  return ofNobody(symmetry, kinds.environment, {
+  return unownedComponent(symmetry, kinds.environment, {
     others: (value) =>
       nodes.classes
         .flat()
@@ -189,16 +189,16 @@ function environment(symmetry: Symmetry): ValueParts {
   })
 }
 
-function observerStates(symmetry: Symmetry, observer: number): ValueParts {
+function observerStates(symmetry: Symmetry, observer: number): ComponentRenamer {
   const { observers } = symmetry
-  return ofNobody(symmetry, kinds.firstObserver + observer, {
+  return unownedComponent(symmetry, kinds.firstObserver + observer, {
     others: (state) => observers.of(observer, state).support,
     label: (state, node) => observers.texts.at(observers.of(observer, state).relations[node]),
     renamed: (state, to) => observers.state(observer, state, to),
   })
 }
 
-function ofNobody({ nodes }: Symmetry, kind: number, values: Omit<PartKind, 'own'>): ValueParts {
+function unownedComponent({ nodes }: Symmetry, kind: number, values: Omit<PartKind, 'own'>): ComponentRenamer {
   const parts = new RenamedParts({ ...values, own: () => -1 }, nodes)
   return {
     own: -1,

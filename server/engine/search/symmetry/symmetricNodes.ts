@@ -15,7 +15,7 @@ export class SymmetricNodes {
   /** Swaps of adjacent nodes in a class. They generate every permutation. */
   readonly generators: readonly Permutation[]
   /** A smaller set of generators: for each class, the swap of its first two nodes and the rotation of all its nodes. */
-  readonly fewest: readonly Permutation[]
+  readonly minimalGenerators: readonly Permutation[]
   /** Order of the group. */
   readonly size: number
   readonly #exchanges: (Permutation | undefined)[] = []
@@ -32,9 +32,9 @@ export class SymmetricNodes {
     this.generators = this.classes.flatMap((nodes) =>
       nodes.slice(1).map((node, index) => this.exchange(nodes[index], node)),
     )
-    this.fewest = this.classes.flatMap((nodes) => {
+    this.minimalGenerators = this.classes.flatMap((nodes) => {
       const exchange = this.exchange(nodes[0], nodes[1])
-      return nodes.length > 2 ? [exchange, this.#turn(nodes)] : [exchange]
+      return nodes.length > 2 ? [exchange, this.#rotation(nodes)] : [exchange]
     })
   }
 
@@ -67,7 +67,7 @@ export class SymmetricNodes {
   }
 
   /** Permutation that rotates the nodes of a class by one. */
-  #turn(nodes: readonly number[]): Permutation {
+  #rotation(nodes: readonly number[]): Permutation {
     const to = this.model.nodes.map((_, node) => node)
     for (const [place, node] of nodes.entries()) to[node] = nodes[(place + 1) % nodes.length]
     return to
@@ -75,7 +75,7 @@ export class SymmetricNodes {
 }
 
 /** Nodes that a permutation renames. */
-export const moved = (to: Permutation): number[] => to.flatMap((other, node) => (other === node ? [] : [node]))
+export const movedNodes = (to: Permutation): number[] => to.flatMap((other, node) => (other === node ? [] : [node]))
 
 // Enumerates permutations modulo given sets of interchangeable nodes, whose internal order does not matter.
 
@@ -85,11 +85,11 @@ export const moved = (to: Permutation): number[] => to.flatMap((other, node) => 
  *
  * @param parts cells of one or two parts; each cell is a set of nodes as bits, see {@link RenamedParts}
  */
-export function setsOf({ classes }: SymmetricNodes, parts: readonly (readonly number[])[]): number[][][] {
+export function interchangeableSets({ classes }: SymmetricNodes, parts: readonly (readonly number[])[]): number[][][] {
   return classes.map((members) => {
     const sets = Map.groupBy(members, (node) => {
       let key = 0
-      for (const cells of parts) key = cellsAtMost * key + cells.findIndex((cell) => (cell & (1 << node)) !== 0) + 1
+      for (const cells of parts) key = cellCountBound * key + cells.findIndex((cell) => (cell & (1 << node)) !== 0) + 1
       return key
     })
     return [...sets.values()]
@@ -101,7 +101,7 @@ export function setsOf({ classes }: SymmetricNodes, parts: readonly (readonly nu
  *
  * @param visit receives the same array each time
  */
-export function arrange(
+export function forEachArrangement(
   { classes, model }: SymmetricNodes,
   sets: readonly (readonly (readonly number[])[])[],
   visit: (to: Permutation) => void,
@@ -130,7 +130,7 @@ export function arrange(
   place(0, 0)
 }
 
-/** Number of permutations that {@link arrange} visits: a product of multinomial coefficients. */
+/** Number of permutations that {@link forEachArrangement} visits: a product of multinomial coefficients. */
 export function countArrangements(sets: readonly (readonly (readonly number[])[])[]): number {
   const ofClass = (all: readonly (readonly number[])[]) =>
     all.reduce((count, { length }) => count / factorial(length), factorial(all.flat().length))
@@ -138,4 +138,4 @@ export function countArrangements(sets: readonly (readonly (readonly number[])[]
 }
 
 /** Exceeds the number of cells (sets of interchangeable nodes) in any value, because there are at most 31 nodes. */
-const cellsAtMost = 64
+const cellCountBound = 64

@@ -21,14 +21,14 @@ import {
   watchObject,
 } from '../../semantics/index.js'
 import { ReductionRefused } from '../reductions/refusal.js'
-import type { Canonical } from './canonical.js'
-import { Projection, type Reads, type Subject } from './projection.js'
-import { arrange, countArrangements, moved, type Permutation } from './symmetricNodes.js'
+import type { Canonicaliser } from './canonical.js'
+import { type PredicateArguments, type PredicateReads, Projection } from './projection.js'
+import { countArrangements, forEachArrangement, movedNodes, type Permutation } from './symmetricNodes.js'
 
 /** Limit on evaluations for one state. This many take a few seconds, during which the check cannot be interrupted. */
 const maxArrangements = 500_000
 /** Limits on the cache of verified projections. Clearing it only costs evaluations. */
-const maxRemembered = { projections: 64, bytes: 64 * 2 ** 20 }
+const cacheLimits = { projections: 64, bytes: 64 * 2 ** 20 }
 
 class SymmetricPredicate {
   /** For each projection, the verified keys: in all their renamings the predicate agrees, and reads nothing more. */
@@ -40,7 +40,7 @@ class SymmetricPredicate {
   constructor(
     readonly name: string,
     readonly predicate: (...subject: never[]) => unknown,
-    readonly canonical: Canonical,
+    readonly canonical: Canonicaliser,
     readonly views: FactViews,
   ) {
     const { configuration, network } = canonical
@@ -55,9 +55,9 @@ class SymmetricPredicate {
    * @returns all that the predicate reads in the subject and in its renamings
    * @throws ReductionRefused if it has another value in a renaming, or if there are too many to try
    */
-  verify(subject: Subject): Reads {
+  verify(subject: PredicateArguments): PredicateReads {
     for (const [projection, keys] of this.#verified) if (keys.has(projection.keyOf(subject))) return projection.reads
-    if (this.#verified.size > maxRemembered.projections || this.bytes > maxRemembered.bytes) this.#verified.clear()
+    if (this.#verified.size > cacheLimits.projections || this.bytes > cacheLimits.bytes) this.#verified.clear()
     const { value, reads } = this.#evaluate(subject)
     let wanted = new Projection({ ...reads, facts: new Set(reads.facts) }, this.views.plain)
     for (;;) {
@@ -70,15 +70,15 @@ class SymmetricPredicate {
   }
 
   /** @returns the reads of a renaming that go beyond the projection; `undefined` if all renamings agree */
-  #tryRenamings(subject: Subject, value: Value, projection: Projection): Reads | undefined {
+  #tryRenamings(subject: PredicateArguments, value: TruthValue, projection: Projection): PredicateReads | undefined {
     const { nodes } = this.canonical
     const key = projection.keyOf(subject)
     const sets = this.#setsOf(subject, projection, key)
     const count = countArrangements(sets)
     if (count > maxArrangements) this.#refuseCount(count)
     const keys = new Set([key])
-    let more: Reads | undefined
-    arrange(nodes, sets, (to) => {
+    let more: PredicateReads | undefined
+    forEachArrangement(nodes, sets, (to) => {
       if (more) return
       const renamed = this.#rename(subject, projection, to)
       const key = projection.keyOf(renamed)
@@ -96,7 +96,7 @@ class SymmetricPredicate {
   }
 
   /** Splits each class into sets of nodes that can be swapped without changing the projection's `key`. */
-  #setsOf(subject: Subject, projection: Projection, key: number): number[][][] {
+  #setsOf(subject: PredicateArguments, projection: Projection, key: number): number[][][] {
     const { nodes } = this.canonical
     return nodes.classes.map((members) => {
       const sets: number[][] = []
@@ -112,7 +112,7 @@ class SymmetricPredicate {
   }
 
   /** Renames the predicate's arguments, skipping messages and action if unread. The next call overwrites the result. */
-  #rename({ states, action }: Subject, { reads }: Projection, to: Permutation): Subject {
+  #rename({ states, action }: PredicateArguments, { reads }: Projection, to: Permutation): PredicateArguments {
     const renamed = states.map(({ configuration, network }, index) => {
       const into = this.#renamed[index]
       if (reads.contents) this.canonical.image(configuration, network, to, into)
@@ -142,7 +142,7 @@ class SymmetricPredicate {
   }
 
   /** The facts in the result are valid until the next call. */
-  #evaluate({ states, action }: Subject): { readonly value: Value; readonly reads: Reads } {
+  #evaluate({ states, action }: PredicateArguments): { readonly value: TruthValue; readonly reads: PredicateReads } {
     const { views } = this
     let isActionRead = false
     const note = () => {
@@ -160,7 +160,7 @@ class SymmetricPredicate {
 
   #refuse(to: Permutation): never {
     const { nodes } = this.canonical.model
-    const names = moved(to).map((node) => `${nodes[node].id} → ${nodes[to[node]].id}`)
+    const names = movedNodes(to).map((node) => `${nodes[node].id} → ${nodes[to[node]].id}`)
     throw new ReductionRefused(
       'symmetry',
       `${this.name} does not mean the same of all nodes of a role: its value changes when nodes are renamed ` +
@@ -178,10 +178,10 @@ class SymmetricPredicate {
   }
 }
 
-type Value = boolean | 'throws'
+type TruthValue = boolean | 'throws'
 
 /** Treats a throw as a third truth value: the search may never reach this state, and only differences matter. */
-export function truthOf(evaluate: () => unknown): Value {
+export function truthOf(evaluate: () => unknown): TruthValue {
   try {
     return inAnyOrder(() => Boolean(evaluate()))
   } catch (error) {
@@ -206,7 +206,7 @@ export class SymmetricProperties {
   readonly #steps = new Map<string, SymmetricPredicate>()
 
   /** @throws ReductionRefused if symmetry does not preserve the verdict of a property */
-  constructor(readonly canonical: Canonical) {
+  constructor(readonly canonical: Canonicaliser) {
     const { model, renaming } = canonical
     const views = new FactViews(model, (text) => renaming.numberOf(text) !== undefined)
     const { within } = model.protocol
@@ -278,7 +278,7 @@ export class SymmetricProperties {
   }
 
   /** Like {@link compare}, for one predicate. @returns what it reads in the renamings */
-  compareOne(index: number, state: VectorPair): Reads | undefined {
+  compareOne(index: number, state: VectorPair): PredicateReads | undefined {
     return this.#predicates[index]?.symmetric.verify({ states: [state] })
   }
 

@@ -11,7 +11,7 @@ import { areEqual } from '../../interning/index.js'
 import type { Model, Successors, VectorPair } from '../../semantics/index.js'
 import type { SearchPlan } from '../plan.js'
 import { ReductionRefused } from '../reductions/refusal.js'
-import { Canonical } from './canonical.js'
+import { Canonicaliser } from './canonical.js'
 import { Equivariance } from './equivariance.js'
 import { refuseSendOrder } from './refusal.js'
 import { RenamedObservers } from './renamedObservers.js'
@@ -23,7 +23,7 @@ export class Symmetry {
   readonly model: Model
   readonly renaming: Renaming
   readonly observers: RenamedObservers
-  readonly canonical: Canonical
+  readonly canonical: Canonicaliser
   readonly equivariance: Equivariance
   readonly properties: SymmetricProperties
   /** The first error of {@link verifying}. */
@@ -40,7 +40,7 @@ export class Symmetry {
     successors.initialise(0)
     this.renaming = new Renaming(model, nodes, successors.configuration)
     this.observers = new RenamedObservers(model, nodes, this.renaming)
-    this.canonical = new Canonical(model, nodes, this.renaming, this.observers)
+    this.canonical = new Canonicaliser(model, nodes, this.renaming, this.observers)
     this.equivariance = new Equivariance(model, nodes, this.renaming, this.observers)
     this.properties = new SymmetricProperties(this.canonical)
     this.#verifyInitial()

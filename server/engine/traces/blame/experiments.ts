@@ -133,9 +133,12 @@ export class Experiments {
     const { test, successors, store } = this.#variants
     const property = decidedIn(this.replayed)!
     const start = loop ?? Math.floor((2 * moments.length) / 3)
-    if (test.isOfStuckStates) {
+    if (test.isAboutDeadlocks) {
       copyInto(successors, moments.at(-1)!)
-      return { isViolated: successors.isStuck() && test.isDecidedIn(store.numbered(moments.at(-1)!)), isCertain: true }
+      return {
+        isViolated: successors.isStuck() && test.isDecidedByDeadlock(store.numbered(moments.at(-1)!)),
+        isCertain: true,
+      }
     }
     if (property.demand === 'possible') {
       const { predicate } = property as { readonly predicate: (state: never) => boolean }

@@ -1,5 +1,5 @@
 import { fairnessFor, type KnownProperty } from '../../properties/index.js'
-import { FairLabels, Level, Obligations } from '../../search/index.js'
+import { FairLabels, FairnessObligations, LabelLevel } from '../../search/index.js'
 import { copyInto, isLike, type Successors } from '../../semantics/index.js'
 import type { Variant } from './variants.js'
 
@@ -12,7 +12,7 @@ export function isFairLoop(
 ): boolean {
   const { model } = successors
   const fairness = fairnessFor(model.protocol, property)
-  const obligations = new Obligations(successors, new FairLabels(model, fairness))
+  const obligations = new FairnessObligations(successors, new FairLabels(model, fairness))
   const settled = new Set<number>()
   const owed: (readonly number[])[] = []
   for (let at = start; at < Math.max(start + 1, taken.length); at++) {
@@ -23,9 +23,9 @@ export function isFairLoop(
       for (const label of labels) settled.add(label)
       wanted = undefined
     })
-    owed.push(obligations.owed)
+    owed.push(obligations.enabled)
   }
   const isUnfair = (label: number) =>
-    obligations.labels.levelOf(label) === Level.strong || owed.every((labels) => labels.includes(label))
+    obligations.labels.levelOf(label) === LabelLevel.strong || owed.every((labels) => labels.includes(label))
   return !owed.flat().some((label) => !settled.has(label) && isUnfair(label))
 }

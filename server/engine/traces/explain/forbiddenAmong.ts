@@ -1,8 +1,8 @@
 import { type KnownProperty, StateValue } from '../../properties/index.js'
-import { type Forbidden, forbiddenBy, isOneValue } from '../../search/index.js'
+import { isOneValue, type ViolatingPaths, violatingPathsOf } from '../../search/index.js'
 import type { VectorPair, Views } from '../../semantics/index.js'
 
-export type PathProperty = Parameters<typeof forbiddenBy>[0]
+export type PathProperty = Parameters<typeof violatingPathsOf>[0]
 
 export const isAboutPaths = (property: KnownProperty): property is PathProperty =>
   property.demand !== undefined && property.demand !== 'possible'
@@ -13,7 +13,7 @@ export function forbiddenAmong(
   views: Views,
   name: string,
   property: PathProperty,
-): Forbidden {
+): ViolatingPaths {
   const { observers } = views.model
   const observer = observers.all.findIndex((each) => each.property === name)
   const observed = {
@@ -28,7 +28,7 @@ export function forbiddenAmong(
     return (state: number) => values.at(state, states[state].configuration, states[state].network)
   }
   // A run is whole, with any given steps, so only `eventually` is owed from its start.
-  return forbiddenBy(property, holds, numberOf, observed, (state) => state === 0 && property.demand === 'once')
+  return violatingPathsOf(property, holds, numberOf, observed, (state) => state === 0 && property.demand === 'once')
 }
 
 /** Does a path violate a property, if its states from the index `start` on repeat for ever? */

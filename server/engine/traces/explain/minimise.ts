@@ -156,8 +156,8 @@ export class Minimiser {
     }
     for (const target of targets) {
       // With such a target, the successors were computed.
-      if (!target.test.isOfStuckStates || successors.progress) continue
-      if (!target.test.isDecidedIn(vectorsOf(this.search, state))) continue
+      if (!target.test.isAboutDeadlocks || successors.progress) continue
+      if (!target.test.isDecidedByDeadlock(vectorsOf(this.search, state))) continue
       for (const path of label.paths) offer(target, path, label.faults, states.configuration(state))
     }
   }
@@ -168,7 +168,7 @@ export class Minimiser {
    */
   #recorded(state: number, targets: readonly Target[], after: NextLevel): Next[] | undefined {
     const edges = this.#edges
-    if (!edges || targets.some(({ test }) => test.isOfStuckStates || test.property.decidedBy === 'step'))
+    if (!edges || targets.some(({ test }) => test.isAboutDeadlocks || test.property.decidedBy === 'step'))
       return undefined
     const count = edges.expand(state)
     if (count < 0) return undefined
@@ -208,7 +208,7 @@ export class Minimiser {
         const mayDecide = targets.length > 0 && (isAhead || (next < 0 && this.#isWithin(configuration)) || ofSteps)
         const vectors = { configuration, locals: successors.configuration, network: successors.network }
         const decides = ({ test }: Target) =>
-          !test.isOfStuckStates &&
+          !test.isAboutDeadlocks &&
           (next >= 0 || this.#isWithin(configuration)) &&
           test.isDecidedBy(before, action, vectors)
         const met = mayDecide ? targets.filter(decides) : []

@@ -57,7 +57,7 @@ class OwnRun extends Variants {
   /** A replay cannot tell whether a loop needs bad luck, or whether time lets a run rest. */
   get canJudge(): boolean {
     const { model, coded } = this.replayed
-    if (this.loop === undefined && !this.test.isOfStuckStates) return true
+    if (this.loop === undefined && !this.test.isAboutDeadlocks) return true
     const repeats = this.loop !== undefined && this.loop < coded.length
     return !model.clock && !(repeats && isAlmostSure(model.protocol, this.#property))
   }
@@ -81,7 +81,7 @@ class OwnRun extends Variants {
   }
 
   #isDecidedAtEnd(variant: Variant): boolean {
-    if (!this.test.isOfStuckStates) return this.isDecidedBy(variant, variant.taken.length - 1)
-    return this.successors.isStuck() && this.test.isDecidedIn(this.store.numbered(variant.path.at(-1)!))
+    if (!this.test.isAboutDeadlocks) return this.isDecidedBy(variant, variant.taken.length - 1)
+    return this.successors.isStuck() && this.test.isDecidedByDeadlock(this.store.numbered(variant.path.at(-1)!))
   }
 }

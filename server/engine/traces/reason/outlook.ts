@@ -5,7 +5,7 @@
 import { getOrMake, runToEnd } from '../../../common/util/collections.js'
 import { TupleTree } from '../../interning/index.js'
 import { Judge } from '../../properties/index.js'
-import { ContentOrder, type FairGraph, type FairLabels, FairPaths, Obligations } from '../../search/index.js'
+import { ContentOrder, type FairGraph, type FairLabels, FairnessObligations, FairPaths } from '../../search/index.js'
 import {
   ActionKind,
   type CodedAction,
@@ -131,11 +131,11 @@ class LocalGraph implements FairGraph {
   /** Has `within` excluded a successor? */
   isCut = false
   targets = new Int32Array()
-  settled: readonly (readonly number[])[] = []
-  owed: readonly number[] = []
+  discharged: readonly (readonly number[])[] = []
+  enabled: readonly number[] = []
   readonly #numbers = new Map<string, number>()
   readonly #predecessors: number[] = []
-  readonly #obligations: Obligations
+  readonly #obligations: FairnessObligations
   readonly #bound: Judge
   readonly #configurations: TupleTree
 
@@ -146,7 +146,7 @@ class LocalGraph implements FairGraph {
     readonly habits: ReadonlySet<string>,
   ) {
     const { model } = labels
-    this.#obligations = new Obligations(new Successors(model), labels)
+    this.#obligations = new FairnessObligations(new Successors(model), labels)
     this.#bound = new Judge(model)
     this.#configurations = new TupleTree(model.width)
   }
@@ -175,7 +175,7 @@ class LocalGraph implements FairGraph {
         if (!isFair && !this.habits.has(habitOf(action))) return []
         return { action, settled: settled[place], isFair, target: this.#targetOf(state, action, end) }
       })
-      return { edges, owed: this.#obligations.owed }
+      return { edges, owed: this.#obligations.enabled }
     }).edges
   }
 
@@ -197,8 +197,8 @@ class LocalGraph implements FairGraph {
   expand(state: number): number {
     const { edges = [], owed = [] } = this.expanded.get(state) ?? {}
     this.targets = Int32Array.from(edges, ({ target }) => target)
-    this.settled = edges.map(({ settled }) => settled)
-    this.owed = owed
+    this.discharged = edges.map(({ settled }) => settled)
+    this.enabled = owed
     return edges.length
   }
 

@@ -4,7 +4,7 @@ import type { Protocol } from '../../../../protocols/model/index.js'
 import type { IgnoredOrders } from '../../../engine/checker/attempts/orders.js'
 import { digestOf, portableDigestOf } from '../../../engine/code/digest.js'
 import type { Incident } from '../../../engine/confinement/index.js'
-import { type CheckOptions, type ClusterOptions, decidingParts, optionsFor } from '../../../engine/search/index.js'
+import { type CheckOptions, type ClusterOptions, optionsFor, stateSpaceFields } from '../../../engine/search/index.js'
 import type { LevelResult } from './tasks.js'
 
 /** Raise it when checkpoints, shards or pages change their form, or when states move to other partitions. */
@@ -41,7 +41,7 @@ export function difference(saved: Checkpoint, identity: string, wanted: ClusterO
 // What must be the same on all computers of a check, and in a check that goes on from its checkpoint.
 
 const partsOf = (protocol: Protocol, { complete = false, ...options }: CheckOptions): unknown[] => [
-  ...decidingParts(protocol),
+  ...stateSpaceFields(protocol),
   ...Object.values(optionsFor('cluster', { ...options, complete })),
 ]
 

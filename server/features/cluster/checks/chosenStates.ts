@@ -1,5 +1,5 @@
 import { pure } from '../../../engine/confinement/index.js'
-import { type DirectSearch, type Finding, Least, pairIn } from '../../../engine/search/index.js'
+import { type DirectSearch, type Finding, LowestRanked, pairIn } from '../../../engine/search/index.js'
 import type { Dictionary } from '../search/dictionary.js'
 import { ShardReader } from '../search/outbox.js'
 import type { CheckFolder } from './checkFolder.js'
@@ -30,7 +30,7 @@ export async function chosenStates(
     raiseOrders(results ?? [])
     if (!results?.every(({ answers }) => answers)) return new Map()
     for (const [at, { property }] of questions.entries()) {
-      const least = new Least<SharedState>()
+      const least = new LowestRanked<SharedState>()
       for (const answer of results.map(({ answers }) => answers?.[at]))
         for (const state of answer?.states ?? []) least.offer(answer!.rank, state)
       if (least.choice) chains.get(property)!.unshift(least.choice.states)

@@ -22,7 +22,7 @@ import { reportOf } from '../../../engine/checker/report.js'
 import { minimiseFirstLevels, secondsForChoosing } from '../../../engine/checker/shownRuns.js'
 import { hurriedBy, now, pure, restartFor, Slices, unlessInterrupted } from '../../../engine/confinement/index.js'
 import { awaitedNames } from '../../../engine/properties/index.js'
-import { Growth } from '../../../engine/search/growth/growth.js'
+import { GrowthDetector } from '../../../engine/search/growth/growth.js'
 import {
   assertPrepared,
   assertPreparedFor,
@@ -467,7 +467,7 @@ class ClusterProgress {
   readonly tasks = new Map<number, TaskProgress>()
   /** Value that seems to grow without end. */
   growing: Growing | undefined
-  readonly #growth: Growth
+  readonly #growth: GrowthDetector
   readonly #startedAt = now()
   /** Number of states restored from the checkpoint. */
   readonly #given: number
@@ -477,7 +477,7 @@ class ClusterProgress {
     readonly model: Model,
     readonly levels: Levels,
   ) {
-    this.#growth = new Growth(model)
+    this.#growth = new GrowthDetector(model)
     this.#given = levels.ends.at(-1) ?? 0
   }
 

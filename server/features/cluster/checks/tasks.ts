@@ -4,9 +4,9 @@ import type { IgnoredOrders } from '../../../engine/checker/attempts/orders.js'
 import type { Incident, OrderMatters } from '../../../engine/confinement/index.js'
 import {
   type BorderFacts,
-  type Choice,
   type CutFacts,
   hasInstantSteps,
+  type RankedStates,
   type Search,
   type SearchCounts,
 } from '../../../engine/search/index.js'
@@ -162,7 +162,7 @@ export interface Question {
 }
 
 /** The partition's best states for a {@link Question}; `undefined` if it has no candidate. */
-export type Answer = Choice<SharedState> | undefined
+export type Answer = RankedStates<SharedState> | undefined
 
 export interface ChoiceResult extends Pick<Stage, 'orderMatters'> {
   /** Answer to each question; `undefined` if the partition's memory is full, or if an order matters. */

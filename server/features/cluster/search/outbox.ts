@@ -1,4 +1,4 @@
-import type { Components } from '../../../engine/search/core/components.js'
+import type { ComponentIds } from '../../../engine/search/core/componentIds.js'
 import type { CoreMemory } from '../../../engine/search/core/coreMemory.js'
 import { envelopesIn } from '../../../engine/search/vectorPairs.js'
 import { componentHash, type Dictionary, entryAt, type PagePlace } from './dictionary.js'
@@ -32,7 +32,7 @@ export class Outbox {
 
   constructor(
     readonly dictionary: Dictionary,
-    readonly components: Components,
+    readonly components: ComponentIds,
     readonly parents: Parents,
     partitions: number,
   ) {
@@ -81,12 +81,12 @@ export class Outbox {
     const { core } = this.#memory
     for (let component = 0; component < this.dictionary.count; component++) {
       const value = this.#memory.at(vector + 4 * component)
-      if (core.entryOf(component, value) !== 0) continue
-      const meaning = this.components.meaning(component, value)
+      if (core.dictionaryIdOf(component, value) !== 0) continue
+      const meaning = this.components.modelIdOf(component, value)
       if (this.#page.entryOf(component, meaning) === undefined && !this.#derive(parent)) return false
       const entry = this.#page.entryOf(component, meaning)
       if (entry === undefined) throw new Error('A successor has a part that no action of its parent makes.')
-      core.nameValue(component, value, entry, componentHash(this.dictionary.model, component, meaning))
+      core.setDictionaryId(component, value, entry, componentHash(this.dictionary.model, component, meaning))
     }
     return true
   }

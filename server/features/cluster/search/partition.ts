@@ -8,7 +8,7 @@ import { ProtocolError } from '../../../../protocols/model/index.js'
 import { now } from '../../../engine/confinement/index.js'
 import { type CoreSearch, coreSearch } from '../../../engine/search/assemble.js'
 import { ContentIndex } from '../../../engine/search/contentRuns/contentIndex.js'
-import { type Range, RunChooser } from '../../../engine/search/contentRuns/runChooser.js'
+import { RunChooser, type StateRange } from '../../../engine/search/contentRuns/runChooser.js'
 import { type CoreMemory, field } from '../../../engine/search/core/coreMemory.js'
 import type { CheckOptions } from '../../../engine/search/options.js'
 import type { SearchCounts } from '../../../engine/search/parts.js'
@@ -27,7 +27,7 @@ export class Partition {
   /** First state of the current level. */
   levelStart = 0
   /** States of each level that was received completely, from the first one on. */
-  readonly ranges: Range[] = []
+  readonly ranges: StateRange[] = []
   /** Errors of machines and predicates that did not stop the level. The caller takes them out. */
   readonly faults: ProtocolError[] = []
   /** The budgets of faults and inputs that any state of this partition has drawn on, as values of `slot`. */
@@ -97,7 +97,9 @@ export class Partition {
     const isUsed = (budget: number, value: number) =>
       environment.at(value, budget) !== environment.at(environment.initial, budget)
     // Scan the states only for budgets that some known environment state has used. The scan usually ends early.
-    const known = Array.from({ length: components.valuesOf(component) }, (_, at) => components.meaning(component, at))
+    const known = Array.from({ length: components.valueCount(component) }, (_, at) =>
+      components.modelIdOf(component, at),
+    )
     let open: number[] = Object.values(slot).filter(
       (each) => !spent.has(each) && known.some((one) => isUsed(each, one)),
     )

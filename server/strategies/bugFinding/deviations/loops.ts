@@ -6,9 +6,9 @@ import { ProtocolError } from '../../../../protocols/model/index.js'
 import { unlessThrown } from '../../../common/util/errors.js'
 import { numbersIn, objectsIn } from '../../../engine/code/digest.js'
 import { roundsToTake } from '../../../engine/search/growth/limits.js'
-import { Level } from '../../../engine/search/liveness/fairGraph.js'
-import type { Goal } from '../../../engine/search/liveness/goals.js'
-import { Obligations } from '../../../engine/search/liveness/obligations.js'
+import { LabelLevel } from '../../../engine/search/liveness/fairGraph.js'
+import type { LivenessGoal } from '../../../engine/search/liveness/goals.js'
+import { FairnessObligations } from '../../../engine/search/liveness/obligations.js'
 import type { Recurrence } from '../../../engine/search/parts.js'
 import { newStepWork } from '../../../engine/search/schedules/slices.js'
 import {
@@ -73,7 +73,7 @@ export class Loops {
   }
 
   /** Yields often. @returns `undefined` unless the steps are a counterexample */
-  *prove(goal: Goal, round: Round): Generator<void, Recurrence | undefined> {
+  *prove(goal: LivenessGoal, round: Round): Generator<void, Recurrence | undefined> {
     if (!this.#violates(goal, round)) return undefined
     const [first, last] = [round[0], round.at(-1)!]
     const piles = new Backlogs(this.#model, round, round.slice(1))
@@ -93,7 +93,7 @@ export class Loops {
   }
 
   /** Really takes a proved loop for long, since probes miss a limit that the code computes. Yields often. */
-  *lasts(goal: Goal, first: Round, keys: readonly string[]): Generator<void, boolean> {
+  *lasts(goal: LivenessGoal, first: Round, keys: readonly string[]): Generator<void, boolean> {
     const { protocol, localStates } = this.#model
     const piles = new Backlogs(this.#model, first, first.slice(1))
     const [repeat, excusedBefore] = [this.#repeating(goal, first, piles), this.excusedWork]
@@ -128,7 +128,7 @@ export class Loops {
     )
   }
 
-  #violates(goal: Goal, round: Round): boolean {
+  #violates(goal: LivenessGoal, round: Round): boolean {
     const { search, goals } = this.moments
     const isInside = ({ configuration, network }: Arrival) => {
       const id = search.configurations.intern(configuration)
@@ -154,8 +154,8 @@ export class Loops {
   }
 
   /** @param second the next round, which may settle what is owed to a message with a counter */
-  *#isFair({ labels }: Goal, round: Round, second: Round): Generator<void, boolean> {
-    const obligations = new Obligations(this.#successors, labels)
+  *#isFair({ labels }: LivenessGoal, round: Round, second: Round): Generator<void, boolean> {
+    const obligations = new FairnessObligations(this.#successors, labels)
     const run = [...round, ...second.slice(1)]
     const settled = new Set<number>()
     const owed: (readonly number[])[] = []
@@ -164,16 +164,21 @@ export class Loops {
       obligations.expand((kind, a, b, own) => {
         if (run[at + 1] && isSameAction(run[at + 1], { kind, a, b })) for (const label of own) settled.add(label)
       })
-      if (at < round.length) owed.push(obligations.owed)
+      if (at < round.length) owed.push(obligations.enabled)
       this.work++
       yield
     }
-    const lapses = (label: number) => labels.levelOf(label) === Level.weak && owed.some((all) => !all.includes(label))
+    const lapses = (label: number) =>
+      labels.levelOf(label) === LabelLevel.weak && owed.some((all) => !all.includes(label))
     return owed.flat().every((label) => settled.has(label) || lapses(label))
   }
 
   /** Do the same steps go on with larger counters, also where one of them meets a number of the code or the state? */
-  *#probe(goal: Goal, first: Round, piles: Backlogs): Generator<void, { second: Round; keys: string[] } | undefined> {
+  *#probe(
+    goal: LivenessGoal,
+    first: Round,
+    piles: Backlogs,
+  ): Generator<void, { second: Round; keys: string[] } | undefined> {
     const repeat = this.#repeating(goal, first, piles)
     const taken = [first]
     while (taken.length <= rounds.taken) {
@@ -200,7 +205,7 @@ export class Loops {
   }
 
   /** @returns a function that takes the round from another state, if it is possible there and still misses the goal */
-  #repeating(goal: Goal, first: Round, piles: Backlogs): (from: VectorPair) => Round | undefined {
+  #repeating(goal: LivenessGoal, first: Round, piles: Backlogs): (from: VectorPair) => Round | undefined {
     const shapeOf = (state: VectorPair) => this.withoutNumbers(piles.removedFrom(state))
     const shapes = first.map(shapeOf)
     const fits = (state: VectorPair, at: number) => isSameState(shapeOf(state), shapes[at])

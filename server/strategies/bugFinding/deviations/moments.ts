@@ -10,8 +10,8 @@ import {
   schedulerStateAfter,
   takeActions,
 } from '../../../engine/search/faultFree/stepper.js'
-import { owedAt } from '../../../engine/search/liveness/goals.js'
-import { Goals, type Pending } from '../../../engine/search/liveness/pendingGoals.js'
+import { pendingAtStart } from '../../../engine/search/liveness/goals.js'
+import { GoalTracker, type PendingGoals } from '../../../engine/search/liveness/pendingGoals.js'
 import { evenLuck, type Luck } from '../../../engine/search/luck.js'
 import type { Search } from '../../../engine/search/search.js'
 import { pairOf } from '../../../engine/search/vectorPairs.js'
@@ -35,7 +35,7 @@ export interface Trail extends CodedAction {
 /** A run, and what its scheduler remembers. */
 export interface Moment extends SchedulerState {
   readonly trail: Trail
-  readonly pending: Pending
+  readonly pending: PendingGoals
   /** How many inputs with an ample budget have come at no cost. */
   readonly inputs: number
 }
@@ -55,7 +55,7 @@ export class Moments implements Stepper<Moment> {
   readonly successors: Successors
   readonly model: Model
   readonly agenda: Agenda
-  readonly goals: Goals
+  readonly goals: GoalTracker
   luck: Luck
   /** See {@link breakOff}. */
   isMidway = false
@@ -66,7 +66,7 @@ export class Moments implements Stepper<Moment> {
     this.model = this.search.model
     this.luck = evenLuck(this.model)
     this.agenda = new Agenda(this.model, (node) => this.luck.spread(node))
-    this.goals = new Goals(this.search)
+    this.goals = new GoalTracker(this.search)
   }
 
   /** @param start one of `Successors.starts` @returns `undefined` if the search has left it out */
@@ -82,7 +82,7 @@ export class Moments implements Stepper<Moment> {
       ? agenda.duesIn(successors)
       : steps.reduce((all, step, node) => agenda.duesAfter(all, node, step), none)
     const pending = goals.after(
-      owedAt(this.model, goals.all, start),
+      pendingAtStart(this.model, goals.all, start),
       successors,
       search.states.configuration(state),
       () => successors,

@@ -8,7 +8,7 @@ import { contentOf, held, ListInterner, waitLimits } from '../../../engine/searc
 import { faultFreeStep } from '../../../engine/search/faultFree/schedule.js'
 import type { ActionPattern } from '../../../engine/search/faultFree/stepper.js'
 import { isOvergrown, sizeOf } from '../../../engine/search/growth/sites.js'
-import { fairActionsOf, type Goal, mustLast } from '../../../engine/search/liveness/goals.js'
+import { fairActionsOf, type LivenessGoal, mustHoldForever } from '../../../engine/search/liveness/goals.js'
 import type { Luck } from '../../../engine/search/luck.js'
 import type { Recurrence } from '../../../engine/search/parts.js'
 import { pairOf } from '../../../engine/search/vectorPairs.js'
@@ -91,7 +91,7 @@ export class RecoveryPhases {
         const { trail, dues, pending } = moment
         whole.pass(moment)
         const isPending = pending.includes(index)
-        if (!isPending && !mustLast(goal)) return 'harmless'
+        if (!isPending && !mustHoldForever(goal)) return 'harmless'
         const live = withoutStranded(moments.model, pairOf(moments.search, trail.state))
         // What follows a later right moment depends on how long the goal has been right.
         if (isPending || !right) {
@@ -123,7 +123,7 @@ export class RecoveryPhases {
         }
         const next = yield* this.#nextQuiet(goal, moment, weather)
         if (next === moment) return (yield* this.#prove(goal, trail, trail)) ?? 'harmless'
-        if (next && !mustLast(goal) && !moments.goals.isMissedIn(goal, this.#statesOf(trail, next.trail)))
+        if (next && !mustHoldForever(goal) && !moments.goals.isMissedIn(goal, this.#statesOf(trail, next.trail)))
           return 'harmless'
         moment = next
         yield
@@ -135,12 +135,12 @@ export class RecoveryPhases {
   }
 
   /** Is the run still stuck after many real rounds? Yields often. */
-  *lasts(goal: Goal, { stem, end, recurrence: { rising } }: StuckRun): Generator<void, boolean> {
+  *lasts(goal: LivenessGoal, { stem, end, recurrence: { rising } }: StuckRun): Generator<void, boolean> {
     return !rising || (yield* this.loops.lasts(goal, this.#roundOf(stem, end), rising.keys))
   }
 
   /** The same endless run, with a loop that begins as early as it can. A calm only tries quiet moments. Yields often. */
-  *earliest(goal: Goal, stuck: StuckRun): Generator<void, StuckRun> {
+  *earliest(goal: LivenessGoal, stuck: StuckRun): Generator<void, StuckRun> {
     const shapeAt = ({ state }: Trail) => this.loops.withoutNumbers(pairOf(this.moments.search, state))
     let { stem, end } = stuck
     while (stem.before && end !== stuck.stem && isSameState(shapeAt(stem.before), shapeAt(end.before!)))
@@ -154,7 +154,7 @@ export class RecoveryPhases {
     return Math.max(...nodes.map((_, node) => sizeOf(localStates.all[configuration[node]].context)))
   }
 
-  *#prove(goal: Goal, stem: Trail, end: Trail): Generator<void, StuckRun | undefined> {
+  *#prove(goal: LivenessGoal, stem: Trail, end: Trail): Generator<void, StuckRun | undefined> {
     const recurrence = yield* this.loops.prove(goal, this.#roundOf(stem, end))
     return recurrence && { stem, end, recurrence }
   }
@@ -177,7 +177,7 @@ export class RecoveryPhases {
   }
 
   /** @returns the moment itself if nothing has to happen; `undefined` if the run leaves the bound */
-  *#nextQuiet(goal: Goal, quiet: Moment, weather: Weather): Generator<void, Moment | undefined> {
+  *#nextQuiet(goal: LivenessGoal, quiet: Moment, weather: Weather): Generator<void, Moment | undefined> {
     const { moments } = this
     const waited = moments.wait(quiet)
     const pending = moments.goals.afterWaiting(quiet.pending, pairOf(moments.search, quiet.trail.state))

@@ -1,8 +1,8 @@
 /** Looks for a system that is stuck: one that good weather does not bring to its goal any more. */
 import { chainTo, getOrMake } from '../../../common/util/collections.js'
 import { never } from '../../../engine/search/agenda.js'
-import { Counterparts } from '../../../engine/search/contentRuns/counterparts.js'
-import type { Goal } from '../../../engine/search/liveness/goals.js'
+import { ActionTranslator } from '../../../engine/search/contentRuns/actionTranslator.js'
+import type { LivenessGoal } from '../../../engine/search/liveness/goals.js'
 import { type Luck, randomLuck } from '../../../engine/search/luck.js'
 import type { StallFindings, StuckPath, Suspicion } from '../../../engine/search/parts.js'
 import { Random } from '../../../engine/search/random.js'
@@ -123,7 +123,7 @@ export class StuckRuns implements StallFindings {
   }
 
   /** May a message that waits in a quiet moment become possible again and again, and still never be owed for long? */
-  #mayStarve({ fairness, labels }: Goal, { queue }: Moment): boolean {
+  #mayStarve({ fairness, labels }: LivenessGoal, { queue }: Moment): boolean {
     const { network, faults } = this.moments.model.protocol
     const mayRelapse = faults.crash?.max === Number.POSITIVE_INFINITY && labels.declaredFor('restarts') !== 'none'
     return queue.length > 0 && fairness.deliveries !== 'strong' && (network.unhandled === 'keep' || mayRelapse)
@@ -159,12 +159,12 @@ export class StuckRuns implements StallFindings {
   /** Skips the steps that are not possible. */
   *#replay(first: Trail, steps: readonly Trail[], luck: Luck): Generator<void, Moment> {
     const { moments } = this
-    const counterparts = new Counterparts(moments.model)
+    const counterparts = new ActionTranslator(moments.model)
     let moment = moments.withLuck(luck, () => moments.first(first.a)!)
     for (const step of steps) {
       const [then, now] = [step.before!, moment.trail].map(({ state }) => pairOf(moments.search, state))
       const next = moments.withLuck(luck, () => this.follow(moment, counterparts.of(step, then, now)))
-      if (next) counterparts.pair(step.step?.sent, next.trail.step?.sent)
+      if (next) counterparts.matchSent(step.step?.sent, next.trail.step?.sent)
       moment = next ?? moment
       yield* moments.breakOff()
     }
@@ -174,7 +174,7 @@ export class StuckRuns implements StallFindings {
 
 const statesOf = (trail: Trail): number[] => chainTo(trail).map(({ state }) => state)
 
-function violationOf({ property, instance }: Goal, { stem, end, recurrence }: StuckRun): StuckPath {
+function violationOf({ property, instance }: LivenessGoal, { stem, end, recurrence }: StuckRun): StuckPath {
   const loop = chainTo(end)
     .slice(stem.length + 1)
     .map(({ before, kind, a, b, state }) => ({ from: before!.state, action: { kind, a, b }, to: state }))

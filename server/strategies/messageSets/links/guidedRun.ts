@@ -1,6 +1,6 @@
 /** Looks for a real run to what the links have found. They only guide the search, so the run needs no further test. */
 import { appendTo, chainTo, countIn } from '../../../common/util/collections.js'
-import { Endings } from '../../../engine/search/contentRuns/endings.js'
+import { RunEndings } from '../../../engine/search/contentRuns/endings.js'
 import { runOf } from '../../../engine/search/contentRuns/runs.js'
 import type { ShownRun } from '../../../engine/search/parts.js'
 import type { Search } from '../../../engine/search/search.js'
@@ -33,8 +33,8 @@ export function guidedRun(
   goal: Configuration,
 ): ShownRun | undefined {
   const distances = distancesTo(goal, store.graph.all)
-  const endings = new Endings(search.model, search.limits, property)
-  const { isOfStuckStates, property: known } = endings.test
+  const endings = new RunEndings(search.model, search.limits, property)
+  const { isAboutDeadlocks, property: known } = endings.test
   const seen = new Set<string>()
   /** By their rank. */
   const open: Path[][] = []
@@ -53,7 +53,7 @@ export function guidedRun(
   for (let count = 0; count < maxExpansions; count++) {
     const path = open.find((paths) => paths?.length > 0)?.pop()
     if (!path) break
-    if (isOfStuckStates && endings.from(path.state)) return runOf(search, statesOf(path), { property })
+    if (isAboutDeadlocks && endings.from(path.state)) return runOf(search, statesOf(path), { property })
     const before = endings.numbered(path.state)
     for (const next of stepsFrom(search.successors, path.state, () => true)) {
       search.generated++

@@ -1,11 +1,11 @@
 /** The kept states as a graph for fair paths. Its labels are those of all actions but deliveries; see `recurrence.ts`. */
 import type { Fairness } from '../../../../protocols/model/index.js'
 import { getOrMake } from '../../../common/util/collections.js'
-import type { Draws, Fork } from '../../../engine/search/liveness/endComponents.js'
+import type { OutcomeTree, RandomChoices } from '../../../engine/search/liveness/endComponents.js'
 import type { FairGraph } from '../../../engine/search/liveness/fairGraph.js'
 import { FairLabels } from '../../../engine/search/liveness/fairLabels.js'
-import { Obligations } from '../../../engine/search/liveness/obligations.js'
-import { forkOf } from '../../../engine/search/liveness/stateDraws.js'
+import { FairnessObligations } from '../../../engine/search/liveness/obligations.js'
+import { outcomeTreeOf } from '../../../engine/search/liveness/stateRandomChoices.js'
 import { ActionKind, indexIn } from '../../../engine/semantics/index.js'
 import { type Configuration, type Configurations, type Move, noMessage } from './configurations.js'
 import { type Edge, kept, type LinkState } from './linkStore.js'
@@ -13,7 +13,7 @@ import { type Edge, kept, type LinkState } from './linkStore.js'
 /** What configurations owe, and what their moves settle, under one fairness. */
 export class MoveLabels {
   readonly labels: FairLabels
-  readonly #obligations: Obligations
+  readonly #obligations: FairnessObligations
   readonly #owed = new Map<Configuration, readonly number[]>()
   readonly #settled = new Map<Move, readonly number[]>()
 
@@ -22,13 +22,13 @@ export class MoveLabels {
     fairness: Fairness,
   ) {
     this.labels = new FairLabels(graph.model, { ...fairness, deliveries: 'none' })
-    this.#obligations = new Obligations(graph.successors, this.labels)
+    this.#obligations = new FairnessObligations(graph.successors, this.labels)
   }
 
   owedBy(configuration: Configuration): readonly number[] {
     return getOrMake(this.#owed, configuration, () => {
       this.#label(configuration, noMessage)
-      return this.#obligations.owed
+      return this.#obligations.enabled
     })
   }
 
@@ -49,10 +49,10 @@ export class MoveLabels {
 
 const noTimers = { due: 0, notDue: 0, carried: [] }
 
-export class LinkGraph implements FairGraph, Pick<Draws, 'openIn' | 'at'> {
+export class LinkGraph implements FairGraph, Pick<RandomChoices, 'openIn' | 'at'> {
   targets = new Int32Array(0)
-  settled: readonly (readonly number[])[] = []
-  owed: readonly number[] = []
+  discharged: readonly (readonly number[])[] = []
+  enabled: readonly number[] = []
   /** The edges that no fair run takes infinitely often. They still count as possible. */
   readonly removed = new Set<Edge>()
   /** Number of edges that {@link expand} has given. */
@@ -71,8 +71,8 @@ export class LinkGraph implements FairGraph, Pick<Draws, 'openIn' | 'at'> {
     const { moveLabels } = this
     const { configuration, edges = [] } = this.states[state]
     this.work += edges.length
-    this.owed = moveLabels.owedBy(configuration)
-    this.settled = edges.map(({ move }) => moveLabels.settledBy(move, configuration))
+    this.enabled = moveLabels.owedBy(configuration)
+    this.discharged = edges.map(({ move }) => moveLabels.settledBy(move, configuration))
     if (this.targets.length < edges.length) this.targets = new Int32Array(2 * edges.length)
     for (const [at, edge] of edges.entries())
       this.targets[at] = edge.to && !this.removed.has(edge) ? kept(edge.to).id : -1
@@ -100,17 +100,17 @@ export class LinkGraph implements FairGraph, Pick<Draws, 'openIn' | 'at'> {
   }
 
   /** The outcomes of one step are the edges that have its action, and take its message from the same place. */
-  at(state: number): ReturnType<Draws['at']> {
+  at(state: number): ReturnType<RandomChoices['at']> {
     const edges = this.states[state].edges!
     const drawn = [...edges.entries()].filter(([, { move }]) => move.step?.choices?.some(({ isChance }) => isChance))
     const steps = Map.groupBy(drawn, ([, { move, left }]) => `${move.kind} ${move.a} ${indexIn(move.b)} ${left?.id}`)
     const forks = [...steps.values()].map(
-      (own): Fork =>
-        forkOf(
+      (own): OutcomeTree =>
+        outcomeTreeOf(
           own.map(([edge, { move }]) => ({ edge, choices: move.step!.choices! })),
           0,
         ),
     )
-    return { forks, passages: edges.map(() => noTimers) }
+    return { forks, timerEffects: edges.map(() => noTimers) }
   }
 }

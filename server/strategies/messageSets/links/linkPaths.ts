@@ -9,7 +9,7 @@ import {
   StatePredicate,
   StateValue,
 } from '../../../engine/properties/index.js'
-import { type Forbidden, forbiddenBy } from '../../../engine/search/liveness/forbidden.js'
+import { type ViolatingPaths, violatingPathsOf } from '../../../engine/search/liveness/violatingPaths.js'
 import type { PendingGoalCuts } from '../../../engine/search/parts.js'
 import { isOfPathsIn } from '../../../engine/search/plan.js'
 import { Views } from '../../../engine/semantics/index.js'
@@ -18,7 +18,7 @@ import { LinkGraph, MoveLabels } from './linkGraph.js'
 import { kept, type LinkState } from './linkStore.js'
 import { Recurrence } from './recurrence.js'
 
-type PathProperty = Parameters<typeof forbiddenBy>[0]
+type PathProperty = Parameters<typeof violatingPathsOf>[0]
 
 export class LinkPaths {
   /** By property, as of the latest pass; see `Liveness.debts`. */
@@ -68,7 +68,7 @@ export class LinkPaths {
   }
 
   /** @param onRead called if a function of the property reads the messages in flight, which it does not get to see */
-  #forbiddenBy(name: string, property: PathProperty, onRead: () => void): Forbidden {
+  #forbiddenBy(name: string, property: PathProperty, onRead: () => void): ViolatingPaths {
     const { search, store } = this.expander
     const { model } = search
     const views = new Views(model)
@@ -82,7 +82,7 @@ export class LinkPaths {
       }
     const observer = model.observers.all.findIndex((each) => each.property === name && each.mayPend)
     const starts = new Set(store.all.slice(0, store.starts.length).map((state) => kept(state).id))
-    return forbiddenBy(
+    return violatingPathsOf(
       property,
       (predicate) => inState(new StatePredicate(name, views, predicate)),
       (value) => inState(new StateValue(name, views, value)),
@@ -114,7 +114,7 @@ export class LinkPaths {
 const stride = 256
 
 /** The expanded states in which a forbidden path may stay. */
-function* owingStates(all: readonly LinkState[], { among, entered }: Forbidden): Generator<void, Set<LinkState>> {
+function* owingStates(all: readonly LinkState[], { among, entered }: ViolatingPaths): Generator<void, Set<LinkState>> {
   const owing = new Set<LinkState>()
   for (const state of all) {
     if (state.id % stride === 0) yield

@@ -7,7 +7,7 @@ import { getOrMake } from '../../../common/util/collections.js'
 import { endComponentsIn } from '../../../engine/search/liveness/endComponents.js'
 import { FairComponents, type SetTest } from '../../../engine/search/liveness/fairComponents.js'
 import { FairLabels } from '../../../engine/search/liveness/fairLabels.js'
-import { type Forbidden, isOneValue } from '../../../engine/search/liveness/forbidden.js'
+import { isOneValue, type ViolatingPaths } from '../../../engine/search/liveness/violatingPaths.js'
 import { headsIn } from '../../../engine/search/vectorPairs.js'
 import { ActionKind } from '../../../engine/semantics/index.js'
 import { type Configuration, noMessage } from './configurations.js'
@@ -48,7 +48,7 @@ export class Recurrence {
   }
 
   /** Yields often. @param among the states in which the run stays. Loses those in which none can. */
-  *mayStay(among: Set<LinkState>, forbidden: Forbidden): Generator<void, boolean> {
+  *mayStay(among: Set<LinkState>, forbidden: ViolatingPaths): Generator<void, boolean> {
     const { graph } = this
     const { visiting = () => true, valueIn } = forbidden
     const isWanted: SetTest = (states) =>
@@ -84,7 +84,7 @@ export class Recurrence {
   }
 
   /** The edges that this removes may still recur in a run that leaves the part, so they are put back. */
-  *#mayStayInPart(part: readonly LinkState[], forbidden: Forbidden): Generator<void, boolean> {
+  *#mayStayInPart(part: readonly LinkState[], forbidden: ViolatingPaths): Generator<void, boolean> {
     const { removed } = this.graph
     const edges = part.flatMap(({ edges }) => edges!.filter((edge) => !removed.has(edge)))
     const mayStay = yield* this.mayStay(new Set(part), forbidden)

@@ -15,7 +15,7 @@ import {
 } from '../../../engine/checker/attempts/portfolio/strategy.js'
 import { inTask } from '../../../engine/confinement/index.js'
 import { isImplied } from '../../../engine/properties/index.js'
-import { Growth } from '../../../engine/search/growth/growth.js'
+import { GrowthDetector } from '../../../engine/search/growth/growth.js'
 import { defaultMemory, optionForAllStates } from '../../../engine/search/index.js'
 import { CoveringAttempt, noteFailure, turnsWithoutBound } from '../coveringAttempt.js'
 import { needsAnyMessages, obstacleToLinks, scopeOfLinks } from '../scope.js'
@@ -29,7 +29,7 @@ export class Links extends Strategy {
   override readonly proves = true
   readonly #all: CoveringAttempt[] = []
   /** A node that counts its deliveries has endless states here, even if no random run sees it grow. */
-  #growth: Growth | undefined
+  #growth: GrowthDetector | undefined
   /** Can no other search say more of a liveness property whose runs a bound has cut? */
   #hasLastWord = false
 
@@ -58,7 +58,8 @@ export class Links extends Strategy {
     if (this.#all.every(({ turns }) => turns.hasEnded)) this.#begin(this.#scope.filter(isOpen), hasRun!)
     const { turns, options } = this.#all.at(-1)!
     await turns.runTurn()
-    if (turns.search && this.#growth?.model !== turns.search.model) this.#growth = new Growth(turns.search.model)
+    if (turns.search && this.#growth?.model !== turns.search.model)
+      this.#growth = new GrowthDetector(turns.search.model)
     if (turns.search) await inTask(() => this.#growth!.measure())
     turns.mayFinish = this.#growth?.found === undefined
     if (isOnlyHope && options.task.abandoned.size > 0) this.attempt.evidence.hasSuspectedViolation = true

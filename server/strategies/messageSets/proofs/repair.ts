@@ -3,7 +3,7 @@
  * may need another order of a run's steps, or a few more, such as a restart before the next crash.
  */
 import { chainTo } from '../../../common/util/collections.js'
-import { Endings, unlessFailing } from '../../../engine/search/contentRuns/endings.js'
+import { RunEndings, unlessFailing } from '../../../engine/search/contentRuns/endings.js'
 import { runOf } from '../../../engine/search/contentRuns/runs.js'
 import type { ShownRun } from '../../../engine/search/parts.js'
 import type { Search } from '../../../engine/search/search.js'
@@ -36,7 +36,7 @@ export class Repair {
   /** True if the search has run out of states, so that no other plan would help. */
   isExhausted = false
   readonly #plans: readonly PlannedStep[][]
-  readonly #endings: Endings
+  readonly #endings: RunEndings
   readonly #successors: Successors
   /** By cost. Among equal ones, the latest comes first. */
   readonly #open: Visit[][] = []
@@ -52,7 +52,7 @@ export class Repair {
     const { model, limits } = search
     // Any step that decides the property will do as the last one.
     this.#plans = model.nodes.map((_, node) => plan.filter((step) => step.node === node && step.kind !== 'last'))
-    this.#endings = new Endings(model, limits, property)
+    this.#endings = new RunEndings(model, limits, property)
     this.#successors = new Successors(model)
   }
 

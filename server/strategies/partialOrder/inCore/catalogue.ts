@@ -1,32 +1,32 @@
 /** Writes ample sets into the core's memory, and asks the core about states; see core/assembly/order. */
 
-import { ContentIndex, word } from '../../../engine/search/contentRuns/contentIndex.js'
+import { ContentIndex, catalogueOffset } from '../../../engine/search/contentRuns/contentIndex.js'
 import { hashOf } from '../../../engine/search/contentRuns/valueHashes.js'
-import type { Orbits } from '../../../engine/search/core/coreJudging.js'
+import { CoreIntArray } from '../../../engine/search/core/coreIntArray.js'
+import type { OrbitOperations } from '../../../engine/search/core/coreJudging.js'
 import { field } from '../../../engine/search/core/coreMemory.js'
 import type { CoreStore } from '../../../engine/search/core/coreStore.js'
-import { Numbers } from '../../../engine/search/core/numbers.js'
 import { ActionKind, isAboutNode, type Model } from '../../../engine/semantics/index.js'
 import type { AmpleSet } from '../ampleSets.js'
-import type { Region } from '../reach.js'
+import type { StateRegion } from '../conflictAnalysis.js'
 
 /** Byte offsets and status codes of an ample set; must match assembly/order/ampleSets.ts. */
-const ofAmpleSet = { number: 0, status: 4, size: 8, entries: 12, end: 16, region: 20, bytes: 24 } as const
-const status = { sound: 0, overturned: 1, withdrawn: 2 } as const
+const ampleSetOffset = { number: 0, status: 4, size: 8, entries: 12, end: 16, region: 20, bytes: 24 } as const
+const status = { sound: 0, invalidated: 1, retired: 2 } as const
 const any = -1
 /** A message's first word is its envelope id times this; must match assembly/tables/moveLists.ts. */
 const envelopeFactor = 4
 
 /** An ample set that has been written into the core's memory. */
-export interface Listed {
+export interface ListedAmpleSet {
   readonly number: number
   readonly ample: AmpleSet
 }
 
-interface Entry extends Listed {
+interface CatalogueEntry extends ListedAmpleSet {
   ample: AmpleSet
   readonly address: number
-  /** Id of the active partition and exhausted budgets for which the ample set is valid; see `ValueFacts.classOf`. */
+  /** Id of the active partition and exhausted budgets for which the ample set is valid; see `ValueSummaries.classOf`. */
   readonly environment: number
   /** First state that may have used the ample set. */
   readonly since: number
@@ -34,39 +34,39 @@ interface Entry extends Listed {
   block?: readonly [address: number, bytes: number]
 }
 
-export class Catalogue extends ContentIndex {
+export class AmpleSetCatalogue extends ContentIndex {
   readonly #anchors: number
   /** Bit set of the states that were expanded with an ample set. */
-  readonly reduced: Numbers
-  readonly #entries: Entry[] = []
-  #overturned: Entry[] = []
+  readonly reduced: CoreIntArray
+  readonly #entries: CatalogueEntry[] = []
+  #invalidated: CatalogueEntry[] = []
 
-  constructor(model: Model, store: CoreStore, orbits?: Orbits) {
+  constructor(model: Model, store: CoreStore, orbits?: OrbitOperations) {
     super(model, store, orbits)
     const { memory } = store
-    this.#anchors = memory.memo()
-    this.reduced = new Numbers(memory, this.address + word.reduced)
-    memory.put(this.address + word.anchors, this.#anchors)
+    this.#anchors = memory.createMemo()
+    this.reduced = new CoreIntArray(memory, this.address + catalogueOffset.reduced)
+    memory.put(this.address + catalogueOffset.anchors, this.#anchors)
     memory.set(field.postpones, 1)
   }
 
-  get overturnedChecksum(): number {
-    return hashOf(this.#overturned.map(({ number }) => number))[0] | 0
+  get invalidatedChecksum(): number {
+    return hashOf(this.#invalidated.map(({ number }) => number))[0] | 0
   }
 
   /**
    * Drops the ample sets in a restored memory, but keeps {@link reduced}. @param room that array's length and capacity
    */
   restore(room: readonly number[]): void {
-    this.reduced.room = room
-    this.memory.core.forgetAll(this.#anchors)
+    this.reduced.lengthAndCapacity = room
+    this.memory.core.clearMemo(this.#anchors)
   }
 
   /** @param end end of the level's states (exclusive) */
   beginLevel(end: number): void {
-    this.memory.put(this.address + word.levelEnd, end)
+    this.memory.put(this.address + catalogueOffset.levelEnd, end)
     this.reduced.set(end >>> 5, this.reduced.get(end >>> 5))
-    this.facts.update()
+    this.summaries.update()
   }
 
   /**
@@ -75,8 +75,8 @@ export class Catalogue extends ContentIndex {
    * @param environment class of the environment states in which it is valid
    * @param since first state that may use it
    */
-  add(ample: AmpleSet, environment: number, since: number): Listed {
-    const address = this.memory.allocateWords(ofAmpleSet.bytes / 4)
+  add(ample: AmpleSet, environment: number, since: number): ListedAmpleSet {
+    const address = this.memory.allocateWords(ampleSetOffset.bytes / 4)
     const entry = { number: this.#entries.length, ample, address, environment, since }
     this.#entries.push(entry)
     this.memory.write(address, [entry.number, status.sound, ample.set.actions.length])
@@ -85,13 +85,13 @@ export class Catalogue extends ContentIndex {
   }
 
   /** Replaces an ample set by one that has the same actions and is valid in more states. */
-  widen({ number }: Listed, ample: AmpleSet): void {
+  widen({ number }: ListedAmpleSet, ample: AmpleSet): void {
     const entry = this.#entries[number]
     this.#write(entry, ample, entry.ample.set.locals[ample.set.actions[0].node])
   }
 
-  isSound({ number }: Listed): boolean {
-    return this.memory.at(this.#entries[number].address + ofAmpleSet.status) === status.sound
+  isSound({ number }: ListedAmpleSet): boolean {
+    return this.memory.at(this.#entries[number].address + ampleSetOffset.status) === status.sound
   }
 
   /**
@@ -101,13 +101,13 @@ export class Catalogue extends ContentIndex {
    * @param isUnsound test of an ample set; `undefined` if all are sound
    * @returns the first state that may have used an invalidated ample set; `undefined` if there is none
    */
-  overturn(isUnsound: ((ample: AmpleSet) => boolean) | undefined): number | undefined {
+  invalidate(isUnsound: ((ample: AmpleSet) => boolean) | undefined): number | undefined {
     const { memory } = this
-    for (const { address } of this.#overturned) memory.put(address + ofAmpleSet.status, status.withdrawn)
-    this.#overturned = isUnsound ? this.#entries.filter((entry) => this.isSound(entry) && isUnsound(entry.ample)) : []
-    for (const { address } of this.#overturned) memory.put(address + ofAmpleSet.status, status.overturned)
-    memory.set(field.postpones, Number(this.#overturned.length === 0))
-    return this.#overturned[0]?.since
+    for (const { address } of this.#invalidated) memory.put(address + ampleSetOffset.status, status.retired)
+    this.#invalidated = isUnsound ? this.#entries.filter((entry) => this.isSound(entry) && isUnsound(entry.ample)) : []
+    for (const { address } of this.#invalidated) memory.put(address + ampleSetOffset.status, status.invalidated)
+    memory.set(field.postpones, Number(this.#invalidated.length === 0))
+    return this.#invalidated[0]?.since
   }
 
   /** The ample set that the core would use in a state. Yields while the stored states must be repacked. */
@@ -117,55 +117,56 @@ export class Catalogue extends ContentIndex {
         const number = this.memory.core.ampleSetIn(state)
         if (number >= -1) return this.#entries[number]?.ample
       } finally {
-        this.memory.set(field.mayWait, 0)
+        this.memory.set(field.mayDefer, 0)
       }
       yield
     }
   }
 
   /** @param anchored local states under which the ample set is already indexed */
-  #write(entry: Entry, ample: AmpleSet, anchored: readonly number[]): void {
+  #write(entry: CatalogueEntry, ample: AmpleSet, anchored: readonly number[]): void {
     const { memory } = this
     const { set } = ample
     const entries = this.#entriesOf(ample)
-    const words = [...entries, ...(set.isOfLinks ? [] : slotsOf(set))]
+    const words = [...entries, ...(set.isFromLinks ? [] : encodeRegion(set))]
     if (entry.block) memory.core.free(...entry.block)
     const address = memory.allocate(4 * words.length)
     const end = address + 4 * entries.length
     entry.block = [address, 4 * words.length]
     entry.ample = { ...ample, set: { ...set, steps: [] } }
     memory.write(address, words)
-    memory.write(entry.address + ofAmpleSet.entries, [address, end, set.isOfLinks ? 0 : end])
+    memory.write(entry.address + ampleSetOffset.entries, [address, end, set.isFromLinks ? 0 : end])
     const [{ node, action }] = set.actions
     const anchor = action.kind === ActionKind.deliver ? action.of * envelopeFactor : any
     for (const local of set.locals[node]) if (!anchored.includes(local)) this.#list(entry, local, anchor)
   }
 
-  #entriesOf({ set, leader }: AmpleSet): number[] {
+  #entriesOf({ set, proviso }: AmpleSet): number[] {
     return set.actions.flatMap(({ node, action }) => {
       const { kind, of } = action
-      const leading = node !== leader?.node || action !== leader.action ? any : leader.isLoss ? ActionKind.lose : kind
-      if (kind !== ActionKind.timer) return [node, kind, isAboutNode(kind) ? any : of, any, leading]
+      const provisoKind =
+        node !== proviso?.node || action !== proviso.action ? any : proviso.isLoss ? ActionKind.lose : kind
+      if (kind !== ActionKind.timer) return [node, kind, isAboutNode(kind) ? any : of, any, provisoKind]
       return set.locals[node].flatMap((local) => {
         const index = this.model.localStates.all[local].timers.findIndex(({ number }) => number === of)
-        return [node, kind, index, local, leading]
+        return [node, kind, index, local, provisoKind]
       })
     })
   }
 
-  #list({ address, environment }: Entry, local: number, anchor: number): void {
+  #list({ address, environment }: CatalogueEntry, local: number, anchor: number): void {
     const { memory } = this
-    let list = memory.core.remembered(this.#anchors, local, anchor, environment) >>> 0
+    let list = memory.core.memoGet(this.#anchors, local, anchor, environment) >>> 0
     if (list === 0) {
       list = memory.allocateWords(1)
-      memory.remember(this.#anchors, local, anchor, environment, list)
+      memory.memoSet(this.#anchors, local, anchor, environment, list)
     }
     memory.put(list, memory.store([memory.at(list), address]))
   }
 }
 
 /** Encodes a region as an open-addressing hash set that is at most half full. */
-function slotsOf({ locals, messages }: Region): number[] {
+function encodeRegion({ locals, messages }: StateRegion): number[] {
   const items = [...locals.flat().map((local) => 2 * local + 1), ...messages.flat().map((envelope) => 2 * envelope + 2)]
   const mask = 2 ** Math.ceil(Math.log2(2 * items.length)) - 1
   const slots = new Array<number>(mask + 1).fill(0)

@@ -7,59 +7,59 @@
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { unlessFailing } from '../../../engine/search/contentRuns/endings.js'
 import { hashOf } from '../../../engine/search/contentRuns/valueHashes.js'
-import { type Journal, OtherSteps } from '../../../engine/search/core/journal.js'
+import { type InterningJournal, StepMismatch } from '../../../engine/search/core/journal.js'
 import { NumberedPairs } from '../../../engine/search/reductions/numbered.js'
 import type { Search } from '../../../engine/search/search.js'
 import type { AmpleSet } from '../ampleSets.js'
-import type { Assumptions } from '../assumptions.js'
-import type { NodeAction } from '../reach.js'
-import type { Catalogue, Listed } from './catalogue.js'
+import type { AmpleSetAssumptions } from '../assumptions.js'
+import type { NodeAction } from '../conflictAnalysis.js'
+import type { AmpleSetCatalogue, ListedAmpleSet } from './catalogue.js'
 
 /**
  * Sample sizes. A level's first sample has `most` states, halved after each level without a new ample set, down to
  * `least`. If at least one in `enough` states gave a new set, a sample `growth` times as large follows.
  */
-const sample = { most: 1024, least: 64, growth: 4, enough: 256 }
+const sampleSizes = { most: 1024, least: 64, growth: 4, enough: 256 }
 /** After this many failures to seed an ample set in a local state, an action is tried with exponential backoff. */
-const freeTries = 4
+const triesBeforeBackoff = 4
 /** In this many states per level that lack an ample set, all actions are tried: a miss in a narrow level is costly. */
-const thorough = 8
+const thoroughStatesPerLevel = 8
 /** A new ample set tries to merge with at most this many recent ones that have the same actions. */
-const maxJoined = 3
+const maxMergeCandidates = 3
 /** Stands for the size of a state's ample set if it has none; larger than any real size. */
 const noAmpleSet = 2 ** 30
 
 export class LevelSampler {
-  sampleSize = sample.most
+  sampleSize = sampleSizes.most
   /** Number of states in this level that had no ample set when they were examined. */
-  #asked = 0
+  #statesWithoutSet = 0
   /** Number of sampled states with an ample set not from `UsedLinks`. Each one raises the effort budget. */
   followed = 0
   /** For each pair of a local state and an action, its occurrences since it last seeded an ample set. */
   readonly #failures: number[] = []
   readonly #pairs = new NumberedPairs()
   /** Recent ample sets, newest first, keyed by their actions, proviso action and environment class. */
-  readonly #alike = new Map<string, Listed[]>()
-  readonly #record: ReturnType<Journal['kind']>
+  readonly #recentSets = new Map<string, ListedAmpleSet[]>()
+  readonly #record: ReturnType<InterningJournal['registerKind']>
 
   constructor(
     readonly search: Search,
-    readonly catalogue: Catalogue,
-    readonly assumptions: Assumptions,
-    readonly journal: Journal,
+    readonly catalogue: AmpleSetCatalogue,
+    readonly assumptions: AmpleSetAssumptions,
+    readonly journal: InterningJournal,
   ) {
-    this.#record = journal.kind(([state, from, to, size, asked, followed, checksum]) => {
-      this.#asked = asked
-      if (checksumOf(this.#improve(state, from, to, size, followed)) !== checksum) throw new OtherSteps()
+    this.#record = journal.registerKind(([state, from, to, size, asked, followed, checksum]) => {
+      this.#statesWithoutSet = asked
+      if (checksumOf(this.#improve(state, from, to, size, followed)) !== checksum) throw new StepMismatch()
     })
   }
 
   /** Samples the level [`from`, `to`). Yields often. */
   *of(from: number, to: number): Generator<void, void> {
     let size = this.sampleSize
-    this.#asked = 0
-    this.sampleSize = Math.max(sample.least, size / 2)
-    for (let low = 0; low < 1; size *= sample.growth) {
+    this.#statesWithoutSet = 0
+    this.sampleSize = Math.max(sampleSizes.least, size / 2)
+    for (let low = 0; low < 1; size *= sampleSizes.growth) {
       const high = Math.min(1, size / (to - from))
       const states = yield* this.catalogue.sample(from, to, low, high)
       let found = 0
@@ -67,8 +67,8 @@ export class LevelSampler {
         if (yield* this.#improves(state, from, to)) found++
         yield
       }
-      if (found > 0) this.sampleSize = sample.most
-      if (found * sample.enough < states.length) return
+      if (found > 0) this.sampleSize = sampleSizes.most
+      if (found * sampleSizes.enough < states.length) return
       low = high
     }
   }
@@ -77,12 +77,12 @@ export class LevelSampler {
   *#improves(state: number, from: number, to: number): Generator<void, boolean> {
     try {
       const known = yield* this.catalogue.ampleSetIn(state)
-      const [size, asked, followed] = [known?.set.actions.length ?? noAmpleSet, this.#asked, this.followed]
+      const [size, asked, followed] = [known?.set.actions.length ?? noAmpleSet, this.#statesWithoutSet, this.followed]
       const better =
         size > 1 ? this.journal.unrecorded(() => this.#improve(state, from, to, size, followed)) : undefined
       if (size > 1 && this.journal.words) this.#record([state, from, to, size, asked, followed, checksumOf(better)])
       const best = better ?? known
-      if (best && !best.set.isOfLinks) this.followed++
+      if (best && !best.set.isFromLinks) this.followed++
       return better !== undefined
     } catch (error) {
       // The core hits the same error when it takes the step, and the search reports it then.
@@ -103,15 +103,15 @@ export class LevelSampler {
     const { search } = this
     const { ampleSets } = this.assumptions
     search.load(state)
-    const possible = ampleSets.sets.possible(search.successors.configuration, search.successors.network)
+    const possible = ampleSets.sets.enabledActions(search.successors.configuration, search.successors.network)
     if (possible.length < 2) return undefined
     const isAhead = () => {
       const successor = search.store.numberOf(search.representative())
       return successor < 0 || successor >= levelEnd
     }
-    const isThorough = size >= possible.length && this.#asked++ < thorough
+    const isThorough = size >= possible.length && this.#statesWithoutSet++ < thoroughStatesPerLevel
     const firsts = possible.filter((action) => this.#isDue(action) || isThorough)
-    return ampleSets.bestAround(firsts, possible, Math.min(size, possible.length), followed, isAhead)
+    return ampleSets.bestFromSeeds(firsts, possible, Math.min(size, possible.length), followed, isAhead)
   }
 
   /** Counts an attempt as failed until it succeeds. @returns whether the action is due for another try */
@@ -119,8 +119,8 @@ export class LevelSampler {
     const key = this.#keyOf(action)
     const failures = this.#failures[key] ?? 0
     this.#failures[key] = failures + 1
-    // Exponential backoff: `freeTries` tries for each doubling of the number of failures.
-    return failures < freeTries || failures % 2 ** Math.floor(Math.log2(failures / freeTries)) === 0
+    // Exponential backoff: `triesBeforeBackoff` tries for each doubling of the number of failures.
+    return failures < triesBeforeBackoff || failures % 2 ** Math.floor(Math.log2(failures / triesBeforeBackoff)) === 0
   }
 
   #keyOf({ node, action }: NodeAction): number {
@@ -132,11 +132,11 @@ export class LevelSampler {
     const { catalogue, assumptions, search } = this
     const { set } = ample
     assumptions.verify(set)
-    const environment = catalogue.facts.classOf(search.successors.configuration[search.model.nodes.length])
-    if (set.isOfLinks) return catalogue.add(ample, environment, since).ample
+    const environment = catalogue.summaries.classOf(search.successors.configuration[search.model.nodes.length])
+    if (set.isFromLinks) return catalogue.add(ample, environment, since).ample
     this.#failures[this.#keyOf(set.actions[0])] = 0
     const key = `${environment} ${actionsOf(ample)}`
-    const alike = (this.#alike.get(key) ?? []).filter((listed) => catalogue.isSound(listed))
+    const alike = (this.#recentSets.get(key) ?? []).filter((listed) => catalogue.isSound(listed))
     for (const listed of alike) {
       const joined = assumptions.ampleSets.joined(listed.ample, ample)
       if (!joined) continue
@@ -144,15 +144,15 @@ export class LevelSampler {
       catalogue.widen(listed, joined)
       return joined
     }
-    this.#alike.set(key, [catalogue.add(ample, environment, since), ...alike].slice(0, maxJoined))
+    this.#recentSets.set(key, [catalogue.add(ample, environment, since), ...alike].slice(0, maxMergeCandidates))
     return ample
   }
 }
 
 const nameOf = ({ node, action }: NodeAction): string => `${node}:${action.number}`
 
-const actionsOf = ({ set, leader }: AmpleSet): string =>
-  [leader && nameOf(leader), leader?.isLoss, ...set.actions.map(nameOf)].join()
+const actionsOf = ({ set, proviso }: AmpleSet): string =>
+  [proviso && nameOf(proviso), proviso?.isLoss, ...set.actions.map(nameOf)].join()
 
 const checksumOf = (ample: AmpleSet | undefined): number =>
   ample ? hashOf([actionsOf(ample), ample.set.locals, ample.set.messages])[0] | 1 : 0

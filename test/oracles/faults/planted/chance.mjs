@@ -5,7 +5,7 @@ const trap = 'test/server/engine/search/liveness/chanceTraps.test.ts'
 /** @type {Record<string, import('../faults.mjs').Fault>} */
 export const chance = {
   choiceIsChance: {
-    file: 'server/engine/search/liveness/stateDraws.ts',
+    file: 'server/engine/search/liveness/stateRandomChoices.ts',
     replace: 'isChance: choices[depth].isChance === true',
     by: 'isChance: true',
     trap,
@@ -19,14 +19,14 @@ export const chance = {
     test: 'a draw is not repeated within a tick',
   },
   driftIsChance: {
-    file: 'server/engine/search/liveness/stateDraws.ts',
-    replace: 'if (!drawsDelays(model, node)) return []',
+    file: 'server/engine/search/liveness/stateRandomChoices.ts',
+    replace: 'if (!hasRandomDelays(model, node)) return []',
     by: '',
     trap,
     test: 'drift is not chance',
   },
   delaysAreWholeTicks: {
-    file: 'server/engine/search/liveness/stateDraws.ts',
+    file: 'server/engine/search/liveness/stateRandomChoices.ts',
     replace: 'return (this.#model.clock?.tick ?? 1) > 1',
     by: 'return false',
     trap,
@@ -34,8 +34,8 @@ export const chance = {
   },
   firingNeedsNoDelay: {
     file: 'server/engine/search/liveness/betweenTicks.ts',
-    replace: '(due || notDue ? impossible : possible)',
-    by: 'possible',
+    replace: '(due || notDue ? disabledEdge : enabledEdge)',
+    by: 'enabledEdge',
     trap,
     test: 'a delay between two ticks is luck, too',
   },

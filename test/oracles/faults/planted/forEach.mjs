@@ -19,8 +19,8 @@ export const forEach = {
   },
   lastDebtCounts: {
     file: 'server/engine/search/liveness/liveness.ts',
-    replace: 'isOutside: isOutside || debts.isOutside',
-    by: 'isOutside: debts.isOutside',
+    replace: 'isOutside: isOutside || truncated.isOutside',
+    by: 'isOutside: truncated.isOutside',
     trap,
     test: 'a bound that cuts one instance in debt leaves the whole unknown',
   },

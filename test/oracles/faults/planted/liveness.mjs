@@ -31,14 +31,14 @@ export const liveness = {
     test: 'a goal is unknown if a bound cuts a run that owes it',
   },
   debtEndsWithCondition: {
-    file: 'server/engine/search/liveness/debtsAtCuts.ts',
-    replace: 'owes[target] || !among(target)',
-    by: 'owes[target] || !among(target) || !entered(target)',
+    file: 'server/engine/search/liveness/pendingAtBounds.ts',
+    replace: 'isPending[target] || !among(target)',
+    by: 'isPending[target] || !among(target) || !entered(target)',
     trap: 'test/server/engine/search/liveness/underBound.slow.test.ts',
     test: 'a run still owes the goal after it has left the condition',
   },
   spentTimerCutsNoDebt: {
-    file: 'server/engine/search/liveness/debtsAtCuts.ts',
+    file: 'server/engine/search/liveness/pendingAtBounds.ts',
     replace: 'timerBudgets.slots.size > 0',
     by: 'false',
     trap: 'test/server/engine/search/liveness/underBound.slow.test.ts',

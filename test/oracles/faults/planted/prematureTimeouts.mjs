@@ -28,7 +28,7 @@ export const prematureTimeouts = {
     'never rests',
   ),
   anyStepContinues: inFile('search/liveness/fairContinuation.ts')(
-    'return graph.isOwed(edge)',
+    'return graph.isForcedByFairness(edge)',
     'return true',
     'needs a restart',
   ),

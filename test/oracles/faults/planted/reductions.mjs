@@ -158,8 +158,8 @@ export const reductions = {
   },
   visibleLeader: {
     file: 'server/strategies/partialOrder/ampleSets.ts',
-    replace: 'if (unseen) return { set, leader, unseen, inside }',
-    by: 'return { set, leader, unseen: unseen ?? [], inside }',
+    replace: 'if (hiddenFromProperties) return { set, proviso, hiddenFromProperties, hiddenFromBound }',
+    by: 'return { set, proviso, hiddenFromProperties: hiddenFromProperties ?? [], hiddenFromBound }',
     trap: 'test/server/strategies/reductions/partialOrderTraps.test.ts',
     test: 'a step that a property sees is not taken alone',
   },

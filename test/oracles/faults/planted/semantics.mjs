@@ -130,8 +130,8 @@ export const semantics = {
   },
   replacedNoticeIsOwed: {
     file: 'server/engine/search/liveness/obligations.ts',
-    replace: 'return this.#settledByOptional(a, index)',
-    by: 'return this.#owe(this.#settledByOptional(a, index))',
+    replace: 'return this.#dischargedByOptional(a, index)',
+    by: 'return this.#enable(this.#dischargedByOptional(a, index))',
     trap: 'test/server/engine/semantics/traps/overlap.test.ts',
     test: 'need not arrive',
   },

@@ -80,7 +80,7 @@ export const weather = {
   },
   unfairLoopCounts: {
     file: `${folder}/loops.ts`,
-    replace: 'labels.levelOf(label) === Level.weak && ',
+    replace: 'labels.levelOf(label) === LabelLevel.weak && ',
     by: '',
     trap,
     test: 'a recovery phase does not overlook a strongly fair input',

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { Components } from '../../../../server/engine/search/core/components.js'
+import { ComponentIds } from '../../../../server/engine/search/core/componentIds.js'
 import { effort, longTest, scaledTest } from '../../../effort.js'
 import { shardedTickets } from '../../../models/shardedTickets.js'
 import { replay } from '../../../oracles/reference/replay.js'
@@ -26,10 +26,10 @@ scaledTest('random protocols have the same result in two threads as in one', asy
 })
 
 longTest('wide levels are sampled in samples, and keys are repacked meanwhile', async (t) => {
-  const { packedAtOnce } = Components
-  Components.packedAtOnce = 0
+  const { maxStatesRepackedAtOnce } = ComponentIds
+  ComponentIds.maxStatesRepackedAtOnce = 0
   t.after(() => {
-    Components.packedAtOnce = packedAtOnce
+    ComponentIds.maxStatesRepackedAtOnce = maxStatesRepackedAtOnce
   })
   const tickets = shardedTickets(4) as unknown as Protocol
   const predicate = ({ client }: { client: readonly { context: { ticket: number } }[] }) =>

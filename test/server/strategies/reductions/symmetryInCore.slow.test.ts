@@ -5,7 +5,7 @@ import * as fc from 'fast-check'
 import { type PropertyKinds, type Protocol, protocol, type View } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/engine/checker/check.js'
 import { now, pure } from '../../../../server/engine/confinement/index.js'
-import { Components } from '../../../../server/engine/search/core/components.js'
+import { ComponentIds } from '../../../../server/engine/search/core/componentIds.js'
 import type { Limits } from '../../../../server/engine/search/limits.js'
 import { raft } from '../../../bench/raft.js'
 import { effort, longTest, scaledTest, test } from '../../../effort.js'
@@ -66,10 +66,10 @@ longTest('with partial order, random protocols have the same result in two threa
 })
 
 longTest('Raft has the same orbits while keys are repacked piece by piece', async (t) => {
-  const { packedAtOnce } = Components
-  Components.packedAtOnce = 0
+  const { maxStatesRepackedAtOnce } = ComponentIds
+  ComponentIds.maxStatesRepackedAtOnce = 0
   t.after(() => {
-    Components.packedAtOnce = packedAtOnce
+    ComponentIds.maxStatesRepackedAtOnce = maxStatesRepackedAtOnce
   })
   assert.ok(await assertAsPlain(raft({ terms: 2, candidates: 3 }) as unknown as Protocol, { depth: 11 }))
 })

@@ -9,8 +9,8 @@ import {
   doValuesRise,
   incidentsOf,
   isUnlimited,
+  minRecordsForGrowth,
   obstacleInOptions,
-  recordsOfSearch,
   type Search,
 } from '../../../search/index.js'
 import type { Attempt } from '../attempt.js'
@@ -53,7 +53,7 @@ export class InfiniteModelCutoff {
     if (clock.checkSeconds < thresholds.endlessSeconds || !isUnlimited(search, options)) return false
     const { rises, isDone, work } = evidence.probe
     const isProbed = isDone || work >= maxProbePortions * thresholds.portion
-    this.#isOverdue ||= isProbed && rises.records > Math.max(recordsOfSearch, search.levelEnds.length)
+    this.#isOverdue ||= isProbed && rises.records > Math.max(minRecordsForGrowth, search.levelEnds.length)
     return this.#isOverdue
   }
 

@@ -3,11 +3,11 @@ import type { Protocol } from '../../../../../protocols/model/index.js'
 import { pure } from '../../../confinement/index.js'
 import {
   doValuesRise,
+  type GrowthFindings,
   Liveness,
   networkGrows,
   networksPerConfiguration,
   nodeWithDeadLetters,
-  type Rises,
   type Search,
   workOf,
 } from '../../../search/index.js'
@@ -51,7 +51,7 @@ export interface SearchObservations {
   readonly seeksPaths: boolean
 }
 
-export interface ModelProfile extends SearchObservations, Rises {}
+export interface ModelProfile extends SearchObservations, GrowthFindings {}
 
 /** Below this ratio, message sets cost more than they save. Trying them early needs the higher one. */
 const minNetworksPerConfiguration = { early: 100, late: 20 }

@@ -1,11 +1,11 @@
 /** Expands states without a partial-order reduction: by all their moves, or by their macro steps. */
 import { judgeStuck } from './imports'
 import { applyMacroSteps } from './macroSteps'
-import { field_judgesStuck, field_macroSteps, field_nodes, field_outgrown, field_stopped, get } from './memory'
-import { applyAllMoves, enter, finish, progress } from './moves'
-import { batch, furnishRows, rowCount } from './rows'
-import { settle } from './settling'
-import { alone, interrupted, leaveStuck, stopAt } from './thread'
+import { field_judgesStuck, field_macroSteps, field_nodes, field_layoutOverflow, field_stopped, getField } from './memory'
+import { applyAllMoves, beginExpansion, endExpansion, hasProgress } from './moves'
+import { lookUpBatchSize, ensureSuccessorBuffer, bufferedCount } from './successorBuffer'
+import { flushSuccessors } from './flushing'
+import { isSingleThreaded, mustStopRound, reportStuck, stopAt } from './thread'
 
 /**
  * Fully expands the states in [`from`, `to`). May leave successors in the buffer, for the next call to continue.
@@ -13,34 +13,34 @@ import { alone, interrupted, leaveStuck, stopAt } from './thread'
  * @returns the first state that was not expanded
  */
 export function expandInFull(from: u32, to: u32): u32 {
-  furnishRows()
+  ensureSuccessorBuffer()
   for (let number = from; number < to; number++) {
     expand(number)
     // In a parallel round, a state whose successors overflow the key layout is deferred instead of stopping here.
-    if (alone && (get(field_stopped) | get(field_outgrown))) return number
-    if (rowCount >= batch) {
-      settle()
-      if (get(field_stopped)) return number
-      if (!alone && interrupted()) return number + 1
+    if (isSingleThreaded && (getField(field_stopped) | getField(field_layoutOverflow))) return number
+    if (bufferedCount >= lookUpBatchSize) {
+      flushSuccessors()
+      if (getField(field_stopped)) return number
+      if (!isSingleThreaded && mustStopRound()) return number + 1
     }
   }
   return to
 }
 
 function expand(number: u32): void {
-  const nodes = get(field_nodes)
-  const rowsBefore = rowCount
-  enter(number)
-  if (get(field_macroSteps)) applyMacroSteps(nodes)
+  const nodes = getField(field_nodes)
+  const bufferedBefore = bufferedCount
+  beginExpansion(number)
+  if (getField(field_macroSteps)) applyMacroSteps(nodes)
   else applyAllMoves(nodes)
-  if (!finish(number, rowsBefore)) return
-  if (progress || get(field_stopped) || !get(field_judgesStuck)) return
-  if (!alone) {
-    leaveStuck(number)
+  if (!endExpansion(number, bufferedBefore)) return
+  if (hasProgress || getField(field_stopped) || !getField(field_judgesStuck)) return
+  if (!isSingleThreaded) {
+    reportStuck(number)
     return
   }
-  settle()
-  if (get(field_stopped)) return
+  flushSuccessors()
+  if (getField(field_stopped)) return
   judgeStuck(number)
   stopAt(number)
 }

@@ -5,8 +5,8 @@
  * machine or predicate throws then, the callback answers "unknown".
  */
 
-/** Values of `what` in {@link fill}; must match `moveLists.ts`. */
-export namespace what {
+/** Values of `requestKind` in {@link fill}; must match `moveLists.ts`. */
+export namespace requestKind {
   /** Contents of a node's mailbox. */
   export const contents: u32 = 0
   /** Moves of the message at a position of the mailbox. */

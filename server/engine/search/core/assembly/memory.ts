@@ -2,7 +2,7 @@
  * The core's shared memory. Threads share it, so all data lives at raw addresses rather than in objects: a fixed
  * `header`, tables and memos. A block is reallocated only when no other thread can be reading it.
  */
-import { firstWith, give, sumOf, take } from './storage/freeBlocks'
+import { firstFit, addFreeBlock, totalBytesOf, takeFromBlock } from './storage/freeBlocks'
 
 /** Address of the header. Its field offsets must match those in `coreMemory.ts`. */
 export const header: u32 = 1024
@@ -12,9 +12,9 @@ export const field_top: u32 = 0
 export const field_stopped: u32 = 4
 export const field_states: u32 = 8
 export const field_configurations: u32 = 12
-export const field_words: u32 = 16
+export const field_keyWords: u32 = 16
 export const field_messages: u32 = 20
-export const field_with: u32 = 24
+export const field_mailboxAfterSend: u32 = 24
 export const field_observed: u32 = 28
 export const field_global: u32 = 32
 export const field_steps: u32 = 36
@@ -31,7 +31,7 @@ export const field_allocating: u32 = 80
 export const field_crowded: u32 = 84
 export const field_to: u32 = 92
 export const field_components: u32 = 96
-export const field_sound: u32 = 100
+export const field_safeObserverStates: u32 = 100
 export const field_judgesNodes: u32 = 104
 export const field_configuration: u32 = 108
 export const field_configurationWords: u32 = 112
@@ -44,10 +44,10 @@ export const field_own: u32 = 520
 export const field_mailboxMoves: u32 = 524
 export const field_contents: u32 = 528
 export const field_threads: u32 = 532
-export const field_layouts: u32 = 540
+export const field_layoutVersion: u32 = 540
 /** Upper estimate of the number of new states in the current parallel round. */
 export const field_expected: u32 = 544
-export const field_outgrown: u32 = 548
+export const field_layoutOverflow: u32 = 548
 /** Size of a message in the contents of a mailbox, in bytes; see `moves.ts`. */
 export const field_messageBytes: u32 = 552
 export const field_keyBytes: u32 = 560
@@ -87,20 +87,20 @@ export const field_portions: u32 = 556
  * Next hash index segment to enlarge, and the number already handled. All threads write these two words, so they are
  * kept apart from the others to avoid false sharing.
  */
-export const field_nextPart: u32 = 832
-export const field_madeRoom: u32 = 836
-/** 64-bit mask of the state index's segments to enlarge early; see `chooseEarlyParts` in `tables/parts.ts`. */
-export const field_earlyParts: u32 = 848
+export const field_nextSegment: u32 = 832
+export const field_enlargedSegments: u32 = 836
+/** 64-bit mask of the state index's segments to enlarge early; see `chooseEarlySegments` in `tables/hashIndex.ts`. */
+export const field_earlySegments: u32 = 848
 /** Address of the 28-byte block that tracks the repacking of a table; see `repack.ts`. */
 export const repacking: u32 = header + 960
 /**
  * May the core abandon the current state and expand it later? Kept apart from the other fields to avoid false sharing,
  * because it changes twice per state.
  */
-export const field_mayWait: u32 = 896
+export const field_mayDefer: u32 = 896
 
 @inline
-export function get(offset: u32): u32 {
+export function getField(offset: u32): u32 {
   return load<u32>(header + offset)
 }
 
@@ -114,15 +114,15 @@ export function get(offset: u32): u32 {
 export function allocate(bytes: u32): u32 {
   const size = (bytes + 15) & ~15
   lock()
-  let at = firstWith(get(field_free), size)
-  if (at !== 0) store<u32>(header + field_free, take(get(field_free), at, size))
+  let at = firstFit(getField(field_free), size)
+  if (at !== 0) store<u32>(header + field_free, takeFromBlock(getField(field_free), at, size))
   else {
-    at = get(field_top)
+    at = getField(field_top)
     const end = <u64>at + <u64>size + 16
     if (end > (<u64>memory.size()) << 16) {
       const missing = <u32>((end - ((<u64>memory.size()) << 16) + 0xffff) >> 16)
       // Grow by a quarter, up to 128 MiB. If that fails, grow by just the missing pages.
-      if (memory.grow(max(missing, min(memory.size() >> 2, 2048))) === -1 && memory.grow(missing) === -1) exhaust()
+      if (memory.grow(max(missing, min(memory.size() >> 2, 2048))) === -1 && memory.grow(missing) === -1) trapOutOfMemory()
     }
     store<u32>(header + field_top, <u32>end - 16)
   }
@@ -132,7 +132,7 @@ export function allocate(bytes: u32): u32 {
 
 /** Takes the spin lock that guards the free blocks and pages. */
 export function lock(): void {
-  while (atomic.cmpxchg<u32>(header + field_allocating, 0, 1) !== 0) if (get(field_exhausted)) unreachable()
+  while (atomic.cmpxchg<u32>(header + field_allocating, 0, 1) !== 0) if (getField(field_exhausted)) unreachable()
 }
 
 export function unlock(): void {
@@ -140,7 +140,7 @@ export function unlock(): void {
 }
 
 /** Traps on out-of-memory, and sets a flag so that other threads do not wait for this one. */
-function exhaust(): void {
+function trapOutOfMemory(): void {
   atomic.store<u32>(header + field_exhausted, 1)
   unreachable()
 }
@@ -151,11 +151,11 @@ export function free(at: u32, bytes: u32): void {
   const size = (bytes + 15) & ~15
   memory.fill(at, 0, size)
   lock()
-  store<u32>(header + field_free, give(get(field_free), at, size))
+  store<u32>(header + field_free, addFreeBlock(getField(field_free), at, size))
   unlock()
 }
 
 /** Size of all free blocks, in bytes. Single-threaded. */
 export function freeBytes(): u32 {
-  return sumOf(get(field_free))
+  return totalBytesOf(getField(field_free))
 }

@@ -1,43 +1,43 @@
 /**
  * Computes a state's successors by applying the recorded moves (cached steps) of its messages, nodes and environment.
  */
-import { adapt } from './adapting'
+import { changeLayout } from './layoutChange'
 import { addCombination, combinationOf } from './tables/combinations'
-import { numberOf, unknown } from './tables/configurations'
+import { configurationIdOf, unknownId } from './tables/configurations'
 import { noteRequest } from './cluster/sending'
 import { answer_true, answer_unknown, answerOf, forgetAnswers } from './tables/conditions'
-import { fill, isPremature, observe, putIn, what } from './imports'
+import { fill, isPremature, observe, putIn, requestKind } from './imports'
 import { component, pack, setComponent } from './tables/layout'
-import { remembered } from './tables/memo'
-import { contentsOf, deliver, effectsOf, envelopeIn, firstOfTime, fullOf, gatedMovesOf, isGate, isProgress, isRejected, isRepeated, lose, mailboxMovesOf, mailboxParts, message_delivered, moveBytes, move_a, move_b, move_kind, move_local, move_mailbox, move_observations, move_surroundings, ownOf, ownParts, rejectedOf, tick, timePart, timer } from './tables/moveLists'
-import { afterQuiet, claimEntry, furnishQuiet, hasQuiet, isEntryOf, maxMessages, quiet_loops, quiet_positions, quiet_progress, quietEntry } from './tables/quiet'
-import { allocate, field_bounded, field_components, field_configuration, field_crowded, field_mailboxMoves, field_mayWait, field_messageBytes, field_observed, field_observers, field_outgrown, field_queues, field_receivers, field_steps, field_stopped, field_symmetry, field_with, field_words, get, header } from './memory'
-import { beginState, dropRows, endState, keepRow, makeRoomForRows, room, row, row_a, row_b, row_before, row_configuration, row_key, row_kind, row_parent, rowCount, skipLoops } from './rows'
-import { readState, settle, show } from './settling'
+import { memoGet } from './tables/memo'
+import { mailboxContentsOf, deliver, messageMovesOf, envelopeIn, firstTimeKind, queueCapacityOf, gatedMovesOf, isGate, isProgress, isRejected, isRepeated, lose, mailboxMovesOf, mailboxParts, message_delivered, moveBytes, move_a, move_b, move_kind, move_local, move_mailbox, move_observations, move_environment, ownMovesOf, ownParts, rejectablePositionsOf, tick, timePart, timer } from './tables/moveLists'
+import { nextEffectivePosition, claimEntry, ensureNoOpCache, hasNoOpCache, isEntryOf, maxMessages, noOp_loops, noOp_positions, noOp_progress, noOpEntry } from './tables/noOpMessages'
+import { allocate, field_bounded, field_components, field_configuration, field_crowded, field_mailboxMoves, field_mayDefer, field_messageBytes, field_observed, field_observers, field_layoutOverflow, field_queues, field_receivers, field_steps, field_stopped, field_symmetry, field_mailboxAfterSend, field_keyWords, getField, header } from './memory'
+import { beginState, truncateBuffer, endState, bufferSuccessor, growSuccessorBuffer, bufferCapacity, successor, successor_a, successor_b, successor_parentConfiguration, successor_configuration, successor_key, successor_kind, successor_parent, bufferedCount, skipLoops } from './successorBuffer'
+import { readState, flushSuccessors, showState } from './flushing'
 import { representative, representKey } from './symmetry/representative'
 import { crowded } from './tables/table'
-import { alone, mayAsk, putOff, setState, state, stateKey } from './thread'
+import { isSingleThreaded, mayCallChecker, deferState, setState, state, stateKey } from './thread'
 
 /** Per node, the addresses of the current state's move lists: its own moves, and those that depend on its mailbox. */
 let ownLists: u32 = 0
 let mailboxLists: u32 = 0
 /** How many parts of the nodes' own move lists must be applied in the current state; the later parts are empty. */
 let usedParts: u32 = 0
-/** Id of the current state's configuration; {@link unknown} if no transition has to be judged. */
+/** Id of the current state's configuration; {@link unknownId} if no transition has to be judged. */
 let configuration: u32 = 0
 /** Whether any action other than a fault is enabled in the current state. */
-export let progress: bool = false
+export let hasProgress: bool = false
 /** Whether a message is deliverable in the current state, which makes every timeout premature. */
-let delivers: bool = false
+let canDeliver: bool = false
 /**
  * Whether the current state must be deferred: it needs a move that this thread may not request, or a value's id
  * overflows the key layout.
  */
-export let missing: bool = false
+export let mustDefer: bool = false
 
 /** Defers the current state. */
-export function miss(): void {
-  missing = true
+export function deferCurrentState(): void {
+  mustDefer = true
 }
 
 export function prepareMoves(): void {
@@ -49,45 +49,45 @@ export function prepareMoves(): void {
 @inline
 export function applyAllMoves(nodes: u32): void {
   if (!applyMessages(nodes)) return
-  delivers = progress
+  canDeliver = hasProgress
   if (findLists(nodes)) applyLists(nodes)
 }
 
 /** Loads a state for expansion. */
 @inline
-export function enter(number: u32): void {
+export function beginExpansion(number: u32): void {
   setState(number)
   readState(number, stateKey)
   beginState()
   forgetAnswers()
-  missing = false
-  progress = false
-  configuration = get(field_steps) ? numberOf(stateKey, alone || !get(field_bounded)) : unknown
-  if (mayAsk) store<u32>(header + field_mayWait, 1)
+  mustDefer = false
+  hasProgress = false
+  configuration = getField(field_steps) ? configurationIdOf(stateKey, isSingleThreaded || !getField(field_bounded)) : unknownId
+  if (mayCallChecker) store<u32>(header + field_mayDefer, 1)
 }
 
 /**
  * Ends the expansion of the current state.
  *
- * @param rowsBefore number of successors that were buffered before it
+ * @param bufferedBefore number of successors that were buffered before it
  * @returns `false` if the state must be deferred
  */
 @inline
-export function finish(number: u32, rowsBefore: u32): bool {
-  if (mayAsk) store<u32>(header + field_mayWait, 0)
-  if (missing) {
-    dropRows(rowsBefore)
-    if (!alone) putOff(number)
+export function endExpansion(number: u32, bufferedBefore: u32): bool {
+  if (mayCallChecker) store<u32>(header + field_mayDefer, 0)
+  if (mustDefer) {
+    truncateBuffer(bufferedBefore)
+    if (!isSingleThreaded) deferState(number)
     return false
   }
-  endState(rowsBefore)
+  endState(bufferedBefore)
   return true
 }
 
 /** Adds the successors from messages, in order. @returns `false` if the state must be deferred or the search stops */
 @inline
 function applyMessages(nodes: u32): bool {
-  if (!get(field_queues)) return applyMessagesTo(0, nodes, nodes)
+  if (!getField(field_queues)) return applyMessagesTo(0, nodes, nodes)
   for (let node: u32 = 0; node < nodes; node++) {
     if (!applyMessagesTo(node, node + 1, nodes) || !applyRejections(node, nodes)) return false
   }
@@ -97,10 +97,10 @@ function applyMessages(nodes: u32): bool {
 /** Adds the successors from deliveries, duplicates and losses at the nodes in [`from`, `to`). */
 @inline
 function applyMessagesTo(from: u32, to: u32, nodes: u32): bool {
-  return hasQuiet() ? applyUnlessQuiet(from, to, nodes) : applyEach(from, to, nodes)
+  return hasNoOpCache() ? applySkippingNoOps(from, to, nodes) : applyEach(from, to, nodes)
 }
 
-function applyUnlessQuiet(from: u32, to: u32, nodes: u32): bool {
+function applySkippingNoOps(from: u32, to: u32, nodes: u32): bool {
   return applyMailboxes(from, to, nodes, true)
 }
 
@@ -110,124 +110,124 @@ function applyEach(from: u32, to: u32, nodes: u32): bool {
 
 /** Adds the successors in which a node's full queue rejects a message. Its mailbox contents must be recorded. */
 function applyRejections(node: u32, nodes: u32): bool {
-  const first = get(field_configuration)
-  const messageBytes = get(field_messageBytes)
-  const contents = contentsOf(node, first)
-  if (load<u32>(contents) <= fullOf(node)) return true
-  let positions = rejectedOf(node, nodes)
+  const first = getField(field_configuration)
+  const messageBytes = getField(field_messageBytes)
+  const contents = mailboxContentsOf(node, first)
+  if (load<u32>(contents) <= queueCapacityOf(node)) return true
+  let positions = rejectablePositionsOf(node, nodes)
   if (positions === 0) {
-    if (!asked(what.rejections, node, 0)) return false
-    positions = rejectedOf(node, nodes)
+    if (!requestMoves(requestKind.rejections, node, 0)) return false
+    positions = rejectablePositionsOf(node, nodes)
   }
   for (let at = positions + 4; at < positions + load<u32>(positions); at += 4) {
     const position = load<u32>(at)
     const message = contents + 4 + position * messageBytes
     const word = load<u32>(message) | isRejected
-    let list = effectsOf(node, nodes, word)
+    let list = messageMovesOf(node, nodes, word)
     if (list === 0) {
-      if (!asked(what.rejections, node, 0)) return false
-      list = effectsOf(node, nodes, word)
+      if (!requestMoves(requestKind.rejections, node, 0)) return false
+      list = messageMovesOf(node, nodes, word)
     }
     const without = message + messageBytes - 4
-    if (load<u32>(without) === 0 && !asked(what.lost, node, position)) return false
+    if (load<u32>(without) === 0 && !requestMoves(requestKind.lost, node, position)) return false
     const end = list + load<u32>(list)
     for (let move = list + 4; move < end; move += moveBytes + ((load<u32>(move) >> 16) << 2)) {
-      begin(move, nodes)
-      setComponent(row + row_key, first + node, load<u32>(without) - 1)
-      store<u32>(row, envelopeIn(word), row_a)
-      store<u32>(row, ~(position | load<u32>(move, move_b)), row_b)
-      apply(move, node, nodes)
-      if (missing || !kept()) return false
+      beginSuccessor(move, nodes)
+      setComponent(successor + successor_key, first + node, load<u32>(without) - 1)
+      store<u32>(successor, envelopeIn(word), successor_a)
+      store<u32>(successor, ~(position | load<u32>(move, move_b)), successor_b)
+      applyToSuccessor(move, node, nodes)
+      if (mustDefer || !emitSuccessor()) return false
     }
   }
   return true
 }
 
-/** @param isCached use the cache of tables/quiet.ts? Must be a constant, so that inlining drops the unused code. */
+/** @param isCached use the cache of tables/noOpMessages.ts? Must be a constant, so that inlining drops the unused code. */
 @inline
 function applyMailboxes(from: u32, to: u32, nodes: u32, isCached: bool): bool {
-  const first = get(field_configuration)
-  const messageBytes = get(field_messageBytes)
+  const first = getField(field_configuration)
+  const messageBytes = getField(field_messageBytes)
   const environment = isCached ? component(stateKey, nodes) : 0
   for (let node = from; node < to; node++) {
     const local = isCached ? component(stateKey, node) : 0
     const mailbox = isCached ? component(stateKey, first + node) : 0
-    let entry = isCached ? quietEntry(node, local, mailbox, environment) : 0
-    let quiet: u64 = 0
-    if (isCached && isEntryOf(entry, node, local, mailbox, environment) && skipQuiet(entry)) {
-      quiet = load<u64>(entry, quiet_positions)
-      if (~quiet === 0) continue
+    let entry = isCached ? noOpEntry(node, local, mailbox, environment) : 0
+    let noOpMask: u64 = 0
+    if (isCached && isEntryOf(entry, node, local, mailbox, environment) && skipNoOps(entry)) {
+      noOpMask = load<u64>(entry, noOp_positions)
+      if (~noOpMask === 0) continue
       entry = 0
     }
-    let contents = contentsOf(node, first)
+    let contents = mailboxContentsOf(node, first)
     if (contents === 0) {
-      if (!asked(what.contents, node, 0)) return false
-      contents = contentsOf(node, first)
+      if (!requestMoves(requestKind.contents, node, 0)) return false
+      contents = mailboxContentsOf(node, first)
     }
     const count = load<u32>(contents)
-    let withRows: u64 = 0
-    let quietLoops: u32 = 0
-    let quietKinds: u32 = 0
+    let withSuccessors: u64 = 0
+    let noOpLoops: u32 = 0
+    let noOpKinds: u32 = 0
     for (let position: u32 = 0; ; position++) {
-      if (isCached) position = afterQuiet(quiet, position)
+      if (isCached) position = nextEffectivePosition(noOpMask, position)
       if (position >= count) break
       const message = contents + 4 + position * messageBytes
       const word = load<u32>(message)
       if (word & isRepeated) continue
-      let list = effectsOf(node, nodes, word)
+      let list = messageMovesOf(node, nodes, word)
       if (list === 0) {
-        if (!asked(what.effects, node, position)) return false
-        list = effectsOf(node, nodes, word)
+        if (!requestMoves(requestKind.effects, node, position)) return false
+        list = messageMovesOf(node, nodes, word)
       }
       let loops: u32 = 0
       let kinds: u32 = 0
-      let hasRow = false
+      let hasSuccessor = false
       const listEnd = list + load<u32>(list)
-      if (!isCached && listEnd === list + 4) furnishQuiet()
+      if (!isCached && listEnd === list + 4) ensureNoOpCache()
       for (let move = list + 4; move < listEnd; move += moveBytes + ((load<u32>(move) >> 16) << 2)) {
         const kind = load<u32>(move) & 0xff
         if (kind <= lose && kind !== deliver + 1) {
           const isDelivery = kind === deliver
           const place = message + (isDelivery ? message_delivered : messageBytes - 4)
-          if (load<u32>(place) === 0 && !asked(isDelivery ? what.delivered : what.lost, node, position)) return false
+          if (load<u32>(place) === 0 && !requestMoves(isDelivery ? requestKind.delivered : requestKind.lost, node, position)) return false
           if (load<u32>(place) - 1 === component(stateKey, first + node) && changesNothing(move, node, nodes) && skipLoops(1)) {
-            if (load<u32>(move) & isProgress) progress = true
-            if (!isCached) furnishQuiet()
+            if (load<u32>(move) & isProgress) hasProgress = true
+            if (!isCached) ensureNoOpCache()
             kinds |= load<u32>(move)
             loops++
             continue
           }
-          begin(move, nodes)
-          setComponent(row + row_key, first + node, load<u32>(place) - 1)
-        } else begin(move, nodes)
-        store<u32>(row, envelopeIn(word), row_a)
-        store<u32>(row, position | load<u32>(move, move_b), row_b)
-        apply(move, node, nodes)
-        if (missing || !kept()) return false
-        hasRow = true
+          beginSuccessor(move, nodes)
+          setComponent(successor + successor_key, first + node, load<u32>(place) - 1)
+        } else beginSuccessor(move, nodes)
+        store<u32>(successor, envelopeIn(word), successor_a)
+        store<u32>(successor, position | load<u32>(move, move_b), successor_b)
+        applyToSuccessor(move, node, nodes)
+        if (mustDefer || !emitSuccessor()) return false
+        hasSuccessor = true
       }
       if (!isCached) continue
-      if (hasRow) withRows |= (<u64>1) << <u64>position
+      if (hasSuccessor) withSuccessors |= (<u64>1) << <u64>position
       else {
-        quietLoops += loops
-        quietKinds |= kinds
+        noOpLoops += loops
+        noOpKinds |= kinds
       }
     }
     if (!isCached || entry === 0 || count > maxMessages) continue
     claimEntry(entry, node, local, mailbox, environment)
-    store<u64>(entry, ~withRows, quiet_positions)
-    store<u32>(entry, quietLoops, quiet_loops)
-    store<u32>(entry, quietKinds & isProgress, quiet_progress)
+    store<u64>(entry, ~withSuccessors, noOp_positions)
+    store<u32>(entry, noOpLoops, noOp_loops)
+    store<u32>(entry, noOpKinds & isProgress, noOp_progress)
   }
   return true
 }
 
 /** Counts the self-loops in an entry of the no-op message cache. @returns `false` if they must be buffered */
 @inline
-function skipQuiet(entry: u32): bool {
-  const loops = load<u32>(entry, quiet_loops)
+function skipNoOps(entry: u32): bool {
+  const loops = load<u32>(entry, noOp_loops)
   if (loops === 0) return true
-  if (load<u32>(entry, quiet_progress)) progress = true
+  if (load<u32>(entry, noOp_progress)) hasProgress = true
   return skipLoops(loops)
 }
 
@@ -237,8 +237,8 @@ function changesNothing(move: u32, node: u32, nodes: u32): bool {
   return (
     load<u32>(move, move_local) === component(stateKey, node) &&
     load<u32>(move, move_kind) >> 16 === 0 &&
-    load<u32>(move, move_surroundings) === component(stateKey, nodes) &&
-    (load<u32>(move, move_observations) === 0 || get(field_observers) === 0)
+    load<u32>(move, move_environment) === component(stateKey, nodes) &&
+    (load<u32>(move, move_observations) === 0 || getField(field_observers) === 0)
   )
 }
 
@@ -247,40 +247,40 @@ function changesNothing(move: u32, node: u32, nodes: u32): bool {
  *
  * @returns `false` if the current state must be deferred, for example because this thread may not call the checker
  */
-export function asked(what: u32, node: u32, position: u32): bool {
-  return askedAbout(stateKey, what, node, position)
+export function requestMoves(what: u32, node: u32, position: u32): bool {
+  return requestMovesFor(stateKey, what, node, position)
 }
 
-/** Like {@link asked}, for the state with the given key. */
-export function askedAbout(key: u32, what: u32, node: u32, position: u32): bool {
-  if (mayAsk) {
+/** Like {@link requestMoves}, for the state with the given key. */
+export function requestMovesFor(key: u32, what: u32, node: u32, position: u32): bool {
+  if (mayCallChecker) {
     noteRequest(what)
-    show(key)
-    if (fill(what, node, position)) return !hasNoRoom()
+    showState(key)
+    if (fill(what, node, position)) return !deferIfNoRoom()
   }
-  missing = true
+  mustDefer = true
   return false
 }
 
 /** Defers the current state if the checker's answer does not fit: into the key layout or, in a round, into a memo. */
 @inline
-function hasNoRoom(): bool {
-  if (get(field_outgrown) === 0 && load<u32>(header + field_crowded) !== crowded) return false
-  missing = true
+function deferIfNoRoom(): bool {
+  if (getField(field_layoutOverflow) === 0 && load<u32>(header + field_crowded) !== crowded) return false
+  mustDefer = true
   return true
 }
 
 /** Finds the lists of moves for the current state. @returns `false` if the state must be deferred */
 @inline
 function findLists(nodes: u32): bool {
-  const hasMailboxMoves = get(field_mailboxMoves) !== 0
+  const hasMailboxMoves = getField(field_mailboxMoves) !== 0
   let inAnyPart: u32 = 0
   let inLaterParts: u32 = 0
   for (let node: u32 = 0; node <= nodes; node++) {
-    let list = ownOf(node, nodes)
+    let list = ownMovesOf(node, nodes)
     if (list === 0) {
-      if (!asked(what.own, node, 0)) return false
-      list = ownOf(node, nodes)
+      if (!requestMoves(requestKind.own, node, 0)) return false
+      list = ownMovesOf(node, nodes)
     }
     store<u32>(ownLists + (node << 2), list)
     if (node === nodes) break
@@ -290,7 +290,7 @@ function findLists(nodes: u32): bool {
     if (!hasMailboxMoves) continue
     list = mailboxMovesOf(node, nodes)
     if (list === 0) {
-      if (!asked(what.mailboxMoves, node, 0)) return false
+      if (!requestMoves(requestKind.mailboxMoves, node, 0)) return false
       list = mailboxMovesOf(node, nodes)
     }
     store<u32>(mailboxLists + (node << 2), list)
@@ -306,15 +306,15 @@ function applyLists(nodes: u32): void {
   for (let part: u32 = 0; part < usedParts; part++) {
     if (!applyPart(ownLists, part, ownParts, nodes)) return
   }
-  if (get(field_mailboxMoves) && !applyPart(mailboxLists, 0, mailboxParts, nodes)) return
+  if (getField(field_mailboxMoves) && !applyPart(mailboxLists, 0, mailboxParts, nodes)) return
   const list = load<u32>(ownLists + (nodes << 2))
   const end = list + load<u32>(list)
   for (let move = list + 4; move < end; move += moveBytes) {
     const kind = load<u32>(move) & 0xff
-    if (kind >= firstOfTime && !mayPass(kind === tick, nodes)) continue
-    begin(move, nodes)
-    if (kind >= firstOfTime) pass(nodes)
-    if (!kept()) return
+    if (kind >= firstTimeKind && !mayTimePass(kind === tick, nodes)) continue
+    beginSuccessor(move, nodes)
+    if (kind >= firstTimeKind) advanceTime(nodes)
+    if (!emitSuccessor()) return
   }
 }
 
@@ -334,9 +334,9 @@ function applyPart(lists: u32, part: u32, parts: u32, nodes: u32): bool {
         if (!applyGate(move, node, nodes)) return false
         continue
       }
-      begin(move, nodes)
-      apply(move, node, nodes)
-      if (missing || !kept()) return false
+      beginSuccessor(move, nodes)
+      applyToSuccessor(move, node, nodes)
+      if (mustDefer || !emitSuccessor()) return false
     }
   }
   return true
@@ -345,21 +345,21 @@ function applyPart(lists: u32, part: u32, parts: u32, nodes: u32): bool {
 /** Evaluates a gate's condition, and adds the successors from the moves behind it. @returns as {@link applyPart} */
 function applyGate(at: u32, node: u32, nodes: u32): bool {
   const isTimer = (load<u32>(at) & 0xff) === timer
-  if (load<u32>(at) & isProgress) progress = true
+  if (load<u32>(at) & isProgress) hasProgress = true
   const answer = isTimer ? prematurityOf(node, load<u32>(at, move_local)) : answerOf(load<u32>(at, move_local))
-  if (answer === answer_unknown) missing = true
-  if (missing || (!isTimer && answer !== answer_true)) return !missing
+  if (answer === answer_unknown) mustDefer = true
+  if (mustDefer || (!isTimer && answer !== answer_true)) return !mustDefer
   const gate = load<u32>(at, move_b) + <u32>(isTimer && answer === answer_true)
   let list = gatedMovesOf(node, nodes, gate)
   if (list === 0) {
-    if (!asked(what.gated, node, gate)) return false
+    if (!requestMoves(requestKind.gated, node, gate)) return false
     list = gatedMovesOf(node, nodes, gate)
   }
   const end = list + load<u32>(list)
   for (let move = list + 4; move < end; move += moveBytes + ((load<u32>(move) >> 16) << 2)) {
-    begin(move, nodes)
-    apply(move, node, nodes)
-    if (missing || !kept()) return false
+    beginSuccessor(move, nodes)
+    applyToSuccessor(move, node, nodes)
+    if (mustDefer || !emitSuccessor()) return false
   }
   return true
 }
@@ -367,26 +367,26 @@ function applyGate(at: u32, node: u32, nodes: u32): bool {
 /** Whether a timer is premature. Not cached: few states have no deliverable message, and those rarely recur. */
 @inline
 function prematurityOf(node: u32, place: u32): u32 {
-  if (delivers) return answer_true
-  if (!mayAsk) return answer_unknown
-  show(stateKey)
+  if (canDeliver) return answer_true
+  if (!mayCallChecker) return answer_unknown
+  showState(stateKey)
   return isPremature(node, place)
 }
 
 /** Address of the move that the next time step applies to a node; 0 if the node blocks time from passing. */
 @inline
-function timeOf(node: u32): u32 {
+function timeMoveOf(node: u32): u32 {
   const list = load<u32>(mailboxLists + (node << 2))
   const from = load<u32>(list + ((timePart - 1) << 2))
   return from < load<u32>(list + (timePart << 2)) ? list + from : 0
 }
 
 /** Whether the next time step is enabled in the current state. A tick that changes nothing is not. */
-function mayPass(isTick: bool, nodes: u32): bool {
-  const first = get(field_configuration)
+function mayTimePass(isTick: bool, nodes: u32): bool {
+  const first = getField(field_configuration)
   let changes = !isTick
   for (let node: u32 = 0; node < nodes; node++) {
-    const move = timeOf(node)
+    const move = timeMoveOf(node)
     if (move === 0) return false
     changes =
       changes ||
@@ -397,12 +397,12 @@ function mayPass(isTick: bool, nodes: u32): bool {
 }
 
 /** Applies the next time step to all nodes and mailboxes of the successor. */
-function pass(nodes: u32): void {
-  const first = get(field_configuration)
+function advanceTime(nodes: u32): void {
+  const first = getField(field_configuration)
   for (let node: u32 = 0; node < nodes; node++) {
-    const move = timeOf(node)
-    setComponent(row + row_key, node, load<u32>(move, move_local))
-    setComponent(row + row_key, first + node, load<u32>(move, move_mailbox))
+    const move = timeMoveOf(node)
+    setComponent(successor + successor_key, node, load<u32>(move, move_local))
+    setComponent(successor + successor_key, first + node, load<u32>(move, move_mailbox))
   }
 }
 
@@ -412,38 +412,38 @@ function pass(nodes: u32): void {
  * @returns `false` if the state must be deferred, or if the search has stopped
  */
 @inline
-export function kept(): bool {
-  if (!represented()) return false
-  while (!keepRow()) if (!isAdded()) return false
-  return rowCount < room || makeRoomForRows() || settled()
+export function emitSuccessor(): bool {
+  if (!canonicalise()) return false
+  while (!bufferSuccessor()) if (!internCombination()) return false
+  return bufferedCount < bufferCapacity || growSuccessorBuffer() || flushMidExpansion()
 }
 
 /** With symmetry, replaces the successor by its representative. @returns `false` if the state must be deferred */
 @inline
-export function represented(): bool {
-  return get(field_symmetry) === 0 || replacedByRepresentative()
+export function canonicalise(): bool {
+  return getField(field_symmetry) === 0 || replaceByRepresentative()
 }
 
-function replacedByRepresentative(): bool {
-  if (!representKey(row + row_key) || (mayAsk && hasNoRoom())) {
-    missing = true
+function replaceByRepresentative(): bool {
+  if (!representKey(successor + successor_key) || (mayCallChecker && deferIfNoRoom())) {
+    mustDefer = true
     return false
   }
-  pack(representative, get(field_components), row + row_key)
+  pack(representative, getField(field_components), successor + successor_key)
   return true
 }
 
 /** Interns the successor's combination of grouped components. @returns `false` if the state must be deferred */
-function isAdded(): bool {
-  if (mayAsk) {
-    if (addCombination(combinationOf(row + row_key))) return true
-    if (alone && !get(field_mayWait)) {
-      adapt()
+function internCombination(): bool {
+  if (mayCallChecker) {
+    if (addCombination(combinationOf(successor + successor_key))) return true
+    if (isSingleThreaded && !getField(field_mayDefer)) {
+      changeLayout()
       return true
     }
-    store<u32>(header + field_outgrown, 1)
+    store<u32>(header + field_layoutOverflow, 1)
   }
-  missing = true
+  mustDefer = true
   return false
 }
 
@@ -452,69 +452,69 @@ function isAdded(): bool {
  *
  * @returns `false` if the state must be deferred, or if the search has stopped
  */
-function settled(): bool {
-  if (!alone || !mayAsk) {
-    missing = true
+function flushMidExpansion(): bool {
+  if (!isSingleThreaded || !mayCallChecker) {
+    mustDefer = true
     return false
   }
   // Once some of its successors are stored, the current state cannot be deferred any more.
-  store<u32>(header + field_mayWait, 0)
-  settle()
-  return !get(field_stopped)
+  store<u32>(header + field_mayDefer, 0)
+  flushSuccessors()
+  return !getField(field_stopped)
 }
 
 /** Starts a successor as a copy of the current state, with the move's environment state. */
 @inline
-export function begin(move: u32, nodes: u32): void {
-  const bytes = get(field_words) << 2
-  for (let i: u32 = 0; i < bytes; i += 8) store<u64>(row + row_key + i, load<u64>(stateKey + i))
+export function beginSuccessor(move: u32, nodes: u32): void {
+  const bytes = getField(field_keyWords) << 2
+  for (let i: u32 = 0; i < bytes; i += 8) store<u64>(successor + successor_key + i, load<u64>(stateKey + i))
   const word = load<u32>(move, move_kind)
-  if (word & isProgress) progress = true
-  store<u32>(row, state, row_parent)
-  store<u32>(row, word & 0xff, row_kind)
-  store<u32>(row, load<u32>(move, move_a), row_a)
-  store<u32>(row, load<u32>(move, move_b), row_b)
-  store<u32>(row, configuration, row_before)
-  store<u32>(row, unknown, row_configuration)
-  setComponent(row + row_key, nodes, load<u32>(move, move_surroundings))
+  if (word & isProgress) hasProgress = true
+  store<u32>(successor, state, successor_parent)
+  store<u32>(successor, word & 0xff, successor_kind)
+  store<u32>(successor, load<u32>(move, move_a), successor_a)
+  store<u32>(successor, load<u32>(move, move_b), successor_b)
+  store<u32>(successor, configuration, successor_parentConfiguration)
+  store<u32>(successor, unknownId, successor_configuration)
+  setComponent(successor + successor_key, nodes, load<u32>(move, move_environment))
 }
 
 /** Applies a move to the successor: to its node, to the receivers' mailboxes, and to the observers. */
 @inline
-export function apply(move: u32, node: u32, nodes: u32): void {
-  setComponent(row + row_key, node, load<u32>(move, move_local))
-  const first = get(field_configuration)
+export function applyToSuccessor(move: u32, node: u32, nodes: u32): void {
+  setComponent(successor + successor_key, node, load<u32>(move, move_local))
+  const first = getField(field_configuration)
   const sent = load<u32>(move, move_kind) >> 16
-  for (let i: u32 = 0; i < sent; i++) send(load<u32>(move + moveBytes + (i << 2)), first)
+  for (let i: u32 = 0; i < sent; i++) addToMailbox(load<u32>(move + moveBytes + (i << 2)), first)
   const observations = load<u32>(move, move_observations)
   if (observations !== 0) moveObservers(nodes, observations)
 }
 
 @inline
-export function send(envelope: u32, first: u32): void {
-  const place = first + load<u32>(get(field_receivers) + (envelope << 2))
-  const mailbox = component(row + row_key, place)
-  let after = remembered(get(field_with), mailbox, envelope, 0)
+export function addToMailbox(envelope: u32, first: u32): void {
+  const place = first + load<u32>(getField(field_receivers) + (envelope << 2))
+  const mailbox = component(successor + successor_key, place)
+  let after = memoGet(getField(field_mailboxAfterSend), mailbox, envelope, 0)
   if (after === 0) {
-    if (mayAsk) after = putIn(mailbox, envelope) + 1
-    if (after === 0) missing = true
-    if (missing || hasNoRoom()) return
+    if (mayCallChecker) after = putIn(mailbox, envelope) + 1
+    if (after === 0) mustDefer = true
+    if (mustDefer || deferIfNoRoom()) return
   }
-  setComponent(row + row_key, place, after - 1)
+  setComponent(successor + successor_key, place, after - 1)
 }
 
 export function moveObservers(nodes: u32, observations: u32): void {
-  const observers = get(field_observers)
+  const observers = getField(field_observers)
   for (let observer: u32 = 0; observer < observers; observer++) {
     const place = nodes + 1 + observer
-    const before = component(row + row_key, place)
-    let after = remembered(get(field_observed), observer, before, observations)
+    const before = component(successor + successor_key, place)
+    let after = memoGet(getField(field_observed), observer, before, observations)
     if (after === 0) {
-      noteRequest(what.effects)
-      if (mayAsk) after = observe(observer, before, observations) + 1
-      if (after === 0) missing = true
-      if (missing || hasNoRoom()) return
+      noteRequest(requestKind.effects)
+      if (mayCallChecker) after = observe(observer, before, observations) + 1
+      if (after === 0) mustDefer = true
+      if (mustDefer || deferIfNoRoom()) return
     }
-    setComponent(row + row_key, place, after - 1)
+    setComponent(successor + successor_key, place, after - 1)
   }
 }

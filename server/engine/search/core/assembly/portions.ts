@@ -4,90 +4,90 @@
  * portions, starting from the end of the round.
  */
 import { chunkBits, predecessorChunkOf } from './tables/keys'
-import { allocate, field_from, field_portions, field_states, field_threads, field_to, get, header } from './memory'
-import { makerOf, thisThread } from './predecessors'
+import { allocate, field_from, field_portions, field_states, field_threads, field_to, getField, header } from './memory'
+import { creatingThreadOf, thisThread } from './predecessors'
 
 /** Binary logarithm of the number of states that a thread takes at a time (a portion). */
 const portionBits: u32 = 6
 /** Marks a claimed portion. An unclaimed portion's mark is the number of its states that are already expanded. */
-const taken: u32 = 0xffffffff
+const claimedMark: u32 = 0xffffffff
 
 /** The portion that this thread claimed last: its index, and the half-open range of its unexpanded states. */
 let portion: u32 = 0
 export let portionFrom: u32 = 0
 export let portionTo: u32 = 0
 
-/** Cursors over the portions: this thread's own are taken below index `own`, and all are taken from `rest` on. */
-let own: u32 = 0
-let rest: u32 = 0
+/** Cursors over the portions: this thread's own are taken below index `ownCursor`, and all are taken from `stealCursor` on. */
+let ownCursor: u32 = 0
+let stealCursor: u32 = 0
 
 @inline
 function firstPortion(): u32 {
-  return get(field_from) >> portionBits
+  return getField(field_from) >> portionBits
 }
 
 @inline
 function endOfPortions(): u32 {
-  return (get(field_to) + (1 << portionBits) - 1) >> portionBits
+  return (getField(field_to) + (1 << portionBits) - 1) >> portionBits
 }
 
-/** Allocates one mark per portion; see {@link taken}. @param maxStates largest number of states in a round */
+/** Allocates one mark per portion; see {@link claimedMark}. @param maxStates largest number of states in a round */
 export function preparePortions(maxStates: u32): void {
   store<u32>(header + field_portions, allocate(((maxStates >> portionBits) + 2) << 2))
 }
 
 /** Marks all states of a parallel batch as not yet taken. The main thread calls it before the others begin. */
 export function openRound(): void {
-  memory.fill(get(field_portions), 0, (endOfPortions() - firstPortion()) << 2)
+  memory.fill(getField(field_portions), 0, (endOfPortions() - firstPortion()) << 2)
 }
 
 /** Whether every state of the round is expanded or deferred. The main thread calls it after the workers finish. */
 export function isRoundOver(): bool {
-  for (let index = firstPortion(); index < endOfPortions(); index++) if (load<u32>(markOf(index)) !== taken) return false
+  for (let index = firstPortion(); index < endOfPortions(); index++) if (load<u32>(markOf(index)) !== claimedMark) return false
   return true
 }
 
 /** Prepares this thread for taking its share of a parallel batch of states. */
 export function beginPortions(): void {
-  own = firstPortion()
-  rest = endOfPortions()
+  ownCursor = firstPortion()
+  stealCursor = endOfPortions()
 }
 
 /** Claims the next range of states for this thread to expand. @returns `false` if none is left */
-export function takePortion(): bool {
+export function claimPortion(): bool {
   const end = endOfPortions()
-  while (own < end) {
-    const index = own++
-    if (ownerOf(index << portionBits) === thisThread && take(index)) return true
+  while (ownCursor < end) {
+    const index = ownCursor++
+    if (ownerOf(index << portionBits) === thisThread && tryClaim(index)) return true
   }
-  while (rest > firstPortion()) if (take(--rest)) return true
+  while (stealCursor > firstPortion()) if (tryClaim(--stealCursor)) return true
   return false
 }
 
 /** The thread that should preferably expand a state: the one that found it, or round-robin if that data is on disk. */
 @inline
 function ownerOf(state: u32): u32 {
-  const chunk = predecessorChunkOf(get(field_states), state)
-  return chunk === 0 ? (state >> chunkBits) % get(field_threads) : makerOf(chunk)
+  const chunk = predecessorChunkOf(getField(field_states), state)
+  return chunk === 0 ? (state >> chunkBits) % getField(field_threads) : creatingThreadOf(chunk)
 }
 
 /** Releases the rest of the portion that was claimed last. @param from its first unexpanded state */
-export function leavePortion(from: u32): void {
+export function releasePortion(from: u32): void {
   store<u32>(markOf(portion), from - (portion << portionBits))
 }
 
 /** Claims a range of states for this thread. @returns `false` if another thread has it */
 @inline
-function take(index: u32): bool {
+function tryClaim(index: u32): bool {
   const mark = load<u32>(markOf(index))
-  if (mark === taken || atomic.cmpxchg<u32>(markOf(index), mark, taken) !== mark) return false
+  if (mark === claimedMark || atomic.cmpxchg<u32>(markOf(index), mark, claimedMark) !== mark) return false
   portion = index
-  portionFrom = max(get(field_from), (index << portionBits) + mark)
-  portionTo = min(get(field_to), (index + 1) << portionBits)
+  portionFrom = max(getField(field_from), (index << portionBits) + mark)
+  portionTo = min(getField(field_to), (index + 1) << portionBits)
   return true
 }
 
 @inline
 function markOf(index: u32): u32 {
-  return get(field_portions) + ((index - firstPortion()) << 2)
+  return getField(field_portions) + ((index - firstPortion()) << 2)
 }

@@ -3,24 +3,24 @@
  * their predecessors, and each state is the predecessor of one state on average. So most deltas fit into 4 bits. Any
  * other delta is a *jump*, which takes a word in a second block.
  * Only the last predecessor is stored in full, and the others are decoded backwards from it. During a parallel round,
- * only one thread appends to a chunk; see `reserveOfRun` in tables/keys.ts.
+ * only one thread appends to a chunk; see `takeReservedNumber` in tables/keys.ts.
  * A chunk is [last predecessor, count, creating thread, address of the jumps, jump count, jump capacity, deltas...].
  */
 import { allocate, free } from './memory'
 
 /** Number of states in a chunk; must match tables/keys.ts. */
-const states: u32 = 1 << 10
+const statesPerChunk: u32 = 1 << 10
 const chunk_last: u32 = 0
 const chunk_count: u32 = 4
 const chunk_thread: u32 = 8
 const chunk_jumps: u32 = 12
 const chunk_jumpCount: u32 = 16
-const chunk_jumpRoom: u32 = 20
-const chunk_steps: u32 = 24
-export const predecessorChunkBytes: u32 = chunk_steps + (states >> 1)
+const chunk_jumpCapacity: u32 = 20
+const chunk_deltas: u32 = 24
+export const predecessorChunkBytes: u32 = chunk_deltas + (statesPerChunk >> 1)
 /** 4-bit value that means: the difference between two predecessors is too large, and is stored among the jumps. */
-const jump: u32 = 15
-const jumpsAtFirst: u32 = 4
+const jumpMarker: u32 = 15
+const initialJumpCapacity: u32 = 4
 
 /** Index of this thread; 0 for the main thread. */
 export let thisThread: u32 = 0
@@ -37,13 +37,13 @@ export function createPredecessors(): u32 {
 }
 
 export function freePredecessors(chunk: u32): void {
-  free(load<u32>(chunk, chunk_jumps), load<u32>(chunk, chunk_jumpRoom) << 2)
+  free(load<u32>(chunk, chunk_jumps), load<u32>(chunk, chunk_jumpCapacity) << 2)
   free(chunk, predecessorChunkBytes)
 }
 
 /** Moves a chunk to newly allocated memory. @returns its new address */
 export function movePredecessors(chunk: u32): u32 {
-  const room = load<u32>(chunk, chunk_jumpRoom)
+  const room = load<u32>(chunk, chunk_jumpCapacity)
   if (room !== 0) moveJumps(chunk, room)
   const moved = allocate(predecessorChunkBytes)
   memory.copy(moved, chunk, predecessorChunkBytes)
@@ -53,7 +53,7 @@ export function movePredecessors(chunk: u32): u32 {
 
 /** Index of the thread that found most of the states in a chunk. */
 @inline
-export function makerOf(chunk: u32): u32 {
+export function creatingThreadOf(chunk: u32): u32 {
   return load<u32>(chunk, chunk_thread)
 }
 
@@ -62,8 +62,8 @@ export function makerOf(chunk: u32): u32 {
 export function pushPredecessor(chunk: u32, predecessor: u32): void {
   const index = load<u32>(chunk, chunk_count)
   const difference = predecessor - load<u32>(chunk, chunk_last)
-  if (difference >= jump) pushJump(chunk, difference)
-  flipStep(chunk, index, min(difference, jump))
+  if (difference >= jumpMarker) pushJump(chunk, difference)
+  xorDelta(chunk, index, min(difference, jumpMarker))
   store<u32>(chunk, predecessor, chunk_last)
   store<u32>(chunk, index + 1, chunk_count)
 }
@@ -72,9 +72,9 @@ export function pushPredecessor(chunk: u32, predecessor: u32): void {
 export function popPredecessor(chunk: u32): u32 {
   const index = load<u32>(chunk, chunk_count) - 1
   const last = load<u32>(chunk, chunk_last)
-  let difference = stepAt(chunk, index)
-  flipStep(chunk, index, difference)
-  if (difference === jump) {
+  let difference = deltaAt(chunk, index)
+  xorDelta(chunk, index, difference)
+  if (difference === jumpMarker) {
     const jumps = load<u32>(chunk, chunk_jumpCount) - 1
     store<u32>(chunk, jumps, chunk_jumpCount)
     difference = jumpAt(chunk, jumps)
@@ -94,22 +94,22 @@ export function readPredecessor(chunk: u32, index: u32, later: u32 = 0): u32 {
   let jumps = load<u32>(chunk, chunk_jumpCount)
   for (let end = load<u32>(chunk, chunk_count); end > index + 1; end--) {
     if (later !== 0) store<u32>(later + ((end - 1) << 2), predecessor)
-    const step = stepAt(chunk, end - 1)
-    predecessor -= step === jump ? jumpAt(chunk, --jumps) : step
+    const step = deltaAt(chunk, end - 1)
+    predecessor -= step === jumpMarker ? jumpAt(chunk, --jumps) : step
   }
   return predecessor
 }
 
 @inline
-function stepAt(chunk: u32, index: u32): u32 {
-  return (<u32>load<u8>(chunk + (index >> 1), chunk_steps) >> ((index & 1) << 2)) & 15
+function deltaAt(chunk: u32, index: u32): u32 {
+  return (<u32>load<u8>(chunk + (index >> 1), chunk_deltas) >> ((index & 1) << 2)) & 15
 }
 
 /** XORs a delta into its 4-bit slot, which fills an empty slot or clears one that holds this delta. */
 @inline
-function flipStep(chunk: u32, index: u32, step: u32): void {
+function xorDelta(chunk: u32, index: u32, step: u32): void {
   const place = chunk + (index >> 1)
-  store<u8>(place, <u32>load<u8>(place, chunk_steps) ^ (step << ((index & 1) << 2)), chunk_steps)
+  store<u8>(place, <u32>load<u8>(place, chunk_deltas) ^ (step << ((index & 1) << 2)), chunk_deltas)
 }
 
 @inline
@@ -119,7 +119,7 @@ function jumpAt(chunk: u32, index: u32): u32 {
 
 function pushJump(chunk: u32, difference: u32): void {
   const count = load<u32>(chunk, chunk_jumpCount)
-  if (count === load<u32>(chunk, chunk_jumpRoom)) moveJumps(chunk, max(count << 1, jumpsAtFirst))
+  if (count === load<u32>(chunk, chunk_jumpCapacity)) moveJumps(chunk, max(count << 1, initialJumpCapacity))
   store<u32>(load<u32>(chunk, chunk_jumps) + (count << 2), difference)
   store<u32>(chunk, count + 1, chunk_jumpCount)
 }
@@ -127,10 +127,10 @@ function pushJump(chunk: u32, difference: u32): void {
 /** Moves a chunk's large predecessor differences (its jumps) to a new block. @param room capacity of that block */
 function moveJumps(chunk: u32, room: u32): void {
   const old = load<u32>(chunk, chunk_jumps)
-  const oldBytes = load<u32>(chunk, chunk_jumpRoom) << 2
+  const oldBytes = load<u32>(chunk, chunk_jumpCapacity) << 2
   const jumps = allocate(room << 2)
   memory.copy(jumps, old, oldBytes)
   store<u32>(chunk, jumps, chunk_jumps)
-  store<u32>(chunk, room, chunk_jumpRoom)
+  store<u32>(chunk, room, chunk_jumpCapacity)
   free(old, oldBytes)
 }

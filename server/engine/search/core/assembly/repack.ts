@@ -5,17 +5,17 @@
  */
 import { beginFingerprints, fingerprintPiece } from './storage/compacting'
 import { fetchKeys, spillKeys } from './storage/disk'
-import { freeCombinations, groupBefore, storedKey, takeKey } from './tables/combinations'
+import { freeCombinations, previousGroup, storedKey, expandKey } from './tables/combinations'
 import { isCompact } from './tables/fingerprints'
-import { chunkBits, copyKey, entry, leaveChunk, moveChunk, size } from './tables/keys'
+import { chunkBits, copyKey, keyAddress, freeReplacedChunk, replaceChunk, size } from './tables/keys'
 import { noKey, repackKey } from './tables/layout'
-import { allocate, field_components, field_configuration, field_configurationBytes, field_configurations, field_keyBytes, field_states, field_words, get, repacking } from './memory'
-import { clearPart, indexKeys, partCount } from './tables/parts'
+import { allocate, field_components, field_configuration, field_configurationBytes, field_configurations, field_keyBytes, field_states, field_keyWords, getField, repacking } from './memory'
+import { clearSegment, indexKeys, segmentCount } from './tables/hashIndex'
 import { thisThread } from './predecessors'
 
 /** Work per thread in one piece: keys to repack or index, or hash index segments to clear. */
-const keysOfPiece: u32 = 32 << chunkBits
-const partsOfPiece: u32 = 4
+const keysPerPiece: u32 = 32 << chunkBits
+const segmentsPerPiece: u32 = 4
 
 /**
  * Byte offsets in the shared block `repacking`: the current table, its previous key size in bytes, and the previous
@@ -50,7 +50,7 @@ export function prepareRepack(): void {
  */
 export function beginRepack(words: u32): void {
   store<u32>(repacking, words, repacking_words)
-  beginTable(get(field_configurations), get(field_configurationBytes))
+  beginTable(getField(field_configurations), getField(field_configurationBytes))
 }
 
 /** @param bytes size of a key in the new layout */
@@ -74,7 +74,7 @@ function currentTable(): u32 {
 
 /** Does the table being repacked use fingerprints instead of an index? */
 function hasFingerprints(): bool {
-  return currentTable() === get(field_states) && isCompact()
+  return currentTable() === getField(field_states) && isCompact()
 }
 
 /** Repacks the next piece, in this thread alone. @returns `true` if everything is done */
@@ -90,21 +90,21 @@ export function repackKeys(): bool {
  * @returns `false` if the next step is {@link repackKeys}, for example because only the main thread reads the disk
  */
 export function chooseSharedPiece(threads: u32): bool {
-  return !hasFingerprints() && size(currentTable()) > keysOfPiece && choosePiece(threads)
+  return !hasFingerprints() && size(currentTable()) > keysPerPiece && choosePiece(threads)
 }
 
 /** Chooses the next piece of the current table. @returns `false` if there is none */
 function choosePiece(threads: u32): bool {
   const stage = load<u32>(repacking, piece_stage)
   const from = load<u32>(repacking, piece_to)
-  const end = stage === emptying ? partCount : size(currentTable())
+  const end = stage === emptying ? segmentCount : size(currentTable())
   if (from === end) {
     if (stage === indexing || hasFingerprints()) return false
     beginStage(stage + 1)
     return choosePiece(threads)
   }
   store<u32>(repacking, from, piece_from)
-  store<u32>(repacking, min(end, from + threads * (stage === emptying ? partsOfPiece : keysOfPiece)), piece_to)
+  store<u32>(repacking, min(end, from + threads * (stage === emptying ? segmentsPerPiece : keysPerPiece)), piece_to)
   store<u32>(repacking, threads, piece_threads)
   return true
 }
@@ -121,17 +121,17 @@ export function sharePiece(): void {
       repackChunk(table, first, min(to - first, 1 << chunkBits))
     }
   } else if (stage === emptying) {
-    for (let part = from + thisThread; part < to; part += threads) clearPart(table, part)
+    for (let segment = from + thisThread; segment < to; segment += threads) clearSegment(table, segment)
   } else indexKeys(table, from, to, thisThread, threads)
 }
 
 /** Moves on to the next table. @returns `true` if there is none */
 function endTable(): bool {
-  if (currentTable() === get(field_states)) {
-    freeCombinations(groupBefore)
+  if (currentTable() === getField(field_states)) {
+    freeCombinations(previousGroup)
     return true
   }
-  beginTable(get(field_states), get(field_keyBytes))
+  beginTable(getField(field_states), getField(field_keyBytes))
   return false
 }
 
@@ -139,10 +139,10 @@ function repackChunk(table: u32, first: u32, count: u32): void {
   const bytesBefore = load<u32>(repacking, repacking_bytes)
   const bytes = load<u32>(table)
   const wasOnDisk = hasFingerprints() && fetchKeys(first, bytesBefore)
-  const old = bytes === bytesBefore ? entry(table, first) : moveChunk(table, first, bytes)
-  const chunk = entry(table, first)
+  const old = bytes === bytesBefore ? keyAddress(table, first) : replaceChunk(table, first, bytes)
+  const chunk = keyAddress(table, first)
   for (let i: u32 = 0; i < count; i++) repackAt(table, old + i * bytesBefore, bytesBefore, chunk + i * bytes)
-  if (chunk !== old) leaveChunk(table, first, old, bytesBefore)
+  if (chunk !== old) freeReplacedChunk(table, first, old, bytesBefore)
   if (wasOnDisk) spillKeys(first, bytes)
 }
 
@@ -151,9 +151,9 @@ function repackAt(table: u32, from: u32, bytesBefore: u32, to: u32): void {
     store<u32>(to, noKey)
     return
   }
-  const isState = table === get(field_states)
-  if (isState) takeKey(groupBefore, from, bytesBefore, load<u32>(repacking, repacking_words), scratch + 4096)
+  const isState = table === getField(field_states)
+  if (isState) expandKey(previousGroup, from, bytesBefore, load<u32>(repacking, repacking_words), scratch + 4096)
   else copyKey(from, scratch + 4096, bytesBefore)
-  repackKey(scratch + 4096, get(isState ? field_components : field_configuration), get(field_words), scratch)
+  repackKey(scratch + 4096, getField(isState ? field_components : field_configuration), getField(field_keyWords), scratch)
   copyKey(isState ? storedKey(scratch) : scratch, to, load<u32>(table))
 }

@@ -2,12 +2,12 @@
  * Data of one thread: the state that it expands, its counts, and its report to the main thread about a round (a batch
  * of states that all threads expand in parallel).
  */
-import { leftOfRun } from './tables/keys'
-import { allocate, field_crowded, field_outgrown, field_reports, field_states, free, get, header } from './memory'
-import { countRound } from './tables/parts'
+import { takeUnusedReserved } from './tables/keys'
+import { allocate, field_crowded, field_layoutOverflow, field_reports, field_states, free, getField, header } from './memory'
+import { mergeLocalCounts } from './tables/hashIndex'
 import { setThread } from './predecessors'
 import { crowded, takeSpare } from './tables/table'
-import { add, hasEnough, ring, take } from './unjudged'
+import { pushToRing, isRingNearlyFull, createRing, popFromRing } from './unjudged'
 
 /** Largest number of components in a state. */
 const maxComponents: u32 = 1024
@@ -19,9 +19,9 @@ export let stateKey: u32 = 0
 export let shown: u32 = 0
 
 /** Whether this is the only thread running. */
-export let alone: bool = true
+export let isSingleThreaded: bool = true
 /** May this thread call the checker? Only the main thread may. */
-export let mayAsk: bool = true
+export let mayCallChecker: bool = true
 
 /** Successor counts: total, outside `within`, and over the in-flight limit. */
 export let generated: f64 = 0
@@ -39,19 +39,19 @@ export let stoppedAt: u32 = 0
  * - the capacity of each list, in items.
  */
 let report: u32 = 0
-const report_putOff: u32 = 0
+const report_deferred: u32 = 0
 const report_unjudgedStates: u32 = 4
 const report_unjudgedSteps: u32 = 8
 const report_stuck: u32 = 12
 const report_gaps: u32 = 16
 /** Address of the main thread's read position in each worker's list of deferred states. */
-let looked: u32 = 0
+let deferredReadPositions: u32 = 0
 const report_counts: u32 = 24
-const report_rooms: u32 = 48
+const report_capacities: u32 = 48
 /** Largest number of threads; must match `threads.ts`. */
 const maxThreads: u32 = 32
 /** Replaces an entry in the list of deferred states once the main thread has taken it. */
-const taken: u32 = 0xffffffff
+const takenMark: u32 = 0xffffffff
 const stepWords: u32 = 5
 /** Upper bound on unused state numbers: spares (tables/table.ts) and the rest of a reserved range (tables/keys.ts). */
 const maxGaps: u32 = 1152
@@ -60,15 +60,15 @@ const maxGaps: u32 = 1152
  * main thread reads it during the round. Between two length checks, a thread adds at most the parents of its buffered
  * successors, one portion and one more state, so a reserve of 256 is enough.
  */
-const maxPutOff: u32 = 8192
-const putOffEnough: u32 = maxPutOff - 256
+const maxDeferred: u32 = 8192
+const deferredHighWaterMark: u32 = maxDeferred - 256
 /**
- * Initial capacity of the lists of unjudged transitions and deadlocked states. Their thread can enlarge them, because no
- * other thread reads them during the round.
+ * Initial capacity of the lists of unjudged transitions and deadlocked states. They can grow, because no other thread
+ * reads them during the round.
  */
-const listedAtFirst: u32 = 64
-/** A thread stops expanding its batch once it has listed more than this many unjudged transitions, or deadlocked states. */
-const listedEnough: u32 = 10000
+const initialListCapacity: u32 = 64
+/** A thread leaves the round once it has listed more than this many unjudged transitions or deadlocked states. */
+const listHighWaterMark: u32 = 10000
 
 /** Allocates this thread's scratch memory. @returns the address of its report */
 export function prepareThread(): u32 {
@@ -81,64 +81,64 @@ export function prepareThread(): u32 {
 /** Sets the number of this thread, and allocates the lists in which it reports on each parallel batch. */
 export function prepareLists(number: u32): void {
   setThread(number)
-  provideList(report_putOff, maxPutOff, 1)
-  store<u32>(report, ring(), report_unjudgedStates)
-  provideList(report_unjudgedSteps, listedAtFirst, stepWords)
-  provideList(report_stuck, listedAtFirst, 1)
-  provideList(report_gaps, maxGaps, 1)
-  looked = allocate(4 * maxThreads)
+  allocateList(report_deferred, maxDeferred, 1)
+  store<u32>(report, createRing(), report_unjudgedStates)
+  allocateList(report_unjudgedSteps, initialListCapacity, stepWords)
+  allocateList(report_stuck, initialListCapacity, 1)
+  allocateList(report_gaps, maxGaps, 1)
+  deferredReadPositions = allocate(4 * maxThreads)
 }
 
-function provideList(list: u32, room: u32, words: u32): void {
-  store<u32>(report + list, allocate(4 + ((room * words) << 2)))
-  store<u32>(report + list, room, report_rooms)
+function allocateList(list: u32, capacity: u32, words: u32): void {
+  store<u32>(report + list, allocate(4 + ((capacity * words) << 2)))
+  store<u32>(report + list, capacity, report_capacities)
 }
 
 /** Starts this thread's share of a parallel batch of states. `RoundReport` has emptied its lists. */
-export function joinOthers(isFirst: bool): void {
-  alone = false
-  mayAsk = isFirst
-  memory.fill(looked, 0, 4 * maxThreads)
+export function enterRound(isFirst: bool): void {
+  isSingleThreaded = false
+  mayCallChecker = isFirst
+  memory.fill(deferredReadPositions, 0, 4 * maxThreads)
 }
 
 /** Ends this thread's share of a parallel batch of states, and completes its report. */
-export function leaveOthers(): void {
+export function exitRound(): void {
   for (;;) {
-    const gap = takeSpare(get(field_states))
+    const gap = takeSpare(getField(field_states))
     if (gap < 0) break
     append(report_gaps, gap)
   }
-  for (let gap = leftOfRun(); gap >= 0; gap = leftOfRun()) append(report_gaps, gap)
-  countRound()
+  for (let gap = takeUnusedReserved(); gap >= 0; gap = takeUnusedReserved()) append(report_gaps, gap)
+  mergeLocalCounts()
   store<f64>(report, generated, report_counts)
   store<f64>(report, outside, report_counts + 8)
   store<f64>(report, cutByInFlight, report_counts + 16)
-  alone = true
-  mayAsk = true
+  isSingleThreaded = true
+  mayCallChecker = true
 }
 
 /** Takes a state that a worker thread has deferred. @returns -1 if there is none */
-export function takePutOff(other: u32): i32 {
-  const list = load<u32>(get(field_reports + (other << 2)))
-  const place = looked + (other << 2)
+export function takeDeferred(other: u32): i32 {
+  const list = load<u32>(getField(field_reports + (other << 2)))
+  const place = deferredReadPositions + (other << 2)
   const at = load<u32>(place)
   if (at >= atomic.load<u32>(list)) return -1
   store<u32>(place, at + 1)
   const item = list + 4 + (at << 2)
   const number = load<u32>(item)
-  store<u32>(item, taken)
+  store<u32>(item, takenMark)
   return number
 }
 
 /** Whether this thread must stop claiming states, because a table, a list or the key layout is full. */
-export function interrupted(): bool {
+export function mustStopRound(): bool {
   return (
     load<u32>(header + field_crowded) === crowded ||
-    get(field_outgrown) !== 0 ||
-    count(report_putOff) > putOffEnough ||
-    hasEnough(load<u32>(report, report_unjudgedStates)) ||
-    count(report_unjudgedSteps) > listedEnough ||
-    count(report_stuck) > listedEnough
+    getField(field_layoutOverflow) !== 0 ||
+    count(report_deferred) > deferredHighWaterMark ||
+    isRingNearlyFull(load<u32>(report, report_unjudgedStates)) ||
+    count(report_unjudgedSteps) > listHighWaterMark ||
+    count(report_stuck) > listHighWaterMark
   )
 }
 
@@ -151,11 +151,11 @@ function count(list: u32): u32 {
 /** Adds an item to a list, which is enlarged if it is full. @returns the address to which the item has to be written */
 function nextItem(list: u32, words: u32): u32 {
   const number = count(list)
-  const room = load<u32>(report + list, report_rooms)
-  if (number === room) {
+  const capacity = load<u32>(report + list, report_capacities)
+  if (number === capacity) {
     const old = load<u32>(report + list)
-    const bytes = 4 + ((room * words) << 2)
-    provideList(list, room << 1, words)
+    const bytes = 4 + ((capacity * words) << 2)
+    allocateList(list, capacity << 1, words)
     memory.copy(load<u32>(report + list), old, bytes)
     free(old, bytes)
   }
@@ -173,27 +173,27 @@ function append(list: u32, number: u32): void {
  * Defers a state to the main thread, which expands it during or after the round. The item is written before the count,
  * so that the main thread never reads an unwritten item.
  */
-export function putOff(number: u32): void {
-  const list = load<u32>(report + report_putOff)
+export function deferState(number: u32): void {
+  const list = load<u32>(report + report_deferred)
   const count = load<u32>(list)
   store<u32>(list + 4 + (count << 2), number)
   atomic.store<u32>(list, count + 1)
 }
 
-export function leaveUnjudged(number: u32): void {
-  add(load<u32>(report, report_unjudgedStates), number)
+export function reportUnjudged(number: u32): void {
+  pushToRing(load<u32>(report, report_unjudgedStates), number)
 }
 
 /** Takes a state that another thread has left to be judged. @returns -1 if there is none */
 export function takeUnjudged(other: u32): i32 {
-  return take(load<u32>(get(field_reports + (other << 2)) + report_unjudgedStates))
+  return popFromRing(load<u32>(getField(field_reports + (other << 2)) + report_unjudgedStates))
 }
 
-export function leaveStuck(number: u32): void {
+export function reportStuck(number: u32): void {
   append(report_stuck, number)
 }
 
-export function leaveStep(parent: u32, kind: u32, a: u32, b: u32, successor: u32): void {
+export function reportStep(parent: u32, kind: u32, a: u32, b: u32, successor: u32): void {
   const item = nextItem(report_unjudgedSteps, stepWords)
   store<u32>(item, parent)
   store<u32>(item, kind, 4)
@@ -202,8 +202,8 @@ export function leaveStep(parent: u32, kind: u32, a: u32, b: u32, successor: u32
   store<u32>(item, successor, 16)
 }
 
-export function allowAsking(isAllowed: bool): void {
-  mayAsk = isAllowed
+export function allowCheckerCalls(isAllowed: bool): void {
+  mayCallChecker = isAllowed
 }
 
 export function setState(number: u32): void {

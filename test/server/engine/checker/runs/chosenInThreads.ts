@@ -6,8 +6,8 @@ import { type Protocol, ProtocolError } from '../../../../../protocols/model/ind
 import { atOnce, pure } from '../../../../../server/engine/confinement/index.js'
 import type { CoreSearch } from '../../../../../server/engine/search/assemble.js'
 import { ContentIndex } from '../../../../../server/engine/search/contentRuns/contentIndex.js'
-import { Endings, firstStep } from '../../../../../server/engine/search/contentRuns/endings.js'
-import { Least, RunChooser } from '../../../../../server/engine/search/contentRuns/runChooser.js'
+import { firstStep, RunEndings } from '../../../../../server/engine/search/contentRuns/endings.js'
+import { LowestRanked, RunChooser } from '../../../../../server/engine/search/contentRuns/runChooser.js'
 import { type Finding, faultCost } from '../../../../../server/engine/search/index.js'
 import { isOneOf, pairOf } from '../../../../../server/engine/search/vectorPairs.js'
 import { Model } from '../../../../../server/engine/semantics/index.js'
@@ -82,7 +82,7 @@ function tracesOf(search: CoreSearch) {
 function assertLeast(search: CoreSearch, finding: Finding): void {
   const { levelEnds, successors } = search
   const chooser = chooserOf(search)
-  const endings = new Endings(search.model, search.limits, finding.property)
+  const endings = new RunEndings(search.model, search.limits, finding.property)
   let targets: ReturnType<typeof pairOf>[] | undefined
   for (let level = search.lastLevelOf(finding); level >= 0; level--) {
     const range = [levelEnds[level - 1] ?? 0, levelEnds[level]] as const
@@ -90,11 +90,11 @@ function assertLeast(search: CoreSearch, finding: Finding): void {
       targets ? chooser.statesBefore(range, targets) : chooser.lastStates(range, finding.property),
     )
     const isTarget = isOneOf(targets ?? [])
-    const least = new Least<string>()
+    const least = new LowestRanked<string>()
     for (let state = range[0]; state < range[1]; state++) {
       const pair = pairOf(search, state)
       const step = targets && firstStep(successors, pair, () => isTarget(successors))
-      if (step) least.offer(faultCost(step.action.kind) + chooser.contents.fractionOf(state), JSON.stringify(pair))
+      if (step) least.offer(faultCost(step.action.kind) + chooser.contents.unitHashOf(state), JSON.stringify(pair))
       if (!targets && endings.from(pair)) least.offer(chooser.contents.rankOf(state), JSON.stringify(pair))
     }
     assert.deepEqual(choice?.states.map((pair) => JSON.stringify(pair)).sort(), least.choice?.states.toSorted())

@@ -11,7 +11,7 @@ import { pure } from '../../../../../server/engine/confinement/index.js'
 import type { CoreSearch } from '../../../../../server/engine/search/assemble.js'
 import { coreSearch, directSearch } from '../../../../../server/engine/search/assemble.js'
 import { CoreImage } from '../../../../../server/engine/search/checkpoint/coreImage.js'
-import { Components } from '../../../../../server/engine/search/core/components.js'
+import { ComponentIds } from '../../../../../server/engine/search/core/componentIds.js'
 import type { Limits } from '../../../../../server/engine/search/limits.js'
 import { planOf } from '../../../../../server/engine/search/plan.js'
 import type { Search } from '../../../../../server/engine/search/search.js'
@@ -71,14 +71,14 @@ const actionOf = ({ model }: Search, { kind, a, b }: CodedAction) =>
 
 /** Runs a function in which keys are packed piece by piece from the first state on, with groups of small components. */
 function groupingEarly(run: () => void) {
-  const { packedAtOnce, maxCombinations } = Components
-  Components.packedAtOnce = 0
-  Components.maxCombinations = 64
+  const { maxStatesRepackedAtOnce, maxCombinations } = ComponentIds
+  ComponentIds.maxStatesRepackedAtOnce = 0
+  ComponentIds.maxCombinations = 64
   try {
     run()
   } finally {
-    Components.packedAtOnce = packedAtOnce
-    Components.maxCombinations = maxCombinations
+    ComponentIds.maxStatesRepackedAtOnce = maxStatesRepackedAtOnce
+    ComponentIds.maxCombinations = maxCombinations
   }
 }
 

@@ -11,7 +11,7 @@ import { pure } from '../../../../../server/engine/confinement/index.js'
 import type { CoreSearch } from '../../../../../server/engine/search/assemble.js'
 import { coreSearch, directSearch } from '../../../../../server/engine/search/assemble.js'
 import { CoreImage } from '../../../../../server/engine/search/checkpoint/coreImage.js'
-import { Components } from '../../../../../server/engine/search/core/components.js'
+import { ComponentIds } from '../../../../../server/engine/search/core/componentIds.js'
 import { CoreExpander } from '../../../../../server/engine/search/core/coreExpander.js'
 import type { Search } from '../../../../../server/engine/search/search.js'
 import { pairOf } from '../../../../../server/engine/search/vectorPairs.js'
@@ -21,7 +21,7 @@ import { described } from '../../checker/described.js'
 import type { SearchKind } from '../searches.js'
 
 // With threads, the last new layout may come at a moment when no grouping can begin. Large searches then try once more.
-CoreExpander.groupedFrom = 4000
+CoreExpander.minStatesForGrouping = 4000
 
 const now = performance.now.bind(performance)
 const protocol = ranks(40) as unknown as Protocol
@@ -52,9 +52,9 @@ const keyBytes = ({ store: { memory, table } }: CoreSearch) => memory.at(table)
  * @returns the result, and the size of a key in bytes by the number of states
  */
 async function run(threads: number, combinations: number, slices = Number.POSITIVE_INFINITY) {
-  const { packedAtOnce, maxCombinations } = Components
-  Components.packedAtOnce = 0
-  Components.maxCombinations = combinations
+  const { maxStatesRepackedAtOnce, maxCombinations } = ComponentIds
+  ComponentIds.maxStatesRepackedAtOnce = 0
+  ComponentIds.maxCombinations = combinations
   let search = made(coreSearch)
   let image = new CoreImage(search)
   try {
@@ -82,8 +82,8 @@ async function run(threads: number, combinations: number, slices = Number.POSITI
     return { outcome: outcome(search), bytes }
   } finally {
     search.expander.stopThreads()
-    Components.packedAtOnce = packedAtOnce
-    Components.maxCombinations = maxCombinations
+    ComponentIds.maxStatesRepackedAtOnce = maxStatesRepackedAtOnce
+    ComponentIds.maxCombinations = maxCombinations
   }
 }
 

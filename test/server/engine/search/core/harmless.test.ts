@@ -9,15 +9,15 @@ import { pure } from '../../../../../server/engine/confinement/index.js'
 import type { CoreSearch } from '../../../../../server/engine/search/assemble.js'
 import { coreSearch } from '../../../../../server/engine/search/assemble.js'
 import { CoreImage } from '../../../../../server/engine/search/checkpoint/coreImage.js'
-import { HarmlessExcerpts } from '../../../../../server/engine/search/core/coreJudging.js'
+import { HarmlessProjections } from '../../../../../server/engine/search/core/coreJudging.js'
 import { Model } from '../../../../../server/engine/semantics/index.js'
 
-const { worth } = HarmlessExcerpts
+const { minConfigurations } = HarmlessProjections
 before(() => {
-  HarmlessExcerpts.worth = 0
+  HarmlessProjections.minConfigurations = 0
 })
 after(() => {
-  HarmlessExcerpts.worth = worth
+  HarmlessProjections.minConfigurations = minConfigurations
 })
 
 const counter = (most: number) =>

@@ -7,14 +7,14 @@ import type { Protocol } from '../../../../../protocols/model/index.js'
 import { now, pure } from '../../../../../server/engine/confinement/index.js'
 import type { CoreSearch } from '../../../../../server/engine/search/assemble.js'
 import { coreSearch } from '../../../../../server/engine/search/assemble.js'
-import { Components } from '../../../../../server/engine/search/core/components.js'
+import { ComponentIds } from '../../../../../server/engine/search/core/componentIds.js'
 import { CoreExpander } from '../../../../../server/engine/search/core/coreExpander.js'
-import { Threads } from '../../../../../server/engine/search/core/threads.js'
+import { WorkerThreads } from '../../../../../server/engine/search/core/threads.js'
 import { Model } from '../../../../../server/engine/semantics/index.js'
 import { twoPhaseCommit } from '../../../../models/twoPhaseCommit.js'
 
 async function searched(threads: number, groupedFrom: number): Promise<CoreSearch> {
-  CoreExpander.groupedFrom = groupedFrom
+  CoreExpander.minStatesForGrouping = groupedFrom
   const model = new Model(twoPhaseCommit(6) as unknown as Protocol)
   const search = pure(() => coreSearch(model, { depth: 11, complete: true }))
   try {
@@ -45,15 +45,15 @@ function assertLinked(search: CoreSearch): void {
 const keyBytes = ({ store: { memory, table } }: CoreSearch) => memory.at(table)
 
 test('mailboxes that get the same broadcasts are grouped, by one thread or by all', async (context) => {
-  const { groupedFrom } = CoreExpander
-  const { packedAtOnce } = Components
+  const { minStatesForGrouping } = CoreExpander
+  const { maxStatesRepackedAtOnce } = ComponentIds
   context.after(() => {
-    CoreExpander.groupedFrom = groupedFrom
-    Components.packedAtOnce = packedAtOnce
+    CoreExpander.minStatesForGrouping = minStatesForGrouping
+    ComponentIds.maxStatesRepackedAtOnce = maxStatesRepackedAtOnce
   })
   // No grouping begins when keys are repacked at once.
-  Components.packedAtOnce = Number.POSITIVE_INFINITY
-  const repack = context.mock.method(Threads.prototype, 'repack')
+  ComponentIds.maxStatesRepackedAtOnce = Number.POSITIVE_INFINITY
+  const repack = context.mock.method(WorkerThreads.prototype, 'repack')
   const ungrouped = await searched(1, Number.POSITIVE_INFINITY)
   for (const threads of [1, 3]) {
     const search = await searched(threads, 34_000)

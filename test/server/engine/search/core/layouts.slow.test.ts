@@ -6,7 +6,7 @@ import type { Protocol } from '../../../../../protocols/model/index.js'
 import { pure } from '../../../../../server/engine/confinement/index.js'
 import type { CoreSearch } from '../../../../../server/engine/search/assemble.js'
 import { coreSearch } from '../../../../../server/engine/search/assemble.js'
-import { Components } from '../../../../../server/engine/search/core/components.js'
+import { ComponentIds } from '../../../../../server/engine/search/core/componentIds.js'
 import { pairOf } from '../../../../../server/engine/search/vectorPairs.js'
 import { Model } from '../../../../../server/engine/semantics/index.js'
 import { longTest, test } from '../../../../effort.js'
@@ -58,10 +58,10 @@ for (const threads of [1, 2, 3]) {
   })
 
   test(`keys that are packed anew piece by piece are those that are packed at once, ${threads} threads`, async () => {
-    const { packedAtOnce } = Components
+    const { maxStatesRepackedAtOnce } = ComponentIds
     const atOnce = searchOf(3, 17)
     await run(atOnce, 1)
-    Components.packedAtOnce = 0
+    ComponentIds.maxStatesRepackedAtOnce = 0
     try {
       const search = searchOf(3, 17)
       const met = await run(search, threads, 0)
@@ -74,7 +74,7 @@ for (const threads of [1, 2, 3]) {
         assert.equal(search.numberOf(pairOf(search, state)), state)
       }
     } finally {
-      Components.packedAtOnce = packedAtOnce
+      ComponentIds.maxStatesRepackedAtOnce = maxStatesRepackedAtOnce
     }
   })
 }

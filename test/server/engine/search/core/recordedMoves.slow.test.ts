@@ -57,9 +57,9 @@ scaledTest('edges from recorded moves have the targets and labels of computed on
     const count = graph.expand(state)
     const { mustLeave } = graph
     const targets = [...graph.targets.subarray(0, count)]
-    const looping = targets.flatMap((target, edge) => (target === state ? graph.settled[edge]! : []))
-    if (mustLeave) assert.ok(graph.owed.some((label) => !looping.includes(label)))
-    return { targets, owed: graph.owed, settled: graph.settled.slice(0, count) }
+    const looping = targets.flatMap((target, edge) => (target === state ? graph.discharged[edge]! : []))
+    if (mustLeave) assert.ok(graph.enabled.some((label) => !looping.includes(label)))
+    return { targets, owed: graph.enabled, settled: graph.discharged.slice(0, count) }
   }
   /** The edges of all states, with labels numbered in the order in which they occur. */
   const allOf = (graph: StateGraph) => {

@@ -7,7 +7,7 @@ import { auditsOf } from '../../../../../server/audits/index.js'
 import { reportOf } from '../../../../../server/engine/checker/report.js'
 import { atOnce, pure } from '../../../../../server/engine/confinement/index.js'
 import { coreSearch, directSearch } from '../../../../../server/engine/search/assemble.js'
-import { Components } from '../../../../../server/engine/search/core/components.js'
+import { ComponentIds } from '../../../../../server/engine/search/core/componentIds.js'
 import type { Limits } from '../../../../../server/engine/search/limits.js'
 import { Liveness } from '../../../../../server/engine/search/liveness/liveness.js'
 import type { Search } from '../../../../../server/engine/search/search.js'
@@ -221,7 +221,7 @@ longTest('properties that look at messages, and one at fault', async () => {
 
 for (const [name, protocol, packing] of [
   // Without grouped lamps, the keys become longer in the middle of a state.
-  ['lamps', lamps, { maxCombinations: 1, packedAtOnce: 1 << 17 }],
+  ['lamps', lamps, { maxCombinations: 1, maxStatesRepackedAtOnce: 1 << 17 }],
   ['more successors than have room at a time', choices, {}],
   ['two-phase commit', twoPhaseCommit(5), {}],
   ['dining philosophers', diningPhilosophers(5), {}],
@@ -231,14 +231,14 @@ for (const [name, protocol, packing] of [
     const alone = made(directSearch, protocol as unknown as Protocol, {}, true)
     pure(() => alone.run(now, Number.POSITIVE_INFINITY))
     const expected = outcome(alone)
-    const { maxCombinations, packedAtOnce } = Components
-    Object.assign(Components, packing)
+    const { maxCombinations, maxStatesRepackedAtOnce } = ComponentIds
+    Object.assign(ComponentIds, packing)
     try {
       for (const count of effort([3], [2, 3, 5])) {
         assert.deepEqual(await together(protocol as unknown as Protocol, {}, true, count), expected)
       }
     } finally {
-      Object.assign(Components, { maxCombinations, packedAtOnce })
+      Object.assign(ComponentIds, { maxCombinations, maxStatesRepackedAtOnce })
     }
   })
 }

@@ -118,8 +118,8 @@ longTest('a long chain and a long cycle need no recursion', () => {
   const graph = {
     size: length,
     targets,
-    settled: [[0]],
-    owed: [0],
+    discharged: [[0]],
+    enabled: [0],
     expand(state: number) {
       targets[0] = state === length - 1 ? length / 2 : state + 1
       return 1
@@ -138,7 +138,7 @@ test('a predicate that fails only outside the fair components does no harm, even
   const size = 10_000
   const targets = new Int32Array(1)
   const graph = {
-    ...{ size, targets, settled: [[0]], owed: [0], inOrder: () => [0], levelOf: () => 1 },
+    ...{ size, targets, discharged: [[0]], enabled: [0], inOrder: () => [0], levelOf: () => 1 },
     expand(state: number) {
       targets[0] = state === size - 1 ? 1 : state + 1
       return 1

@@ -1,8 +1,8 @@
 /** Small random graphs with fair labels, and a simple way to find their fair paths: to test every set of states. */
 import * as fc from 'fast-check'
-import { type FairGraph, Level, type StateTest } from '../../../../../server/engine/search/liveness/fairGraph.js'
-import type { Forbidden } from '../../../../../server/engine/search/liveness/forbidden.js'
+import { type FairGraph, LabelLevel, type StateTest } from '../../../../../server/engine/search/liveness/fairGraph.js'
 import type { Lasso } from '../../../../../server/engine/search/liveness/lasso.js'
+import type { ViolatingPaths } from '../../../../../server/engine/search/liveness/violatingPaths.js'
 
 interface Arc {
   readonly from: number
@@ -22,7 +22,7 @@ export interface SmallGraph {
 
 export interface Case {
   readonly graph: SmallGraph
-  readonly forbidden: Forbidden
+  readonly forbidden: ViolatingPaths
 }
 
 const mostStates = 7
@@ -51,7 +51,7 @@ export const randomCase: fc.Arbitrary<Case> = fc
       (values: readonly boolean[]): StateTest =>
       (state) =>
         values[state]!
-    const shapes: Record<typeof shape, Forbidden> = {
+    const shapes: Record<typeof shape, ViolatingPaths> = {
       eventually: { among: at(among), entered: (state) => state === 0 },
       leadsTo: { among: at(among), entered: at(entered) },
       infinitelyOften: { among: at(among) },
@@ -82,29 +82,29 @@ function reachable(arcs: readonly Arc[], strong: readonly boolean[]): SmallGraph
 /** The graph in the form that the search for lassos reads. */
 export function fairGraphOf({ size, arcs, strong, predecessors }: SmallGraph): FairGraph {
   const targets = new Int32Array(arcs.length)
-  const settled: number[][] = []
-  const owed: number[] = []
+  const discharged: number[][] = []
+  const enabled: number[] = []
   return {
     size,
     targets,
-    settled,
-    owed,
+    discharged,
+    enabled,
     expand(state) {
       const own = arcs.filter(({ from }) => from === state)
       targets.set(own.map(({ to }) => to))
-      settled.splice(0, settled.length, ...own.map(({ label }) => (label < 0 ? [] : [label])))
-      owed.splice(0, owed.length, ...new Set(settled.flat()))
+      discharged.splice(0, discharged.length, ...own.map(({ label }) => (label < 0 ? [] : [label])))
+      enabled.splice(0, enabled.length, ...new Set(discharged.flat()))
       return own.length
     },
     inOrder: (count) => Array.from({ length: count }, (_, edge) => edge),
-    levelOf: (label) => (strong[label] ? Level.strong : Level.weak),
+    levelOf: (label) => (strong[label] ? LabelLevel.strong : LabelLevel.weak),
     groupOf: (label) => label,
     predecessor: (state) => predecessors[state]!,
   }
 }
 
 const isVisited = (
-  { visiting = () => true, valueIn = () => 0 }: Pick<Forbidden, 'visiting' | 'valueIn'>,
+  { visiting = () => true, valueIn = () => 0 }: Pick<ViolatingPaths, 'visiting' | 'valueIn'>,
   states: readonly number[],
 ): boolean => states.some(visiting) || new Set(states.map(valueIn)).size > 1
 
@@ -129,7 +129,7 @@ function reachedFrom(start: readonly number[], arcs: readonly Arc[]): Set<number
  * Length of the shortest stem of a fair path that is forbidden; `undefined` if there is none. Tests every set of
  * states.
  */
-export function shortestStem(graph: SmallGraph, { among, entered, visiting, valueIn }: Forbidden) {
+export function shortestStem(graph: SmallGraph, { among, entered, visiting, valueIn }: ViolatingPaths) {
   const fair = new Set<number>()
   for (let set = 1; set < 1 << graph.size; set++) {
     const states = Array.from({ length: graph.size }, (_, state) => state).filter((state) => within(set, state))
@@ -164,7 +164,7 @@ export function shortestStem(graph: SmallGraph, { among, entered, visiting, valu
 /** Errors of a lasso; empty if it is correct. */
 export function faultsOf(
   graph: SmallGraph,
-  { among, entered, visiting, valueIn }: Forbidden,
+  { among, entered, visiting, valueIn }: ViolatingPaths,
   { stem, loop }: Lasso,
 ): string[] {
   const faults: string[] = []

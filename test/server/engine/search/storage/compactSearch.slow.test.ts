@@ -10,7 +10,7 @@ import { frontierText } from '../../../../../server/common/text/frontier.js'
 import { check } from '../../../../../server/engine/checker/check.js'
 import { pure } from '../../../../../server/engine/confinement/index.js'
 import { directSearch } from '../../../../../server/engine/search/assemble.js'
-import { Components } from '../../../../../server/engine/search/core/components.js'
+import { ComponentIds } from '../../../../../server/engine/search/core/componentIds.js'
 import type { Limits } from '../../../../../server/engine/search/limits.js'
 import type { Search } from '../../../../../server/engine/search/search.js'
 import { RecordFiles } from '../../../../../server/engine/search/storage/recordFiles.js'
@@ -82,11 +82,11 @@ for (const [name, protocol, maxCombinations, isExact] of [
 ] as const) {
   const declare = isExact ? test : longTest
   declare(`states go to disk and come back: ${name}`, async (context) => {
-    const before = Components.maxCombinations
+    const before = ComponentIds.maxCombinations
     context.after(() => {
-      Components.maxCombinations = before
+      ComponentIds.maxCombinations = before
     })
-    Components.maxCombinations = maxCombinations
+    ComponentIds.maxCombinations = maxCombinations
     const expected = plainOutcome(protocol as unknown as Protocol)
     for (const run of [
       { threads: 1, from: 0, packedAtOnce: 1 << 20 },
@@ -166,11 +166,11 @@ longTest('after memory was full, a run is real and the shortest, and paths are n
 })
 
 longTest('states for which the disk has no room stay in memory, until that is full, too', async (context) => {
-  const { roomBytes } = RecordFiles
+  const { maxTotalBytes } = RecordFiles
   context.after(() => {
-    RecordFiles.roomBytes = roomBytes
+    RecordFiles.maxTotalBytes = maxTotalBytes
   })
-  RecordFiles.roomBytes = 50_000
+  RecordFiles.maxTotalBytes = 50_000
   const protocol = counters(2, 9, 130) as unknown as Protocol
   assert.deepEqual(await searchedCompactly(protocol, { threads: 2, from: 0 }, outcome), plainOutcome(protocol))
   const { verdict, limits } = await check(twoPhaseCommit(7), { memory: 3 * 2 ** 20, threads: 1, reductions: 'none' })

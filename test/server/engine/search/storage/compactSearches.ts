@@ -4,8 +4,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Protocol } from '../../../../../protocols/model/index.js'
 import { pure } from '../../../../../server/engine/confinement/index.js'
 import { type CoreSearch, coreSearch } from '../../../../../server/engine/search/assemble.js'
-import { Components } from '../../../../../server/engine/search/core/components.js'
-import { HarmlessExcerpts } from '../../../../../server/engine/search/core/coreJudging.js'
+import { ComponentIds } from '../../../../../server/engine/search/core/componentIds.js'
+import { HarmlessProjections } from '../../../../../server/engine/search/core/coreJudging.js'
 import { CoreStore } from '../../../../../server/engine/search/core/coreStore.js'
 import type { Limits } from '../../../../../server/engine/search/limits.js'
 import { Model } from '../../../../../server/engine/semantics/index.js'
@@ -17,7 +17,7 @@ export interface CompactRun {
   readonly limits?: Limits
   /** Default: `true`. */
   readonly complete?: boolean
-  /** See {@link Components.packedAtOnce}. Default: 0. */
+  /** See {@link ComponentIds.maxStatesRepackedAtOnce}. Default: 0. */
   readonly packedAtOnce?: number
 }
 
@@ -28,15 +28,15 @@ export async function searchedCompactly<T>(
   tell: (search: CoreSearch) => T,
 ): Promise<T> {
   const before = {
-    allowed: CoreStore.allowed,
-    packedAtOnce: Components.packedAtOnce,
-    worth: HarmlessExcerpts.worth,
+    allowed: CoreStore.minAllowance,
+    packedAtOnce: ComponentIds.maxStatesRepackedAtOnce,
+    worth: HarmlessProjections.minConfigurations,
   }
   const model = pure(() => new Model(protocol))
   const search = pure(() => coreSearch(model, { ...limits, complete }))
-  CoreStore.allowed = { queued: 500, configurations: 8 }
-  Components.packedAtOnce = packedAtOnce
-  HarmlessExcerpts.worth = 0
+  CoreStore.minAllowance = { queued: 500, configurations: 8 }
+  ComponentIds.maxStatesRepackedAtOnce = packedAtOnce
+  HarmlessProjections.minConfigurations = 0
   search.expander.startThreads(threads, 1)
   try {
     while (threads > 1 && !search.expander.threadsReady) await sleep(1)
@@ -50,8 +50,8 @@ export async function searchedCompactly<T>(
   } finally {
     search.expander.stopThreads()
     search.store.files.close()
-    CoreStore.allowed = before.allowed
-    Components.packedAtOnce = before.packedAtOnce
-    HarmlessExcerpts.worth = before.worth
+    CoreStore.minAllowance = before.allowed
+    ComponentIds.maxStatesRepackedAtOnce = before.packedAtOnce
+    HarmlessProjections.minConfigurations = before.worth
   }
 }

@@ -9,11 +9,11 @@ import { seedOr } from '../../../../seeded.js'
 
 scaledTest('a spool is a sequence, wherever its words are', async (context) => {
   context.after(() => {
-    RecordFiles.roomBytes = Number.POSITIVE_INFINITY
+    RecordFiles.maxTotalBytes = Number.POSITIVE_INFINITY
   })
   const lengths = fc.array(fc.integer({ min: 0, max: 6000 }), { maxLength: 6 })
   const property = fc.property(lengths, fc.constantFrom(0, 40_000, 2 ** 30), (lengths, roomBytes) => {
-    RecordFiles.roomBytes = roomBytes
+    RecordFiles.maxTotalBytes = roomBytes
     const spool = new Spool(new RecordFiles(), 0)
     try {
       for (const length of lengths) {

@@ -2,11 +2,11 @@
 import { allocate, free } from '../memory'
 
 const block_bytes: u32 = 4
-export const descriptionBytes: u32 = 8
+export const descriptorBytes: u32 = 8
 
 /** Grows a buffer to at least `bytes` bytes, filling with zeros. @returns its address */
 @inline
-export function reach(block: u32, bytes: u32): u32 {
+export function ensureCapacity(block: u32, bytes: u32): u32 {
   if (bytes > load<u32>(block, block_bytes)) enlarge(block, bytes + (bytes >> 1))
   return load<u32>(block)
 }
@@ -14,13 +14,13 @@ export function reach(block: u32, bytes: u32): u32 {
 function enlarge(block: u32, bytes: u32): void {
   const larger = allocate(bytes)
   memory.copy(larger, load<u32>(block), load<u32>(block, block_bytes))
-  release(block)
+  freeBuffer(block)
   store<u32>(block, larger)
   store<u32>(block, bytes, block_bytes)
 }
 
 /** Frees a buffer's memory, and leaves it empty. */
-export function release(block: u32): void {
+export function freeBuffer(block: u32): void {
   if (load<u32>(block) !== 0) free(load<u32>(block), load<u32>(block, block_bytes))
   store<u64>(block, 0)
 }
@@ -32,5 +32,5 @@ export function pairAt(block: u32, index: u32): u64 {
 }
 
 export function setPair(block: u32, index: u32, low: u32, high: u32): void {
-  store<u64>(reach(block, (index + 1) << 3) + (index << 3), (<u64>high << 32) | low)
+  store<u64>(ensureCapacity(block, (index + 1) << 3) + (index << 3), (<u64>high << 32) | low)
 }

@@ -1,12 +1,12 @@
 /** Reads the shards that other hosts have written; see `shards.ts`. */
-import { allocate, field_stopped, field_words, get } from '../memory'
-import { kept } from '../moves'
-import { batch, furnishRows, row, row_before, row_configuration, row_flags, row_key, row_parent, rowCount } from '../rows'
-import { settle } from '../settling'
-import { unknown } from '../tables/configurations'
+import { allocate, field_stopped, field_keyWords, getField } from '../memory'
+import { emitSuccessor } from '../moves'
+import { lookUpBatchSize, ensureSuccessorBuffer, successor, successor_parentConfiguration, successor_configuration, successor_flags, successor_key, successor_parent, bufferedCount } from '../successorBuffer'
+import { flushSuccessors } from '../flushing'
+import { unknownId } from '../tables/configurations'
 import { setComponent } from '../tables/layout'
 import { stateKey } from '../thread'
-import { descriptionBytes, pairAt, reach, setPair } from './blocks'
+import { descriptorBytes, pairAt, ensureCapacity, setPair } from './blocks'
 
 /** Number of states received in this level. Each is stored with its index here in place of a predecessor. */
 export let received: u32 = 0
@@ -14,31 +14,31 @@ export let received: u32 = 0
 export let unread: u32 = 0
 /** Buffer with the current shard, and the read position. */
 let inbox: u32 = 0
-let at: u32 = 0
+let readPosition: u32 = 0
 /** Buffer with a pair per dictionary entry: the value's local id plus 1, and its component. */
-let meanings: u32 = 0
+let dictionaryValues: u32 = 0
 /** How to renumber the dictionary entries in the shard being read; see `PagePlace` in `cluster/dictionary.ts`. */
-let first: u32 = 0
-let shift: u32 = 0
-const stride: u32 = 4096
+let firstPageEntry: u32 = 0
+let pageShift: u32 = 0
+const statesPerCall: u32 = 4096
 
 /** Starts reading a shard. @returns the address to which the caller must copy it */
 export function beginShard(bytes: u32, firstOfPage: u32, shiftOfPage: u32): u32 {
   if (inbox === 0) {
-    inbox = allocate(descriptionBytes)
-    meanings = allocate(descriptionBytes)
+    inbox = allocate(descriptorBytes)
+    dictionaryValues = allocate(descriptorBytes)
   }
-  first = firstOfPage
-  shift = shiftOfPage
+  firstPageEntry = firstOfPage
+  pageShift = shiftOfPage
   unread = bytes
-  memory.fill(stateKey, 0, (get(field_words) + 2) << 2)
-  at = reach(inbox, bytes)
-  return at
+  memory.fill(stateKey, 0, (getField(field_keyWords) + 2) << 2)
+  readPosition = ensureCapacity(inbox, bytes)
+  return readPosition
 }
 
 /** Maps a dictionary entry to a component and a local value id. */
 export function defineEntry(entry: u32, component: u32, value: u32): void {
-  setPair(meanings, entry, value + 1, component)
+  setPair(dictionaryValues, entry, value + 1, component)
 }
 
 /**
@@ -47,39 +47,39 @@ export function defineEntry(entry: u32, component: u32, value: u32): void {
  * @returns a dictionary entry that must be defined before the next call; -1 if there is none
  */
 export function receive(): i32 {
-  furnishRows()
+  ensureSuccessorBuffer()
   let undefinedEntry = -1
-  for (let left = stride; left > 0 && unread > 0; left--) {
-    const from = at
-    undefinedEntry = readState()
+  for (let left = statesPerCall; left > 0 && unread > 0; left--) {
+    const from = readPosition
+    undefinedEntry = decodeState()
     if (undefinedEntry >= 0) {
-      at = from
+      readPosition = from
       break
     }
-    unread -= at - from
-    const bytes = get(field_words) << 2
-    for (let i: u32 = 0; i < bytes; i += 8) store<u64>(row + row_key + i, load<u64>(stateKey + i))
-    store<u32>(row, received++, row_parent)
-    store<u32>(row, unknown, row_before)
-    store<u32>(row, unknown, row_configuration)
-    store<u32>(row, 0, row_flags)
-    if (!kept()) return -1
-    if (rowCount < batch) continue
-    settle()
-    if (get(field_stopped)) return -1
+    unread -= readPosition - from
+    const bytes = getField(field_keyWords) << 2
+    for (let i: u32 = 0; i < bytes; i += 8) store<u64>(successor + successor_key + i, load<u64>(stateKey + i))
+    store<u32>(successor, received++, successor_parent)
+    store<u32>(successor, unknownId, successor_parentConfiguration)
+    store<u32>(successor, unknownId, successor_configuration)
+    store<u32>(successor, 0, successor_flags)
+    if (!emitSuccessor()) return -1
+    if (bufferedCount < lookUpBatchSize) continue
+    flushSuccessors()
+    if (getField(field_stopped)) return -1
   }
-  settle()
+  flushSuccessors()
   return undefinedEntry
 }
 
 /** Decodes the shard's next state into `stateKey`. @returns as {@link receive} */
 @inline
-function readState(): i32 {
+function decodeState(): i32 {
   // Skip the parent's position, which is only needed for a trace.
-  read()
-  for (let number = read(); number !== 0; number = read()) {
-    const entry = number > first ? number - 1 + shift : number - 1
-    const meaning = pairAt(meanings, entry)
+  readVarint()
+  for (let number = readVarint(); number !== 0; number = readVarint()) {
+    const entry = number > firstPageEntry ? number - 1 + pageShift : number - 1
+    const meaning = pairAt(dictionaryValues, entry)
     if (meaning === 0) return entry
     setComponent(stateKey, <u32>(meaning >> 32), <u32>meaning - 1)
   }
@@ -88,11 +88,11 @@ function readState(): i32 {
 
 /** Reads a varint; see `cluster/varints.ts`. */
 @inline
-function read(): u32 {
-  let byte = <u32>load<u8>(at++)
+function readVarint(): u32 {
+  let byte = <u32>load<u8>(readPosition++)
   let number = byte & 0x7f
   for (let bits: u32 = 7; byte > 0x7f; bits += 7) {
-    byte = load<u8>(at++)
+    byte = load<u8>(readPosition++)
     number |= (byte & 0x7f) << bits
   }
   return number

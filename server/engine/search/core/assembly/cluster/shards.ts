@@ -1,11 +1,11 @@
 /** Writes each successor into the shard of its partition. `cluster/outbox.ts` describes the format. */
-import { allocate, field_components, field_layouts, field_states, field_words, get } from '../memory'
+import { allocate, field_components, field_layoutVersion, field_states, field_keyWords, getField } from '../memory'
 import { readPredecessor } from '../predecessors'
-import { chunkBits, inChunk, placeOfExtras } from '../tables/keys'
+import { chunkBits, chunkMask, extraChunkPointer } from '../tables/keys'
 import { component } from '../tables/layout'
-import { reach } from './blocks'
-import { indexOf, ownerOf, usedBits, without } from './keyBits'
-import { entryOf, forgetNames, partitionOf } from './names'
+import { ensureCapacity } from './blocks'
+import { componentIndexOf, ownerOf, usedBits, clearOwnerBits } from './keyBits'
+import { dictionaryIdOf, clearDictionaryIds, partitionOf } from './dictionaryIds'
 
 /** Byte offsets in a shard's header, after its buffer descriptor; must match `cluster/outbox.ts`. */
 const shard_length: u32 = 8
@@ -29,13 +29,13 @@ let positionsChunk: u32 = 0
 /** Prepares the shards for a level. @param count number of partitions */
 export function beginShards(count: u32, level: u32): void {
   partitions = count
-  shardBytes = shard_key + ((4 * get(field_components) + 15) & ~7)
+  shardBytes = shard_key + ((4 * getField(field_components) + 15) & ~7)
   if (shards === 0) shards = allocate(count * shardBytes)
   if (positions === 0) positions = allocate(4 << chunkBits)
   // Invalidate the cached positions, because their chunk may have grown since.
   positionsChunk = 0xffffffff
   isFirstLevel = level === 1
-  forgetNames()
+  clearDictionaryIds()
 }
 
 /** Address of the current shard for a partition. */
@@ -49,18 +49,18 @@ export function emptyShard(partition: u32): void {
 }
 
 /** Adds a successor to the outgoing batch of its partition. @returns `false` if a value has no dictionary id yet */
-export function write(parent: u32, key: u32): bool {
+export function writeToShard(parent: u32, key: u32): bool {
   const partition = partitionOf(key, partitions)
   if (partition < 0) return false
   const position = isFirstLevel ? parent : positionOf(parent)
   const shard = shardOf(partition)
   const length = load<u32>(shard, shard_length)
   // A varint takes at most five bytes. A component that spans two words may be written twice.
-  const bytes = reach(shard, length + 10 * (get(field_components) + 1))
-  const layout = get(field_layouts) + 1
+  const bytes = ensureCapacity(shard, length + 10 * (getField(field_components) + 1))
+  const layout = getField(field_layoutVersion) + 1
   const latest = shard + shard_key
-  let end = put(bytes + length, position - load<u32>(shard, shard_parent))
-  end = load<u32>(shard, shard_layout) === layout ? putChanges(end, key, latest) : putAll(end, key, latest)
+  let end = writeVarint(bytes + length, position - load<u32>(shard, shard_parent))
+  end = load<u32>(shard, shard_layout) === layout ? writeChangedComponents(end, key, latest) : writeAllComponents(end, key, latest)
   store<u32>(shard, end === 0 ? 0 : layout, shard_layout)
   if (end === 0) return false
   store<u8>(end, 0)
@@ -75,9 +75,9 @@ export function write(parent: u32, key: u32): bool {
 function positionOf(state: u32): u32 {
   if (state >> chunkBits !== positionsChunk) {
     positionsChunk = state >> chunkBits
-    store<u32>(positions, readPredecessor(load<u32>(placeOfExtras(get(field_states), state)), 0, positions))
+    store<u32>(positions, readPredecessor(load<u32>(extraChunkPointer(getField(field_states), state)), 0, positions))
   }
-  return load<u32>(positions + ((state & inChunk) << 2))
+  return load<u32>(positions + ((state & chunkMask) << 2))
 }
 
 /**
@@ -86,35 +86,35 @@ function positionOf(state: u32): u32 {
  * @returns the address after them; 0 if a value has no dictionary id
  */
 @inline
-function putChanges(to: u32, key: u32, latest: u32): u32 {
-  for (let at: u32 = 0; at < get(field_words) << 2; at += 8) {
+function writeChangedComponents(to: u32, key: u32, latest: u32): u32 {
+  for (let at: u32 = 0; at < getField(field_keyWords) << 2; at += 8) {
     let changed = (load<u64>(key + at) ^ load<u64>(latest + at)) & load<u64>(usedBits + at)
     store<u64>(latest + at, load<u64>(key + at))
     while (changed !== 0) {
       const owner = ownerOf(at, changed)
-      changed = without(owner, changed)
-      const entry = entryOf(indexOf(owner), component(key, indexOf(owner)))
+      changed = clearOwnerBits(owner, changed)
+      const entry = dictionaryIdOf(componentIndexOf(owner), component(key, componentIndexOf(owner)))
       if (entry === 0) return 0
-      to = put(to, entry)
+      to = writeVarint(to, entry)
     }
   }
   return to
 }
 
-/** Like {@link putChanges}, for all components. */
-function putAll(to: u32, key: u32, latest: u32): u32 {
-  for (let index: u32 = 0; index < get(field_components); index++) {
-    const entry = entryOf(index, component(key, index))
+/** Like {@link writeChangedComponents}, for all components. */
+function writeAllComponents(to: u32, key: u32, latest: u32): u32 {
+  for (let index: u32 = 0; index < getField(field_components); index++) {
+    const entry = dictionaryIdOf(index, component(key, index))
     if (entry === 0) return 0
-    to = put(to, entry)
+    to = writeVarint(to, entry)
   }
-  memory.copy(latest, key, get(field_words) << 2)
+  memory.copy(latest, key, getField(field_keyWords) << 2)
   return to
 }
 
 /** Writes a varint; see `cluster/varints.ts`. @returns the address after it */
 @inline
-function put(to: u32, number: u32): u32 {
+function writeVarint(to: u32, number: u32): u32 {
   for (; number > 0x7f; number >>= 7) store<u8>(to++, number | 0x80)
   store<u8>(to, number)
   return to + 1

@@ -2,7 +2,7 @@
  * Catalogue for partial-order reduction: ample sets, and facts about values and states. The checker writes it only
  * between levels (`strategies/partialOrder/inCore/catalogue.ts`), so all threads see the same contents.
  */
-import { field_catalogue, get } from '../memory'
+import { field_catalogue, getField } from '../memory'
 import { component } from '../tables/layout'
 
 /** Hash table from (local state, action, environment class) to a list of ample sets; see `ampleSets.ts`. */
@@ -24,18 +24,18 @@ export const value_hash: u32 = 4
 export const value_summary: u32 = 12
 
 @inline
-export function inCatalogue(offset: u32): u32 {
-  return load<u32>(get(field_catalogue) + offset)
+export function catalogueField(offset: u32): u32 {
+  return load<u32>(getField(field_catalogue) + offset)
 }
 
 @inline
 function valueOf(key: u32, index: u32): u32 {
-  return inCatalogue(catalogue_values + (index << 2)) + component(key, index) * valueBytes
+  return catalogueField(catalogue_values + (index << 2)) + component(key, index) * valueBytes
 }
 
 /** The model's id of a node's local state, or the class of the environment's state. */
 @inline
-export function meaningOf(key: u32, index: u32): u32 {
+export function modelIdOf(key: u32, index: u32): u32 {
   return load<u32>(valueOf(key, index))
 }
 
@@ -51,22 +51,22 @@ export function summaryOf(key: u32, index: u32): u32 {
 }
 
 @inline
-function wordOf(state: u32): u32 {
-  return inCatalogue(catalogue_reduced) + ((state >> 5) << 2)
+function reducedBitAddress(state: u32): u32 {
+  return catalogueField(catalogue_reduced) + ((state >> 5) << 2)
 }
 
 @inline
 export function isReduced(state: u32): bool {
-  return ((load<u32>(wordOf(state)) >> (state & 31)) & 1) !== 0
+  return ((load<u32>(reducedBitAddress(state)) >> (state & 31)) & 1) !== 0
 }
 
 @inline
 export function markReduced(state: u32): void {
-  atomic.or<u32>(wordOf(state), 1 << (state & 31))
+  atomic.or<u32>(reducedBitAddress(state), 1 << (state & 31))
 }
 
 export function unmarkReduced(state: u32): void {
-  atomic.and<u32>(wordOf(state), ~(1 << (state & 31)))
+  atomic.and<u32>(reducedBitAddress(state), ~(1 << (state & 31)))
 }
 
 /** Number of states in [`from`, `to`) that were expanded with an ample set. */

@@ -2,11 +2,11 @@
  * Chooses an ample set in the current state, and applies its moves. The choice depends only on the state, on the
  * catalogue and on the levels up to the current one, so it is the same in every thread.
  */
-import { what } from '../imports'
-import { field_configuration, field_messageBytes, field_nodes, field_states, get } from '../memory'
-import { apply, asked, begin, kept, missing, represented } from '../moves'
-import { contentsOf, deliver, effectsOf, envelopeShift, lose, message_delivered, moveBytes, move_b, ownOf, ownParts } from '../tables/moveLists'
-import { row, row_key } from '../rows'
+import { requestKind } from '../imports'
+import { field_configuration, field_messageBytes, field_nodes, field_states, getField } from '../memory'
+import { applyToSuccessor, requestMoves, beginSuccessor, emitSuccessor, mustDefer, canonicalise } from '../moves'
+import { mailboxContentsOf, deliver, messageMovesOf, envelopeShift, lose, message_delivered, moveBytes, move_b, ownMovesOf, ownParts } from '../tables/moveLists'
+import { successor, successor_key } from '../successorBuffer'
 import { isVisited } from '../storage/visited'
 import { isCompact } from '../tables/fingerprints'
 import { storedKey } from '../tables/combinations'
@@ -14,18 +14,18 @@ import { hashOf } from '../tables/keys'
 import { setComponent } from '../tables/layout'
 import { find } from '../tables/table'
 import { stateKey } from '../thread'
-import { catalogue_levelEnd, inCatalogue, meaningOf } from './catalogue'
-import { any, entry_kind, entry_leader, entry_local, entry_node, entry_of, entryBytes, firstSound, ample_end, ample_entries, ample_size, positionOf, rankOf } from './ampleSets'
+import { catalogue_levelEnd, catalogueField, modelIdOf } from './catalogue'
+import { any, entry_kind, entry_proviso, entry_local, entry_node, entry_of, entryBytes, bestSoundAmpleSet, ample_end, ample_entries, ample_size, positionOf, rankOf } from './ampleSets'
 
 /** Best ample set that postpones an action; 0 if there is none, or if the state must be deferred. */
 export function chooseAmpleSet(): u32 {
-  for (let node: u32 = 0; node < get(field_nodes); node++) {
-    if (contentsOf(node, get(field_configuration)) === 0 && !asked(what.contents, node, 0)) return 0
+  for (let node: u32 = 0; node < getField(field_nodes); node++) {
+    if (mailboxContentsOf(node, getField(field_configuration)) === 0 && !requestMoves(requestKind.contents, node, 0)) return 0
   }
-  for (let ample = firstSound(0); ample !== 0; ample = firstSound(rankOf(ample))) {
+  for (let ample = bestSoundAmpleSet(0); ample !== 0; ample = bestSoundAmpleSet(rankOf(ample))) {
     if (!hasMoreActions(load<u32>(ample, ample_size))) break
-    if (leadsOn(ample)) return ample
-    if (missing) break
+    if (satisfiesCycleProviso(ample)) return ample
+    if (mustDefer) break
   }
   return 0
 }
@@ -35,31 +35,31 @@ export function applyAmpleSet(ample: u32): void {
   for (let entry = load<u32>(ample, ample_entries); entry < load<u32>(ample, ample_end); entry += entryBytes) {
     if (!findMoves(entry)) return
     for (let move = movesFrom; move < movesTo; move = nextMove(move)) {
-      if (isOf(entry, move) && !(fillRow(entry, move) && kept())) return
+      if (belongsToEntry(entry, move) && !(buildSuccessor(entry, move) && emitSuccessor())) return
     }
   }
 }
 
 /** The cycle proviso: does the ample set's leading move reach a state outside the current and all earlier levels? */
-function leadsOn(ample: u32): bool {
+function satisfiesCycleProviso(ample: u32): bool {
   for (let entry = load<u32>(ample, ample_entries); entry < load<u32>(ample, ample_end); entry += entryBytes) {
-    const leader = load<u32>(entry, entry_leader)
-    if (leader === any) continue
+    const provisoKind = load<u32>(entry, entry_proviso)
+    if (provisoKind === any) continue
     if (!findMoves(entry)) return false
     for (let move = movesFrom; move < movesTo; move = nextMove(move)) {
-      if (kindOf(move) === leader && isOf(entry, move)) return fillRow(entry, move) && represented() && isRowAhead()
+      if (kindOf(move) === provisoKind && belongsToEntry(entry, move)) return buildSuccessor(entry, move) && canonicalise() && isSuccessorInLaterLevel()
     }
   }
   // An ample set has no leading move if no predicate has to see the postponed actions.
   return true
 }
 
-function isRowAhead(): bool {
-  const states = get(field_states)
-  const stored = storedKey(row + row_key)
+function isSuccessorInLaterLevel(): bool {
+  const states = getField(field_states)
+  const stored = storedKey(successor + successor_key)
   // Fingerprints do not record a state's level, so only an unvisited state is known to be in a later level.
   if (stored !== 0 && isCompact()) return !isVisited(stored, 0)
-  return stored === 0 || <u32>find(states, stored, hashOf(states, stored)) >= inCatalogue(catalogue_levelEnd)
+  return stored === 0 || <u32>find(states, stored, hashOf(states, stored)) >= catalogueField(catalogue_levelEnd)
 }
 
 /**
@@ -68,8 +68,8 @@ function isRowAhead(): bool {
  */
 function hasMoreActions(count: u32): bool {
   let found: u32 = 0
-  for (let node: u32 = 0; node < get(field_nodes) && found <= count; node++) {
-    const contents = contentsOf(node, get(field_configuration))
+  for (let node: u32 = 0; node < getField(field_nodes) && found <= count; node++) {
+    const contents = mailboxContentsOf(node, getField(field_configuration))
     for (let position: u32 = 0; position < load<u32>(contents); position++) {
       const word = load<u32>(messageAt(node, position))
       if ((word & ((1 << envelopeShift) - 1)) !== 0) continue
@@ -89,7 +89,7 @@ function hasMoreActions(count: u32): bool {
 /** Address range of the moves that were looked up last, and their message's position in its mailbox. */
 let movesFrom: u32 = 0
 let movesTo: u32 = 0
-let positionOfMoves: u32 = 0
+let messagePosition: u32 = 0
 
 /** Sets `movesFrom` and `movesTo` to the list with an entry's moves. @returns `false` if the state must be deferred */
 function findMoves(entry: u32): bool {
@@ -99,22 +99,22 @@ function findMoves(entry: u32): bool {
 
 function findMovesOfMessage(node: u32, position: u32): bool {
   const word = load<u32>(messageAt(node, position))
-  let list = effectsOf(node, get(field_nodes), word)
+  let list = messageMovesOf(node, getField(field_nodes), word)
   if (list === 0) {
-    if (!asked(what.effects, node, position)) return false
-    list = effectsOf(node, get(field_nodes), word)
+    if (!requestMoves(requestKind.effects, node, position)) return false
+    list = messageMovesOf(node, getField(field_nodes), word)
   }
   movesFrom = list + 4
   movesTo = list + load<u32>(list)
-  positionOfMoves = position
+  messagePosition = position
   return true
 }
 
 function findOwnMoves(node: u32): bool {
-  let list = ownOf(node, get(field_nodes))
+  let list = ownMovesOf(node, getField(field_nodes))
   if (list === 0) {
-    if (!asked(what.own, node, 0)) return false
-    list = ownOf(node, get(field_nodes))
+    if (!requestMoves(requestKind.own, node, 0)) return false
+    list = ownMovesOf(node, getField(field_nodes))
   }
   movesFrom = list + (ownParts << 2)
   movesTo = list + load<u32>(list + ((ownParts - 1) << 2))
@@ -122,7 +122,7 @@ function findOwnMoves(node: u32): bool {
 }
 
 /** Whether a move belongs to an ample set's entry. A message's loss and duplication belong to its delivery. */
-function isOf(entry: u32, move: u32): bool {
+function belongsToEntry(entry: u32, move: u32): bool {
   const kind = load<u32>(entry, entry_kind)
   if (kind === deliver) return true
   const which = load<u32>(entry, entry_of)
@@ -130,7 +130,7 @@ function isOf(entry: u32, move: u32): bool {
   return (
     kind === kindOf(move) &&
     (which === any || which === load<u32>(move, move_b)) &&
-    (local === any || local === meaningOf(stateKey, load<u32>(entry, entry_node)))
+    (local === any || local === modelIdOf(stateKey, load<u32>(entry, entry_node)))
   )
 }
 
@@ -139,23 +139,23 @@ function isOf(entry: u32, move: u32): bool {
  * partial-order reduction judges no transitions.
  * @returns `false` if the state must be deferred
  */
-function fillRow(entry: u32, move: u32): bool {
+function buildSuccessor(entry: u32, move: u32): bool {
   const node = load<u32>(entry, entry_node)
-  const nodes = get(field_nodes)
+  const nodes = getField(field_nodes)
   const kind = kindOf(move)
   if (kind === deliver || kind === lose) {
-    const place = messageAt(node, positionOfMoves) + (kind === deliver ? message_delivered : get(field_messageBytes) - 4)
-    if (load<u32>(place) === 0 && !asked(kind === deliver ? what.delivered : what.lost, node, positionOfMoves)) return false
-    begin(move, nodes)
-    setComponent(row + row_key, get(field_configuration) + node, load<u32>(place) - 1)
-  } else begin(move, nodes)
-  apply(move, node, nodes)
-  return !missing
+    const place = messageAt(node, messagePosition) + (kind === deliver ? message_delivered : getField(field_messageBytes) - 4)
+    if (load<u32>(place) === 0 && !requestMoves(kind === deliver ? requestKind.delivered : requestKind.lost, node, messagePosition)) return false
+    beginSuccessor(move, nodes)
+    setComponent(successor + successor_key, getField(field_configuration) + node, load<u32>(place) - 1)
+  } else beginSuccessor(move, nodes)
+  applyToSuccessor(move, node, nodes)
+  return !mustDefer
 }
 
 @inline
 function messageAt(node: u32, position: u32): u32 {
-  return contentsOf(node, get(field_configuration)) + 4 + position * get(field_messageBytes)
+  return mailboxContentsOf(node, getField(field_configuration)) + 4 + position * getField(field_messageBytes)
 }
 
 @inline

@@ -1,53 +1,53 @@
 /** Queries on stored states, for a search with a catalogue. They run single-threaded. Ranges are [`from`, `to`). */
-import { field_components, field_configuration, field_mayWait, field_nodes, field_symmetry, get, header } from '../memory'
-import { enter, missing } from '../moves'
-import { furnishRows } from '../rows'
-import { readState } from '../settling'
+import { field_components, field_configuration, field_mayDefer, field_nodes, field_symmetry, getField, header } from '../memory'
+import { beginExpansion, mustDefer } from '../moves'
+import { ensureSuccessorBuffer } from '../successorBuffer'
+import { readState } from '../flushing'
 import { stateKey } from '../thread'
-import { catalogue_selected, contentHashOf, inCatalogue, isReduced, summaryOf, value_hash, value_summary, valueBytes } from './catalogue'
+import { catalogue_selected, contentHashOf, catalogueField, isReduced, summaryOf, value_hash, value_summary, valueBytes } from './catalogue'
 import { chooseAmpleSet } from './choosing'
-import { doesOverturnedFit, ample_number } from './ampleSets'
+import { matchesInvalidatedSet, ample_number } from './ampleSets'
 
 /** Id of the ample set that a state would use; -1 for none; -2 if the stored states must be repacked first. */
 export function ampleSetIn(state: u32): i32 {
-  furnishRows()
-  enter(state)
+  ensureSuccessorBuffer()
+  beginExpansion(state)
   const ample = chooseAmpleSet()
-  store<u32>(header + field_mayWait, 0)
-  return missing ? -2 : ample === 0 ? -1 : load<i32>(ample, ample_number)
+  store<u32>(header + field_mayDefer, 0)
+  return mustDefer ? -2 : ample === 0 ? -1 : load<i32>(ample, ample_number)
 }
 
 /** First state that may have been expanded with an ample set that has turned out unsound; `to` if there is none. */
-export function nextOverturned(from: u32, to: u32): u32 {
+export function nextInvalidatedState(from: u32, to: u32): u32 {
   for (let state = from; state < to; state++) {
     if (!isReduced(state)) continue
     readState(state, stateKey)
-    if (doesOverturnedFit()) return state
+    if (matchesInvalidatedSet()) return state
   }
   return to
 }
 
 /** Content hash of a state, scaled to [0, 1). It is independent of how the search has numbered the values. */
-export function fractionOf(state: u32): f64 {
+export function unitHashOf(state: u32): f64 {
   readState(state, stateKey)
   let hash: u64 = 0
-  for (let i: u32 = 0; i < get(field_components); i++) hash += contentHashOf(stateKey, i)
+  for (let i: u32 = 0; i < getField(field_components); i++) hash += contentHashOf(stateKey, i)
   hash = (hash ^ (hash >> 32)) * 0x9e3779b97f4a7c15
   return <f64>(hash >> 11) / 9007199254740992.0
 }
 
-/** Sort key that prefers states with fewer faults: {@link fractionOf} minus the remaining fault budget. */
+/** Sort key that prefers states with fewer faults: {@link unitHashOf} minus the remaining fault budget. */
 export function rankOf(state: u32): f64 {
-  const fraction = fractionOf(state)
-  return fraction - <f64>(<i32>summaryOf(stateKey, get(field_nodes)))
+  const unitHash = unitHashOf(state)
+  return unitHash - <f64>(<i32>summaryOf(stateKey, getField(field_nodes)))
 }
 
-/** Selects the states whose {@link fractionOf} is in [`low`, `high`). @returns their count */
-export function selectByFraction(from: u32, to: u32, low: f64, high: f64): u32 {
+/** Selects the states whose {@link unitHashOf} is in [`low`, `high`). @returns their count */
+export function selectByUnitHash(from: u32, to: u32, low: f64, high: f64): u32 {
   let count: u32 = 0
   for (let state = from; state < to; state++) {
-    const fraction = fractionOf(state)
-    if (fraction >= low && fraction < high) select(count++, state)
+    const unitHash = unitHashOf(state)
+    if (unitHash >= low && unitHash < high) select(count++, state)
   }
   return count
 }
@@ -58,11 +58,11 @@ export function selectByFraction(from: u32, to: u32, low: f64, high: f64): u32 {
  * @param target address of the values of its components; see `catalogue.ts`
  * @returns their count
  */
-export function selectNear(from: u32, to: u32, target: u32, hasClock: bool): u32 {
+export function selectPossiblePredecessors(from: u32, to: u32, target: u32, hasClock: bool): u32 {
   let count: u32 = 0
   for (let state = from; state < to; state++) {
     readState(state, stateKey)
-    const isNear = get(field_symmetry) ? mayReachOrbit(target, hasClock) : mayNodeReach(target) || (hasClock && mayTimeReach(target))
+    const isNear = getField(field_symmetry) ? mayReachOrbit(target, hasClock) : mayNodeReach(target) || (hasClock && mayTimeReach(target))
     if (isNear) select(count++, state)
   }
   return count
@@ -71,9 +71,9 @@ export function selectNear(from: u32, to: u32, target: u32, hasClock: bool): u32
 /** Could one node's action lead to the target? It changes only that node, and takes at most one of its messages. */
 @inline
 function mayNodeReach(target: u32): bool {
-  const first = get(field_configuration)
+  const first = getField(field_configuration)
   let hasActed = false
-  for (let node: u32 = 0; node < get(field_nodes); node++) {
+  for (let node: u32 = 0; node < getField(field_nodes); node++) {
     const taken = summaryOf(stateKey, first + node) & ~load<u32>(target + (first + node) * valueBytes, value_summary)
     if (taken === 0 && contentHashOf(stateKey, node) === load<u64>(target + node * valueBytes, value_hash)) continue
     if (hasActed || popcnt(taken) > 1) return false
@@ -85,8 +85,8 @@ function mayNodeReach(target: u32): bool {
 /** Could a time step lead to the target? It changes only times, and sends no message. */
 @inline
 function mayTimeReach(target: u32): bool {
-  const first = get(field_configuration)
-  for (let node: u32 = 0; node < get(field_nodes); node++) {
+  const first = getField(field_configuration)
+  for (let node: u32 = 0; node < getField(field_nodes); node++) {
     if (summaryOf(stateKey, node) !== load<u32>(target + node * valueBytes, value_summary)) return false
     if (load<u32>(target + (first + node) * valueBytes, value_summary) & ~summaryOf(stateKey, first + node)) return false
   }
@@ -95,8 +95,8 @@ function mayTimeReach(target: u32): bool {
 
 /** Could one action lead to a renaming of the target? Compares summaries without ids, in any order of nodes. */
 function mayReachOrbit(target: u32, hasClock: bool): bool {
-  const nodes = get(field_nodes)
-  const first = get(field_configuration)
+  const nodes = getField(field_nodes)
+  const first = getField(field_configuration)
   let difference: u32 = 0
   let before: u32 = 0
   let after: u32 = 0
@@ -119,5 +119,5 @@ function mayReachOrbit(target: u32, hasClock: bool): bool {
 
 @inline
 function select(index: u32, state: u32): void {
-  store<u32>(inCatalogue(catalogue_selected) + (index << 2), state)
+  store<u32>(catalogueField(catalogue_selected) + (index << 2), state)
 }

@@ -2,44 +2,44 @@
  * Recomputes the successors of stored states after the search. It only applies recorded moves and adds no state, so the
  * tables can neither fill up nor overflow the key layout.
  */
-import { field_bounded, field_maxInFlight, field_maxStates, field_states, field_steps, field_stopped, field_symmetry, get, header } from '../memory'
+import { field_bounded, field_maxInFlight, field_maxStates, field_states, field_steps, field_stopped, field_symmetry, getField, header } from '../memory'
 import { expandInFull } from '../fullExpansion'
-import { missing } from '../moves'
-import { dropRows, row_a, row_b, row_hash, row_key, row_kind, rowBytes, rowCount, rows } from '../rows'
-import { askForStates } from '../settling'
+import { mustDefer } from '../moves'
+import { truncateBuffer, successor_a, successor_b, successor_hash, successor_key, successor_kind, successorBytes, bufferedCount, successorBuffer } from '../successorBuffer'
+import { prefetchStates } from '../flushing'
 import { storedKey } from '../tables/combinations'
 import { find } from '../tables/table'
-import { allowAsking } from '../thread'
+import { allowCheckerCalls } from '../thread'
 
 const none: u32 = 0xffffffff
 
 /**
- * Fills the successor buffer for one state. Sets `missing` if a move is not recorded.
+ * Fills the successor buffer for one state. Sets `mustDefer` if a move is not recorded.
  *
  * @param needsEveryStep `false` if self-loops and recently seen states may be left out
  * @returns the number of successors
  */
-export function fillRows(state: u32, needsEveryStep: bool): u32 {
+export function bufferSuccessorsOf(state: u32, needsEveryStep: bool): u32 {
   // Setting `stopped` prevents look-ups. Clearing `bounded` and `steps` avoids interning configurations. A state limit
   // forces every step to be buffered. Clearing `symmetry` keeps actual successors rather than representatives.
-  const stopped = exchange(field_stopped, 1)
-  const bounded = exchange(field_bounded, 0)
-  const steps = exchange(field_steps, 0)
-  const maxInFlight = exchange(field_maxInFlight, none)
-  const maxStates = exchange(field_maxStates, needsEveryStep ? 0 : none)
-  const symmetry = exchange(field_symmetry, 0)
-  allowAsking(false)
-  dropRows(0)
+  const stopped = swapField(field_stopped, 1)
+  const bounded = swapField(field_bounded, 0)
+  const steps = swapField(field_steps, 0)
+  const maxInFlight = swapField(field_maxInFlight, none)
+  const maxStates = swapField(field_maxStates, needsEveryStep ? 0 : none)
+  const symmetry = swapField(field_symmetry, 0)
+  allowCheckerCalls(false)
+  truncateBuffer(0)
   expandInFull(state, state + 1)
-  const count = rowCount
-  dropRows(0)
-  allowAsking(true)
-  exchange(field_symmetry, symmetry)
-  exchange(field_stopped, stopped)
-  exchange(field_bounded, bounded)
-  exchange(field_steps, steps)
-  exchange(field_maxInFlight, maxInFlight)
-  exchange(field_maxStates, maxStates)
+  const count = bufferedCount
+  truncateBuffer(0)
+  allowCheckerCalls(true)
+  swapField(field_symmetry, symmetry)
+  swapField(field_stopped, stopped)
+  swapField(field_bounded, bounded)
+  swapField(field_steps, steps)
+  swapField(field_maxInFlight, maxInFlight)
+  swapField(field_maxStates, maxStates)
   return count
 }
 
@@ -51,23 +51,23 @@ export function fillRows(state: u32, needsEveryStep: bool): u32 {
  * @returns the number of edges; -1 if a move is not recorded, or if there are more than `most`
  */
 export function writeEdges(state: u32, targets: u32, actions: u32, most: u32): i32 {
-  const count = fillRows(state, true)
-  if (missing || count > most) return -1
-  askForStates(count)
+  const count = bufferSuccessorsOf(state, true)
+  if (mustDefer || count > most) return -1
+  prefetchStates(count)
   for (let edge: u32 = 0; edge < count; edge++) {
-    const at = rows + edge * rowBytes
-    store<i32>(targets + (edge << 2), find(get(field_states), storedKey(at + row_key), load<u32>(at, row_hash)))
-    store<u32>(actions + edge * 12, load<u32>(at, row_kind))
-    store<u32>(actions + edge * 12, load<u32>(at, row_a), 4)
-    store<u32>(actions + edge * 12, load<u32>(at, row_b), 8)
+    const at = successorBuffer + edge * successorBytes
+    store<i32>(targets + (edge << 2), find(getField(field_states), storedKey(at + successor_key), load<u32>(at, successor_hash)))
+    store<u32>(actions + edge * 12, load<u32>(at, successor_kind))
+    store<u32>(actions + edge * 12, load<u32>(at, successor_a), 4)
+    store<u32>(actions + edge * 12, load<u32>(at, successor_b), 8)
   }
   return count
 }
 
 /** Sets a field of the header. @returns its previous value */
 @inline
-function exchange(field: u32, value: u32): u32 {
-  const before = get(field)
+function swapField(field: u32, value: u32): u32 {
+  const before = getField(field)
   store<u32>(header + field, value)
   return before
 }

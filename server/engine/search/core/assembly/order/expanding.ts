@@ -1,10 +1,10 @@
 /** Expands states: with all their actions, or with those of an ample set if the search may postpone the others. */
-import { field_outgrown, field_postpones, field_stopped, get } from '../memory'
+import { field_layoutOverflow, field_postpones, field_stopped, getField } from '../memory'
 import { expandInFull } from '../fullExpansion'
-import { enter, finish, missing } from '../moves'
-import { batch, furnishRows, rowCount } from '../rows'
-import { settle } from '../settling'
-import { alone, interrupted, stoppedAt } from '../thread'
+import { beginExpansion, endExpansion, mustDefer } from '../moves'
+import { lookUpBatchSize, ensureSuccessorBuffer, bufferedCount } from '../successorBuffer'
+import { flushSuccessors } from '../flushing'
+import { isSingleThreaded, mustStopRound, stoppedAt } from '../thread'
 import { markReduced } from './catalogue'
 import { applyAmpleSet, chooseAmpleSet } from './choosing'
 
@@ -15,32 +15,32 @@ import { applyAmpleSet, chooseAmpleSet } from './choosing'
  */
 export function run(from: u32, to: u32): u32 {
   const end = expandAll(from, to)
-  if (get(field_stopped)) return stoppedAt
-  settle()
-  return get(field_stopped) ? stoppedAt : end
+  if (getField(field_stopped)) return stoppedAt
+  flushSuccessors()
+  return getField(field_stopped) ? stoppedAt : end
 }
 
 /** Like `run`, but leaves an incomplete batch of successors in the buffer, for the next call to continue. */
 export function expandAll(from: u32, to: u32): u32 {
-  return get(field_postpones) ? expandByAmpleSets(from, to) : expandInFull(from, to)
+  return getField(field_postpones) ? expandByAmpleSets(from, to) : expandInFull(from, to)
 }
 
 function expandByAmpleSets(from: u32, to: u32): u32 {
-  furnishRows()
+  ensureSuccessorBuffer()
   for (let number = from; number < to; number++) {
-    const rowsBefore = rowCount
-    enter(number)
+    const bufferedBefore = bufferedCount
+    beginExpansion(number)
     const ample = chooseAmpleSet()
     if (ample !== 0) {
       markReduced(number)
       applyAmpleSet(ample)
     }
-    if (ample !== 0 || missing) finish(number, rowsBefore)
+    if (ample !== 0 || mustDefer) endExpansion(number, bufferedBefore)
     else expandInFull(number, number + 1)
-    if (alone && (get(field_stopped) | get(field_outgrown))) return number
-    if (rowCount >= batch) settle()
-    if (get(field_stopped)) return number
-    if (!alone && interrupted()) return number + 1
+    if (isSingleThreaded && (getField(field_stopped) | getField(field_layoutOverflow))) return number
+    if (bufferedCount >= lookUpBatchSize) flushSuccessors()
+    if (getField(field_stopped)) return number
+    if (!isSingleThreaded && mustStopRound()) return number + 1
   }
   return to
 }

@@ -4,26 +4,26 @@
  */
 import { prepareDisk } from './disk'
 import { forgetSteps } from '../judgedSteps'
-import { allocate, field_configurations, field_fingerprints, field_insideByCount, field_layouts, field_states, field_steps, get, header } from '../memory'
-import { chooseFingerprints, measureRoom, partsBytes, renewPart } from '../tables/fingerprints'
+import { allocate, field_configurations, field_fingerprints, field_insideByCount, field_layoutVersion, field_states, field_steps, getField, header } from '../memory'
+import { chooseFingerprints, updateStateCapacity, segmentArrayBytes, renewSegment } from '../tables/fingerprints'
 import { chunkBits, dropKeys, size } from '../tables/keys'
 import { storedBits } from '../tables/layout'
-import { forgetAll } from '../tables/memo'
-import { freeParts, partCount, provideParts } from '../tables/parts'
+import { clearMemo } from '../tables/memo'
+import { freeIndex, segmentCount, allocateIndex } from '../tables/hashIndex'
 import { forgetRecent } from '../tables/recent'
-import { revisit } from './visited'
+import { addFingerprintsOf } from './visited'
 
 /** Number of states that one call of {@link fingerprintPiece} handles. */
-const statesOfPiece: u32 = 32 << chunkBits
+const statesPerPiece: u32 = 32 << chunkBits
 
 /** Progress of {@link fingerprintPiece}: the number of segments reallocated, and of states reinserted. */
-let renewed: u32 = 0
-let added: u32 = 0
+let renewedSegments: u32 = 0
+let reinsertedStates: u32 = 0
 
 /** Frees the index of the states. No state can be looked up until {@link fingerprintPiece} is done. */
 export function beginCompacting(): void {
-  freeParts(get(field_states))
-  store<u32>(header + field_fingerprints, allocate(partsBytes))
+  freeIndex(getField(field_states))
+  store<u32>(header + field_fingerprints, allocate(segmentArrayBytes))
   beginFingerprints()
 }
 
@@ -31,22 +31,22 @@ export function beginCompacting(): void {
 export function beginFingerprints(): void {
   prepareDisk()
   chooseFingerprints(storedBits())
-  renewed = 0
-  added = 0
+  renewedSegments = 0
+  reinsertedStates = 0
 }
 
 /** Computes the next piece of the fingerprints. @returns number of states that are left; 0 if everything is done */
 export function fingerprintPiece(): u32 {
-  const states = size(get(field_states))
-  if (renewed < partCount) {
-    renewPart(renewed++, states)
+  const states = size(getField(field_states))
+  if (renewedSegments < segmentCount) {
+    renewSegment(renewedSegments++, states)
     return states
   }
-  const end = min(states, added + statesOfPiece)
-  revisit(added, end)
-  added = end
-  measureRoom()
-  return states - added
+  const end = min(states, reinsertedStates + statesPerPiece)
+  addFingerprintsOf(reinsertedStates, end)
+  reinsertedStates = end
+  updateStateCapacity()
+  return states - reinsertedStates
 }
 
 /**
@@ -54,13 +54,13 @@ export function fingerprintPiece(): u32 {
  * configuration twice. The successor buffer must be empty.
  */
 export function emptyConfigurations(): void {
-  const table = get(field_configurations)
+  const table = getField(field_configurations)
   dropKeys(table)
-  freeParts(table)
-  provideParts(table)
-  forgetAll(get(field_insideByCount))
-  if (get(field_steps)) forgetSteps()
+  freeIndex(table)
+  allocateIndex(table)
+  clearMemo(getField(field_insideByCount))
+  if (getField(field_steps)) forgetSteps()
   // Incrementing the layout version makes the other threads clear their caches.
-  store<u32>(header + field_layouts, get(field_layouts) + 1)
+  store<u32>(header + field_layoutVersion, getField(field_layoutVersion) + 1)
   forgetRecent()
 }

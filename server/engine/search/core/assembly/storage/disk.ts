@@ -4,9 +4,9 @@
  * Keys are loaded back to be expanded. Predecessors never are: they are read one at a time, to build a trace.
  */
 import { readFile, writeFile } from '../imports'
-import { allocate, field_states, free, get } from '../memory'
+import { allocate, field_states, free, getField } from '../memory'
 import { freePredecessors, readPredecessor } from '../predecessors'
-import { chunkBits, inChunk, placeOfExtras, placeOfKeys, size } from '../tables/keys'
+import { chunkBits, chunkMask, extraChunkPointer, keyChunkPointer, size } from '../tables/keys'
 
 /** Id of the file of predecessors, 4 bytes each. The id of a file of keys is its key size in bytes. */
 const predecessorFile: u32 = 0
@@ -14,60 +14,60 @@ const chunkSize: u32 = 1 << chunkBits
 const none: u32 = 0xffffffff
 
 /** Address of a buffer for one chunk of predecessors in their on-disk form. */
-let predecessors: u32 = 0
+let predecessorBuffer: u32 = 0
 /** Read cache for one chunk of keys from disk: its address, its size, and its first state. */
-let copy: u32 = 0
-let copyBytes: u32 = 0
-let firstOfCopy: u32 = none
+let keyCache: u32 = 0
+let keyCacheBytes: u32 = 0
+let firstCachedState: u32 = none
 
 /** Allocates the read buffers up front, so that reading works when memory is full. Call it after each new layout. */
 export function prepareDisk(): void {
-  if (predecessors === 0) predecessors = allocate(4 * chunkSize)
-  else free(copy, copyBytes)
-  copyBytes = load<u32>(get(field_states)) << chunkBits
-  copy = allocate(copyBytes)
-  firstOfCopy = none
+  if (predecessorBuffer === 0) predecessorBuffer = allocate(4 * chunkSize)
+  else free(keyCache, keyCacheBytes)
+  keyCacheBytes = load<u32>(getField(field_states)) << chunkBits
+  keyCache = allocate(keyCacheBytes)
+  firstCachedState = none
 }
 
 /** Address of a state's stored key. If the key is on disk, the next call may overwrite it. */
 @inline
 export function keyOfState(state: u32): u32 {
-  const states = get(field_states)
-  const chunk = load<u32>(placeOfKeys(states, state))
-  return (chunk !== 0 ? chunk : copyOfKeys(state & ~inChunk)) + (state & inChunk) * load<u32>(states)
+  const states = getField(field_states)
+  const chunk = load<u32>(keyChunkPointer(states, state))
+  return (chunk !== 0 ? chunk : readKeyChunk(state & ~chunkMask)) + (state & chunkMask) * load<u32>(states)
 }
 
-function copyOfKeys(first: u32): u32 {
-  if (firstOfCopy !== first) {
-    firstOfCopy = none
-    readFile(copyBytes >> chunkBits, first >> chunkBits, copy, copyBytes)
-    firstOfCopy = first
+function readKeyChunk(first: u32): u32 {
+  if (firstCachedState !== first) {
+    firstCachedState = none
+    readFile(keyCacheBytes >> chunkBits, first >> chunkBits, keyCache, keyCacheBytes)
+    firstCachedState = first
   }
-  return copy
+  return keyCache
 }
 
 /** State from which a state was found first; 0xffffffff for an initial state. */
 export function predecessorOf(state: u32): u32 {
-  const chunk = load<u32>(placeOfExtras(get(field_states), state))
-  if (chunk !== 0) return readPredecessor(chunk, state & inChunk)
-  readFile(predecessorFile, state, predecessors, 4)
-  return load<u32>(predecessors)
+  const chunk = load<u32>(extraChunkPointer(getField(field_states), state))
+  if (chunk !== 0) return readPredecessor(chunk, state & chunkMask)
+  readFile(predecessorFile, state, predecessorBuffer, 4)
+  return load<u32>(predecessorBuffer)
 }
 
 /** Moves the full chunks in a range of states to disk. They stay in memory if the disk is full. */
 export function spillStates(from: u32, to: u32): void {
-  const states = get(field_states)
+  const states = getField(field_states)
   const end = min(to, size(states))
-  for (let first = (from + inChunk) & ~inChunk; first + chunkSize <= end; first += chunkSize) {
+  for (let first = (from + chunkMask) & ~chunkMask; first + chunkSize <= end; first += chunkSize) {
     if (!spillKeys(first, load<u32>(states)) || !spillPredecessors(first)) return
   }
 }
 
 /** Loads the keys of the states in [`from`, `to`) into memory. */
 export function fetchStates(from: u32, to: u32): void {
-  const states = get(field_states)
+  const states = getField(field_states)
   const end = min(to, size(states))
-  for (let first = from & ~inChunk; first < end; first += chunkSize) fetchKeys(first, load<u32>(states))
+  for (let first = from & ~chunkMask; first < end; first += chunkSize) fetchKeys(first, load<u32>(states))
 }
 
 /**
@@ -78,7 +78,7 @@ export function fetchStates(from: u32, to: u32): void {
  * @returns `false` if it was there already
  */
 export function fetchKeys(first: u32, bytes: u32): bool {
-  const place = placeOfKeys(get(field_states), first)
+  const place = keyChunkPointer(getField(field_states), first)
   if (load<u32>(place) !== 0) return false
   const chunk = allocate(bytes << chunkBits)
   readFile(bytes, first >> chunkBits, chunk, bytes << chunkBits)
@@ -88,7 +88,7 @@ export function fetchKeys(first: u32, bytes: u32): bool {
 
 /** Moves a chunk of keys to disk; see {@link fetchKeys}. @returns `false` if the disk is full */
 export function spillKeys(first: u32, bytes: u32): bool {
-  const place = placeOfKeys(get(field_states), first)
+  const place = keyChunkPointer(getField(field_states), first)
   const chunk = load<u32>(place)
   if (chunk === 0) return true
   if (!writeFile(bytes, first >> chunkBits, chunk, bytes << chunkBits)) return false
@@ -98,11 +98,11 @@ export function spillKeys(first: u32, bytes: u32): bool {
 }
 
 function spillPredecessors(first: u32): bool {
-  const place = placeOfExtras(get(field_states), first)
+  const place = extraChunkPointer(getField(field_states), first)
   const chunk = load<u32>(place)
   if (chunk === 0) return true
-  store<u32>(predecessors, readPredecessor(chunk, 0, predecessors))
-  if (!writeFile(predecessorFile, first >> chunkBits, predecessors, 4 * chunkSize)) return false
+  store<u32>(predecessorBuffer, readPredecessor(chunk, 0, predecessorBuffer))
+  if (!writeFile(predecessorFile, first >> chunkBits, predecessorBuffer, 4 * chunkSize)) return false
   store<u32>(place, 0)
   freePredecessors(chunk)
   return true

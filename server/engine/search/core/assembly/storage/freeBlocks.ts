@@ -16,17 +16,17 @@ function largestOf(tree: u32): u32 {
 }
 
 /** Size of all blocks in a tree, in bytes. */
-export function sumOf(tree: u32): u32 {
+export function totalBytesOf(tree: u32): u32 {
   if (tree === 0) return 0
-  return sumOf(load<u32>(tree, block_before)) + load<u32>(tree, block_bytes) + sumOf(load<u32>(tree, block_after))
+  return totalBytesOf(load<u32>(tree, block_before)) + load<u32>(tree, block_bytes) + totalBytesOf(load<u32>(tree, block_after))
 }
 
 /** First fit: the lowest-addressed block with at least `bytes` bytes; 0 if there is none. */
-export function firstWith(tree: u32, bytes: u32): u32 {
+export function firstFit(tree: u32, bytes: u32): u32 {
   if (largestOf(tree) < bytes || tree === 0) return 0
-  const before = firstWith(load<u32>(tree, block_before), bytes)
+  const before = firstFit(load<u32>(tree, block_before), bytes)
   if (before !== 0) return before
-  return load<u32>(tree, block_bytes) >= bytes ? tree : firstWith(load<u32>(tree, block_after), bytes)
+  return load<u32>(tree, block_bytes) >= bytes ? tree : firstFit(load<u32>(tree, block_after), bytes)
 }
 
 /**
@@ -35,14 +35,14 @@ export function firstWith(tree: u32, bytes: u32): u32 {
  *
  * @returns the new tree
  */
-export function take(tree: u32, block: u32, bytes: u32): u32 {
+export function takeFromBlock(tree: u32, block: u32, bytes: u32): u32 {
   const rest = load<u32>(block, block_bytes) - bytes
   tree = remove(tree, block)
   return rest === 0 ? tree : insert(tree, block + bytes, rest)
 }
 
 /** Adds a zeroed block, and coalesces it with its neighbours. @returns the new tree */
-export function give(tree: u32, block: u32, bytes: u32): u32 {
+export function addFreeBlock(tree: u32, block: u32, bytes: u32): u32 {
   let previous: u32 = 0
   let next: u32 = 0
   for (let at = tree; at !== 0; at = at < block ? load<u32>(at, block_after) : load<u32>(at, block_before)) {
@@ -70,7 +70,7 @@ function insert(tree: u32, block: u32, bytes: u32): u32 {
   const before = load<u32>(tree, block_before)
   const after = load<u32>(tree, block_after)
   const child = insert(block < tree ? before : after, block, bytes)
-  if (rankOf(child) < rankOf(tree)) return block < tree ? link(child, tree, after) : link(before, tree, child)
+  if (priorityOf(child) < priorityOf(tree)) return block < tree ? link(child, tree, after) : link(before, tree, child)
   const first = load<u32>(child, block_before)
   const last = load<u32>(child, block_after)
   return block < tree ? link(first, child, link(last, tree, after)) : link(link(before, tree, first), child, last)
@@ -84,15 +84,15 @@ function remove(tree: u32, block: u32): u32 {
   if (block > tree) return link(before, tree, remove(after, block))
   store<u64>(block, 0)
   store<u64>(block, 0, 8)
-  return joined(before, after)
+  return mergeTrees(before, after)
 }
 
 /** Merges two trees. All blocks of `first` must have lower addresses than those of `second`. */
-function joined(first: u32, second: u32): u32 {
+function mergeTrees(first: u32, second: u32): u32 {
   if (first === 0 || second === 0) return first | second
-  return rankOf(first) > rankOf(second)
-    ? link(load<u32>(first, block_before), first, joined(load<u32>(first, block_after), second))
-    : link(joined(first, load<u32>(second, block_before)), second, load<u32>(second, block_after))
+  return priorityOf(first) > priorityOf(second)
+    ? link(load<u32>(first, block_before), first, mergeTrees(load<u32>(first, block_after), second))
+    : link(mergeTrees(first, load<u32>(second, block_before)), second, load<u32>(second, block_after))
 }
 
 /** Makes a block the root above two trees. @returns the block */
@@ -104,7 +104,7 @@ function link(before: u32, block: u32, after: u32): u32 {
 }
 
 @inline
-function rankOf(block: u32): u32 {
+function priorityOf(block: u32): u32 {
   const hash = block * 0x9e3779b1
   return (hash ^ (hash >> 15)) * 0x85ebca77
 }

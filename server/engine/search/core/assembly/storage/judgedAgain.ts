@@ -1,12 +1,12 @@
 /** Judges the states of a restored checkpoint again, because the predicates may have changed since it was saved. */
 import { isInside, judgeConfiguration, judgeState } from '../imports'
 import { forgetSteps } from '../judgedSteps'
-import { field_bounded, field_configurations, field_harmless, field_insideByCount, field_sound, field_steps, field_stepsReadNetwork, field_stopped, get, header } from '../memory'
-import { spareKey } from '../rows'
-import { decidesNothing, isPlainlySound, readState, show } from '../settling'
-import { flag_depends, flagsOf, isOutside, numberOf } from '../tables/configurations'
-import { extra, size } from '../tables/keys'
-import { forgetAll } from '../tables/memo'
+import { field_bounded, field_configurations, field_harmless, field_insideByCount, field_safeObserverStates, field_steps, field_stepsReadNetwork, field_stopped, getField, header } from '../memory'
+import { scratchKey } from '../successorBuffer'
+import { decidesNothing, isKnownHarmless, readState, showState } from '../flushing'
+import { flag_dependsOnMessages, flagsOf, isOutside, configurationIdOf } from '../tables/configurations'
+import { extraAddress, size } from '../tables/keys'
+import { clearMemo } from '../tables/memo'
 import { forgetRecent } from '../tables/recent'
 
 /**
@@ -15,13 +15,13 @@ import { forgetRecent } from '../tables/recent'
  * @param keepsOutside whether configurations known to be outside `within` keep that flag
  */
 export function forgetJudgements(keepsOutside: bool): void {
-  const table = get(field_configurations)
+  const table = getField(field_configurations)
   for (let number: u32 = 0; number < size(table); number++) {
-    if (!keepsOutside || !isOutside(flagsOf(number))) store<u8>(extra(table, number), 0)
+    if (!keepsOutside || !isOutside(flagsOf(number))) store<u8>(extraAddress(table, number), 0)
   }
-  forgetAll(get(field_insideByCount))
-  forgetAll(get(field_sound))
-  if (get(field_steps)) forgetSteps()
+  clearMemo(getField(field_insideByCount))
+  clearMemo(getField(field_safeObserverStates))
+  if (getField(field_steps)) forgetSteps()
   forgetRecent()
   store<u32>(header + field_harmless, 0)
   store<u32>(header + field_stepsReadNetwork, 0)
@@ -33,22 +33,22 @@ export function forgetJudgements(keepsOutside: bool): void {
  * @returns `false` if one of them is outside `within`
  */
 export function judgeStored(from: u32, to: u32): bool {
-  for (let number = from; number < to && !get(field_stopped); number++) {
-    readState(number, spareKey)
-    if (get(field_bounded) && !isInsideBound(spareKey)) return false
-    if (isPlainlySound(spareKey)) continue
-    const configuration = numberOf(spareKey, true)
+  for (let number = from; number < to && !getField(field_stopped); number++) {
+    readState(number, scratchKey)
+    if (getField(field_bounded) && !isInsideBound(scratchKey)) return false
+    if (isKnownHarmless(scratchKey)) continue
+    const configuration = configurationIdOf(scratchKey, true)
     if (decidesNothing(configuration)) continue
-    show(spareKey)
+    showState(scratchKey)
     judgeState(number, configuration)
   }
   return true
 }
 
 function isInsideBound(key: u32): bool {
-  const configuration = numberOf(key, true)
+  const configuration = configurationIdOf(key, true)
   let flags = flagsOf(configuration)
-  if (flags === 0 || (flags & flag_depends) !== 0) show(key)
+  if (flags === 0 || (flags & flag_dependsOnMessages) !== 0) showState(key)
   if (flags === 0) flags = judgeConfiguration(configuration)
-  return (flags & flag_depends) !== 0 ? isInside(configuration) : !isOutside(flags)
+  return (flags & flag_dependsOnMessages) !== 0 ? isInside(configuration) : !isOutside(flags)
 }

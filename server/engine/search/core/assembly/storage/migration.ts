@@ -2,28 +2,28 @@
  * Converts the memory of a checkpoint of version 6, which differs in two things:
  * - The free blocks are a list. Each is [bytes, next].
  * - A chunk of predecessors is a block [base, address of a second block, number of a thread, offsets of 2 bytes from the
- *   base...]. If an offset is {@link elsewhere}, the predecessor is in the second block, which has a word for each state.
+ *   base...]. If an offset is {@link inSecondBlock}, the predecessor is in the second block, which has a word for each state.
  */
-import { field_free, field_states, free, get, header } from '../memory'
+import { field_free, field_states, free, getField, header } from '../memory'
 import { createPredecessors, pushPredecessor } from '../predecessors'
-import { chunkBits, placeOfExtras, size } from '../tables/keys'
+import { chunkBits, extraChunkPointer, size } from '../tables/keys'
 
 const chunkSize: u32 = 1 << chunkBits
 const old_second: u32 = 4
 const old_offsets: u32 = 12
-const elsewhere: u32 = 0xffff
+const inSecondBlock: u32 = 0xffff
 
 export function migrateVersion6(): void {
   migrateFreeBlocks()
-  const states = get(field_states)
+  const states = getField(field_states)
   for (let first: u32 = 0; first < size(states); first += chunkSize) {
-    const place = placeOfExtras(states, first)
+    const place = extraChunkPointer(states, first)
     store<u32>(place, migratePredecessors(load<u32>(place), min(chunkSize, size(states) - first)))
   }
 }
 
 function migrateFreeBlocks(): void {
-  let block = get(field_free)
+  let block = getField(field_free)
   store<u32>(header + field_free, 0)
   while (block !== 0) {
     const next = load<u32>(block, 4)
@@ -38,7 +38,7 @@ function migratePredecessors(old: u32, count: u32): u32 {
   const second = load<u32>(old, old_second)
   for (let index: u32 = 0; index < count; index++) {
     const offset = <u32>load<u16>(old + (index << 1), old_offsets)
-    pushPredecessor(chunk, offset === elsewhere ? load<u32>(second + (index << 2)) : load<u32>(old) + offset)
+    pushPredecessor(chunk, offset === inSecondBlock ? load<u32>(second + (index << 2)) : load<u32>(old) + offset)
   }
   if (second !== 0) free(second, chunkSize << 2)
   free(old, old_offsets + (chunkSize << 1))

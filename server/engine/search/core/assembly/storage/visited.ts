@@ -1,24 +1,24 @@
 /** The visited set: looks up states in the state table's index or, once it is compacted, in its fingerprints. */
 import { keyOfState } from './disk'
-import { field_crowded, field_states, get, header } from '../memory'
+import { field_crowded, field_states, getField, header } from '../memory'
 import { pushPredecessor } from '../predecessors'
-import { addFingerprint, enlargeParts, fingerprintOf, hasFingerprint, isCompact, placeOfFingerprint, roomForStates } from '../tables/fingerprints'
-import { copyKey, entry, predecessorChunkOf, reserve, reserveOfRun, size } from '../tables/keys'
-import { isNearEnd, reachFurther } from '../tables/parts'
-import { crowded, find, fresh, intern } from '../tables/table'
-import { alone } from '../thread'
+import { addFingerprint, enlargeSegments, fingerprintOf, hasFingerprint, isCompact, bucketOfFingerprint, stateCapacity } from '../tables/fingerprints'
+import { copyKey, keyAddress, predecessorChunkOf, reserve, takeReservedNumber, size } from '../tables/keys'
+import { areDirectoriesNearlyFull, ensureDirectoryHeadroom } from '../tables/hashIndex'
+import { crowded, find, wasInserted, intern } from '../tables/table'
+import { isSingleThreaded } from '../thread'
 
 /** Result of {@link visit} for a known state in a compacted table, which cannot look up state numbers. */
 const unnumbered: u32 = 0xffffffff
-/** Number of states whose fingerprints are added together; see `askForStates` in `settling.ts`. */
-const batch: u32 = 64
+/** Number of states whose fingerprints are added together; see `prefetchStates` in `flushing.ts`. */
+const prefetchBatchSize: u32 = 64
 
 /** Did the last call of {@link visit} add a new state? */
 export let isNew: bool = false
 
 /** Whether a state has been visited. @param key its key in stored form */
 export function isVisited(key: u32, hash: u32): bool {
-  return isCompact() ? hasFingerprint(fingerprintOfState(key)) : find(get(field_states), key, hash) >= 0
+  return isCompact() ? hasFingerprint(fingerprintOfState(key)) : find(getField(field_states), key, hash) >= 0
 }
 
 /** Looks up a state by its stored key, and adds it if it is new. @returns its number, or {@link unnumbered} */
@@ -28,43 +28,43 @@ export function visit(key: u32, hash: u32, parent: u32): u32 {
     isNew = addFingerprint(fingerprintOfState(key))
     return isNew ? append(key, parent) : unnumbered
   }
-  const number = intern(get(field_states), key, hash, parent)
-  isNew = fresh
+  const number = intern(getField(field_states), key, hash, parent)
+  isNew = wasInserted
   return number
 }
 
 @inline
 export function fingerprintOfState(key: u32): u64 {
-  return fingerprintOf(key, load<u32>(get(field_states)))
+  return fingerprintOf(key, load<u32>(getField(field_states)))
 }
 
 /** Appends a new state to a compacted table, and ensures room for more. @returns its number */
 function append(key: u32, parent: u32): u32 {
-  const states = get(field_states)
-  const number = alone ? reserve(states) : reserveOfRun()
-  copyKey(key, entry(states, number), load<u32>(states))
+  const states = getField(field_states)
+  const number = isSingleThreaded ? reserve(states) : takeReservedNumber()
+  copyKey(key, keyAddress(states, number), load<u32>(states))
   pushPredecessor(predecessorChunkOf(states, number), parent)
-  if (number < roomForStates && !isNearEnd(states, number)) return number
-  if (alone) {
-    reachFurther(states)
-    enlargeParts(size(states))
+  if (number < stateCapacity && !areDirectoriesNearlyFull(states, number)) return number
+  if (isSingleThreaded) {
+    ensureDirectoryHeadroom(states)
+    enlargeSegments(size(states))
   } else store<u32>(header + field_crowded, crowded)
   return number
 }
 
 /**
- * Sum of the words that {@link revisit} reads to prefetch them. It is exported, because the compiler would remove the
+ * Sum of the words that {@link addFingerprintsOf} reads to prefetch them. It is exported, because the compiler would remove the
  * reads if nothing used them.
  */
-export let revisited: u32 = 0
+export let fingerprintPrefetchSum: u32 = 0
 
 /** Adds the fingerprints of the stored states in [`first`, `end`). */
-export function revisit(first: u32, end: u32): void {
-  for (let from = first; from < end; from += batch) {
-    const to = min(from + batch, end)
+export function addFingerprintsOf(first: u32, end: u32): void {
+  for (let from = first; from < end; from += prefetchBatchSize) {
+    const to = min(from + prefetchBatchSize, end)
     let sum: u32 = 0
-    for (let state = from; state < to; state++) sum += load<u32>(placeOfFingerprint(fingerprintOfState(keyOfState(state))))
-    revisited = sum
+    for (let state = from; state < to; state++) sum += load<u32>(bucketOfFingerprint(fingerprintOfState(keyOfState(state))))
+    fingerprintPrefetchSum = sum
     for (let state = from; state < to; state++) addFingerprint(fingerprintOfState(keyOfState(state)))
   }
 }

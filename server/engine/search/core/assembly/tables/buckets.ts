@@ -18,14 +18,14 @@ const set_entries: u32 = 12
 const set_pages: u32 = 16
 
 const bucketBytes: u32 = 64
-const bucketsOfPage: u32 = pageBytes / bucketBytes
+const bucketsPerPage: u32 = pageBytes / bucketBytes
 const bucket_count: u32 = 63
 /** Bit of the count that is set while a thread writes to the bucket. */
-const locked: u32 = 0x80
+const lockBit: u32 = 0x80
 /** Largest number of entries in a bucket, so that all tags are in two words of 64 bits. */
 const maxEntries: u32 = 16
 /** Bits for the probe count. Even in the fullest set, all 64 probes hit full buckets less than once in 10^10 times. */
-const attemptBits: u32 = 6
+const probeBits: u32 = 6
 
 /**
  * Allocates an empty set.
@@ -50,7 +50,7 @@ export function freeSet(set: u32): void {
 }
 
 function pagesFor(buckets: u32): u32 {
-  return (buckets + bucketsOfPage - 1) / bucketsOfPage
+  return (buckets + bucketsPerPage - 1) / bucketsPerPage
 }
 
 /** Number of low bits needed to tell apart the numbers that share a home bucket. */
@@ -60,7 +60,7 @@ function remainderBitsFor(buckets: u32, bits: u32): u32 {
 
 /** Number of entries that fit into a bucket. */
 function entriesFor(buckets: u32, bits: u32): u32 {
-  return min(maxEntries, (8 * bucket_count) / (remainderBitsFor(buckets, bits) + attemptBits))
+  return min(maxEntries, (8 * bucket_count) / (remainderBitsFor(buckets, bits) + probeBits))
 }
 
 /** Capacity that a set with these parameters would have; see {@link createSet}. */
@@ -85,7 +85,7 @@ function homeOf(set: u32, number: u64): u32 {
 
 @inline
 function bucketAt(set: u32, index: u32): u32 {
-  return load<u32>(set + ((index / bucketsOfPage) << 2), set_pages) + (index % bucketsOfPage) * bucketBytes
+  return load<u32>(set + ((index / bucketsPerPage) << 2), set_pages) + (index % bucketsPerPage) * bucketBytes
 }
 
 /** Address of the bucket in which the look-up of a number begins. */
@@ -96,8 +96,8 @@ export function homeBucket(set: u32, number: u64): u32 {
 
 /** Index of the next bucket to probe. Quadratic probing avoids long runs of full buckets. */
 @inline
-function nextIndex(set: u32, index: u32, attempt: u32): u32 {
-  const next = index + attempt + 1
+function nextIndex(set: u32, index: u32, probe: u32): u32 {
+  const next = index + probe + 1
   const buckets = load<u32>(set, set_buckets)
   return next < buckets ? next : next % buckets
 }
@@ -108,16 +108,16 @@ function lowBits(count: u32): u64 {
 }
 
 @inline
-function entryOf(set: u32, number: u64, attempt: u32): u64 {
+function entryOf(set: u32, number: u64, probe: u32): u64 {
   const remainderBits = load<u32>(set, set_remainderBits)
   const remainder = (number >> <u64>(64 - load<u32>(set, set_bits))) & lowBits(remainderBits)
-  return remainder | (<u64>attempt << <u64>remainderBits)
+  return remainder | (<u64>probe << <u64>remainderBits)
 }
 
 /** Number of bits in an entry without its tag. */
 @inline
 function restBitsOf(set: u32): u32 {
-  return load<u32>(set, set_remainderBits) + attemptBits - 8
+  return load<u32>(set, set_remainderBits) + probeBits - 8
 }
 
 /** Bit offset, within a bucket, of the part of an entry that is not its tag. */
@@ -164,12 +164,12 @@ function hasEntry(set: u32, bucket: u32, count: u32, entry: u64): bool {
 
 export function has(set: u32, number: u64): bool {
   let index = homeOf(set, number)
-  for (let attempt: u32 = 0; attempt >> attemptBits === 0; attempt++) {
+  for (let probe: u32 = 0; probe >> probeBits === 0; probe++) {
     const bucket = bucketAt(set, index)
-    const count = <u32>atomic.load<u8>(bucket, bucket_count) & ~locked
-    if (hasEntry(set, bucket, count, entryOf(set, number, attempt))) return true
+    const count = <u32>atomic.load<u8>(bucket, bucket_count) & ~lockBit
+    if (hasEntry(set, bucket, count, entryOf(set, number, probe))) return true
     if (count < load<u32>(set, set_entries)) break
-    index = nextIndex(set, index, attempt)
+    index = nextIndex(set, index, probe)
   }
   return false
 }
@@ -183,14 +183,14 @@ export function has(set: u32, number: u64): bool {
 @inline
 export function add(set: u32, number: u64): bool {
   let index = homeOf(set, number)
-  let attempt: u32 = 0
-  while (attempt >> attemptBits === 0) {
+  let probe: u32 = 0
+  while (probe >> probeBits === 0) {
     const bucket = bucketAt(set, index)
-    const count = <u32>atomic.load<u8>(bucket, bucket_count) & ~locked
-    const entry = entryOf(set, number, attempt)
+    const count = <u32>atomic.load<u8>(bucket, bucket_count) & ~lockBit
+    const entry = entryOf(set, number, probe)
     if (hasEntry(set, bucket, count, entry)) return false
-    if (count === load<u32>(set, set_entries)) index = nextIndex(set, index, attempt++)
-    else if (<u32>atomic.cmpxchg<u8>(bucket, <u8>count, <u8>(count | locked), bucket_count) === count) {
+    if (count === load<u32>(set, set_entries)) index = nextIndex(set, index, probe++)
+    else if (<u32>atomic.cmpxchg<u8>(bucket, <u8>count, <u8>(count | lockBit), bucket_count) === count) {
       writeEntry(set, bucket, count, entry)
       atomic.store<u8>(bucket, <u8>(count + 1), bucket_count)
       return true
@@ -206,49 +206,49 @@ export function copySet(from: u32, to: u32): void {
   for (let index: u32 = 0; index < buckets; index++) {
     const bucket = bucketAt(from, index)
     const count = <u32>load<u8>(bucket, bucket_count)
-    const firstAtHome = firstOf(index, buckets)
+    const firstAtHome = smallestNumberIn(index, buckets)
     for (let slot: u32 = 0; slot < count; slot++) {
       const entry = readEntry(from, bucket, slot)
-      const attempt = <u32>(entry >> remainderBits)
-      const first = attempt === 0 ? firstAtHome : firstOf(homeBefore(index, attempt, buckets), buckets)
-      put(to, numberOf(from, first, entry))
+      const probe = <u32>(entry >> remainderBits)
+      const first = probe === 0 ? firstAtHome : smallestNumberIn(homeOfEntry(index, probe, buckets), buckets)
+      insertUnlocked(to, decodeEntry(from, first, entry))
     }
   }
 }
 
 /** Smallest 64-bit number whose home bucket is `home`. */
 @inline
-function firstOf(home: u32, buckets: u32): u64 {
+function smallestNumberIn(home: u32, buckets: u32): u64 {
   return (((<u64>home << 32) + <u64>(buckets - 1)) / <u64>buckets) << 32
 }
 
-/** Home bucket of an entry that probe number `attempt` put in bucket `index`; see {@link nextIndex}. */
+/** Home bucket of an entry that probe number `probe` put in bucket `index`; see {@link nextIndex}. */
 @inline
-function homeBefore(index: u32, attempt: u32, buckets: u32): u32 {
-  const distance = (attempt * (attempt + 1)) >> 1
+function homeOfEntry(index: u32, probe: u32, buckets: u32): u32 {
+  const distance = (probe * (probe + 1)) >> 1
   return distance <= index ? index - distance : (index + buckets - (distance % buckets)) % buckets
 }
 
 /** Rebuilds a number from its entry: the smallest one from `first` on that has the entry's remainder. */
 @inline
-function numberOf(set: u32, first: u64, entry: u64): u64 {
+function decodeEntry(set: u32, first: u64, entry: u64): u64 {
   const unused = 64 - load<u32>(set, set_bits)
   return first + (((entry << <u64>unused) - first) & lowBits(unused + load<u32>(set, set_remainderBits)))
 }
 
 /** Like {@link add}, but without locking, for a number known to be new. */
 @inline
-function put(set: u32, number: u64): void {
+function insertUnlocked(set: u32, number: u64): void {
   let index = homeOf(set, number)
-  for (let attempt: u32 = 0; attempt >> attemptBits === 0; attempt++) {
+  for (let probe: u32 = 0; probe >> probeBits === 0; probe++) {
     const bucket = bucketAt(set, index)
     const count = <u32>load<u8>(bucket, bucket_count)
     if (count < load<u32>(set, set_entries)) {
-      writeEntry(set, bucket, count, entryOf(set, number, attempt))
+      writeEntry(set, bucket, count, entryOf(set, number, probe))
       store<u8>(bucket, <u8>(count + 1), bucket_count)
       return
     }
-    index = nextIndex(set, index, attempt)
+    index = nextIndex(set, index, probe)
   }
   unreachable()
 }

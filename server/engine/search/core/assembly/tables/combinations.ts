@@ -8,61 +8,61 @@
  * is [combination, id + 1].
  */
 import { copyKey } from './keys'
-import { allocate, field_keyBytes, field_maxCombinations, field_words, free, get } from '../memory'
+import { allocate, field_keyBytes, field_maxCombinations, field_keyWords, free, getField } from '../memory'
 
 export const group_byte: u32 = 0
 export const group_bit: u32 = 4
 export const group_bits: u32 = 8
 export const group_mask: u32 = 12
-export const group_saved: u32 = 16
+export const group_savedBytes: u32 = 16
 const group_numberMask: u32 = 20
 export const group_count: u32 = 24
-const group_most: u32 = 28
-export const group_meant: u32 = 32
+const group_maxCount: u32 = 28
+export const group_combinations: u32 = 32
 const group_slots: u32 = 36
 const group_slotMask: u32 = 40
 
 /** Addresses of the group descriptors of the current and the previous layout. Each follows its layout's components. */
 export const group: u32 = 20480
-export const groupBefore: u32 = 40960
+export const previousGroup: u32 = 40960
 
 /** Addresses of two scratch keys of this thread: one for compressing a key, and one for expanding it. */
-let stored: u32 = 0
-let taken: u32 = 0
+let compressedKey: u32 = 0
+let keyToExpand: u32 = 0
 
 /** Allocates this thread's scratch memory. */
 export function prepareCombinations(): void {
-  stored = allocate(4096 + 16)
-  taken = allocate(4096 + 16)
+  compressedKey = allocate(4096 + 16)
+  keyToExpand = allocate(4096 + 16)
 }
 
 /** Compresses a key into its stored form, valid until the next call. Returns 0 if its combination has no id. */
 @inline
 export function storedKey(key: u32): u32 {
-  return load<u32>(group, group_saved) === 0 ? key : shortened(key)
+  return load<u32>(group, group_savedBytes) === 0 ? key : compressKey(key)
 }
 
-function shortened(key: u32): u32 {
-  const number = numberOf(combinationOf(key))
+function compressKey(key: u32): u32 {
+  const number = combinationIdOf(combinationOf(key))
   if (number === 0) return 0
   const byte = load<u32>(group, group_byte)
-  const saved = load<u32>(group, group_saved)
-  if (get(field_words) <= 2) {
+  const saved = load<u32>(group, group_savedBytes)
+  if (getField(field_keyWords) <= 2) {
     // Write a short key with one store, because reading what was just written in pieces stalls the processor.
     const first = <u64>((byte << 3) + load<u32>(group, group_bit))
     const lower = ((<u64>1) << first) - 1
     const upper = load<u64>(key) & ~(lower | (<u64>load<u32>(group, group_mask) << first))
-    store<u64>(stored, (load<u64>(key) & lower) | (<u64>(number - 1) << first) | (upper >> <u64>(saved << 3)))
-    return stored
+    store<u64>(compressedKey, (load<u64>(key) & lower) | (<u64>(number - 1) << first) | (upper >> <u64>(saved << 3)))
+    return compressedKey
   }
   const bit = <u64>load<u32>(group, group_bit)
   const behind = bit + <u64>(load<u32>(group, group_bits) - (saved << 3))
   const before = load<u64>(key + byte) & (((<u64>1) << bit) - 1)
-  const bytes = get(field_keyBytes)
-  for (let i: u32 = 0; i < byte; i += 4) store<u32>(stored + i, load<u32>(key + i))
-  store<u64>(stored + byte, before | (<u64>(number - 1) << bit) | ((load<u64>(key + byte + saved) >> behind) << behind))
-  for (let i = byte + 8; i < bytes; i += 4) store<u32>(stored + i, load<u32>(key + i + saved))
-  return stored
+  const bytes = getField(field_keyBytes)
+  for (let i: u32 = 0; i < byte; i += 4) store<u32>(compressedKey + i, load<u32>(key + i))
+  store<u64>(compressedKey + byte, before | (<u64>(number - 1) << bit) | ((load<u64>(key + byte + saved) >> behind) << behind))
+  for (let i = byte + 8; i < bytes; i += 4) store<u32>(compressedKey + i, load<u32>(key + i + saved))
+  return compressedKey
 }
 
 /**
@@ -74,9 +74,9 @@ function shortened(key: u32): u32 {
  * @param words number of words in the result
  * @param into address of the result; eight bytes after it are overwritten
  */
-export function takeKey(grouped: u32, at: u32, bytes: u32, words: u32, into: u32): void {
-  const saved = load<u32>(grouped, group_saved)
-  const from = saved === 0 ? into : taken
+export function expandKey(grouped: u32, at: u32, bytes: u32, words: u32, into: u32): void {
+  const saved = load<u32>(grouped, group_savedBytes)
+  const from = saved === 0 ? into : keyToExpand
   copyKey(at, from, bytes)
   store<u64>(from + bytes, 0)
   if (saved === 0) return
@@ -85,7 +85,7 @@ export function takeKey(grouped: u32, at: u32, bytes: u32, words: u32, into: u32
   const behind = bit + <u64>load<u32>(grouped, group_bits)
   const present = load<u64>(from + byte)
   const number = <u32>(present >> bit) & load<u32>(grouped, group_numberMask)
-  const combination = <u64>load<u32>(load<u32>(grouped, group_meant) + (number << 2))
+  const combination = <u64>load<u32>(load<u32>(grouped, group_combinations) + (number << 2))
   for (let i: u32 = 0; i < byte; i += 4) store<u32>(into + i, load<u32>(from + i))
   const after = (load<u64>(from + byte - saved) >> behind) << behind
   store<u64>(into + byte, (present & (((<u64>1) << bit) - 1)) | (combination << bit) | after)
@@ -99,14 +99,14 @@ export function combinationOf(key: u32): u32 {
 
 /** Id of a combination of values of the grouped components, plus 1; 0 if it has none. */
 @inline
-function numberOf(combination: u32): u32 {
-  const pair = load<u64>(placeOf(combination))
+function combinationIdOf(combination: u32): u32 {
+  const pair = load<u64>(slotAddressOf(combination))
   return <u32>(pair >> 32)
 }
 
 /** Address of the slot that has a combination, or of the free slot for it. */
 @inline
-function placeOf(combination: u32): u32 {
+function slotAddressOf(combination: u32): u32 {
   const slots = load<u32>(group, group_slots)
   const mask = load<u32>(group, group_slotMask)
   let slot = ((combination * 0x9e3779b1) >> 16) & mask
@@ -120,11 +120,11 @@ function placeOf(combination: u32): u32 {
 
 /** Interns a combination. Main thread only. @returns `false` if no id is left */
 export function addCombination(combination: u32): bool {
-  const place = placeOf(combination)
+  const place = slotAddressOf(combination)
   if (load<u64>(place) !== 0) return true
   const count = load<u32>(group, group_count)
-  if (count >= load<u32>(group, group_most)) return false
-  store<u32>(load<u32>(group, group_meant) + (count << 2), combination)
+  if (count >= load<u32>(group, group_maxCount)) return false
+  store<u32>(load<u32>(group, group_combinations) + (count << 2), combination)
   store<u32>(group, count + 1, group_count)
   atomic.store<u64>(place, <u64>combination | (<u64>(count + 1) << 32))
   return true
@@ -132,10 +132,10 @@ export function addCombination(combination: u32): bool {
 
 /** Starts counting combinations. Only half of the maximum is allowed at this stage, to leave room for new ones. */
 export function beginCombinations(): void {
-  const most = get(field_maxCombinations)
+  const most = getField(field_maxCombinations)
   store<u32>(group, 0, group_count)
-  store<u32>(group, most >> 1, group_most)
-  store<u32>(group, allocate(most << 2), group_meant)
+  store<u32>(group, most >> 1, group_maxCount)
+  store<u32>(group, allocate(most << 2), group_combinations)
   store<u32>(group, slotsFor(most) - 1, group_slotMask)
   store<u32>(group, allocate(slotsFor(most) << 3), group_slots)
 }
@@ -148,18 +148,18 @@ function slotsFor(most: u32): u32 {
 /** Finishes counting. @param numberBits width of a combination's id */
 export function endCombinations(numberBits: u32): void {
   store<u32>(group, ((<u32>1) << numberBits) - 1, group_numberMask)
-  store<u32>(group, min((<u32>1) << numberBits, get(field_maxCombinations)), group_most)
+  store<u32>(group, min((<u32>1) << numberBits, getField(field_maxCombinations)), group_maxCount)
 }
 
 /** Frees the memory of a group. */
 export function freeCombinations(grouped: u32): void {
-  if (load<u32>(grouped, group_meant) === 0) return
-  free(load<u32>(grouped, group_meant), get(field_maxCombinations) << 2)
-  free(load<u32>(grouped, group_slots), slotsFor(get(field_maxCombinations)) << 3)
+  if (load<u32>(grouped, group_combinations) === 0) return
+  free(load<u32>(grouped, group_combinations), getField(field_maxCombinations) << 2)
+  free(load<u32>(grouped, group_slots), slotsFor(getField(field_maxCombinations)) << 3)
   forgetCombinations(grouped)
 }
 
 export function forgetCombinations(grouped: u32): void {
-  store<u32>(grouped, 0, group_meant)
-  store<u32>(grouped, 0, group_saved)
+  store<u32>(grouped, 0, group_combinations)
+  store<u32>(grouped, 0, group_savedBytes)
 }

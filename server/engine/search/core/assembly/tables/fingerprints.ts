@@ -7,24 +7,24 @@
  * sixteenth. Fingerprints spread evenly, so the state count tells how full each segment is. Their sizes differ, so that
  * they do not all grow at the same time.
  */
-import { field_fingerprintBits, field_fingerprints, field_mayMiss, field_spareSlots, get, header } from '../memory'
+import { field_fingerprintBits, field_fingerprints, field_mayMiss, field_spareSlots, getField, header } from '../memory'
 import { add, bytesOf, capacityFor, capacityOf, copySet, createSet, freeSet, has, homeBucket } from './buckets'
 
-/** Binary logarithm of the number of segments; must match `parts.ts`. */
-const partBits: u32 = 6
-const partCount: u32 = 1 << partBits
+/** Binary logarithm of the number of segments; must match `hashIndex.ts`. */
+const segmentBits: u32 = 6
+const segmentCount: u32 = 1 << segmentBits
 /** Size of the array of segment addresses, in bytes. */
-export const partsBytes: u32 = partCount << 2
+export const segmentArrayBytes: u32 = segmentCount << 2
 /** Entries kept free in each segment, because a small segment may get far more than its share. */
-const leeway: u32 = 96
+const reservedEntries: u32 = 96
 
 /** State count at which some segment of the fingerprint set must grow, as last computed by this thread. */
-export let roomForStates: u32 = 0
+export let stateCapacity: u32 = 0
 
 /** Do fingerprints replace the index of the states? */
 @inline
 export function isCompact(): bool {
-  return get(field_fingerprints) !== 0
+  return getField(field_fingerprints) !== 0
 }
 
 /** Chooses the fingerprint size for keys of `keyBits` bits. All segments must be reallocated afterwards. */
@@ -36,7 +36,7 @@ export function chooseFingerprints(keyBits: u32): void {
 /** Fingerprint of a stored key, in the upper bits. Reads four bytes after a short key. */
 @inline
 export function fingerprintOf(key: u32, bytes: u32): u64 {
-  const bits = <u64>get(field_fingerprintBits)
+  const bits = <u64>getField(field_fingerprintBits)
   let hash: u64 = load<u64>(key)
   for (let at: u32 = 8; at < bytes; at += 8) hash = mixed(hash, 64) ^ load<u64>(key + min(at, bytes - 8))
   return mixed(hash, bits) << (64 - bits)
@@ -55,86 +55,86 @@ function mixed(value: u64, bits: u64): u64 {
 
 /** Address of the pointer to one segment of the fingerprint set. */
 @inline
-function placeOfPart(index: u32): u32 {
-  return get(field_fingerprints) + (index << 2)
+function segmentPointer(index: u32): u32 {
+  return getField(field_fingerprints) + (index << 2)
 }
 
 @inline
-function partOf(fingerprint: u64): u32 {
-  return load<u32>(placeOfPart(<u32>(fingerprint >> <u64>(64 - partBits))))
+function segmentOf(fingerprint: u64): u32 {
+  return load<u32>(segmentPointer(<u32>(fingerprint >> <u64>(64 - segmentBits))))
 }
 
 /** Address of the bucket in which the look-up of a fingerprint begins. */
 @inline
-export function placeOfFingerprint(fingerprint: u64): u32 {
-  return homeBucket(partOf(fingerprint), fingerprint << <u64>partBits)
+export function bucketOfFingerprint(fingerprint: u64): u32 {
+  return homeBucket(segmentOf(fingerprint), fingerprint << <u64>segmentBits)
 }
 
 export function hasFingerprint(fingerprint: u64): bool {
-  return has(partOf(fingerprint), fingerprint << <u64>partBits)
+  return has(segmentOf(fingerprint), fingerprint << <u64>segmentBits)
 }
 
 /** Adds a fingerprint. @returns `true` if it is new */
 export function addFingerprint(fingerprint: u64): bool {
-  return add(partOf(fingerprint), fingerprint << <u64>partBits)
+  return add(segmentOf(fingerprint), fingerprint << <u64>segmentBits)
 }
 
 /**
  * Replaces one segment of the fingerprint set by an empty one.
  * @param states number of states that all segments together must hold
  */
-export function renewPart(index: u32, states: u32): void {
-  const old = load<u32>(placeOfPart(index))
+export function renewSegment(index: u32, states: u32): void {
+  const old = load<u32>(segmentPointer(index))
   if (old !== 0) freeSet(old)
-  store<u32>(placeOfPart(index), emptyPart(index, shareOf(states)))
+  store<u32>(segmentPointer(index), createSegment(index, entriesPerSegment(states)))
 }
 
 /** Enlarges a segment if it cannot hold its share of `states` states. No other thread may use the segment. */
-export function enlargePart(index: u32, states: u32): void {
-  const old = load<u32>(placeOfPart(index))
-  if (usable(capacityOf(old)) >= shareOf(states)) return
-  const larger = emptyPart(index, shareOf(states))
+export function enlargeSegment(index: u32, states: u32): void {
+  const old = load<u32>(segmentPointer(index))
+  if (usableEntries(capacityOf(old)) >= entriesPerSegment(states)) return
+  const larger = createSegment(index, entriesPerSegment(states))
   copySet(old, larger)
-  store<u32>(placeOfPart(index), larger)
+  store<u32>(segmentPointer(index), larger)
   freeSet(old)
 }
 
 /** Enlarges every segment that cannot hold its share of `states` states. Single-threaded. */
-export function enlargeParts(states: u32): void {
-  for (let index: u32 = 0; index < partCount; index++) enlargePart(index, states)
-  measureRoom()
+export function enlargeSegments(states: u32): void {
+  for (let index: u32 = 0; index < segmentCount; index++) enlargeSegment(index, states)
+  updateStateCapacity()
 }
 
 /**
- * Sets {@link roomForStates}. It allows a slightly higher load than {@link enlargePart} does, to avoid many short
+ * Sets {@link stateCapacity}. It allows a slightly higher load than {@link enlargeSegment} does, to avoid many short
  * parallel rounds.
  */
-export function measureRoom(): void {
+export function updateStateCapacity(): void {
   let least: u32 = 0xffffffff
-  for (let index: u32 = 0; index < partCount; index++) least = min(least, capacityOf(load<u32>(placeOfPart(index))))
-  roomForStates = (usable(least) + (least >> 6) - leeway - get(field_spareSlots)) << partBits
+  for (let index: u32 = 0; index < segmentCount; index++) least = min(least, capacityOf(load<u32>(segmentPointer(index))))
+  stateCapacity = (usableEntries(least) + (least >> 6) - reservedEntries - getField(field_spareSlots)) << segmentBits
 }
 
 /** Capacity that one segment needs when the table has `states` states. */
-function shareOf(states: u32): u32 {
-  return (states >> partBits) + 1 + leeway + 2 * get(field_spareSlots)
+function entriesPerSegment(states: u32): u32 {
+  return (states >> segmentBits) + 1 + reservedEntries + 2 * getField(field_spareSlots)
 }
 
 /** Applies the maximum load factor of 91%. In a fuller set, a look-up probes too many buckets. */
-function usable(capacity: u32): u32 {
+function usableEntries(capacity: u32): u32 {
   return capacity - (capacity >> 4) - (capacity >> 5)
 }
 
 /** Allocates an empty segment for `entries` entries. Sizes vary with `index`, so that they grow at different times. */
-function emptyPart(index: u32, entries: u32): u32 {
-  const bits = get(field_fingerprintBits) - partBits
+function createSegment(index: u32, entries: u32): u32 {
+  const bits = getField(field_fingerprintBits) - segmentBits
   // The size is in 1,024ths of a bucket.
   let size = <u64>(1024 + index)
-  while (usable(capacityFor(<u32>(size >> 10), bits)) < entries) size += size >> 4
-  return createSet(primeFrom(<u32>(size >> 10)), bits)
+  while (usableEntries(capacityFor(<u32>(size >> 10), bits)) < entries) size += size >> 4
+  return createSet(nextPrime(<u32>(size >> 10)), bits)
 }
 
-function primeFrom(least: u32): u32 {
+function nextPrime(least: u32): u32 {
   let number = least | 1
   for (let divisor: u32 = 3; divisor * divisor <= number; divisor += 2) {
     if (number % divisor !== 0) continue
@@ -147,9 +147,9 @@ function primeFrom(least: u32): u32 {
 /** Size of the whole fingerprint set, in bytes. */
 export function fingerprintBytes(): u32 {
   let sum: u32 = 0
-  for (let index: u32 = 0; index < partCount; index++) {
-    const part = load<u32>(placeOfPart(index))
-    if (part !== 0) sum += bytesOf(part)
+  for (let index: u32 = 0; index < segmentCount; index++) {
+    const segment = load<u32>(segmentPointer(index))
+    if (segment !== 0) sum += bytesOf(segment)
   }
   return sum
 }

@@ -6,9 +6,9 @@
  * The set has a fixed size, and is a block [component count, entry count, address of the slots, components...]. Only
  * the main thread adds entries, each atomically, so other threads can read concurrently.
  */
-import { allocate, field_harmless, field_projections, get, header } from '../memory'
+import { allocate, field_harmless, field_projections, getField, header } from '../memory'
 import { component } from './layout'
-import { remembered } from './memo'
+import { memoGet } from './memo'
 
 const set_width: u32 = 0
 const set_count: u32 = 4
@@ -36,28 +36,28 @@ export function beginHarmless(components: u32, width: u32): void {
  * Packs the components of a state that predicates read, after a leading 1 bit; 0 if a value has too many bits. The
  * result does not depend on the key layout.
  */
-function excerptOf(set: u32, key: u32): u64 {
+function projectionOf(set: u32, key: u32): u64 {
   const width = load<u32>(set, set_width)
   const bits = <u64>(63 / max(width, 1))
-  const projections = get(field_projections)
-  let excerpt: u64 = 1
+  const projections = getField(field_projections)
+  let projection: u64 = 1
   for (let i: u32 = 0; i < width; i++) {
     const at = load<u32>(set + (i << 2), set_components)
-    const value = <u64>(projections ? remembered(projections, at, component(key, at), 0) : component(key, at))
+    const value = <u64>(projections ? memoGet(projections, at, component(key, at), 0) : component(key, at))
     if (value >> bits !== 0 || (projections && value === 0)) return 0
-    excerpt = (excerpt << bits) | value
+    projection = (projection << bits) | value
   }
-  return excerpt
+  return projection
 }
 
 /** Address of the slot that holds a projection, or of the empty slot where it belongs. */
-function placeOf(set: u32, excerpt: u64): u32 {
+function slotAddressOf(set: u32, projection: u64): u32 {
   const slots = load<u32>(set, set_slots)
-  const hash = excerpt * 0x9e3779b97f4a7c15
+  const hash = projection * 0x9e3779b97f4a7c15
   let slot = <u32>(((hash ^ (hash >> 32)) * 0xbf58476d1ce4e5b9) >> <u64>(64 - slotBits))
   while (true) {
     const stored = atomic.load<u64>(slots + (slot << 3))
-    if (stored === 0 || stored === excerpt) return slots + (slot << 3)
+    if (stored === 0 || stored === projection) return slots + (slot << 3)
     slot = (slot + 1) & ((1 << slotBits) - 1)
   }
 }
@@ -66,17 +66,17 @@ function placeOf(set: u32, excerpt: u64): u32 {
 export function isHarmless(key: u32): bool {
   const set = atomic.load<u32>(header + field_harmless)
   if (set === 0) return false
-  const excerpt = excerptOf(set, key)
-  return excerpt !== 0 && atomic.load<u64>(placeOf(set, excerpt)) === excerpt
+  const projection = projectionOf(set, key)
+  return projection !== 0 && atomic.load<u64>(slotAddressOf(set, projection)) === projection
 }
 
 /** Records that a state decides no property, if the set has room. Main thread only. */
 export function addHarmless(key: u32): void {
-  const set = get(field_harmless)
+  const set = getField(field_harmless)
   const count = load<u32>(set, set_count)
-  const excerpt = count < maxEntries ? excerptOf(set, key) : 0
-  if (excerpt === 0) return
-  const slice = placeOf(set, excerpt)
-  if (load<u64>(slice) === 0) store<u32>(set, count + 1, set_count)
-  atomic.store<u64>(slice, excerpt)
+  const projection = count < maxEntries ? projectionOf(set, key) : 0
+  if (projection === 0) return
+  const address = slotAddressOf(set, projection)
+  if (load<u64>(address) === 0) store<u32>(set, count + 1, set_count)
+  atomic.store<u64>(address, projection)
 }

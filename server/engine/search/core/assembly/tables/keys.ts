@@ -4,36 +4,36 @@
  * capacity, directory of key chunks, directory of extra chunks]. The key count is kept apart from these words to avoid
  * false sharing. For the same reason, parallel threads reserve ids a chunk at a time.
  */
-import { allocate, field_exhausted, field_states, free, get } from '../memory'
+import { allocate, field_exhausted, field_states, free, getField } from '../memory'
 import { createPredecessors, freePredecessors, movePredecessors } from '../predecessors'
 
-const extraKindOf: u32 = 4
-export const sizeOf: u32 = 128
-export const partsOf: u32 = 12
-const maxChunksOf: u32 = 16
-const directoryOf: u32 = 20
-const extrasOf: u32 = 24
+const table_extraKind: u32 = 4
+export const table_size: u32 = 128
+export const table_index: u32 = 12
+const table_maxChunks: u32 = 16
+const table_keyDirectory: u32 = 20
+const table_extraDirectory: u32 = 24
 
 /** Binary logarithm of the keys per chunk. Chunks are small, so that they can reuse memory freed by the index. */
 export const chunkBits: u32 = 10
-export const inChunk: u32 = (1 << chunkBits) - 1
+export const chunkMask: u32 = (1 << chunkBits) - 1
 
 /** Marks a table that stores a predecessor with each key, not one byte; as `extraKinds` in `coreMemory.ts`. */
-const predecessors: u32 = 2
+const extraKind_predecessor: u32 = 2
 
 /** Largest number of keys in a table. */
 const maxKeys: u32 = 0x3ffffc00
-const chunksAtFirst: u32 = 1024
+const initialChunks: u32 = 1024
 
 @inline
 export function size(table: u32): u32 {
-  return load<u32>(table, sizeOf)
+  return load<u32>(table, table_size)
 }
 
 /** Does the table store a predecessor with each key, rather than one byte? */
 @inline
 export function hasPredecessors(table: u32): bool {
-  return load<u32>(table, extraKindOf) === predecessors
+  return load<u32>(table, table_extraKind) === extraKind_predecessor
 }
 
 @inline
@@ -43,32 +43,32 @@ function chunkOf(directory: u32, id: u32): u32 {
 
 /** Address of the directory slot that points to the chunk of key `id`. */
 @inline
-export function placeOfKeys(table: u32, id: u32): u32 {
-  return load<u32>(table, directoryOf) + ((id >> chunkBits) << 2)
+export function keyChunkPointer(table: u32, id: u32): u32 {
+  return load<u32>(table, table_keyDirectory) + ((id >> chunkBits) << 2)
 }
 
 /** Address of the directory slot that points to the extras (predecessors or flags) for the chunk of key `id`. */
 @inline
-export function placeOfExtras(table: u32, id: u32): u32 {
-  return load<u32>(table, extrasOf) + ((id >> chunkBits) << 2)
+export function extraChunkPointer(table: u32, id: u32): u32 {
+  return load<u32>(table, table_extraDirectory) + ((id >> chunkBits) << 2)
 }
 
 /** Address of a key. */
 @inline
-export function entry(table: u32, id: u32): u32 {
-  return chunkOf(load<u32>(table, directoryOf), id) + (id & inChunk) * load<u32>(table)
+export function keyAddress(table: u32, id: u32): u32 {
+  return chunkOf(load<u32>(table, table_keyDirectory), id) + (id & chunkMask) * load<u32>(table)
 }
 
 /** Address of a key's extra byte. */
 @inline
-export function extra(table: u32, id: u32): u32 {
-  return chunkOf(load<u32>(table, extrasOf), id) + (id & inChunk)
+export function extraAddress(table: u32, id: u32): u32 {
+  return chunkOf(load<u32>(table, table_extraDirectory), id) + (id & chunkMask)
 }
 
 /** Address of the predecessors of a key's chunk. */
 @inline
 export function predecessorChunkOf(table: u32, id: u32): u32 {
-  return chunkOf(load<u32>(table, extrasOf), id)
+  return chunkOf(load<u32>(table, table_extraDirectory), id)
 }
 
 /**
@@ -82,7 +82,7 @@ export function copyKey(from: u32, to: u32, bytes: u32): void {
 }
 
 @inline
-export function isKey(at: u32, key: u32, bytes: u32): bool {
+export function keysEqual(at: u32, key: u32, bytes: u32): bool {
   for (let i: u32 = 0; i < bytes - 4; i += 4) if (load<u32>(at + i) !== load<u32>(key + i)) return false
   return load<u32>(at + bytes - 4) === load<u32>(key + bytes - 4)
 }
@@ -102,29 +102,29 @@ export function hashOf(table: u32, key: u32): u32 {
 }
 
 /** Allocates the directories of a new table. */
-export function provideChunks(table: u32): void {
-  store<u32>(table, chunksAtFirst, maxChunksOf)
-  store<u32>(table, allocate(chunksAtFirst << 2), directoryOf)
-  store<u32>(table, allocate(chunksAtFirst << 2), extrasOf)
+export function allocateDirectories(table: u32): void {
+  store<u32>(table, initialChunks, table_maxChunks)
+  store<u32>(table, allocate(initialChunks << 2), table_keyDirectory)
+  store<u32>(table, allocate(initialChunks << 2), table_extraDirectory)
 }
 
 /** Enlarges the chunk directories until they can hold `keys` keys. Single-threaded. */
-export function reachKeys(table: u32, keys: u32): void {
-  while (load<u32>(table, maxChunksOf) <= keys >> chunkBits) {
-    const chunks = load<u32>(table, maxChunksOf)
-    store<u32>(table, longer(load<u32>(table, directoryOf), chunks), directoryOf)
-    store<u32>(table, longer(load<u32>(table, extrasOf), chunks), extrasOf)
-    store<u32>(table, chunks << 1, maxChunksOf)
+export function growDirectories(table: u32, keys: u32): void {
+  while (load<u32>(table, table_maxChunks) <= keys >> chunkBits) {
+    const chunks = load<u32>(table, table_maxChunks)
+    store<u32>(table, doubleDirectory(load<u32>(table, table_keyDirectory), chunks), table_keyDirectory)
+    store<u32>(table, doubleDirectory(load<u32>(table, table_extraDirectory), chunks), table_extraDirectory)
+    store<u32>(table, chunks << 1, table_maxChunks)
   }
 }
 
 /** Capacity of the chunk directories, in keys. */
 @inline
-export function reachOf(table: u32): u32 {
-  return load<u32>(table, maxChunksOf) << chunkBits
+export function directoryCapacity(table: u32): u32 {
+  return load<u32>(table, table_maxChunks) << chunkBits
 }
 
-function longer(directory: u32, chunks: u32): u32 {
+function doubleDirectory(directory: u32, chunks: u32): u32 {
   const result = allocate(chunks << 3)
   memory.copy(result, directory, chunks << 2)
   free(directory, chunks << 2)
@@ -132,77 +132,77 @@ function longer(directory: u32, chunks: u32): u32 {
 }
 
 /** The range of state numbers that this thread has reserved: a chunk, or the rest of one. */
-let nextOfRun: u32 = 0
-let endOfRun: u32 = 0
+let nextReserved: u32 = 0
+let endOfReserved: u32 = 0
 
 /**
  * Returns an unused state number from the range that this thread has reserved.
  * @throws (a trap) if the directories have no room
  */
-export function reserveOfRun(): u32 {
-  if (nextOfRun === endOfRun) {
-    const table = get(field_states)
+export function takeReservedNumber(): u32 {
+  if (nextReserved === endOfReserved) {
+    const table = getField(field_states)
     do {
-      nextOfRun = atomic.load<u32>(table + sizeOf)
-      endOfRun = (nextOfRun | inChunk) + 1
-    } while (atomic.cmpxchg<u32>(table + sizeOf, nextOfRun, endOfRun) !== nextOfRun)
-    furnishFor(table, nextOfRun)
+      nextReserved = atomic.load<u32>(table + table_size)
+      endOfReserved = (nextReserved | chunkMask) + 1
+    } while (atomic.cmpxchg<u32>(table + table_size, nextReserved, endOfReserved) !== nextReserved)
+    ensureChunk(table, nextReserved)
   }
-  return nextOfRun++
+  return nextReserved++
 }
 
 /** Takes a state number that this thread has reserved but not used. @returns -1 if there is none */
-export function leftOfRun(): i32 {
-  return nextOfRun === endOfRun ? -1 : nextOfRun++
+export function takeUnusedReserved(): i32 {
+  return nextReserved === endOfReserved ? -1 : nextReserved++
 }
 
 /** Reserves the next key number of a table. @throws (a trap) if the directories have no room */
 export function reserve(table: u32): u32 {
-  const id = atomic.add<u32>(table + sizeOf, 1)
-  furnishFor(table, id)
+  const id = atomic.add<u32>(table + table_size, 1)
+  ensureChunk(table, id)
   return id
 }
 
 /** Ensures that an id's chunk exists. The thread that got the chunk's first id allocates it, while others spin. */
 @inline
-function furnishFor(table: u32, id: u32): void {
-  if (id >= maxKeys || id >= reachOf(table)) unreachable()
-  if ((id & inChunk) === 0) {
-    provideChunk(table, id)
+function ensureChunk(table: u32, id: u32): void {
+  if (id >= maxKeys || id >= directoryCapacity(table)) unreachable()
+  if ((id & chunkMask) === 0) {
+    allocateChunk(table, id)
     return
   }
-  const place = placeOfKeys(table, id)
-  while (atomic.load<u32>(place) === 0) if (get(field_exhausted)) unreachable()
+  const place = keyChunkPointer(table, id)
+  while (atomic.load<u32>(place) === 0) if (getField(field_exhausted)) unreachable()
 }
 
 /** Allocates the chunk that starts at `id`, and the matching chunk of extra values. */
-function provideChunk(table: u32, id: u32): void {
-  store<u32>(placeOfExtras(table, id), hasPredecessors(table) ? createPredecessors() : allocate(1 << chunkBits))
-  atomic.store<u32>(placeOfKeys(table, id), allocate(load<u32>(table) << chunkBits))
+function allocateChunk(table: u32, id: u32): void {
+  store<u32>(extraChunkPointer(table, id), hasPredecessors(table) ? createPredecessors() : allocate(1 << chunkBits))
+  atomic.store<u32>(keyChunkPointer(table, id), allocate(load<u32>(table) << chunkBits))
 }
 
 /** Removes the last key of a table with predecessors, and frees its chunk if it becomes empty. Single-threaded. */
-export function giveBack(table: u32): void {
+export function removeLastKey(table: u32): void {
   const last = size(table) - 1
-  store<u32>(table, last, sizeOf)
-  if ((last & inChunk) !== 0) return
+  store<u32>(table, last, table_size)
+  if ((last & chunkMask) !== 0) return
   // Free the empty chunk: repacking would skip it, leaving it too small for longer keys.
   const offset = (last >> chunkBits) << 2
-  free(moveAway(load<u32>(table, directoryOf) + offset), load<u32>(table) << chunkBits)
-  freePredecessors(moveAway(load<u32>(table, extrasOf) + offset))
+  free(takePointer(load<u32>(table, table_keyDirectory) + offset), load<u32>(table) << chunkBits)
+  freePredecessors(takePointer(load<u32>(table, table_extraDirectory) + offset))
 }
 
 /** Removes all keys of a table without predecessors. Single-threaded. */
 export function dropKeys(table: u32): void {
   for (let first: u32 = 0; first < size(table); first += 1 << chunkBits) {
-    free(moveAway(placeOfKeys(table, first)), load<u32>(table) << chunkBits)
-    free(moveAway(placeOfExtras(table, first)), 1 << chunkBits)
+    free(takePointer(keyChunkPointer(table, first)), load<u32>(table) << chunkBits)
+    free(takePointer(extraChunkPointer(table, first)), 1 << chunkBits)
   }
-  store<u32>(table, 0, sizeOf)
+  store<u32>(table, 0, table_size)
 }
 
 /** Sets a word to 0. @returns its old value */
-function moveAway(place: u32): u32 {
+function takePointer(place: u32): u32 {
   const chunk = load<u32>(place)
   store<u32>(place, 0)
   return chunk
@@ -213,22 +213,22 @@ function moveAway(place: u32): u32 {
  *
  * @param first number of the chunk's first key
  * @param bytes new size of a key
- * @returns the address of the old chunk, which {@link leaveChunk} has to free
+ * @returns the address of the old chunk, which {@link freeReplacedChunk} has to free
  */
-export function moveChunk(table: u32, first: u32, bytes: u32): u32 {
-  const place = placeOfKeys(table, first)
+export function replaceChunk(table: u32, first: u32, bytes: u32): u32 {
+  const place = keyChunkPointer(table, first)
   const old = load<u32>(place)
   store<u32>(place, allocate(bytes << chunkBits))
   return old
 }
 
 /**
- * Frees the old chunk from {@link moveChunk}, and relocates its chunk of extra values. That usually lies between two
+ * Frees the old chunk from {@link replaceChunk}, and relocates its chunk of extra values. That usually lies between two
  * key chunks, and would fragment the freed memory.
  */
-export function leaveChunk(table: u32, first: u32, old: u32, bytes: u32): void {
+export function freeReplacedChunk(table: u32, first: u32, old: u32, bytes: u32): void {
   free(old, bytes << chunkBits)
-  const place = placeOfExtras(table, first)
+  const place = extraChunkPointer(table, first)
   const extras = load<u32>(place)
   // The chunk's predecessors may be on disk.
   if (extras === 0) return

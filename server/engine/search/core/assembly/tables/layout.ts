@@ -5,22 +5,22 @@
  * For each component, the layout has its start byte, start bit, mask and largest id. The group's descriptor follows,
  * and then a flag per component that says whether it is grouped.
  */
-import { forgetCombinations, group, group_bit, group_bits, group_byte, group_mask, group_saved } from './combinations'
-import { field_components, field_configuration, field_configurationBytes, field_configurationMask, field_configurationWords, field_keyBytes, field_words, get, header } from '../memory'
+import { forgetCombinations, group, group_bit, group_bits, group_byte, group_mask, group_savedBytes } from './combinations'
+import { field_components, field_configuration, field_configurationBytes, field_configurationMask, field_configurationWords, field_keyBytes, field_keyWords, getField, header } from '../memory'
 
 /** Addresses of the current layout, and of the previous one, which is needed while keys are repacked. */
 const layout: u32 = 4096
-const before: u32 = 24576
+const previousLayout: u32 = 24576
 const blockBytes: u32 = 20480
-const marks: u32 = 20544
-const of_byte: u32 = 0
-const of_bit: u32 = 4
-const of_mask: u32 = 8
-const of_largest: u32 = 12
+const groupFlags: u32 = 20544
+const component_byte: u32 = 0
+const component_bit: u32 = 4
+const component_mask: u32 = 8
+const component_largest: u32 = 12
 
 @inline
 function read(at: u32, key: u32): u32 {
-  return <u32>(load<u64>(key + load<u32>(at, of_byte)) >> load<u32>(at, of_bit)) & load<u32>(at, of_mask)
+  return <u32>(load<u64>(key + load<u32>(at, component_byte)) >> load<u32>(at, component_bit)) & load<u32>(at, component_mask)
 }
 
 /** Value of the component `index` in a key. May read four bytes past the key. */
@@ -32,9 +32,9 @@ export function component(key: u32, index: u32): u32 {
 @inline
 export function setComponent(key: u32, index: u32, value: u32): void {
   const at = layout + (index << 4)
-  const place = key + load<u32>(at, of_byte)
-  const bit = <u64>load<u32>(at, of_bit)
-  const others = load<u64>(place) & ~(<u64>load<u32>(at, of_mask) << bit)
+  const place = key + load<u32>(at, component_byte)
+  const bit = <u64>load<u32>(at, component_bit)
+  const others = load<u64>(place) & ~(<u64>load<u32>(at, component_mask) << bit)
   store<u64>(place, others | (<u64>value << bit))
 }
 
@@ -51,14 +51,14 @@ export function pack(vector: u32, count: u32, key: u32): void {
 /** Copies the configuration of a key. */
 @inline
 export function copyConfiguration(key: u32, into: u32): void {
-  const last = (get(field_configurationWords) - 1) << 2
+  const last = (getField(field_configurationWords) - 1) << 2
   for (let i: u32 = 0; i < last; i += 4) store<u32>(into + i, load<u32>(key + i))
-  store<u32>(into + last, load<u32>(key + last) & get(field_configurationMask))
+  store<u32>(into + last, load<u32>(key + last) & getField(field_configurationMask))
 }
 
 /** Largest number of bits in a small component. Only small components can be grouped. */
 export const smallBits: u32 = 4
-const small: u32 = (<u32>1) << smallBits
+const smallLimit: u32 = (<u32>1) << smallBits
 
 /** First word of an unused key. No real key begins with it. */
 export const noKey: u32 = 0xffffffff
@@ -68,13 +68,13 @@ export const noKey: u32 = 0xffffffff
  * any remain, call {@link fitGroup} next.
  */
 export function layOut(): void {
-  memory.copy(before, layout, blockBytes)
+  memory.copy(previousLayout, layout, blockBytes)
   sizeGroup()
 }
 
 /** Chooses the bit layout of keys again, storing each component by itself. */
 export function ungroup(): void {
-  groupFrom(get(field_components), 0)
+  groupFrom(getField(field_components), 0)
 }
 
 /**
@@ -84,23 +84,23 @@ export function ungroup(): void {
  * @param maxBits maximum width of a grouped component
  */
 export function groupFrom(first: u32, maxBits: u32): void {
-  for (let i: u32 = 0; i < get(field_components); i++) store<u8>(marks + i, i >= first && leastBitsOf(i) <= maxBits ? 1 : 0)
+  for (let i: u32 = 0; i < getField(field_components); i++) store<u8>(groupFlags + i, i >= first && leastBitsOf(i) <= maxBits ? 1 : 0)
   sizeGroup()
 }
 
 /** Sizes the components flagged for the group, and unflags those that have become too wide. */
 function sizeGroup(): void {
   let total: u32 = 0
-  for (let i: u32 = 0; i < get(field_components); i++) {
-    const bits: u32 = isPair(i) ? 2 : leastBitsOf(i)
-    if (bits > smallBits || total + bits > 32) store<u8>(marks + i, 0)
+  for (let i: u32 = 0; i < getField(field_components); i++) {
+    const bits: u32 = hasTwoValues(i) ? 2 : leastBitsOf(i)
+    if (bits > smallBits || total + bits > 32) store<u8>(groupFlags + i, 0)
     if (!isGrouped(i)) continue
     setBits(i, bits)
     total += bits
   }
   forgetCombinations(group)
   store<u32>(group, <u32>(((<u64>1) << <u64>total) - 1), group_mask)
-  fit(total, total)
+  fitComponents(total, total)
 }
 
 /**
@@ -111,7 +111,7 @@ function sizeGroup(): void {
  * @returns the width of the id in bits
  */
 export function fitGroup(combinations: u32): u32 {
-  return fit(32 - clz<u32>(combinations), 32 - clz<u32>(2 * combinations - 1))
+  return fitComponents(32 - clz<u32>(combinations), 32 - clz<u32>(2 * combinations - 1))
 }
 
 /**
@@ -122,18 +122,18 @@ export function fitGroup(combinations: u32): u32 {
  * @param wanted bits that it gets if there is room
  * @returns the bits that it got
  */
-function fit(least: u32, wanted: u32): u32 {
+function fitComponents(least: u32, wanted: u32): u32 {
   const needed = neededBits(false) + least
   const total = max((needed + 7) & ~7, 32)
   const ofGroup = min(wanted, least + total - needed)
   let room = total - ofGroup
-  for (let i: u32 = 0; i < get(field_components); i++) {
+  for (let i: u32 = 0; i < getField(field_components); i++) {
     if (isGrouped(i)) continue
     setBits(i, leastBitsOf(i))
     room -= leastBitsOf(i)
   }
-  widen(widen(widen(room, 1, 3, 2), small, 0xffffffff, 27), 4, small - 1, 27)
-  place(ofGroup)
+  distributeSpareBits(distributeSpareBits(distributeSpareBits(room, 1, 3, 2), smallLimit, 0xffffffff, 27), 4, smallLimit - 1, 27)
+  placeComponents(ofGroup)
   return ofGroup
 }
 
@@ -151,34 +151,34 @@ export function ungroupedBytes(): u32 {
 function neededBits(withGroup: bool): u32 {
   let bits: u32 = 0
   let pairs: u32 = 0
-  for (let i: u32 = 0; i < get(field_components); i++) {
+  for (let i: u32 = 0; i < getField(field_components); i++) {
     if (isGrouped(i) && !withGroup) continue
     bits += leastBitsOf(i)
-    if (isPair(i)) pairs++
+    if (hasTwoValues(i)) pairs++
   }
   return bits + min(pairs, 8)
 }
 
 /** Smallest number of bits for a component. The first component never has all its bits set: see {@link noKey}. */
 function leastBitsOf(index: u32): u32 {
-  return 32 - clz<u32>(load<u32>(layout + (index << 4), of_largest) + (index === 0 ? 1 : 0))
+  return 32 - clz<u32>(load<u32>(layout + (index << 4), component_largest) + (index === 0 ? 1 : 0))
 }
 
 /** Has a component had exactly two values so far? */
-function isPair(index: u32): bool {
-  return load<u32>(layout + (index << 4), of_largest) === 1
+function hasTwoValues(index: u32): bool {
+  return load<u32>(layout + (index << 4), component_largest) === 1
 }
 
 function isGrouped(index: u32): bool {
-  return load<u8>(marks + index) !== 0
+  return load<u8>(groupFlags + index) !== 0
 }
 
 function bitsOf(index: u32): u32 {
-  return popcnt<u32>(load<u32>(layout + (index << 4), of_mask))
+  return popcnt<u32>(load<u32>(layout + (index << 4), component_mask))
 }
 
 function setBits(index: u32, bits: u32): void {
-  store<u32>(layout + (index << 4), ((<u32>1) << bits) - 1, of_mask)
+  store<u32>(layout + (index << 4), ((<u32>1) << bits) - 1, component_mask)
 }
 
 /**
@@ -187,21 +187,21 @@ function setBits(index: u32, bits: u32): void {
  *
  * @param ofGroup width of the group in a stored key
  */
-function place(ofGroup: u32): void {
-  const components = get(field_components)
-  const first = get(field_configuration)
-  const begin = placeThose(0, first, 0, 0)
-  const middle = placeThose(0, first, 1, begin)
+function placeComponents(ofGroup: u32): void {
+  const components = getField(field_components)
+  const first = getField(field_configuration)
+  const begin = placeRange(0, first, 0, 0)
+  const middle = placeRange(0, first, 1, begin)
   endConfiguration(middle)
-  const used = placeThose(first, components, 1, middle) - begin
+  const used = placeRange(first, components, 1, middle) - begin
   const saved = (max(used, ofGroup) - ofGroup + 7) >> 3
   const groupBits = ofGroup + (saved << 3)
   store<u32>(group, begin >> 3, group_byte)
   store<u32>(group, begin & 7, group_bit)
   store<u32>(group, groupBits, group_bits)
-  store<u32>(group, saved, group_saved)
-  const bits = placeThose(first, components, 0, begin + groupBits)
-  store<u32>(header + field_words, max((bits + 31) >> 5, 1))
+  store<u32>(group, saved, group_savedBytes)
+  const bits = placeRange(first, components, 0, begin + groupBits)
+  store<u32>(header + field_keyWords, max((bits + 31) >> 5, 1))
   store<u32>(header + field_keyBytes, max(((bits + 7) >> 3) - saved, 4))
 }
 
@@ -212,16 +212,16 @@ function place(ofGroup: u32): void {
  * @param first bit at which to start
  * @returns the bit after them
  */
-function placeThose(from: u32, to: u32, mark: u32, first: u32): u32 {
+function placeRange(from: u32, to: u32, mark: u32, first: u32): u32 {
   let bit = first
   for (let i = from; i < to; i++) {
-    if (<u32>load<u8>(marks + i) !== mark) continue
+    if (<u32>load<u8>(groupFlags + i) !== mark) continue
     const at = layout + (i << 4)
     const bits = bitsOf(i)
     // Prefer aligned 8-byte accesses, so that the processor can forward a store to the next load.
     const unit: u32 = (bit & 63) + bits <= 64 ? 63 : 31
-    store<u32>(at, (bit & ~unit) >> 3, of_byte)
-    store<u32>(at, bit & unit, of_bit)
+    store<u32>(at, (bit & ~unit) >> 3, component_byte)
+    store<u32>(at, bit & unit, component_bit)
     bit += bits
   }
   return bit
@@ -234,12 +234,12 @@ function placeThose(from: u32, to: u32, mark: u32, first: u32): u32 {
  * @param room number of spare bits
  * @returns the number of spare bits left
  */
-function widen(room: u32, from: u32, to: u32, most: u32): u32 {
-  const components = get(field_components)
+function distributeSpareBits(room: u32, from: u32, to: u32, most: u32): u32 {
+  const components = getField(field_components)
   for (let given = true; room > 0 && given; ) {
     given = false
     for (let i: u32 = 0; i < components && room > 0; i++) {
-      const largest = load<u32>(layout + (i << 4), of_largest)
+      const largest = load<u32>(layout + (i << 4), component_largest)
       if (isGrouped(i) || largest < from || largest > to || bitsOf(i) >= most) continue
       setBits(i, bitsOf(i) + 1)
       room--
@@ -256,24 +256,24 @@ function endConfiguration(bits: u32): void {
 }
 
 /** Number of bits in all components that can be grouped. */
-export function smallTotal(): u32 {
+export function totalSmallBits(): u32 {
   let bits: u32 = 0
-  for (let i: u32 = 1; i < get(field_components); i++) if (bitsOf(i) <= smallBits) bits += bitsOf(i)
+  for (let i: u32 = 1; i < getField(field_components); i++) if (bitsOf(i) <= smallBits) bits += bitsOf(i)
   return bits
 }
 
 /** Number of bits that a stored key uses. All bits after them are 0. */
 export function storedBits(): u32 {
-  let bits = load<u32>(group, group_bits) - (load<u32>(group, group_saved) << 3)
-  for (let i: u32 = 0; i < get(field_components); i++) if (!isGrouped(i)) bits += bitsOf(i)
+  let bits = load<u32>(group, group_bits) - (load<u32>(group, group_savedBytes) << 3)
+  for (let i: u32 = 0; i < getField(field_components); i++) if (!isGrouped(i)) bits += bitsOf(i)
   return bits
 }
 
 /** Records a new value of the component `index`. @returns `true` if it does not fit into the layout */
-export function outgrows(index: u32, value: u32): bool {
+export function overflowsLayout(index: u32, value: u32): bool {
   const at = layout + (index << 4)
-  store<u32>(at, max(load<u32>(at, of_largest), value), of_largest)
-  const mask = load<u32>(at, of_mask)
+  store<u32>(at, max(load<u32>(at, component_largest), value), component_largest)
+  const mask = load<u32>(at, component_mask)
   return index === 0 ? value >= mask : value > mask
 }
 
@@ -290,8 +290,8 @@ export function repackKey(key: u32, count: u32, words: u32, into: u32): void {
   let first: u64 = 0
   for (let i: u32 = 0; i < count; i++) {
     const at = layout + (i << 4)
-    const value = read(before + (i << 4), key)
-    if (load<u32>(at, of_byte) === 0) first |= <u64>value << <u64>load<u32>(at, of_bit)
+    const value = read(previousLayout + (i << 4), key)
+    if (load<u32>(at, component_byte) === 0) first |= <u64>value << <u64>load<u32>(at, component_bit)
     else setComponent(into, i, value)
   }
   store<u64>(into, load<u64>(into) | first)

@@ -4,8 +4,8 @@
  * Only the main thread writes, while others may read. So a slot is written as two 64-bit halves, and counts as empty
  * until the second is set. The data that a value points to is written before the value.
  */
-const slotsOf: u32 = 4
-const countOf: u32 = 8
+const memo_slots: u32 = 4
+const memo_slotCount: u32 = 8
 
 @inline
 function hash(a: u32, b: u32, c: u32): u32 {
@@ -26,9 +26,9 @@ export function pairOf(low: u32, high: u32): u64 {
 
 /** Looks up the key (a, b, c) in the hash table at address `memo`. @returns its value; 0 if there is none */
 @inline
-export function remembered(memo: u32, a: u32, b: u32, c: u32): u32 {
-  const count = load<u32>(memo, countOf)
-  const slots = load<u32>(memo, slotsOf)
+export function memoGet(memo: u32, a: u32, b: u32, c: u32): u32 {
+  const count = load<u32>(memo, memo_slotCount)
+  const slots = load<u32>(memo, memo_slots)
   const first = pairOf(a + 1, b)
   let slot = slotOf(hash(a, b, c), count)
   while (true) {
@@ -40,8 +40,8 @@ export function remembered(memo: u32, a: u32, b: u32, c: u32): u32 {
 }
 
 /** Adds an entry for the new key (a, b, c). There must be a free slot. @param value not 0 */
-export function remember(memo: u32, a: u32, b: u32, c: u32, value: u32): void {
-  put(load<u32>(memo, slotsOf), load<u32>(memo, countOf), hash(a, b, c), pairOf(a + 1, b), pairOf(c, value))
+export function memoSet(memo: u32, a: u32, b: u32, c: u32, value: u32): void {
+  put(load<u32>(memo, memo_slots), load<u32>(memo, memo_slotCount), hash(a, b, c), pairOf(a + 1, b), pairOf(c, value))
   store<u32>(memo, load<u32>(memo) + 1)
 }
 
@@ -54,9 +54,9 @@ function put(slots: u32, count: u32, hash: u32, first: u64, second: u64): void {
 }
 
 /** Copies all entries from the old slots to the new ones. @param oldCount number of old slots */
-export function rememberAll(memo: u32, oldSlots: u32, oldCount: u32): void {
-  const slots = load<u32>(memo, slotsOf)
-  const count = load<u32>(memo, countOf)
+export function rehashMemo(memo: u32, oldSlots: u32, oldCount: u32): void {
+  const slots = load<u32>(memo, memo_slots)
+  const count = load<u32>(memo, memo_slotCount)
   for (let at = oldSlots; at < oldSlots + (oldCount << 4); at += 16) {
     const first = load<u64>(at)
     const second = load<u64>(at, 8)
@@ -65,7 +65,7 @@ export function rememberAll(memo: u32, oldSlots: u32, oldCount: u32): void {
 }
 
 /** Removes all entries. Single-threaded. */
-export function forgetAll(memo: u32): void {
-  memory.fill(load<u32>(memo, slotsOf), 0, load<u32>(memo, countOf) << 4)
+export function clearMemo(memo: u32): void {
+  memory.fill(load<u32>(memo, memo_slots), 0, load<u32>(memo, memo_slotCount) << 4)
   store<u32>(memo, 0)
 }

@@ -1,8 +1,8 @@
 /** Memory layout of the recorded moves and mailboxes, and look-ups of them for the current state. */
-import { field_configuration, field_contents, field_global, field_mailboxMoves, field_messages, field_own, field_queues, get } from '../memory'
+import { field_configuration, field_contents, field_global, field_mailboxMoves, field_messages, field_own, field_queues, getField } from '../memory'
 import { stateKey } from '../thread'
 import { component } from './layout'
-import { remembered } from './memo'
+import { memoGet } from './memo'
 
 /**
  * Offsets of the words of a move, in bytes. The envelopes that it sends follow. In a move of a message, `a` and `b` are
@@ -12,7 +12,7 @@ export const move_kind: u32 = 0
 export const move_a: u32 = 4
 export const move_b: u32 = 8
 export const move_local: u32 = 12
-export const move_surroundings: u32 = 16
+export const move_environment: u32 = 16
 export const move_observations: u32 = 20
 export const moveBytes: u32 = 24
 /** Position in `b` of the outcome's index, for a step with several outcomes. */
@@ -42,7 +42,7 @@ export const deliver: u32 = 0
 export const lose: u32 = 2
 export const timer: u32 = 3
 /** Kinds of moves that advance time: network stabilisation, which is the first such kind, and the tick. */
-export const firstOfTime: u32 = 10
+export const firstTimeKind: u32 = 10
 export const tick: u32 = 11
 /** Number of low bits for the node, where a memo's key packs the environment's state and the node into one word. */
 export const nodesBits: u32 = 9
@@ -71,8 +71,8 @@ export function envelopeIn(word: u32): u32 {
 
 /** Address of the contents of a node's mailbox; 0 if they are not recorded. */
 @inline
-export function contentsOf(node: u32, first: u32): u32 {
-  return load<u32>(load<u32>(get(field_contents) + (node << 2)) + (component(stateKey, first + node) << 2))
+export function mailboxContentsOf(node: u32, first: u32): u32 {
+  return load<u32>(load<u32>(getField(field_contents) + (node << 2)) + (component(stateKey, first + node) << 2))
 }
 
 /**
@@ -81,42 +81,42 @@ export function contentsOf(node: u32, first: u32): u32 {
  * @param word first word of the message
  */
 @inline
-export function effectsOf(node: u32, nodes: u32, word: u32): u32 {
-  return remembered(get(field_messages), component(stateKey, node), word, component(stateKey, nodes))
+export function messageMovesOf(node: u32, nodes: u32, word: u32): u32 {
+  return memoGet(getField(field_messages), component(stateKey, node), word, component(stateKey, nodes))
 }
 
 @inline
-export function ownOf(node: u32, nodes: u32): u32 {
+export function ownMovesOf(node: u32, nodes: u32): u32 {
   const environment = component(stateKey, nodes)
-  if (node === nodes) return remembered(get(field_global), environment, 0, 0)
-  return remembered(get(field_own), component(stateKey, node), environment, node)
+  if (node === nodes) return memoGet(getField(field_global), environment, 0, 0)
+  return memoGet(getField(field_own), component(stateKey, node), environment, node)
 }
 
 /** Address of the moves behind a gate; 0 if they are not recorded. */
 @inline
 export function gatedMovesOf(node: u32, nodes: u32, gate: u32): u32 {
-  return remembered(get(field_own), component(stateKey, node), component(stateKey, nodes), ((gate + 1) << nodesBits) | node)
+  return memoGet(getField(field_own), component(stateKey, node), component(stateKey, nodes), ((gate + 1) << nodesBits) | node)
 }
 
 /** Number of messages that fill a node's queue. The block of the queues is [memo, this number for each node...]. */
 @inline
-export function fullOf(node: u32): u32 {
-  return load<u32>(get(field_queues) + (node << 2), 4)
+export function queueCapacityOf(node: u32): u32 {
+  return load<u32>(getField(field_queues) + (node << 2), 4)
 }
 
 /**
  * Address of the mailbox positions that a node's full queue may reject; 0 if not recorded. They depend on the mailbox,
  * and on a summary of the local state that most local states share; see `Queues.stanceOf`.
  */
-export function rejectedOf(node: u32, nodes: u32): u32 {
-  const memo = load<u32>(get(field_queues))
-  const stance = remembered(memo, component(stateKey, node), component(stateKey, nodes), node)
-  return stance === 0 ? 0 : remembered(memo, component(stateKey, get(field_configuration) + node), stance, nodes + node)
+export function rejectablePositionsOf(node: u32, nodes: u32): u32 {
+  const memo = load<u32>(getField(field_queues))
+  const stance = memoGet(memo, component(stateKey, node), component(stateKey, nodes), node)
+  return stance === 0 ? 0 : memoGet(memo, component(stateKey, getField(field_configuration) + node), stance, nodes + node)
 }
 
 @inline
 export function mailboxMovesOf(node: u32, nodes: u32): u32 {
-  const mailbox = component(stateKey, get(field_configuration) + node)
+  const mailbox = component(stateKey, getField(field_configuration) + node)
   const environment = component(stateKey, nodes)
-  return remembered(get(field_mailboxMoves), component(stateKey, node), mailbox, (environment << nodesBits) | node)
+  return memoGet(getField(field_mailboxMoves), component(stateKey, node), mailbox, (environment << nodesBits) | node)
 }

@@ -1,5 +1,5 @@
 /**
- * Concurrent hash table that interns keys as consecutive ids from 0. `keys.ts` stores the keys, and `parts.ts` is the
+ * Concurrent hash table that interns keys as consecutive ids from 0. `keys.ts` stores the keys, and `hashIndex.ts` is the
  * index.
  * A slot holds a key's id plus 1, with a tag from its hash in the upper bits. The tag avoids most comparisons with
  * other keys, each of which would be a cache miss.
@@ -7,46 +7,46 @@
  * key. If it loses the race, the id becomes a *spare*: its key is {@link noKey} until the thread reuses the id.
  */
 import { isCompact } from './fingerprints'
-import { copyKey, entry, giveBack, hashOf, hasPredecessors, isKey, predecessorChunkOf, provideChunks, reserve, reserveOfRun, size } from './keys'
+import { copyKey, keyAddress, removeLastKey, hashOf, hasPredecessors, keysEqual, predecessorChunkOf, allocateDirectories, reserve, takeReservedNumber, size } from './keys'
 import { noKey } from './layout'
-import { allocate, field_crowded, field_states, get, header } from '../memory'
-import { countOwn, countTaken, isCrowded, part_count, part_numberMask, partOf, placeOf, provideParts, relieve, slotAt, slotOf, tagOf } from './parts'
+import { allocate, field_crowded, field_states, getField, header } from '../memory'
+import { countUsedLocally, addUsedSlots, isCrowded, segment_slotCount, segment_numberMask, segmentOf, slotOfKey, allocateIndex, growTable, slotAt, slotOf, tagOf } from './hashIndex'
 import { popPredecessor, pushPredecessor } from '../predecessors'
 
 /** Address of this thread's spare ids, as pairs [table, id + 1]. */
-let saves: u32 = 0
+let spareIds: u32 = 0
 let spareCount: u32 = 0
 const maxSpares: u32 = 64
 
 /** Allocates this thread's scratch memory. */
 export function prepareTables(): void {
-  saves = allocate(maxSpares << 3)
+  spareIds = allocate(maxSpares << 3)
 }
 
 /** Initialises a table's storage and index. @param bytes size of a key */
-export function furnish(table: u32, bytes: u32): void {
+export function initialiseTable(table: u32, bytes: u32): void {
   store<u32>(table, bytes)
-  provideChunks(table)
-  provideParts(table)
+  allocateDirectories(table)
+  allocateIndex(table)
 }
 
 /** Address of the slot in which the look-up of a hash begins. */
 @inline
-export function placeIn(table: u32, hash: u32): u32 {
-  const part = partOf(table, hash)
-  return slotAt(part, slotOf(hash, load<u32>(part, part_count)))
+export function firstSlotOf(table: u32, hash: u32): u32 {
+  const segment = segmentOf(table, hash)
+  return slotAt(segment, slotOf(hash, load<u32>(segment, segment_slotCount)))
 }
 
 /** Address of the key that a look-up compares first; 0 if there is none. @param slot content of the first slot */
 @inline
-export function keyAt(table: u32, hash: u32, slot: u32): u32 {
-  const numberMask = load<u32>(partOf(table, hash), part_numberMask)
+export function firstKeyToCompare(table: u32, hash: u32, slot: u32): u32 {
+  const numberMask = load<u32>(segmentOf(table, hash), segment_numberMask)
   if (slot === 0 || (slot & ~numberMask) !== tagOf(hash, numberMask)) return 0
-  return entry(table, (slot & numberMask) - 1)
+  return keyAddress(table, (slot & numberMask) - 1)
 }
 
 /** Did the last call of `intern` add a new key? */
-export let fresh: bool = false
+export let wasInserted: bool = false
 
 /**
  * Looks up a key, and adds it if it is new.
@@ -57,59 +57,59 @@ export let fresh: bool = false
  */
 export function intern(table: u32, key: u32, hash: u32, predecessor: u32): u32 {
   const bytes = load<u32>(table)
-  const part = partOf(table, hash)
-  const count = load<u32>(part, part_count)
-  const numberMask = load<u32>(part, part_numberMask)
+  const segment = segmentOf(table, hash)
+  const count = load<u32>(segment, segment_slotCount)
+  const numberMask = load<u32>(segment, segment_numberMask)
   const tag = tagOf(hash, numberMask)
   let slot = slotOf(hash, count)
-  const slots = slotAt(part, 0)
-  let isAround = false
-  fresh = false
+  const slots = slotAt(segment, 0)
+  let hasWrapped = false
+  wasInserted = false
   while (true) {
     const place = slots + (slot << 2)
     const stored = load<u32>(place)
     if (stored !== 0) {
       if ((stored & ~numberMask) === tag) {
         const id = (stored & numberMask) - 1
-        if (isKey(entry(table, id), key, bytes)) return id
+        if (keysEqual(keyAddress(table, id), key, bytes)) return id
       }
       if (++slot === count) {
-        if (isAround) unreachable()
-        isAround = true
+        if (hasWrapped) unreachable()
+        hasWrapped = true
         slot = 0
       }
       continue
     }
-    if (isCrowded(table, part, size(table), load<u32>(header + field_crowded) !== alone)) {
+    if (isCrowded(table, segment, size(table), load<u32>(header + field_crowded) !== alone)) {
       if (load<u32>(header + field_crowded) === alone) {
-        relieve(table, part)
+        growTable(table, segment)
         return intern(table, key, hash, predecessor)
       }
       store<u32>(header + field_crowded, crowded)
     }
     const spare = spareCount === 0 ? -1 : takeSpare(table)
-    const id = spare >= 0 ? <u32>spare : together(table) ? reserveOfRun() : reserve(table)
-    copyKey(key, entry(table, id), bytes)
-    if (claim(table, part, place, id, tag, predecessor)) return id
+    const id = spare >= 0 ? <u32>spare : isParallelInsert(table) ? takeReservedNumber() : reserve(table)
+    copyKey(key, keyAddress(table, id), bytes)
+    if (claimSlot(table, segment, place, id, tag, predecessor)) return id
   }
 }
 
 /** Id of a key; -1 if it is not in the table. */
 export function find(table: u32, key: u32, hash: u32): i32 {
   const bytes = load<u32>(table)
-  const part = partOf(table, hash)
-  const count = load<u32>(part, part_count)
-  const numberMask = load<u32>(part, part_numberMask)
+  const segment = segmentOf(table, hash)
+  const count = load<u32>(segment, segment_slotCount)
+  const numberMask = load<u32>(segment, segment_numberMask)
   const tag = tagOf(hash, numberMask)
   const first = slotOf(hash, count)
   let slot = first
-  const slots = slotAt(part, 0)
+  const slots = slotAt(segment, 0)
   do {
     const stored = load<u32>(slots + (slot << 2))
     if (stored === 0) return -1
     if ((stored & ~numberMask) === tag) {
       const id = (stored & numberMask) - 1
-      if (isKey(entry(table, id), key, bytes)) return id
+      if (keysEqual(keyAddress(table, id), key, bytes)) return id
     }
     if (++slot === count) slot = 0
   } while (slot !== first)
@@ -125,27 +125,27 @@ export const crowded: u32 = 2
 
 /** Are several threads adding states in parallel? Then each keeps its own counts until their batch ends. */
 @inline
-function together(table: u32): bool {
-  return load<u32>(header + field_crowded) !== alone && table === get(field_states)
+function isParallelInsert(table: u32): bool {
+  return load<u32>(header + field_crowded) !== alone && table === getField(field_states)
 }
 
 /** Claims a slot for a new key by compare-and-swap. @returns `false` if another thread got there first */
-function claim(table: u32, part: u32, place: u32, id: u32, tag: u32, predecessor: u32): bool {
+function claimSlot(table: u32, segment: u32, place: u32, id: u32, tag: u32, predecessor: u32): bool {
   if (atomic.cmpxchg<u32>(place, 0, tag | (id + 1)) !== 0) {
-    putBack(table, id)
+    keepSpare(table, id)
     return false
   }
   if (hasPredecessors(table)) pushPredecessor(predecessorChunkOf(table, id), predecessor)
-  if (together(table)) countOwn(table, part)
-  else countTaken(part, 1)
-  fresh = true
+  if (isParallelInsert(table)) countUsedLocally(table, segment)
+  else addUsedSlots(segment, 1)
+  wasInserted = true
   return true
 }
 
 /** Keeps a reserved but unused id as a spare, for this thread's next new key. */
-function putBack(table: u32, id: u32): void {
-  store<u32>(entry(table, id), noKey)
-  let at = saves
+function keepSpare(table: u32, id: u32): void {
+  store<u32>(keyAddress(table, id), noKey)
+  let at = spareIds
   while (load<u32>(at, 4) !== 0) at += 8
   store<u32>(at, table)
   store<u32>(at, id + 1, 4)
@@ -155,7 +155,7 @@ function putBack(table: u32, id: u32): void {
 /** Takes one of this thread's spare ids for a table. @returns -1 if there is none */
 export function takeSpare(table: u32): i32 {
   if (spareCount === 0) return -1
-  for (let at = saves; at < saves + (maxSpares << 3); at += 8) {
+  for (let at = spareIds; at < spareIds + (maxSpares << 3); at += 8) {
     if (load<u32>(at, 4) !== 0 && load<u32>(at) === table) {
       const id = load<u32>(at, 4) - 1
       store<u32>(at, 0, 4)
@@ -179,14 +179,14 @@ export function moveLast(table: u32, to: u32): void {
   const last = size(table) - 1
   if (last !== to) {
     if (!isCompact()) renumber(table, last, to)
-    copyKey(entry(table, last), entry(table, to), load<u32>(table))
+    copyKey(keyAddress(table, last), keyAddress(table, to), load<u32>(table))
     pushPredecessor(predecessorChunkOf(table, to), popPredecessor(predecessorChunkOf(table, last)))
   }
-  giveBack(table)
+  removeLastKey(table)
 }
 
 /** Changes a key's id in the index. */
 function renumber(table: u32, from: u32, to: u32): void {
-  const hash = hashOf(table, entry(table, from))
-  store<u32>(placeOf(table, hash, from), tagOf(hash, load<u32>(partOf(table, hash), part_numberMask)) | (to + 1))
+  const hash = hashOf(table, keyAddress(table, from))
+  store<u32>(slotOfKey(table, hash, from), tagOf(hash, load<u32>(segmentOf(table, hash), segment_numberMask)) | (to + 1))
 }

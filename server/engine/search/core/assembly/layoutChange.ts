@@ -1,11 +1,11 @@
 /** Changes the bit layout of packed states, and repacks all tables and buffered successors. Single-threaded. */
-import { layOutAnew } from './grouping'
-import { field_outgrown, field_words, get, header } from './memory'
+import { chooseLayout } from './grouping'
+import { field_layoutOverflow, field_keyWords, getField, header } from './memory'
 import { beginRepack, repackKeys } from './repack'
-import { repackRows } from './rows'
+import { repackSuccessors } from './successorBuffer'
 
 /** Changes the bit layout of packed states, and repacks all of them at once. */
-export function adapt(): void {
+export function changeLayout(): void {
   begin(false)
   while (!repackPiece()) {}
 }
@@ -14,14 +14,14 @@ export function adapt(): void {
  * Changes the bit layout of packed states. The caller must then call {@link repackPiece} until everything is repacked.
  * The successor buffer must be empty.
  */
-export function beginAdapting(): void {
+export function beginLayoutChange(): void {
   begin(true)
 }
 
 function begin(mayBegin: bool): void {
-  const words = get(field_words)
-  store<u32>(header + field_outgrown, 0)
-  layOutAnew(mayBegin)
+  const words = getField(field_keyWords)
+  store<u32>(header + field_layoutOverflow, 0)
+  chooseLayout(mayBegin)
   beginRepack(words)
 }
 
@@ -29,6 +29,6 @@ function begin(mayBegin: bool): void {
 export function repackPiece(): bool {
   if (!repackKeys()) return false
   // Repack the buffered successors last, because their hashes depend on the new length of the states' keys.
-  repackRows()
+  repackSuccessors()
   return true
 }

@@ -9,14 +9,14 @@ import {
 import { envelopesIn } from '../vectorPairs.js'
 
 /** Maps the actions of a run to the corresponding actions of a shortened run, whose messages may differ. */
-export class Counterparts {
+export class ActionTranslator {
   /** Maps a message of the original run to the one that the same step sent in the shortened run. */
   readonly #messages = new Map<number, number>()
 
   constructor(readonly model: Model) {}
 
   /** Matches the messages that a step sent in the original run with those it sent in the shortened run. */
-  pair(sent: readonly number[] = [], instead: readonly number[] = []): void {
+  matchSent(sent: readonly number[] = [], instead: readonly number[] = []): void {
     const { all } = this.model.envelopes
     const left = [...instead]
     for (const content of sent) {

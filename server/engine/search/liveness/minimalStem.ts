@@ -19,10 +19,10 @@ import {
 } from '../leastPaths.js'
 import type { Search } from '../search.js'
 import type { StateTest } from './fairGraph.js'
-import type { Forbidden } from './forbidden.js'
+import type { ViolatingPaths } from './violatingPaths.js'
 
 /** Stem with the fewest faults, and then the fewest nodes, of all stems of its length. */
-export interface LeastStem {
+export interface MinimalStem {
   /** States from the initial state to the one in which the loop starts. */
   readonly states: readonly number[]
   readonly steps: readonly CodedStep[]
@@ -33,10 +33,10 @@ export interface LeastStem {
 
 /** Limit on the states examined. A count, not a time, so that every computer gives the same result. */
 const maxStates = 50_000
-const stride = 64
+const statesPerYield = 64
 
 /** Finds the best stems in the states of a breadth-first search. */
-export class LeastStems {
+export class MinimalStems {
   readonly #order: ContentOrder
   /** Number of initial states. They are numbered first. */
   readonly #initialStates: number
@@ -57,7 +57,7 @@ export class LeastStems {
    * @param length number of steps in the shortest stems
    * @returns `undefined` if there are too many states to examine
    */
-  *of({ among, entered }: Forbidden, isEnd: StateTest, length: number): Generator<void, LeastStem | undefined> {
+  *of({ among, entered }: ViolatingPaths, isEnd: StateTest, length: number): Generator<void, MinimalStem | undefined> {
     const known = new Set<number>()
     const reach = (labels: Map<number, BestPaths>, place: number, path: CandidatePath, faults: number) => {
       if (!known.has(place)) addPath(labels, place, path, faults)
@@ -74,7 +74,7 @@ export class LeastStems {
       const next = new Map<number, BestPaths>()
       for (const [place, { faults, paths }] of level) {
         if (++visits > maxStates) return undefined
-        if (visits % stride === 0) yield
+        if (visits % statesPerYield === 0) yield
         const from = place >>> 1
         for (const { action, to } of this.#stepsFrom(from)) {
           const isWithin = place === within(from)
@@ -105,7 +105,7 @@ export class LeastStems {
 const before = (state: number) => 2 * state
 const within = (state: number) => 2 * state + 1
 
-function leastOf(level: ReadonlyMap<number, BestPaths>, isEnd: (place: number) => boolean): LeastStem | undefined {
+function leastOf(level: ReadonlyMap<number, BestPaths>, isEnd: (place: number) => boolean): MinimalStem | undefined {
   let least:
     | { readonly path: CandidatePath; readonly end: number; readonly faults: number; readonly nodes: number }
     | undefined

@@ -16,12 +16,12 @@ import {
   outcomeIn,
   type Step,
 } from '../../semantics/index.js'
-import type { TimedDraws, Waiting } from './betweenTicks.js'
-import type { Draws, Fork, Passage } from './endComponents.js'
+import type { TimedRandomChoices, WaitOptions } from './betweenTicks.js'
+import type { OutcomeTree, RandomChoices, TimerEffect } from './endComponents.js'
 import type { StateGraph } from './stateGraph.js'
 
 /** A timer that may fire in this tick or later: its index among its node's timers (`place`) and open ones (`rank`). */
-interface Open {
+interface OpenTimer {
   readonly node: number
   readonly place: number
   readonly rank: number
@@ -29,15 +29,15 @@ interface Open {
 }
 
 /** An edge with the choices of its step. */
-interface Outcome {
+interface ChoiceOutcome {
   readonly edge: number
   readonly choices: NonNullable<Step['choices']>
 }
 
-export class StateDraws implements TimedDraws {
+export class StateRandomChoices implements TimedRandomChoices {
   readonly #model: Model
   /** Caches, by local state. */
-  readonly #open: (readonly Open[])[] = []
+  readonly #open: (readonly OpenTimer[])[] = []
   readonly #steps: Map<number, Step | undefined>[] = []
   readonly #locals: Int32Array
 
@@ -50,11 +50,13 @@ export class StateDraws implements TimedDraws {
     return this.#openTimers(state).length
   }
 
-  at(state: number, edges: number): ReturnType<Draws['at']> {
+  at(state: number, edges: number): ReturnType<RandomChoices['at']> {
     const actions = Array.from({ length: edges }, (_, edge) => this.graph.actionAt(edge))
     const open = this.#openTimers(state)
-    const passages = actions.map((action, edge) => this.#passage(state, open, action, this.graph.targets[edge]))
-    return { forks: this.#forks(state, actions), passages }
+    const timerEffects = actions.map((action, edge) =>
+      this.#timerEffectOf(state, open, action, this.graph.targets[edge]),
+    )
+    return { forks: this.#forks(state, actions), timerEffects }
   }
 
   resultsOf(state: number, edge: number): readonly string[] {
@@ -73,7 +75,7 @@ export class StateDraws implements TimedDraws {
     return (this.#model.clock?.tick ?? 1) > 1
   }
 
-  waitingIn(state: number, edges: number): Waiting {
+  waitOptionsIn(state: number, edges: number): WaitOptions {
     const { nodes, localStates, envelopes, times } = this.#model
     const actions = Array.from({ length: edges }, (_, edge) => this.graph.actionAt(edge))
     const edgesWith = (test: (action: CodedAction) => boolean) => [...actions.keys()].filter((at) => test(actions[at]))
@@ -97,28 +99,28 @@ export class StateDraws implements TimedDraws {
     // The graph models neither clock readings between ticks, nor timers that fire out of order.
     const areAllEndsKnown =
       !times && firings.every(({ length }) => length > 0) && (ticks.length > 0 || timers.some(({ isLast }) => isLast))
-    if (isPressed || !areAllEndsKnown) return { ends: [], barred: [...untimely, ...awaited] }
-    const forkOfTimer = (own: number[]): Fork =>
+    if (isPressed || !areAllEndsKnown) return { ends: [], unreliable: [...untimely, ...awaited] }
+    const forkOfTimer = (own: number[]): OutcomeTree =>
       own.length === 1
         ? own[0]
-        : forkOf(
+        : outcomeTreeOf(
             own.map((edge) => ({ edge, choices: this.#stepOf(state, actions[edge])!.choices! })),
             0,
           )
-    return { ends: [...firings.map(forkOfTimer), ...ticks], barred: untimely }
+    return { ends: [...firings.map(forkOfTimer), ...ticks], unreliable: untimely }
   }
 
-  #forks(state: number, actions: readonly CodedAction[]): Fork[] {
+  #forks(state: number, actions: readonly CodedAction[]): OutcomeTree[] {
     if (actions.every(({ b }) => outcomeIn(b) === 0)) return []
     const ofSteps = Map.groupBy([...actions.entries()], ([, { kind, a, b }]) => `${kind} ${a} ${indexIn(b)} ${b < 0}`)
     return [...ofSteps.values()]
       .filter(({ length }) => length > 1)
       .map((own) => own.map(([edge, action]) => ({ edge, choices: this.#stepOf(state, action)!.choices! })))
       .filter((outcomes) => outcomes.some(({ choices }) => choices.some(({ isChance }) => isChance)))
-      .map((outcomes) => forkOf(outcomes, 0))
+      .map((outcomes) => outcomeTreeOf(outcomes, 0))
   }
 
-  #passage(state: number, open: readonly Open[], action: CodedAction, target: number): Passage {
+  #timerEffectOf(state: number, open: readonly OpenTimer[], action: CodedAction, target: number): TimerEffect {
     const { kind, a } = action
     if (kind === ActionKind.tick) return { due: 0, notDue: (1 << open.length) - 1, carried: [] }
     const fired = open.findIndex((timer) => fires(action, timer))
@@ -132,7 +134,7 @@ export class StateDraws implements TimedDraws {
   }
 
   /** An open timer's rank after an action of its node; `undefined` if the step ends or resets the timer. */
-  #rankAfter(state: number, action: CodedAction, { node, place, rank }: Open): number | undefined {
+  #rankAfter(state: number, action: CodedAction, { node, place, rank }: OpenTimer): number | undefined {
     const step = this.#stepOf(state, action)
     if (!step) return rank
     const origins = [...this.#model.localStates.all[this.#localsOf(state)[node]].timers.keys()]
@@ -155,39 +157,42 @@ export class StateDraws implements TimedDraws {
     return this.#locals
   }
 
-  #openTimers(state: number): readonly Open[] {
+  #openTimers(state: number): readonly OpenTimer[] {
     if (!this.#model.clock) return []
     const locals = this.#localsOf(state)
     return this.#model.nodes.flatMap((_, node) => this.#openAt(locals[node]))
   }
 
-  #openAt(local: number): readonly Open[] {
+  #openAt(local: number): readonly OpenTimer[] {
     return (this.#open[local] ??= openTimersOf(this.#model, local))
   }
 }
 
-const fires = ({ kind, a, b }: CodedAction, { node, place }: Pick<Open, 'node' | 'place'>): boolean =>
+const fires = ({ kind, a, b }: CodedAction, { node, place }: Pick<OpenTimer, 'node' | 'place'>): boolean =>
   kind === ActionKind.timer && a === node && indexIn(b) === place
 
 /** Builds the tree of a step's outcomes. @param depth number of leading choices that they all share */
-export function forkOf(outcomes: readonly Outcome[], depth: number): Fork {
+export function outcomeTreeOf(outcomes: readonly ChoiceOutcome[], depth: number): OutcomeTree {
   const [{ edge, choices }] = outcomes
   if (depth === choices.length) return edge
   const branches = [...Map.groupBy(outcomes, (outcome) => outcome.choices[depth].index).values()]
-  return { isChance: choices[depth].isChance === true, branches: branches.map((branch) => forkOf(branch, depth + 1)) }
+  return {
+    isChance: choices[depth].isChance === true,
+    branches: branches.map((branch) => outcomeTreeOf(branch, depth + 1)),
+  }
 }
 
 /**
  * Whether a node's timer ranges represent random delays only. Clock drift also widens them, and is not random. So does
  * stabilisation, but only once, so that no loop contains such a timer.
  */
-export const drawsDelays = ({ clock, protocol, nodes }: Model, node: number): boolean =>
+export const hasRandomDelays = ({ clock, protocol, nodes }: Model, node: number): boolean =>
   clock !== undefined && (clock.timing.skew !== undefined || driftOf(protocol, nodes[node]) === 0)
 
 /** A local state's open timers, sorted without regard to their events, whose numbers may shift between states. */
-function openTimersOf(model: Model, local: number): Open[] {
+function openTimersOf(model: Model, local: number): OpenTimer[] {
   const { node, timers } = model.localStates.all[local]
-  if (!drawsDelays(model, node)) return []
+  if (!hasRandomDelays(model, node)) return []
   return [...timers.entries()]
     .filter(([, { left, outcome }]) => !outcome && left?.earliest === 0 && left.latest > 0 && left.latest !== anyTime)
     .sort(([, a], [, b]) => a.left!.latest - b.left!.latest || Number(a.name > b.name) - Number(a.name < b.name))

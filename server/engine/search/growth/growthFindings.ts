@@ -1,7 +1,7 @@
 import type { Growing } from '../../../common/report/estimate.js'
 
 /** What random runs have revealed about the growth of values in nodes and messages. */
-export interface Rises {
+export interface GrowthFindings {
   /**
    * - `unknown`: no run has been made yet.
    * - `bounded`: no value keeps rising.
@@ -29,7 +29,7 @@ export interface RisingCounters {
   readonly hasZero: boolean
 }
 
-export const unknownRises: Rises = {
+export const unknownGrowth: GrowthFindings = {
   values: 'unknown',
   isClimbing: false,
   growing: [],
@@ -39,9 +39,9 @@ export const unknownRises: Rises = {
   counters: undefined,
 }
 
-export const doValuesRise = ({ values }: Rises): boolean => values === 'rising' || values === 'endless'
+export const doValuesRise = ({ values }: GrowthFindings): boolean => values === 'rising' || values === 'endless'
 
-/** Omits copied values, since bounding their sources bounds them too. @param copies see {@link Rises.copies} */
+/** Omits copied values, since bounding their sources bounds them too. @param copies see {@link GrowthFindings.copies} */
 export function withoutCopies(growing: readonly Growing[], copies: readonly string[]): readonly Growing[] {
   const others = growing.filter(({ of }) => !copies.includes(of))
   return others.some(({ unit }) => unit === 'value') ? others : growing

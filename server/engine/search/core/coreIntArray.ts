@@ -1,33 +1,33 @@
 import type { CoreMemory } from './coreMemory.js'
 
 /** Next capacity: one and a half times the old one. */
-const larger = (capacity: number): number => capacity + (capacity >>> 1)
+const nextCapacity = (capacity: number): number => capacity + (capacity >>> 1)
 
 /** A growable array of 32-bit integers in the core's memory. */
-export class Numbers {
+export class CoreIntArray {
   #capacity = 16
   #length = 0
 
-  /** @param place address of the pointer to the array, which is updated whenever the array is reallocated */
+  /** @param pointerAddress address of the pointer to the array, which is updated whenever the array is reallocated */
   constructor(
     readonly memory: CoreMemory,
-    readonly place: number,
+    readonly pointerAddress: number,
   ) {
-    memory.put(place, memory.allocate(4 * this.#capacity))
+    memory.put(pointerAddress, memory.allocate(4 * this.#capacity))
   }
 
   /** Length and capacity. */
-  get room(): readonly number[] {
+  get lengthAndCapacity(): readonly number[] {
     return [this.#length, this.#capacity]
   }
 
-  set room(room: readonly number[]) {
+  set lengthAndCapacity(room: readonly number[]) {
     ;[this.#length, this.#capacity] = room
   }
 
   /** Number at an index; 0 if none was set. */
   get(index: number): number {
-    return index < this.#length ? this.memory.at(this.memory.at(this.place) + 4 * index) : 0
+    return index < this.#length ? this.memory.at(this.memory.at(this.pointerAddress) + 4 * index) : 0
   }
 
   /**
@@ -36,13 +36,13 @@ export class Numbers {
    */
   set(index: number, value: number): void {
     if (index >= this.#capacity) {
-      if (this.memory.isRound) {
+      if (this.memory.isInParallelRound) {
         this.memory.endRound()
         return
       }
-      this.#enlarge(Math.max(index + 1, larger(this.#capacity)))
+      this.#enlarge(Math.max(index + 1, nextCapacity(this.#capacity)))
     }
-    this.memory.put(this.memory.at(this.place) + 4 * index, value)
+    this.memory.put(this.memory.at(this.pointerAddress) + 4 * index, value)
     if (index >= this.#length) this.#length = index + 1
   }
 
@@ -53,15 +53,15 @@ export class Numbers {
 
   /** Enlarges the array if it is nearly full, before the threads expand a batch of states. */
   makeRoom(): void {
-    if (4 * this.#length > 3 * this.#capacity) this.#enlarge(larger(this.#capacity))
+    if (4 * this.#length > 3 * this.#capacity) this.#enlarge(nextCapacity(this.#capacity))
   }
 
   #enlarge(capacity: number): void {
-    const from = this.memory.at(this.place)
+    const from = this.memory.at(this.pointerAddress)
     const to = this.memory.allocate(4 * capacity)
     const { words } = this.memory
     words.copyWithin(to >>> 2, from >>> 2, (from >>> 2) + this.#capacity)
-    this.memory.put(this.place, to)
+    this.memory.put(this.pointerAddress, to)
     this.memory.core.free(from, 4 * this.#capacity)
     this.#capacity = capacity
   }

@@ -12,34 +12,34 @@
 import { getOrMake } from '../../../common/util/collections.js'
 import { mapSteps, type Relative, type VectorPair } from '../../semantics/index.js'
 import type { Search } from '../search.js'
-import type { Unshift } from './fairLabels.js'
+import type { EventNormaliser } from './fairLabels.js'
 
 /** Offset between consecutive blocks of numbers in labels. It exceeds the width of any block. */
 const blockDistance = 1e11
-const stride = 256
+const statesPerYield = 256
 
 /** Rounds to microseconds, so that sums of times do not depend on their order. */
 const rounded = (number: number): number => Math.round(1000 * number) / 1000
 
 /** Maps the growing numbers and times of one stored state to the numbers that labels use. */
-export interface Frame {
-  readonly unshift: Unshift
+export interface ShiftFrame {
+  readonly normalise: EventNormaliser
   /**
    * The blocks whose labels an edge discharges.
    *
    * @param after state after the edge, with its unshifted numbers
    * @param target the stored state that represents it
    */
-  settledBlocks(after: VectorPair, target: number): readonly number[]
+  dischargedBlocks(after: VectorPair, target: number): readonly number[]
 }
 
-export class Shifts {
+export class CounterBases {
   readonly #bases: Float64Array
   /** Largest number of blocks in a state. */
   #blocks = 1
   readonly #blocksFrom: (readonly number[])[] = []
   /** Cached normalisers for states with a single block, by shift. */
-  readonly #evenUnshifts = new Map<number, Unshift>()
+  readonly #singleBlockNormalisers = new Map<number, EventNormaliser>()
 
   private constructor(
     readonly search: Search,
@@ -55,25 +55,25 @@ export class Shifts {
    * @param size only states numbered below this get a base
    * @returns `undefined` if no message or timer has numbers that shift
    */
-  static *of(search: Search, size = search.states.size): Generator<void, Shifts | undefined> {
+  static *of(search: Search, size = search.states.size): Generator<void, CounterBases | undefined> {
     const { relative, envelopes, localStates } = search.model
     if (!relative || !search.isRelative) return undefined
     const hasNumbers = ({ event }: { readonly event: object }) => relative.parts.numbers.in(event).length > 0
     if (!envelopes.all.some(hasNumbers) && !localStates.all.some(({ timers }) => timers.some(hasNumbers)))
       return undefined
-    const shifts = new Shifts(search, relative, size)
+    const shifts = new CounterBases(search, relative, size)
     yield* shifts.#findBases()
     return shifts
   }
 
   /** Frame of a state, which must be in the vectors of the search's `successors`. */
-  frameOf(state: number): Frame {
+  frameOf(state: number): ShiftFrame {
     const starts = this.#startsOf(this.search.successors)
     const shift = rounded(this.#bases[state] - starts[0])
-    const make = () => this.#unshiftBy(shift, starts.slice(1))
+    const make = () => this.#normaliserFor(shift, starts.slice(1))
     return {
-      unshift: starts.length > 1 ? make() : getOrMake(this.#evenUnshifts, shift, make),
-      settledBlocks: (after, target) => {
+      normalise: starts.length > 1 ? make() : getOrMake(this.#singleBlockNormalisers, shift, make),
+      dischargedBlocks: (after, target) => {
         const later = this.#startsOf(after)
         const isKept = (block: number) =>
           block === 0 ? rounded(later[0] + shift) === this.#bases[target] : later[block] === starts[block]
@@ -85,7 +85,7 @@ export class Shifts {
   }
 
   /** @param later the starts of all blocks but the oldest */
-  #unshiftBy(shift: number, later: readonly number[]): Unshift {
+  #normaliserFor(shift: number, later: readonly number[]): EventNormaliser {
     const { numbers } = this.relative.parts
     const blockOf = (number: number) => 1 + later.findLastIndex((start) => start <= number)
     const by = (number: number) => {
@@ -114,7 +114,7 @@ export class Shifts {
     /** Lower bound on the bases. Without it, a loop in which numbers decrease would lower them forever. */
     let lowest = Number.POSITIVE_INFINITY
     for (let state = 0; state < bases.length; state++) {
-      if (state % stride === 0) yield
+      if (state % statesPerYield === 0) yield
       search.load(state)
       const starts = this.#startsOf(search.successors)
       bases[state] = starts[0]
@@ -125,7 +125,7 @@ export class Shifts {
     let expanded = 0
     while (isOpen.includes(1)) {
       for (let state = isOpen.indexOf(1); state >= 0; state = isOpen.indexOf(1, state + 1)) {
-        if (++expanded % stride === 0) yield
+        if (++expanded % statesPerYield === 0) yield
         isOpen[state] = 0
         search.load(state)
         const shift = bases[state] - this.#startsOf(search.successors)[0]

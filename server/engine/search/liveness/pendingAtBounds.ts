@@ -4,10 +4,10 @@ import { unlessThrown } from '../../../common/util/errors.js'
 import { Views } from '../../semantics/index.js'
 import { MessageBound } from '../bounds/messageBound.js'
 import type { PendingGoalCuts } from '../parts.js'
-import type { Forbidden } from './forbidden.js'
 import type { StateGraph } from './stateGraph.js'
+import type { ViolatingPaths } from './violatingPaths.js'
 
-const stride = 512
+const statesPerYield = 512
 
 /**
  * Visits every state in which the goal is pending: reached from `entered` without leaving `among`. Any truncated step
@@ -15,37 +15,37 @@ const stride = 512
  *
  * @param graph the unreduced graph of a complete search
  */
-export function* debtsAtCuts(
+export function* pendingAtBounds(
   graph: StateGraph,
-  { among, entered = among }: Forbidden,
+  { among, entered = among }: ViolatingPaths,
 ): Generator<void, PendingGoalCuts> {
   const { search, size } = graph
   const { timerBudgets } = search.model
-  const debts: PendingGoalCuts = { isOutside: false, timers: new Set() }
-  const owes = new Uint8Array(size)
+  const pending: PendingGoalCuts = { isOutside: false, timers: new Set() }
+  const isPending = new Uint8Array(size)
   const open: number[] = []
   let visits = 0
   for (let first = 0; first < size; first++) {
-    if (++visits % stride === 0) yield
-    if (owes[first] || !entered(first) || !among(first)) continue
-    owes[first] = 1
+    if (++visits % statesPerYield === 0) yield
+    if (isPending[first] || !entered(first) || !among(first)) continue
+    isPending[first] = 1
     for (let state: number | undefined = first; state !== undefined; state = open.pop()) {
-      if (++visits % stride === 0) yield
+      if (++visits % statesPerYield === 0) yield
       if (timerBudgets.slots.size > 0) {
         search.load(state)
         for (const { timer } of timerBudgets.overdrawn(search.successors.configuration))
-          debts.timers.add(timerBudgets.keyOf(timer.name)!)
+          pending.timers.add(timerBudgets.keyOf(timer.name)!)
       }
       for (let edge = graph.expand(state) - 1; edge >= 0; edge--) {
         const target = graph.targets[edge]
-        if (target < 0) debts.isOutside = true
-        if (target < 0 || owes[target] || !among(target)) continue
-        owes[target] = 1
+        if (target < 0) pending.isOutside = true
+        if (target < 0 || isPending[target] || !among(target)) continue
+        isPending[target] = 1
         open.push(target)
       }
     }
   }
-  return debts
+  return pending
 }
 
 /** Whether `within` excludes some state solely for its number of messages in flight. Yields often. */
@@ -64,7 +64,7 @@ export function* isCutByCount({ search, size }: StateGraph): Generator<void, boo
     successor()
   }
   for (let state = 0; state < size && !isCut; state++) {
-    if (state % stride === 0) yield
+    if (state % statesPerYield === 0) yield
     search.load(state)
     successors.expand({ successor })
   }

@@ -11,12 +11,12 @@ import { ReductionRefused } from '../reductions/refusal.js'
 import { refuseSendOrder } from './refusal.js'
 import type { RenamedObservers } from './renamedObservers.js'
 import type { Renaming } from './renaming.js'
-import { moved, type Permutation, type SymmetricNodes } from './symmetricNodes.js'
+import { movedNodes, type Permutation, type SymmetricNodes } from './symmetricNodes.js'
 
 /** An error message lists at most this many outcomes of a step. */
-const maxShown = 4
+const maxOutcomesShown = 4
 
-export class ComparedSteps {
+export class StepComparison {
   constructor(
     readonly model: Model,
     readonly nodes: SymmetricNodes,
@@ -130,11 +130,11 @@ export class ComparedSteps {
     const occasion = () => `on input ${fullEventText(inputs[input].event)}`
     const taken = (of: number, given: number) => localStates.onInputs(of).find((entry) => entry.input === given)
     const here = taken(local, input)
-    const there = this.#safely(local, to, occasion, () =>
+    const there = this.#runRenamed(local, to, occasion, () =>
       localStates.runs.once(() => taken(other, this.renaming.inputs.of(input, to))),
     )
     if (here && there ? this.#same(here.step, there.step, to) : here === there) return
-    if (this.renaming.inputs.isLopsided(input)) this.#refuseInput(input)
+    if (this.renaming.inputs.isAsymmetric(input)) this.#refuseInput(input)
     if (here && there) this.#refuseSteps(local, to, occasion, here.step, there.step)
     const [one, two] = [here, there].map((entry) => (entry ? 'it takes it' : 'it refuses it'))
     this.#refuse(local, to, occasion(), one, two)
@@ -151,7 +151,7 @@ export class ComparedSteps {
   }
 
   #compare(local: number, to: Permutation, step: Step, two: () => Step, occasion: () => string): void {
-    const other = this.#safely(local, to, occasion, () => this.model.localStates.runs.once(two))
+    const other = this.#runRenamed(local, to, occasion, () => this.model.localStates.runs.once(two))
     if (!this.#same(step, other, to)) this.#refuseSteps(local, to, occasion, step, other)
   }
 
@@ -174,7 +174,7 @@ export class ComparedSteps {
    * Runs a renamed step. If it throws, the reduction is refused rather than the machine blamed, because the renamed
    * state may be unreachable.
    */
-  #safely<T>(local: number, to: Permutation, occasion: () => string, run: () => T): T {
+  #runRenamed<T>(local: number, to: Permutation, occasion: () => string, run: () => T): T {
     try {
       return run()
     } catch (error) {
@@ -188,7 +188,7 @@ export class ComparedSteps {
       for (const outcome of outcomesOf(other)) refuseSendOrder(this.model, outcome.next, this.renaming.local(next, to))
     }
     const { localStates, nodes } = this.model
-    const ids = moved(to).map((index) => nodes[index].id)
+    const ids = movedNodes(to).map((index) => nodes[index].id)
     const [own, others] = [this.#stringsIn(step), this.#stringsIn(other)]
     const hasId = (text: string) => ids.some((id) => text.includes(id)) && !nodes.some(({ id }) => id === text)
     const text = own.find((each) => hasId(each) && !others.includes(each))
@@ -218,7 +218,7 @@ export class ComparedSteps {
   #refuse(local: number, to: Permutation, occasion: string, one: string, two: string): never {
     const { localStates, nodes } = this.model
     const { node, snapshot } = localStates.all[local]
-    const [a, b, ...others] = moved(to).map((index) => nodes[index].id)
+    const [a, b, ...others] = movedNodes(to).map((index) => nodes[index].id)
     const renamed = others.length
       ? `${[a, b, ...others].join(', ')} each renamed to the next`
       : `${a} and ${b} exchanged`
@@ -246,7 +246,7 @@ export class ComparedSteps {
    */
   #stepText(step: Step, before: number | undefined): string {
     const texts = [...new Set(outcomesOf(step).map((outcome) => this.#outcomeText(outcome, before)))]
-    return `${texts.slice(0, maxShown).join(', or ')}${texts.length > maxShown ? ', or more' : ''}`
+    return `${texts.slice(0, maxOutcomesShown).join(', or ')}${texts.length > maxOutcomesShown ? ', or more' : ''}`
   }
 
   #outcomeText({ next, sent, observations }: Step, before: number | undefined): string {

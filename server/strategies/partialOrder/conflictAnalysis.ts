@@ -12,43 +12,43 @@ export interface NodeAction {
 }
 
 /** An action, with the local state in which its node takes it. */
-export interface Event extends NodeAction {
+export interface LocalEvent extends NodeAction {
   readonly local: number
 }
 
 /** A set of states: those in which each node has one of the listed local states, and only listed incoming messages. */
-export interface Region {
+export interface StateRegion {
   readonly locals: readonly (readonly number[])[]
   readonly messages: readonly (readonly number[])[]
 }
 
 /** Cost of a step that misses the cache, so that a machine has to run. */
-const effortOfRun = 10
+const cacheMissEffort = 10
 /** Give up beyond this many pending timers: a machine that keeps setting timers has infinitely many local states. */
 const maxTimers = 30
 
-export class Reach {
+export class ConflictAnalysis {
   /** For each node: the local states, each with the event that led to it; `undefined` for the first ones. */
-  readonly #locals: Map<number, Event | undefined>[] = []
+  readonly #locals: Map<number, LocalEvent | undefined>[] = []
   /** For each node: the messages to it, each with the event that sent it; `undefined` if it is in flight already. */
-  readonly #messages: Map<number, Event | undefined>[] = []
+  readonly #messages: Map<number, LocalEvent | undefined>[] = []
   /** Steps that are possible while the actions wait. */
-  readonly steps: Event[] = []
+  readonly steps: LocalEvent[] = []
   readonly #waiting: LocalAction[][]
-  readonly #open: { readonly node: number; readonly local?: number; readonly message?: number }[] = []
+  readonly #worklist: { readonly node: number; readonly local?: number; readonly message?: number }[] = []
   /** Whether the network is a lossy set, where it matters if an equal message is sent before or after a loss. */
-  readonly #forgets: boolean
+  readonly #isLossySet: boolean
   #tried = 0
   readonly #computedBefore: number
   #isEndless = false
-  #conflict: Event | undefined
+  #conflict: LocalEvent | undefined
 
   constructor(
     readonly actions: LocalActions,
     readonly waiting: readonly NodeAction[],
     readonly mayCrash: readonly boolean[],
     /** States from which the analysis starts. The waiting actions must be enabled in them. */
-    start: Region,
+    start: StateRegion,
     readonly environment: number,
     /**
      * Largest {@link effort}. A limit is necessary because a machine that counts has infinitely many local states.
@@ -57,7 +57,7 @@ export class Reach {
   ) {
     const { nodes, mailboxes, localStates } = actions.model
     this.#computedBefore = localStates.computed
-    this.#forgets = mailboxes.discipline === 'set' && actions.model.environment.at(environment, slot.loss) !== 0
+    this.#isLossySet = mailboxes.discipline === 'set' && actions.model.environment.at(environment, slot.loss) !== 0
     this.#waiting = nodes.map((_, node) => waiting.filter((each) => each.node === node).map(({ action }) => action))
     nodes.forEach((_, node) => {
       this.#locals.push(new Map())
@@ -67,13 +67,13 @@ export class Reach {
     })
   }
 
-  /** Number of actions tried, plus {@link effortOfRun} for each step in which a machine had to run. */
+  /** Number of actions tried, plus {@link cacheMissEffort} for each step in which a machine had to run. */
   get effort(): number {
-    return this.#tried + effortOfRun * (this.actions.model.localStates.computed - this.#computedBefore)
+    return this.#tried + cacheMissEffort * (this.actions.model.localStates.computed - this.#computedBefore)
   }
 
   /** All states that are possible while the actions wait. No step leaves this region, so the result holds in all of it. */
-  get region(): Region {
+  get region(): StateRegion {
     return {
       locals: this.#locals.map((locals) => [...locals.keys()]),
       messages: this.#messages.map((messages) => [...messages.keys()]),
@@ -86,10 +86,10 @@ export class Reach {
    * @returns the first that does not commute with a waiting action; `undefined` if none; `unknown` if there are too
    * many local states, or if a machine throws in a local state that may be unreachable
    */
-  follow(): Event | 'unknown' | undefined {
+  findConflict(): LocalEvent | 'unknown' | undefined {
     const { actions } = this
     try {
-      for (let next = this.#open.pop(); next !== undefined; next = this.#open.pop()) {
+      for (let next = this.#worklist.pop(); next !== undefined; next = this.#worklist.pop()) {
         const { node, local, message } = next
         if (local !== undefined) {
           for (const action of actions.own(local, this.environment, this.mayCrash[node]))
@@ -114,34 +114,34 @@ export class Reach {
    *
    * @param possible all enabled actions
    */
-  beginningOf(event: Event, possible: readonly NodeAction[]): NodeAction | undefined {
+  enabledCauseOf(event: LocalEvent, possible: readonly NodeAction[]): NodeAction | undefined {
     const { node, action, local } = event
     const now = possible.find((each) => each.node === node && each.action === action)
     if (now) return now
     const isDelivery = action.kind === ActionKind.deliver
     const before = (isDelivery ? this.#messages[node].get(action.of) : undefined) ?? this.#locals[node].get(local)
-    if (before) return this.beginningOf(before, possible)
+    if (before) return this.enabledCauseOf(before, possible)
     // The message is queued behind another one on its link.
     return isDelivery
       ? possible.find((each) => each.node === node && this.#isOfSameLink(each.action, action))
       : undefined
   }
 
-  #reach(node: number, local: number, by: Event | undefined): void {
+  #reach(node: number, local: number, by: LocalEvent | undefined): void {
     if (this.#locals[node].has(local)) return
     this.#locals[node].set(local, by)
     if (this.actions.model.localStates.all[local].timers.length > maxTimers) this.#isEndless = true
-    this.#open.push({ node, local })
+    this.#worklist.push({ node, local })
   }
 
-  #send(envelope: number, by: Event | undefined): void {
+  #send(envelope: number, by: LocalEvent | undefined): void {
     const { to } = this.actions.model.envelopes.all[envelope]
-    if (this.#messages[to].has(envelope) || !this.actions.arrives(envelope)) return
+    if (this.#messages[to].has(envelope) || !this.actions.entersNetwork(envelope)) return
     this.#messages[to].set(envelope, by)
-    this.#open.push({ node: to, message: envelope })
+    this.#worklist.push({ node: to, message: envelope })
   }
 
-  #take(event: Event): void {
+  #take(event: LocalEvent): void {
     const { node, local, action } = event
     if (this.#conflict || this.#waits(node, action)) return
     this.#tried++
@@ -152,7 +152,7 @@ export class Reach {
     if (
       this.#sharesBudget(action) ||
       this.#waiting[node].some((each) => !actions.commute(local, each, action)) ||
-      (this.#forgets && outcomes.some(({ sent }) => sent.some((envelope) => this.#isWaiting(envelope))))
+      (this.#isLossySet && outcomes.some(({ sent }) => sent.some((envelope) => this.#isWaiting(envelope))))
     ) {
       this.#conflict = event
       return
@@ -173,7 +173,7 @@ export class Reach {
   /** In a lossy network that is a set, may a waiting action send a message that may already be in flight? */
   #waitingMaySendAgain(): boolean {
     const { actions } = this
-    if (!this.#forgets) return false
+    if (!this.#isLossySet) return false
     return this.waiting.some(({ node, action }) =>
       [...this.#locals[node].keys()].some((local) => {
         const sent = actions.outcomes(local, action).flatMap((step) => step.sent)

@@ -4,7 +4,7 @@ import { type KnownProperty, noValue } from '../../properties/index.js'
 import type { StateTest } from './fairGraph.js'
 
 /** The paths that violate a liveness property: those that eventually stay in a set of states forever. */
-export interface Forbidden {
+export interface ViolatingPaths {
   /** States in which the path stays. */
   readonly among: StateTest
   /** States through which the path may enter `among` for the last time. Default: any state. */
@@ -41,21 +41,21 @@ export const isOneValue = (states: Iterable<number>, valueIn: (state: number) =>
  * @param holds turns a predicate into a test of state numbers
  * @param numberOf turns a state function into one from state numbers to value ids
  * @param observed tests on the state of the property's observer
- * @param isOwed whether the goal is already pending when a path starts in this state
+ * @param isPendingAtStart whether the goal is already pending when a path starts in this state
  */
-export function forbiddenBy(
+export function violatingPathsOf(
   property: Extract<KnownProperty, { readonly demand: Exclude<PathDemand, 'possible'> }>,
   holds: (predicate: (state: never) => boolean) => StateTest,
   numberOf: (value: (state: never) => unknown) => (state: number) => number,
   observed: ObserverTests,
-  isOwed: StateTest,
-): Forbidden {
+  isPendingAtStart: StateTest,
+): ViolatingPaths {
   switch (property.demand) {
     case 'once':
-      return { among: not(holds(property.predicate)), entered: isOwed }
+      return { among: not(holds(property.predicate)), entered: isPendingAtStart }
     case 'each': {
       const isAsked = holds(property.antecedent)
-      return { among: not(holds(property.predicate)), entered: (state) => isAsked(state) || isOwed(state) }
+      return { among: not(holds(property.predicate)), entered: (state) => isAsked(state) || isPendingAtStart(state) }
     }
     case 'again':
       return { among: not(holds(property.predicate)) }

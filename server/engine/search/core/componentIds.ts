@@ -7,9 +7,9 @@ import { type CoreMemory, field } from './coreMemory.js'
  * Translates between the model's value ids and the core's. A state's components are its configuration, followed by its
  * mailboxes. The core numbers each component's values from 0 as they are found, so that a state takes few bits.
  */
-export class Components {
+export class ComponentIds {
   /** Up to this many states are repacked in one go; more are repacked in pieces. Tests lower it. */
-  static packedAtOnce = 1 << 14
+  static maxStatesRepackedAtOnce = 1 << 14
   /** Limit on the combinations of small components; see assembly/tables/combinations.ts. Tests lower it. */
   static maxCombinations = 1 << 10
   readonly width: number
@@ -18,16 +18,16 @@ export class Components {
   /** Kind of each component, such as the mailboxes of one role. Components of one kind are widened together. */
   readonly kinds: readonly string[]
   /** For each component, maps core ids to model ids. */
-  readonly #modelNumbers: Int32Array[]
+  readonly #modelIds: Int32Array[]
   /** Number of known values of each component. */
   readonly #counts: Int32Array
   /**
    * Maps model ids to core ids, or -1. All nodes share one array, and so do all mailboxes, because a local state or
-   * mailbox belongs to only one node. The empty mailbox is the exception; see {@link #ofEmpty}.
+   * mailbox belongs to only one node. The empty mailbox is the exception; see {@link #emptyMailboxIds}.
    */
-  readonly #numbers: Int32Array[]
+  readonly #coreIds: Int32Array[]
   /** Core id of the empty mailbox, by node. */
-  readonly #ofEmpty: Int32Array
+  readonly #emptyMailboxIds: Int32Array
   /** Address of the vector through which states are passed to the core. */
   readonly #scratch: number
 
@@ -41,59 +41,59 @@ export class Components {
     const roles = model.nodes.map(({ role }) => role)
     const others = Array.from({ length: this.width - this.nodes }, (_, index) => `${index}`)
     this.kinds = [...roles.map((role) => `node ${role}`), ...others, ...roles.map((role) => `mailbox ${role}`)]
-    this.#modelNumbers = Array.from({ length: this.count }, () => new Int32Array(16))
+    this.#modelIds = Array.from({ length: this.count }, () => new Int32Array(16))
     this.#counts = new Int32Array(this.count)
-    this.#numbers = Array.from({ length: this.width - this.nodes + 2 }, () => new Int32Array(16).fill(-1))
-    this.#ofEmpty = new Int32Array(this.nodes).fill(-1)
+    this.#coreIds = Array.from({ length: this.width - this.nodes + 2 }, () => new Int32Array(16).fill(-1))
+    this.#emptyMailboxIds = new Int32Array(this.nodes).fill(-1)
     this.#scratch = memory.allocate(4 * this.count)
-    memory.set(field.maxCombinations, Components.maxCombinations)
+    memory.set(field.maxCombinations, ComponentIds.maxCombinations)
   }
 
   /**
    * The core id of a value, assigning the next one if the value is new.
    *
-   * @param modelNumber the value's id in the model
+   * @param modelId the value's id in the model
    */
-  number(component: number, modelNumber: number): number {
-    const known = this.#known(component, modelNumber)
+  number(component: number, modelId: number): number {
+    const known = this.#findCoreId(component, modelId)
     if (known >= 0) return known
     const number = this.#counts[component]++
-    if (number === this.#modelNumbers[component].length)
-      this.#modelNumbers[component] = grown(this.#modelNumbers[component], number)
-    this.#modelNumbers[component][number] = modelNumber
-    this.#note(component, modelNumber, number)
-    this.#admit(component, number)
+    if (number === this.#modelIds[component].length)
+      this.#modelIds[component] = grown(this.#modelIds[component], number)
+    this.#modelIds[component][number] = modelId
+    this.#setCoreId(component, modelId, number)
+    this.#widenLayoutFor(component, number)
     return number
   }
 
-  /** Does a value have a core number in this component, not just in one that shares its `#numbers` array? */
-  has(component: number, modelNumber: number): boolean {
-    const known = this.#known(component, modelNumber)
-    return known >= 0 && known < this.#counts[component] && this.meaning(component, known) === modelNumber
+  /** Does a value have a core number in this component, not just in one that shares its `#coreIds` array? */
+  has(component: number, modelId: number): boolean {
+    const known = this.#findCoreId(component, modelId)
+    return known >= 0 && known < this.#counts[component] && this.modelIdOf(component, known) === modelId
   }
 
   /** The core id of a value; -1 if it has none. */
-  #known(component: number, modelNumber: number): number {
-    if (component >= this.width && modelNumber === emptyMailbox) return this.#ofEmpty[component - this.width]
-    const numbers = this.#numbers[this.#arrayOf(component)]
-    return modelNumber < numbers.length ? numbers[modelNumber] : -1
+  #findCoreId(component: number, modelId: number): number {
+    if (component >= this.width && modelId === emptyMailbox) return this.#emptyMailboxIds[component - this.width]
+    const numbers = this.#coreIds[this.#arrayOf(component)]
+    return modelId < numbers.length ? numbers[modelId] : -1
   }
 
-  #note(component: number, modelNumber: number, number: number): void {
-    if (component >= this.width && modelNumber === emptyMailbox) {
-      this.#ofEmpty[component - this.width] = number
+  #setCoreId(component: number, modelId: number, number: number): void {
+    if (component >= this.width && modelId === emptyMailbox) {
+      this.#emptyMailboxIds[component - this.width] = number
       return
     }
     const array = this.#arrayOf(component)
-    const numbers = this.#numbers[array]
-    if (modelNumber >= numbers.length) {
-      this.#numbers[array] = new Int32Array(Math.ceil(1.25 * (modelNumber + 1))).fill(-1)
-      this.#numbers[array].set(numbers)
+    const numbers = this.#coreIds[array]
+    if (modelId >= numbers.length) {
+      this.#coreIds[array] = new Int32Array(Math.ceil(1.25 * (modelId + 1))).fill(-1)
+      this.#coreIds[array].set(numbers)
     }
-    this.#numbers[array][modelNumber] = number
+    this.#coreIds[array][modelId] = number
   }
 
-  /** Index of a component's array in {@link #numbers}. */
+  /** Index of a component's array in {@link #coreIds}. */
   #arrayOf(component: number): number {
     return component < this.nodes ? 0 : component >= this.width ? 1 : 2 + component - this.nodes
   }
@@ -103,35 +103,35 @@ export class Components {
    * During a parallel round, or if repacking would be slow and the current state can be deferred, it only flags the
    * need.
    */
-  #admit(component: number, number: number): void {
+  #widenLayoutFor(component: number, number: number): void {
     const { memory } = this
     const { core } = memory
-    if (!core.outgrows(component, number)) return
+    if (!core.overflowsLayout(component, number)) return
     const kind = this.kinds[component]
-    for (let other = 0; other < this.count; other++) if (this.kinds[other] === kind) core.outgrows(other, number)
-    const isLong = core.size(memory.get(field.states)) > Components.packedAtOnce
-    if (memory.isRound || (isLong && memory.get(field.mayWait))) {
-      memory.set(field.outgrown, 1)
-    } else core.adapt()
+    for (let other = 0; other < this.count; other++) if (this.kinds[other] === kind) core.overflowsLayout(other, number)
+    const isLong = core.size(memory.get(field.states)) > ComponentIds.maxStatesRepackedAtOnce
+    if (memory.isInParallelRound || (isLong && memory.get(field.mayDefer))) {
+      memory.set(field.layoutOverflow, 1)
+    } else core.changeLayout()
   }
 
   /** Number of known values of a component. */
-  valuesOf(component: number): number {
+  valueCount(component: number): number {
     return this.#counts[component]
   }
 
   /** Translates the WebAssembly core's id of a component's value to the model's id. */
-  meaning(component: number, number: number): number {
-    return this.#modelNumbers[component][number]
+  modelIdOf(component: number, number: number): number {
+    return this.#modelIds[component][number]
   }
 
-  /** Copies the state in the core's `shown` vector into two vectors of model ids. */
-  shown(configuration: Int32Array, network: Int32Array | undefined): void {
+  /** Copies the state in the core's `readShown` vector into two vectors of model ids. */
+  readShown(configuration: Int32Array, network: Int32Array | undefined): void {
     const { memory, width, nodes } = this
-    const from = memory.core.view()
-    for (let i = 0; i < width; i++) configuration[i] = this.#modelNumbers[i][memory.at(from + 4 * i)]
+    const from = memory.core.shownAddress()
+    for (let i = 0; i < width; i++) configuration[i] = this.#modelIds[i][memory.at(from + 4 * i)]
     if (network)
-      for (let i = 0; i < nodes; i++) network[i] = this.#modelNumbers[width + i][memory.at(from + 4 * (width + i))]
+      for (let i = 0; i < nodes; i++) network[i] = this.#modelIds[width + i][memory.at(from + 4 * (width + i))]
   }
 
   /** Writes a state into a scratch vector for the core, assigning core ids as needed. @returns its address */
@@ -154,7 +154,7 @@ export class Components {
   putKnown(configuration: Int32Array, network: Int32Array): number {
     const { width, nodes } = this
     for (let i = 0; i < width + nodes; i++) {
-      const number = this.#known(i, i < width ? configuration[i] : network[i - width])
+      const number = this.#findCoreId(i, i < width ? configuration[i] : network[i - width])
       if (number < 0) return 0
       this.memory.put(this.#scratch + 4 * i, number)
     }
@@ -162,13 +162,13 @@ export class Components {
   }
 
   get bytes(): number {
-    return sumOf([...this.#modelNumbers, ...this.#numbers], ({ byteLength }) => byteLength)
+    return sumOf([...this.#modelIds, ...this.#coreIds], ({ byteLength }) => byteLength)
   }
 
   /** Serialises the ids for a checkpoint: for each component, its value count, then the model id of each value. */
   save(): Int32Array {
     return Int32Array.from(
-      this.#modelNumbers.flatMap((all, component) => [
+      this.#modelIds.flatMap((all, component) => [
         this.#counts[component],
         ...all.subarray(0, this.#counts[component]),
       ]),
@@ -181,10 +181,10 @@ export class Components {
     for (let component = 0; component < this.count; component++) {
       const all = saved.slice(from + 1, from + 1 + saved[from])
       from += 1 + all.length
-      this.#modelNumbers[component] = all
+      this.#modelIds[component] = all
       this.#counts[component] = all.length
-      all.forEach((modelNumber, number) => {
-        this.#note(component, modelNumber, number)
+      all.forEach((modelId, number) => {
+        this.#setCoreId(component, modelId, number)
       })
     }
   }

@@ -2,24 +2,24 @@
 
 import { sumOf } from '../../../common/util/collections.js'
 import { faultBudgets, type Model, slot, statesText } from '../../semantics/index.js'
-import type { Components } from '../core/components.js'
-import type { Orbits } from '../core/coreJudging.js'
-import { Numbers } from '../core/numbers.js'
+import type { ComponentIds } from '../core/componentIds.js'
+import { CoreIntArray } from '../core/coreIntArray.js'
+import type { OrbitOperations } from '../core/coreJudging.js'
 import { NumberedTexts } from '../reductions/numbered.js'
 import { ValueHashes } from './valueHashes.js'
 
-const stride = 256
+const valuesPerYield = 256
 
-export class ValueFacts {
+export class ValueSummaries {
   /** For each component, four words for each value; see core/assembly/order/catalogue.ts. */
-  readonly #values: readonly Numbers[]
+  readonly #values: readonly CoreIntArray[]
   /** For each component, how many of its values have been written to the core. */
   readonly #written: number[]
   readonly #classes = new NumberedTexts()
   readonly #classOf: number[] = []
   readonly #hashes: ValueHashes
   /** For each envelope, a hash of its message that ignores node ids. */
-  readonly #outlines: (number | undefined)[] = []
+  readonly #symmetricHashes: (number | undefined)[] = []
 
   /**
    * @param address where to store the pointer to each component's values
@@ -27,11 +27,11 @@ export class ValueFacts {
    */
   constructor(
     readonly model: Model,
-    readonly components: Components,
+    readonly components: ComponentIds,
     address: number,
-    readonly orbits?: Orbits,
+    readonly orbits?: OrbitOperations,
   ) {
-    this.#values = components.kinds.map((_, component) => new Numbers(components.memory, address + 4 * component))
+    this.#values = components.kinds.map((_, component) => new CoreIntArray(components.memory, address + 4 * component))
     this.#hashes = new ValueHashes(model)
     this.#written = components.kinds.map(() => 0)
   }
@@ -45,11 +45,11 @@ export class ValueFacts {
   *updating(): Generator<void, void> {
     const { components } = this
     for (const [component, values] of this.#values.entries()) {
-      while (this.#written[component] < components.valuesOf(component)) {
+      while (this.#written[component] < components.valueCount(component)) {
         const number = this.#written[component]++
-        for (const [at, word] of this.of(component, components.meaning(component, number)).entries())
+        for (const [at, word] of this.of(component, components.modelIdOf(component, number)).entries())
           values.set(4 * number + at, word)
-        if (number % stride === stride - 1) yield
+        if (number % valuesPerYield === valuesPerYield - 1) yield
       }
     }
   }
@@ -84,7 +84,7 @@ export class ValueFacts {
   #untimedHash(local: number): number {
     const { localStates, values, clock } = this.model
     const { chart, context } = localStates.all[local]
-    if (this.orbits) return this.orbits.outlineOf([chart && statesText(chart._nodes), context])
+    if (this.orbits) return this.orbits.symmetricHashOf([chart && statesText(chart._nodes), context])
     if (!clock) return 0
     return values.of(context).a ^ values.of(chart && statesText(chart._nodes)).b
   }
@@ -100,6 +100,6 @@ export class ValueFacts {
 
   #bitOf(envelope: number): number {
     if (!this.orbits) return this.#hashes.ofEnvelope(envelope)[0]
-    return (this.#outlines[envelope] ??= this.orbits.outlineOf(this.model.envelopes.all[envelope].sent))
+    return (this.#symmetricHashes[envelope] ??= this.orbits.symmetricHashOf(this.model.envelopes.all[envelope].sent))
   }
 }
