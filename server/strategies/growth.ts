@@ -53,7 +53,7 @@ export class Growth extends Strategy {
     if (!isRead || !(isCut || (options.signal?.aborted && limits.length > 0))) return report
     const { probe } = evidence
     const portions = clamp(portionsOf(workOf(statistics), thresholds), lastPortions.min, lastPortions.max)
-    await probe.complete(clock, portions * thresholds.portion, thresholds.portion)
+    await probe.catchUp(clock, portions * thresholds.portion, thresholds.portion)
     await probe.run(clock, (finder) => finder.findBacklog())
     const probed = [...probe.rises.growing, ...(probe.finder?.backlog ? [probe.finder.backlog] : [])]
     const [first, ...others] = withoutCopies(joined(report.growing, probed), probe.rises.copies)

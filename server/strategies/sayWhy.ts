@@ -6,7 +6,7 @@ import type { CheckReport } from '../common/report/report.js'
 import type { Attempt } from '../engine/checker/attempts/attempt.js'
 import { isLimitOfSize } from '../engine/checker/limits.js'
 import { declaredNames } from '../engine/properties/index.js'
-import { planOf, ReductionRefused, severalOf } from '../engine/search/index.js'
+import { multiNodeRoles, planOf, ReductionRefused } from '../engine/search/index.js'
 import { lossesMatter, refusePartialOrder } from './partialOrder/refusal.js'
 import { whyNeeded } from './variants/variants.js'
 
@@ -23,17 +23,19 @@ export function sayWhy(report: CheckReport, attempt: Attempt): CheckReport {
   const isUsable = (search: StrongerSearch) =>
     (search !== 'proofs' && search in (statistics.reductions ?? {})) || large?.parts.some(({ kind }) => kind === search)
   const searches = isHopeless ? (['growing'] as const) : (Object.keys(searchNames) as StrongerSearch[])
-  const obstacles = searches.flatMap((search) => (isUsable(search) ? [] : attempt.evidence.obstacles.to(search, open)))
+  const obstacles = searches.flatMap((search) =>
+    isUsable(search) ? [] : attempt.evidence.obstacles.forSearch(search, open),
+  )
   return obstacles.length > 0 ? { ...report, obstacles } : report
 }
 
 const isSingleNode = ({ protocol }: Attempt): boolean =>
-  Object.keys(protocol.nodes).length === 1 && severalOf(protocol).length === 0
+  Object.keys(protocol.nodes).length === 1 && multiNodeRoles(protocol).length === 0
 
 /** What rules out a search whatever the machines do. A check that has met its limit early has tried none. */
 function noteDeclared({ protocol, options, evidence: { borders, obstacles } }: Attempt): void {
   const { model } = borders
-  if (severalOf(protocol).length === 0) obstacles.note('symmetry', 'no role has several nodes')
+  if (multiNodeRoles(protocol).length === 0) obstacles.note('symmetry', 'no role has several nodes')
   const kept = whyNeeded.timing(protocol) ?? whyNeeded.fifo(protocol)
   if (kept) obstacles.note('looserModel', kept)
   if (!model) return

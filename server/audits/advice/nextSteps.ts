@@ -14,11 +14,11 @@ import {
   estimateOf,
   isOfPathsIn,
   mayReorderSends,
+  multiNodeRoles,
   nodeWithDeadLetters,
   planOf,
   type Search,
   type SearchOptions,
-  severalOf,
 } from '../../engine/search/index.js'
 import { spentIdsIn } from '../../engine/semantics/index.js'
 
@@ -120,7 +120,7 @@ function symmetry(outcome: Outcome): Hint | undefined {
   const { search, options, growing } = outcome
   // No reduction makes a state space finite.
   if (options.reductions || options.askedFor || search.sampled || growing?.endless) return undefined
-  const roles = severalOf(search.model.protocol)
+  const roles = multiNodeRoles(search.model.protocol)
   if (roles.length === 0 || !accepts(outcome, { reductions: { symmetry: true } })) return undefined
   return { kind: 'symmetry', roles }
 }

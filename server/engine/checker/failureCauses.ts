@@ -50,7 +50,7 @@ function causeOf(model: Model, { steps }: Trace): string | undefined {
       take: () => model.localStates.initial(0, index),
     }),
   )
-  const choices = steps.map(({ action }) => movesLike(model, action))
+  const choices = steps.map(({ action }) => alternativesTo(model, action))
   if (choices.some((moves) => moves.length === 0)) return undefined
   const later = choices.map(([taken]) => taken)
   const start = starts.find((each) => outcomeOfRun([each, ...later]) === 'fails')
@@ -68,7 +68,7 @@ function causeOf(model: Model, { steps }: Trace): string | undefined {
 }
 
 /** The move that an action took, followed by the alternatives that differ only in their value. */
-function movesLike({ inputs, localStates }: Model, action: TraceAction): LocalMove[] {
+function alternativesTo({ inputs, localStates }: Model, action: TraceAction): LocalMove[] {
   if (action.type === 'input') {
     const all = inputs.map(({ event }): LocalMove => {
       return { source: event.type, value: toJson(event), take: (local) => localStates.onEvent(local, event) }

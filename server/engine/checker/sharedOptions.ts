@@ -42,7 +42,7 @@ const isOfSimulation = ([name, value]: Option): boolean =>
   simulationOnlyOptions.includes(name) || (name === 'network' && isOnlySpeed(value))
 
 /** The options without those that a check ignores. */
-export const forCheck = <Options extends object>(options: Options): Options => without(options, isOfSimulation)
+export const forCheck = <Options extends object>(options: Options): Options => withoutOptions(options, isOfSimulation)
 
 /**
  * The options without those that a simulation ignores.
@@ -52,14 +52,14 @@ export const forCheck = <Options extends object>(options: Options): Options => w
 export function forSimulation<Options extends object>(where: string, protocol: Protocol, options: Options): Options {
   const ofCheck = Object.fromEntries(Object.entries(options).filter(isOfCheck))
   validateOptions<Omit<CheckOptions, 'from' | 'tick'>>(where, ofCheck, checkFields(protocol))
-  return without(options, isOfCheck)
+  return withoutOptions(options, isOfCheck)
 }
 
 export const ignoredByCheck = (options: object): string[] => warningsOf(options, isOfSimulation, 'check', 'simulation')
 
 export const ignoredBySimulation = (options: object): string[] => warningsOf(options, isOfCheck, 'simulation', 'check')
 
-function without<Options extends object>(options: Options, isIgnored: (option: Option) => boolean): Options {
+function withoutOptions<Options extends object>(options: Options, isIgnored: (option: Option) => boolean): Options {
   const all = Object.entries(options ?? {})
   // `description` is only a note for readers.
   const kept = all.filter((option) => !isIgnored(option) && option[0] !== 'description')

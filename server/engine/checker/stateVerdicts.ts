@@ -42,7 +42,7 @@ const maxRuns = 10
 const maxNamedTransitions = 3
 
 const pathOf = ({ path }: AnyStateNode): string => path.join('.')
-const named = (texts: readonly string[]): string => listed(texts.map((text) => `\`${text}\``))
+const codeList = (texts: readonly string[]): string => listed(texts.map((text) => `\`${text}\``))
 const isCut = (search: Search): boolean => search.outside > 0 || exhaustedTimer(search) !== undefined
 
 const entriesOf = ({ nodes, protocol }: Model, states: readonly StateOfNode[]): string[] => [
@@ -50,7 +50,7 @@ const entriesOf = ({ nodes, protocol }: Model, states: readonly StateOfNode[]): 
 ]
 
 /** A `holds` with a caveat naming the child machines that ran, because neither property inspects their states. */
-function holds({ localStates }: Model, text: string, own: readonly Untested[] = []): StateVerdict {
+function holdsVerdict({ localStates }: Model, text: string, own: readonly Untested[] = []): StateVerdict {
   const children = localStates.all.flatMap(({ chart }) => actorsOf(chart)).filter(({ chart }) => chart)
   const names = [...new Set(children.map(({ name }) => name))].sort()
   const untested: Untested[] = names.length > 0 ? [...own, { kind: 'childStates', names }] : [...own]
@@ -79,13 +79,13 @@ export function* deadEndVerdict(
   invariant(ends !== undefined, 'dead ends were sought before a verdict says that there are none')
   if (ends.undecided.length === 0) {
     const promise = `Every state can be left${finishes ? ', and a final one stays within reach' : ''}`
-    return holds(search.model, `${promise}, without the help of a fault. ${allVisitedText(search)}.`)
+    return holdsVerdict(search.model, `${promise}, without the help of a fault. ${allVisitedText(search)}.`)
   }
   const exceptions = entriesOf(
     search.model,
     ends.undecided.filter(({ state }) => state.parent),
   )
-  const way = exceptions.length > 0 ? `out of ${named(exceptions)}` : 'to a final state'
+  const way = exceptions.length > 0 ? `out of ${codeList(exceptions)}` : 'to a final state'
   const text = `No dead end was found, but in some states the way ${way} may lie beyond the bound. Make the bound larger.`
   return { verdict: 'unknown', text, ...(exceptions.length > 0 && { exceptions }) }
 }
@@ -127,7 +127,7 @@ export function unreachableVerdict(
     const incoming = [...new Set(certain.flatMap((gap) => gap.incoming))]
     const inside = incoming.length > 0 && isCut(search) ? ' inside the bound' : ''
     const why = incoming.length > 0 ? `No run takes ${transitionsText(incoming)}.` : 'No transition leads there.'
-    const text = `${role} never enters ${named(states.map(pathOf))}${inside}. ${why}`
+    const text = `${role} never enters ${codeList(states.map(pathOf))}${inside}. ${why}`
     return {
       entries: entriesOf(
         model,
@@ -143,9 +143,9 @@ export function unreachableVerdict(
     model,
     gaps.flatMap(({ bypassed }) => bypassed),
   )
-  const but = states.length > 0 ? `, except perhaps the initial ${named(states)}` : ''
+  const but = states.length > 0 ? `, except perhaps the initial ${codeList(states)}` : ''
   const own: Untested[] = states.length > 0 ? [{ kind: 'bypassedInitial', states }] : []
-  return holds(model, `Every state is entered${but}. ${allVisitedText(search)}.`, own)
+  return holdsVerdict(model, `Every state is entered${but}. ${allVisitedText(search)}.`, own)
 }
 
 /** The initial states that were never entered, although one of their siblings was. */
@@ -192,11 +192,11 @@ function gapsIn(root: AnyStateNode, unentered: readonly string[]): UnenteredStat
       const behind = new Set(opened(transition))
       for (const state of behind)
         for (const next of stateNodes(state).flatMap(transitionsOf).flatMap(opened)) behind.add(next)
-      return { door: transition, behind }
+      return { transition, behind }
     })
   return outermost.map((state) => ({
     state,
-    incoming: ways.flatMap(({ door: transition, behind }) => (behind.has(state) ? transition : [])),
+    incoming: ways.flatMap(({ transition, behind }) => (behind.has(state) ? transition : [])),
   }))
 }
 

@@ -19,7 +19,7 @@ export function withCoverageOfTraces(report: CheckReport): CheckReport {
     gap,
     names?.filter((name) => !done.has(String([gap, name]))),
   ])
-  const taken = new Set(traces.flatMap(takenIn).map(({ role, transition }) => keyOf(role, transition)))
+  const taken = new Set(traces.flatMap(transitionsTakenIn).map(({ role, transition }) => keyOf(role, transition)))
   const counted = exercised?.map((each) => ({
     ...each,
     transitions: each.transitions.map((count) =>
@@ -34,7 +34,7 @@ const keyOf = (role: string, { actor, state, on, order }: TransitionId): string 
 
 const roleOf = ({ nodes }: Trace, node: string): string => nodes.find(({ id }) => id === node)?.role ?? node
 
-const takenIn = (trace: Trace): { role: string; transition: TransitionId }[] =>
+const transitionsTakenIn = (trace: Trace): { role: string; transition: TransitionId }[] =>
   trace.steps.flatMap(({ action, taken = [] }) =>
     'node' in action ? taken.map((transition) => ({ role: roleOf(trace, action.node), transition })) : [],
   )
@@ -52,7 +52,7 @@ function coveredByTrace(trace: Trace): CoveredItem[] {
   return [
     ...sent,
     ...ofMessages,
-    ...takenIn(trace).flatMap(({ role, transition }) => coveredByTransition(role, transition)),
+    ...transitionsTakenIn(trace).flatMap(({ role, transition }) => coveredByTransition(role, transition)),
   ]
 }
 

@@ -14,7 +14,7 @@ export function validated(protocol: Protocol, options: CheckOptions): CheckOptio
   refuseUndeclaredDelays(protocol, subject)
   if (options.milestones && options.order !== 'hunt')
     throw new ProtocolError(`${subject}: only a random search follows \`milestones\`. Set \`order: 'hunt'\`.`)
-  const other = options.fixes && optionsWithoutSample.find((name) => isSet(options, name))
+  const other = options.fixes && optionsWithoutRandomRuns.find((name) => isSet(options, name))
   if (other)
     throw new ProtocolError(
       `${subject}: \`fixes\` needs the random runs of a default check or a random search. Remove it, or \`${other}\`.`,
@@ -33,7 +33,7 @@ function refuseUndeclaredDelays(protocol: Protocol, subject: string): void {
   throw withCure(error, { kind: 'declareDelays', names: [...new Set(all.map((each) => each.name))] })
 }
 
-const optionsWithoutSample = [
+const optionsWithoutRandomRuns = [
   'order',
   'from',
   'complete',

@@ -105,7 +105,7 @@ export class Agenda {
   }
 
   /** Milliseconds until the next timer becomes due; {@link never} if none does. */
-  soonest(dues: RemainingTimes): number {
+  msToNextTimer(dues: RemainingTimes): number {
     let soonest = never
     for (const node of dues.keys())
       for (const left of this.timesLeft(dues, node)) if (left > 0 && left < soonest) soonest = left
@@ -113,7 +113,7 @@ export class Agenda {
   }
 
   /** Milliseconds until the last timer becomes due. */
-  longest(dues: RemainingTimes): number {
+  msToLastTimer(dues: RemainingTimes): number {
     let longest = 0
     for (const node of dues.keys())
       for (const left of this.timesLeft(dues, node)) if (left > longest && left < never) longest = left
@@ -121,11 +121,11 @@ export class Agenda {
   }
 
   /** Advances the clock of a scheduler state, and counts its timers down. */
-  later<T extends { readonly dues: RemainingTimes; readonly now: number }>(moment: T, milliseconds: number): T {
-    return { ...moment, dues: this.#later(moment.dues, milliseconds), now: moment.now + milliseconds }
+  advanced<T extends { readonly dues: RemainingTimes; readonly now: number }>(moment: T, milliseconds: number): T {
+    return { ...moment, dues: this.#countDown(moment.dues, milliseconds), now: moment.now + milliseconds }
   }
 
-  #later(dues: RemainingTimes, milliseconds: number): RemainingTimes {
+  #countDown(dues: RemainingTimes, milliseconds: number): RemainingTimes {
     const less = (left: number) => (left === never ? left : Math.max(0, left - milliseconds))
     return dues.map((id, node) => id && this.#lists.idOf(this.timesLeft(dues, node).map(less)))
   }

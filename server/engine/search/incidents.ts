@@ -20,7 +20,7 @@ import {
 const maxIdsWithoutLoop = 8
 
 /** A protocol tagged with the incidents that its search handles. Without `preparedFor`, incidents are ignored. */
-interface Prepared extends Observed, Fitted, Lossy {
+interface PreparedProtocol extends Observed, Fitted, Lossy {
   readonly preparedFor?: readonly Incident[]
   /** The protocol without the additions that handle node errors and excess children. */
   readonly unprepared?: Protocol
@@ -42,16 +42,16 @@ export function prepared(protocol: Protocol, declared: Protocol, incidents: read
     unprepared: protocol,
     isWithoutFailures: !incidents.includes('failure'),
     hidesMessages: !incidents.includes('messagesRead'),
-  } as Prepared
+  } as PreparedProtocol
 }
 
-export const incidentsOf = (protocol: Prepared): readonly Incident[] => protocol.preparedFor ?? []
+export const incidentsOf = (protocol: PreparedProtocol): readonly Incident[] => protocol.preparedFor ?? []
 
 /** The protocol without the additions for node errors and excess children. Checkpoints use it to identify a check. */
-export const unprepared = (protocol: Prepared): Protocol => protocol.unprepared ?? protocol
+export const unprepared = (protocol: PreparedProtocol): Protocol => protocol.unprepared ?? protocol
 
 /** @throws Restart if the protocol is not prepared for one of the `incidents` */
-export function assertPreparedFor({ preparedFor }: Prepared, incidents: readonly Incident[]): void {
+export function assertPreparedFor({ preparedFor }: PreparedProtocol, incidents: readonly Incident[]): void {
   if (preparedFor && incidents.some((incident) => !preparedFor.includes(incident)))
     throw new Restart({ kind: 'incident', incidents: unionOf(preparedFor, incidents) })
 }

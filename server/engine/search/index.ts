@@ -78,8 +78,8 @@ export { type Advisor, estimateOf, Progress, progressIntervalMs, progressOf } fr
 export { Random } from './random.js'
 export {
   mayReorderSends,
+  multiNodeRoles,
   ReductionRefused,
-  severalOf,
 } from './reductions/refusal.js'
 export { SearchRunner } from './runner.js'
 export type { GrowthFinder } from './runs/growthFinder.js'

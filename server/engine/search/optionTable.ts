@@ -9,10 +9,10 @@ import type { Search } from './search.js'
  * - `limit`: it can stop a search of infinitely many states.
  * - `checkOnly`: `simulate` ignores it with a warning.
  */
-type Use = 'checkpoint' | 'cluster' | 'limit' | 'checkOnly'
+type OptionUse = 'checkpoint' | 'cluster' | 'limit' | 'checkOnly'
 
 /** The uses of each option. Do not reorder the rows: stored check identities list the options in this order. */
-const uses: { readonly [Name in keyof SearchOptions]-?: readonly Use[] } = {
+const uses: { readonly [Name in keyof SearchOptions]-?: readonly OptionUse[] } = {
   depth: ['checkOnly', 'limit', 'checkpoint', 'cluster'],
   states: ['checkOnly', 'limit', 'checkpoint'],
   inFlight: ['checkOnly', 'limit', 'checkpoint', 'cluster'],
@@ -47,11 +47,11 @@ const uses: { readonly [Name in keyof SearchOptions]-?: readonly Use[] } = {
   spentSeconds: [],
 }
 
-export const optionNamesFor = (use: Use): (keyof SearchOptions)[] =>
+export const optionNamesFor = (use: OptionUse): (keyof SearchOptions)[] =>
   (Object.keys(uses) as (keyof SearchOptions)[]).filter((name) => uses[name].includes(use))
 
 /** Picks the options that have the given use. Unset ones are included as `undefined`. */
-export const optionsFor = (use: Use, options: SearchOptions): SearchOptions =>
+export const optionsFor = (use: OptionUse, options: SearchOptions): SearchOptions =>
   Object.fromEntries(optionNamesFor(use).map((name) => [name, options[name]]))
 
 /** Is the search unlimited, both by its options and by `within`? */

@@ -296,7 +296,7 @@ export const secondsOf = (
 export const graceAfter = (seconds: number): number => Math.max(0.05 * seconds, Math.min(seconds, 0.25))
 
 /** Number of distinct states, or seconds, after which a search starts its other threads. */
-export const worthThreads = { states: 20_000, seconds: 0.03 }
+export const startThreadsAfter = { states: 20_000, seconds: 0.03 }
 
 /** Default of {@link CheckOptions.memory}. */
 export const defaultMemory = 4 * 2 ** 30

@@ -26,7 +26,7 @@ import { isOutOfMemory } from './core/coreMemory.js'
 import { assertPrepared, assertPreparedFor } from './incidents.js'
 import { Liveness } from './liveness/liveness.js'
 import { LongWaits } from './longWaits.js'
-import { defaultMemory, type Ended, endlessSeconds, graceAfter, secondsOf, worthThreads } from './options.js'
+import { defaultMemory, type Ended, endlessSeconds, graceAfter, secondsOf, startThreadsAfter } from './options.js'
 import { isUnlimited } from './optionTable.js'
 import { planOf, type SearchOptions, type SearchPlan } from './plan.js'
 import { type Advisor, Progress } from './progress.js'
@@ -260,7 +260,7 @@ export class SearchRunner {
   async #resume(): Promise<Ended | undefined> {
     const { search, checkpoint, options } = this
     if (!checkpoint || this.#earlierSeconds === undefined) return undefined
-    if (search.states.size > worthThreads.states) search.expander.startThreads?.(options.threads ?? processors)
+    if (search.states.size > startThreadsAfter.states) search.expander.startThreads?.(options.threads ?? processors)
     const ended = await this.complete(checkpoint.judgeAgain(), () => undefined)
     // Do not restart for call loops, which would discard the checkpoint of an earlier release.
     if (checkpoint.hasNumberedIds && this.#callLoops?.areFoundIn(search)) this.#callLoops = undefined
@@ -371,7 +371,7 @@ export class SearchRunner {
     const { search, options, checkpoint, progress } = this
     const { signal, threads = processors } = options
     const { isConsistent } = search
-    if (search.states.size > worthThreads.states || this.seconds > worthThreads.seconds)
+    if (search.states.size > startThreadsAfter.states || this.seconds > startThreadsAfter.seconds)
       search.expander.startThreads?.(threads)
     if (isConsistent && this.#isTimeUp) return 'seconds'
     if (isConsistent && this.isOverdue()) return 'endless'

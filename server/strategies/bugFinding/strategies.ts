@@ -171,7 +171,7 @@ abstract class BugSearch extends Strategy {
 
   /** The old counterexamples that no leg has taken yet. */
   get #suspects(): Trace[] {
-    const all = (this.member === 'randomRuns' && this.attempt.earlier?.suspects) || []
+    const all = (this.member === 'randomRuns' && this.attempt.earlier?.suspectRuns) || []
     return all.filter((run) => !this.#given.has(run) && !this.verdicts[run.property])
   }
 

@@ -27,9 +27,9 @@ import {
   defaultMemory,
   doValuesRise,
   isOfPathsIn,
+  multiNodeRoles,
   obstacleInOptions,
   ReductionRefused,
-  severalOf,
 } from '../../engine/search/index.js'
 import { obstacleToPaths } from '../../engine/search/reductions/dropping.js'
 import { renamingsOf, symmetryCandidates } from '../../engine/search/symmetry/candidates.js'
@@ -48,7 +48,7 @@ function symmetriesOf({ protocol, options: { reductions }, thresholds }: Attempt
   const asked = typeof reductions === 'object' ? reductions.symmetry : undefined
   // Only the direct expander compares conditions under renamings.
   if (inputsOf(protocol).some(({ when }) => when)) return [[]]
-  if (asked !== undefined) return [...(asked ? [asked === true ? severalOf(protocol) : asked] : []), []]
+  if (asked !== undefined) return [...(asked ? [asked === true ? multiNodeRoles(protocol) : asked] : []), []]
   // Macro steps are slower anyway, so fewer renamings pay.
   const pays = (roles: readonly string[]) => renamingsOf(protocol, roles) >= Math.max(2, thresholds.renamings / 4)
   return [...symmetryCandidates(protocol).filter(pays), []]

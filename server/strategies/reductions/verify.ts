@@ -3,7 +3,7 @@ import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../common/report/report.js'
 import { type Attempt, deriveAttempt } from '../../engine/checker/attempts/attempt.js'
 import { mergeVerdicts, noteReductions, verdictsWithTrace } from '../../engine/checker/attempts/merge.js'
-import { type Reductions, severalOf } from '../../engine/search/index.js'
+import { multiNodeRoles, type Reductions } from '../../engine/search/index.js'
 import { refusalText, searchReduced } from './refusals.js'
 
 /**
@@ -28,7 +28,7 @@ export async function verify(attempt: Attempt, full: CheckReport): Promise<Check
   }
   let symmetric = await reduceBy({ symmetry: true })
   // One role may be symmetric even if not all are.
-  const several = severalOf(protocol)
+  const several = multiNodeRoles(protocol)
   for (const role of several.length > 1 ? several : []) symmetric ??= await reduceBy({ symmetry: [role] })
   const ordered = await reduceBy({ partialOrder: true })
   const roles = symmetric?.statistics.reductions?.symmetry?.roles

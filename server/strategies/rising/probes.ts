@@ -15,7 +15,7 @@ interface Runner {
   ): Promise<unknown>
 }
 
-/** Probes how the code uses counters and clocks, after a search. @returns the `Evidence` about clocks */
+/** Probes how the code uses counters and clocks, after a search. @returns the `SearchEvidence` about clocks */
 export async function probeNumbers(
   runner: Runner,
   open: readonly string[],

@@ -3,7 +3,7 @@ import * as fc from 'fast-check'
 import type { CheckReport } from '../../../server/common/report/report.js'
 import { withOnlyProperties as withOnly } from '../../../server/engine/checker/attempts/attempt.js'
 import type { CheckOptions } from '../../../server/engine/checker/index.js'
-import { worthThreads } from '../../../server/engine/search/options.js'
+import { startThreadsAfter } from '../../../server/engine/search/options.js'
 import { NearMachines } from '../../server/features/cluster/nearMachines.js'
 import { crowdSpec, protocolSpec } from './random/drawProtocols.js'
 import { kinds, type PropertySpec } from './random/properties.js'
@@ -117,12 +117,12 @@ function rewritings(spec: ProtocolSpec): Record<string, ProtocolSpec | false> {
 }
 
 async function inThreads(spec: ProtocolSpec): Promise<CheckReport | undefined> {
-  const { states } = worthThreads
-  worthThreads.states = 0
+  const { states } = startThreadsAfter
+  startThreadsAfter.states = 0
   try {
     return await checked(protocolOf(spec), { threads: 2, states: 100 * limits.states })
   } finally {
-    worthThreads.states = states
+    startThreadsAfter.states = states
   }
 }
 

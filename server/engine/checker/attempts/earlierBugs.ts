@@ -56,7 +56,7 @@ export async function earlierBugsOf(
 
 export class EarlierBugs {
   /** Runs in which the edited protocol may still violate a property. The random search tries them first. */
-  readonly suspects: Trace[] = []
+  readonly suspectRuns: Trace[] = []
   readonly #runs = new Map<string, EditedRun & { readonly before: Trace }>()
   readonly #fixes: Fix[] = []
   readonly #areAlike = new Map<string, boolean>()
@@ -99,9 +99,9 @@ export class EarlierBugs {
     const { after, same, isViolation } = run
     const kind = this.declared.properties[property]?.kind
     const isOfPaths = loop !== undefined || trap || traitsOf(kind).decidedBy === 'path'
-    if (isViolation || isOfPaths) this.suspects.push(after)
+    if (isViolation || isOfPaths) this.suspectRuns.push(after)
     const nearest = isViolation || isOfPaths ? undefined : tried(this.following.nearestViolation)
-    if (nearest) this.suspects.push(nearest)
+    if (nearest) this.suspectRuns.push(nearest)
     const parting = isViolation || nearest ? undefined : partingOf(before, after, same)
     // If the environment changed too, the same bug may still be reachable by other steps.
     const isGone = !isOfPaths && this.versionOf(property) !== undefined

@@ -105,7 +105,7 @@ export class EarlyVerdicts {
   }
 
   /** Tracks the main search. @param main `undefined` once it has ended, to release its states */
-  follow(main: MainSearch | undefined): void {
+  track(main: MainSearch | undefined): void {
     // A search without the declared `within` may find runs that lie outside the bound.
     const isDeclared = main && unprepared(main.attempt.protocol).within === unprepared(this.first.protocol).within
     this.#main = isDeclared ? main : undefined

@@ -127,7 +127,7 @@ export class Obstacles {
   }
 
   /** The obstacles to one stronger search. @param open names of the undecided properties */
-  to(search: StrongerSearch, open: readonly string[]): Obstacle[] {
+  forSearch(search: StrongerSearch, open: readonly string[]): Obstacle[] {
     const reasonFor = (name: string | undefined) =>
       this.#notes.find((note) => note.search === search && (note.names?.includes(name!) ?? true))?.reason
     const reasons = new Set(open.length > 0 ? open.map(reasonFor) : [reasonFor(undefined)])

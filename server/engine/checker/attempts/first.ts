@@ -43,7 +43,7 @@ export function checkFirst(asked: FirstAttempt, helpers: CheckHelpers): Promise<
   const searches = new Searches(helpers, checkInPhases)
   const search = async (changes?: SearchOptions) => {
     const first = { ...asked, options: { ...asked.options, ...changes } }
-    return searches.begin(asked.options.from ? await withFrom(first) : first, helpers.errand ?? checkTopLevel)
+    return searches.begin(asked.options.from ? await withFrom(first) : first, helpers.workerTask ?? checkTopLevel)
   }
   const baseline = baselineOf(asked.protocol.properties)
   return baseline ? baseline.check(asked.protocol, asked.options, search) : search()

@@ -33,7 +33,7 @@ export class GrowthProbe {
   }
 
   /** Runs the probe for the work that it missed because the search hit a limit early. */
-  async complete(clock: AttemptClock, maxWork: number, portion: number): Promise<void> {
+  async catchUp(clock: AttemptClock, maxWork: number, portion: number): Promise<void> {
     const needsMore = () => this.work < Math.max(maxWork, this.rises.isClimbing ? catchUpLimits.climbing * portion : 0)
     for (
       let before = -1;

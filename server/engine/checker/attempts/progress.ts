@@ -9,7 +9,7 @@ import type { EarlyVerdicts } from './earlyVerdicts.js'
 import { runningReport } from './runningReport.js'
 
 /** The real timer functions, saved because a check patches the global ones. */
-const timers = { setInterval, clearInterval }
+const realTimers = { setInterval, clearInterval }
 /** Interval of the fallback progress report. It is longer than the interval at which searches report themselves. */
 const heartbeatMs = 400
 
@@ -29,7 +29,7 @@ const searchKindsByStrength: readonly SearchKind[] = [
 
 export class CombinedProgress {
   /** The check's partial results, other than its counts. */
-  answer: Pick<CheckProgress, 'established' | 'growing'> = {}
+  partialResults: Pick<CheckProgress, 'established' | 'growing'> = {}
   early: Pick<EarlyVerdicts, 'progress' | 'open'> | undefined
   /** The searches that are running or waiting for their turn, each with its latest report. */
   readonly #open = new Map<Attempt, CheckProgress | undefined>()
@@ -41,12 +41,12 @@ export class CombinedProgress {
   #failure: { readonly error: unknown } | undefined
 
   /** Runs `work` with a heartbeat that reports progress for silent phases, such as random searches and proofs. */
-  async during<T>(first: Attempt, work: () => Promise<T>): Promise<T> {
+  async withHeartbeat<T>(first: Attempt, work: () => Promise<T>): Promise<T> {
     const { progress } = first.options
     this.#first = first
     this.#startedAt = now()
     if (!progress) return work()
-    const heartbeat = timers.setInterval(() => {
+    const heartbeat = realTimers.setInterval(() => {
       try {
         // A strategy's search may never get a turn in which to report its stage.
         const [stage] = [...this.#open.keys()].flatMap(({ options }) => options.task?.stage ?? [])
@@ -57,7 +57,7 @@ export class CombinedProgress {
       }
       this.#isSilent = true
     }, heartbeatMs)
-    const result = await work().finally(() => timers.clearInterval(heartbeat))
+    const result = await work().finally(() => realTimers.clearInterval(heartbeat))
     this.#rethrow()
     return result
   }
@@ -94,7 +94,7 @@ export class CombinedProgress {
   }
 
   #combined(): CheckProgress {
-    const { established, growing } = this.answer
+    const { established, growing } = this.partialResults
     const open = [...this.#open.keys()].map((attempt) => attempt.shownAs ?? kindOf(attempt))
     const searches = searchKindsByStrength.filter((kind) => open.includes(kind))
     const isPlain = searches.every((kind) => kind === 'allStates')

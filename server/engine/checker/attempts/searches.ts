@@ -39,7 +39,7 @@ export interface CheckHelpers {
   /** Collects a warning for each failed housekeeping task, such as deleting a file, in any search of the check. */
   readonly warnings: Set<string>
   /** In a worker thread that assists another thread's check: the task to run instead of the check itself. */
-  errand?(first: Attempt): Promise<CheckReport>
+  workerTask?(first: Attempt): Promise<CheckReport>
   /** Connects to the cluster when the `cluster` option is set. @returns `undefined` if none is available */
   readonly cluster?: () => Promise<RemoteSearch | undefined>
 }
@@ -79,7 +79,7 @@ export class Searches {
         new Searches({ warnings: new Set() }, this.check).begin(again),
       )
     this.#progress.early = this.#early
-    const report = await this.#progress.during(first, () => (work ?? checker.search)(first))
+    const report = await this.#progress.withHeartbeat(first, () => (work ?? checker.search)(first))
     this.#earned.assertCovers(report, declared)
     if (!report.limits.some(({ limit }) => resumableLimits.includes(limit))) await this.#keptCheckpoint?.remove()
     this.#warn(this.#keptCheckpoint?.warnings ?? [])
@@ -88,7 +88,7 @@ export class Searches {
 
   /** Runs a search, restarting it whenever a premise fails. @param portfolio runs while the search pauses */
   async run(attempt: Attempt, portfolio?: Portfolio): Promise<CheckReport> {
-    if (attempt.isMain) this.#progress.answer = portfolio ?? {}
+    if (attempt.isMain) this.#progress.partialResults = portfolio ?? {}
     for (let searched = attempt, timeouts = 0; ;) {
       const options = { ...searchOptionsOf(searched), progress: this.#progress.begin(searched) }
       const begun = searched
@@ -140,7 +140,7 @@ export class Searches {
       if (portfolio) {
         clock.isEndless = () => portfolio.isEndless
         portfolio.afterTurn = runner.onIdle
-        early?.follow({ attempt, runner, paths, portfolio })
+        early?.track({ attempt, runner, paths, portfolio })
       }
       const ended = await this.#explore(runner, paths, attempt, portfolio)
       this.#progress.noteIdle(attempt, runner.search)
@@ -152,7 +152,7 @@ export class Searches {
       return report
     } finally {
       clock.isEndless = undefined
-      early?.follow(undefined)
+      early?.track(undefined)
       this.#warn(runner.close())
     }
   }

@@ -37,22 +37,24 @@ export interface RowCheck {
   readonly options: CheckOptions
 }
 
-const subject = 'The check of several protocols'
+const errorSubject = 'The check of several protocols'
 
 /** Builds the arguments of each row's check. @throws ProtocolError if the list or the options are invalid */
 export function rowsOf(list: readonly unknown[], given: object): RowCheck[] {
   const protocols = protocolsIn(list)
   if (typeof given !== 'object' || given === null || Array.isArray(given))
-    throw new ProtocolError(`${subject}: its options must be one object, as in { only: [...] }.`)
+    throw new ProtocolError(`${errorSubject}: its options must be one object, as in { only: [...] }.`)
   const { only, expect, ...shared } = given as TableOptions & Pick<CheckOptions, 'checkpoint' | 'cluster'>
   const single = (['checkpoint', 'cluster'] as const).find((name) => shared[name])
   if (single)
-    throw new ProtocolError(`${subject}: \`${single}\` serves a single search. Give that protocol a check of its own.`)
+    throw new ProtocolError(
+      `${errorSubject}: \`${single}\` serves a single search. Give that protocol a check of its own.`,
+    )
   validateNames(protocols, { only, expect })
   return protocols.map((protocol) => {
     const own = only?.filter((name) => Object.hasOwn(protocol.properties, name))
     if (own?.length === 0 && only?.length)
-      throw new ProtocolError(`${subject}: "${protocol.name}" has none of the properties in \`only\`.`)
+      throw new ProtocolError(`${errorSubject}: "${protocol.name}" has none of the properties in \`only\`.`)
     const expected = expect && Object.hasOwn(expect, protocol.name) ? expect[protocol.name] : undefined
     const options = { ...shared, ...(own && { only: own }), ...(expected !== undefined && { expect: expected }) }
     validated(protocol, forCheck(options as CheckOptions))
@@ -65,10 +67,12 @@ function protocolsIn(list: readonly unknown[]): Protocol[] {
   const names = new Set<string>()
   return Array.from(list, (each, index) => {
     if (!isProtocol(each))
-      throw new ProtocolError(`${subject}: item ${index + 1} of the list is not a protocol. Make it with protocol().`)
+      throw new ProtocolError(
+        `${errorSubject}: item ${index + 1} of the list is not a protocol. Make it with protocol().`,
+      )
     if (names.has(each.name))
       throw new ProtocolError(
-        `${subject}: two are named "${each.name}". Give each row a name of its own, as in .with({ name: '...' }).`,
+        `${errorSubject}: two are named "${each.name}". Give each row a name of its own, as in .with({ name: '...' }).`,
       )
     names.add(each.name)
     return each
@@ -82,9 +86,9 @@ function validateNames(protocols: readonly Protocol[], options: Pick<TableOption
   const misplaced = Object.keys(options.expect ?? {}).find((key) => known.includes(key) && !rows.known?.includes(key))
   if (misplaced !== undefined)
     throw new ProtocolError(
-      `${subject}: \`expect\` names the protocol first, as in { '${protocols.at(-1)?.name}': { '${misplaced}': 'violated' } }.`,
+      `${errorSubject}: \`expect\` names the protocol first, as in { '${protocols.at(-1)?.name}': { '${misplaced}': 'violated' } }.`,
     )
-  validateOptions(subject, options, {
+  validateOptions(errorSubject, options, {
     only: someOf({ known, lack: 'is not a property of any of them' }),
     expect: byName(rows, anything),
   })

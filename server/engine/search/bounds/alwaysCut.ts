@@ -45,7 +45,7 @@ interface StepNames {
 }
 
 /** Above this many states, a step whose target local state alone violates the bound is not retried in every state. */
-const maxPlainStates = 20_000
+const maxStatesForFullScan = 20_000
 /** Most states are deep, so after the `first` ones the scan takes every `stride`-th, to cover all levels early. */
 const scanOrder = { first: 1024, stride: 61 }
 /** The envelope id used for steps that are not caused by a delivery. */
@@ -116,7 +116,7 @@ export class CutScan {
       // `growing.apart` compares numbers across nodes, so a single local state cannot violate it.
       return bound?.kind === 'apart' ? undefined : bound
     }
-    const usesOwnBounds = !hasRealStates || states.size > maxPlainStates
+    const usesOwnBounds = !hasRealStates || states.size > maxStatesForFullScan
     this.#open.clear()
     for (const [count, { local, envelope = noEnvelope, step }] of cached.entries()) {
       if (count % 256 === 255) yield
@@ -153,10 +153,10 @@ export class CutScan {
     if (!unlessFailing(() => successors.expandNode(node, { successor }))) this.search.load(state)
     const known = this.#passed.size
     for (const { step, after } of found) if (this.#isOpen(step)) this.#note(step, this.cuts().excluding(after))
-    if (this.#passed.size > known) this.#close()
+    if (this.#passed.size > known) this.#pruneOpenSteps()
   }
 
-  #close(): void {
+  #pruneOpenSteps(): void {
     for (const [local, byEnvelope] of this.#open) {
       for (const [envelope, steps] of byEnvelope)
         if (!steps.some((step) => this.#isOpen(step))) byEnvelope.delete(envelope)

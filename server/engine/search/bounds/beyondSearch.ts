@@ -22,7 +22,7 @@ import { pairOf, pathTo } from '../vectorPairs.js'
 import { MessageBound } from './messageBound.js'
 
 /** Limit on the steps of a run beyond the bound, where each step may make the states larger and slower. */
-const maxWiderSteps = 40
+const maxStepsBeyondBound = 40
 
 /** A real run that leaves the bound of a check, and violates a property. */
 export interface RunBeyond {
@@ -42,7 +42,7 @@ export interface BeyondTask {
   readonly isRelative: boolean
   readonly maxInsideStates: number
   /** Limit on the states explored beyond the soft bounds: the default child limit and the message count. */
-  readonly maxWiderStates: number
+  readonly maxStatesBeyond: number
 }
 
 /**
@@ -64,7 +64,7 @@ export class BeyondSearch {
   readonly #within: { readonly declared: StatePredicate; readonly lifted: StatePredicate }
   /** States inside the bound with a step that crosses only a soft bound. */
   readonly #exits = new Set<number>()
-  #isWider = false
+  #isBeyondBound = false
 
   constructor(
     readonly model: Model,
@@ -109,21 +109,21 @@ export class BeyondSearch {
   /** Yields after each state. */
   *run(): Generator<void, void> {
     const store = this.#store
-    const { sought, maxInsideStates, maxWiderStates } = this.task
-    const isNeeded = () => this.#exits.size < maxWiderStates || sought.some((name) => !this.#runs.has(name))
+    const { sought, maxInsideStates, maxStatesBeyond } = this.task
+    const isNeeded = () => this.#exits.size < maxStatesBeyond || sought.some((name) => !this.#runs.has(name))
     this.#start()
     let state = 0
     for (; state < Math.min(store.size, maxInsideStates) && isNeeded(); state++) yield this.#expand(state)
     this.isComplete = state === store.size
 
-    this.#isWider = true
+    this.#isBeyondBound = true
     const first = store.size
     this.#start()
     for (const exit of this.#exits) yield this.#expand(exit)
     let [steps, levelEnd] = [1, store.size]
-    for (state = first; state < Math.min(store.size, first + maxWiderStates); state++) {
+    for (state = first; state < Math.min(store.size, first + maxStatesBeyond); state++) {
       if (state === levelEnd) [steps, levelEnd] = [steps + 1, store.size]
-      if (steps === maxWiderSteps || this.task.names.every((name) => this.#runs.has(name))) return
+      if (steps === maxStepsBeyondBound || this.task.names.every((name) => this.#runs.has(name))) return
       yield this.#expand(state)
     }
   }
@@ -146,7 +146,7 @@ export class BeyondSearch {
       stepsFrom(successors, pair, () => !this.task.isRelative || relative!.isInside(successors)),
     )
     if (!steps) return
-    if (this.#isWider && !successors.progress && timerBudgets.overdrawn(before.locals).length === 0) {
+    if (this.#isBeyondBound && !successors.progress && timerBudgets.overdrawn(before.locals).length === 0) {
       const from = this.#store.predecessor(state)
       this.#record(from, before, false, (test) => test.isAboutDeadlocks && test.isDecidedByDeadlock(before))
     }
@@ -159,7 +159,7 @@ export class BeyondSearch {
   /** @param from the state before; -1 for an initial state */
   #visit(from: number, state: StateVectors, violates: (test: PropertyTest) => boolean, action?: CodedAction): void {
     const { configuration, locals, network } = state
-    if (!this.#isWider && this.#unlessFailing(() => this.#judge.inside(configuration, locals, network))) {
+    if (!this.#isBeyondBound && this.#unlessFailing(() => this.#judge.inside(configuration, locals, network))) {
       this.#add(from, state)
       return
     }
@@ -167,8 +167,8 @@ export class BeyondSearch {
     const isLast = this.#hasDeclaredExcess(locals) || !this.#admits('lifted', state)
     this.#record(from, state, isLast, violates, action)
     if (isLast) return
-    if (this.#isWider) this.#add(from, state)
-    else if (from >= 0 && this.#exits.size < this.task.maxWiderStates) this.#exits.add(from)
+    if (this.#isBeyondBound) this.#add(from, state)
+    else if (from >= 0 && this.#exits.size < this.task.maxStatesBeyond) this.#exits.add(from)
   }
 
   /** Records the run to a state for each property that has no counterexample yet and that the state violates. */

@@ -52,6 +52,7 @@ export interface BorderFacts {
 export interface CutFacts {
   /** The parts of `within`, and `growing.apart`, that have excluded a state. */
   readonly met: readonly BoundReport[]
+  /** This key is stored in the checkpoints of clusters, so it cannot be renamed. */
   readonly survey: CutScanFacts
 }
 

@@ -63,17 +63,17 @@ export class MessageBound {
   }
 }
 
-interface Uncounted extends Protocol {
+interface UncountedProtocol extends Protocol {
   /** `within` as its author wrote it. */
   readonly declaredWithin?: Within
 }
 
 /** The protocol without its bound on the number of messages. */
-export const withoutCount = (protocol: Protocol, bound: MessageBound): Uncounted => ({
+export const withoutCount = (protocol: Protocol, bound: MessageBound): UncountedProtocol => ({
   ...protocol,
   within: (state) => bound.admitsUncounted(state),
   declaredWithin: bound.within,
 })
 
-export const declaredWithin = (protocol: Uncounted): Within | undefined =>
+export const declaredWithin = (protocol: UncountedProtocol): Within | undefined =>
   protocol.declaredWithin ?? unprepared(protocol).within

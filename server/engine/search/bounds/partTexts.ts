@@ -41,7 +41,7 @@ export function boundOf(
     return typeof value === 'number' ? value : undefined
   }
   const textOf = (part: AnyNode) =>
-    tidied(
+    tidiedSource(
       rewritten(
         source,
         part,
@@ -67,7 +67,10 @@ export function boundOf(
 }
 
 /** A bound that can only be shown as it is written. */
-export const sourceBound = (text: string): BoundReport => ({ kind: 'within', text: shortened(tidied(text), maxChars) })
+export const sourceBound = (text: string): BoundReport => ({
+  kind: 'within',
+  text: shortened(tidiedSource(text), maxChars),
+})
 
-const tidied = (text: string): string =>
+const tidiedSource = (text: string): string =>
   writtenText({ text }, { start: 0, end: text.length }).replace(/(?<![\w$.])context\./g, '')

@@ -120,7 +120,7 @@ const isTimed = <M extends ScheduledState>({ model, successors }: Stepper<M>): b
  */
 export function advanceTime<M extends ScheduledState>(stepper: Stepper<M>, quiet: M): M | undefined {
   const { model, agenda, successors } = stepper
-  const soonest = agenda.soonest(quiet.dues)
+  const soonest = agenda.msToNextTimer(quiet.dues)
   let moment = quiet
   stepper.load(moment)
   let left = soonest === never ? 1 : soonest
@@ -134,6 +134,6 @@ export function advanceTime<M extends ScheduledState>(stepper: Stepper<M>, quiet
   }
   // The model omits ticks that change nothing, as when only a promise is pending. Time must still advance.
   const mayPass = () => !isTimed(stepper) || model.nodes.every((_, node) => successors.timeOf(node))
-  if (!ticks && soonest !== never && mayPass()) return { ...agenda.later(moment, left), burst: 0 }
+  if (!ticks && soonest !== never && mayPass()) return { ...agenda.advanced(moment, left), burst: 0 }
   return moment.trail !== quiet.trail || quiet.burst >= maxBurst(model) ? { ...moment, burst: 0 } : undefined
 }

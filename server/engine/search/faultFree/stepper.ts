@@ -119,7 +119,7 @@ export function schedulerStateAfter(
   if (node >= 0 && !model.localStates.all[successors.configuration[node]].up) dues = dues.with(node, 0)
   if (!isPlain) queue = agenda.reconciled(queue, successors)
   const next = { queue, dues, now: from.now, cut: from.cut, burst: from.burst + 1 }
-  return kind === ActionKind.tick ? agenda.later(next, Math.ceil(model.clock!.ways.all[a].length / 1000)) : next
+  return kind === ActionKind.tick ? agenda.advanced(next, Math.ceil(model.clock!.ways.all[a].length / 1000)) : next
 }
 
 /** Might the step to the loaded successor have broken a connection, or used a broken one? */

@@ -34,7 +34,7 @@ export const mayReorderSends = ({ timing }: Protocol, { checkpoint, order }: Che
 export const maxNodes = 31
 
 /** Roles with several nodes. */
-export const severalOf = ({ nodes }: Protocol): string[] =>
+export const multiNodeRoles = ({ nodes }: Protocol): string[] =>
   Object.entries(nodes).flatMap(([role, { count = 1 }]) => (count > 1 ? [role] : []))
 
 function refuseSymmetry(why: string): never {

@@ -198,7 +198,7 @@ export class FaultPhase {
   /** Picks the index of the message to deliver next, according to the run's delivery order. */
   #nextOf(due: readonly InFlightMessage[]): number {
     const { order } = this.rates
-    if (order === 'sent') return due.indexOf(minBy(due, ({ age }) => age)!)
+    if (order === 'sent') return due.indexOf(minBy(due, ({ sequence }) => sequence)!)
     let best = due.length > 1 ? this.random.below(due.length) : 0
     if (order === 'any') return best
     // Messages sent in the same step are unordered, so the random start breaks ties.

@@ -43,11 +43,11 @@ interface BestRun {
   faults: FaultSettings
   /** The number of continuations that set no new record; `wasted` is their total steps. */
   failures: number
-  wasted: number
+  wastedSteps: number
   /** The longest streak of failures that still ended in a new record. */
   worstStreak: number
   /** The total steps spent on this value. The value with the fewest is explored next. */
-  spent: number
+  spentSteps: number
   /** True if the value was still rising when its run hit the length limit. */
   roseUntilLimit: boolean
   /** True if the value has set enough records to count as rising. */
@@ -246,7 +246,8 @@ export class GrowthFinder implements RunObserver {
   /** The best run of the undecided value that has received the fewest steps so far. */
   get #leastExplored(): BestRun | undefined {
     const isFocused = this.#risen.length === 0
-    const costOf = ({ spent, trend }: BestRun) => (isFocused && isFollower(trend) ? spent / followerShare : spent)
+    const costOf = ({ spentSteps, trend }: BestRun) =>
+      isFocused && isFollower(trend) ? spentSteps / followerShare : spentSteps
     const open = this.#open
     return open.reduce((least, each) => (costOf(each) < costOf(least) ? each : least), open[0])
   }
@@ -315,7 +316,12 @@ export class GrowthFinder implements RunObserver {
       yield* this.#unlessThrown(() => this.#continueFrom(best))
       const steps = this.#runs.world.work - work
       if (!best) this.#freshRuns++
-      else Object.assign(best, { failures: best.failures + 1, wasted: best.wasted + steps, spent: best.spent + steps })
+      else
+        Object.assign(best, {
+          failures: best.failures + 1,
+          wasted: best.wastedSteps + steps,
+          spent: best.spentSteps + steps,
+        })
       this.#keepBestRuns(best, steps)
     }
   }
@@ -375,16 +381,16 @@ export class GrowthFinder implements RunObserver {
         continue
       }
       const worstStreak = best ? Math.max(best.worstStreak, best.failures - Number(best === continued)) : 0
-      const spent = (best?.spent ?? 0) + (best === continued ? 0 : steps)
+      const spent = (best?.spentSteps ?? 0) + (best === continued ? 0 : steps)
       trend.isCopy &&= best?.trend.isCopy ?? true
       this.#bestRuns.set(key, {
         trend,
         script: { setting, moves },
         faults: this.#faultSettings,
         failures: 0,
-        wasted: 0,
+        wastedSteps: 0,
         worstStreak,
-        spent,
+        spentSteps: spent,
         roseUntilLimit: isTop,
         hasRisen: trend.recordMoves.length >= this.model.nodes.length + minRecords.toRise,
       })
@@ -407,8 +413,12 @@ const isPromising = ({ trend, hasRisen }: BestRun): boolean =>
   !hasRisen && !isFollower(trend) && trend.rise.unit === 'value' && trend.recordMoves.length > minRecords.toClimb
 
 function isCapped(best: BestRun): boolean {
-  const { roseUntilLimit, failures, wasted, worstStreak } = best
+  const { roseUntilLimit, failures, wastedSteps, worstStreak } = best
   const least =
-    wasted >= capCriteria.steps ? capCriteria.fewer : isPromising(best) ? capCriteria.ofCounter : capCriteria.failures
+    wastedSteps >= capCriteria.steps
+      ? capCriteria.fewer
+      : isPromising(best)
+        ? capCriteria.ofCounter
+        : capCriteria.failures
   return !roseUntilLimit && failures >= Math.max(least, capCriteria.streaks * worstStreak)
 }

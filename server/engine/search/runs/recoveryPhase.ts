@@ -18,7 +18,7 @@ export interface MissedGoal {
 export interface MinRecovery {
   readonly waits: number
   /** The minimum model time, as a multiple of the longest timer. */
-  readonly times: number
+  readonly timerMultiple: number
   /** Once the world's total work exceeds this, the phase ends early, unless a goal is pending. */
   readonly work: number
 }
@@ -73,11 +73,12 @@ export class RecoveryPhase {
         } else if (spell) {
           const staysRight =
             waits - spell.lastWait >= waitLimits.few &&
-            alarms.now - spell.lastTime >= Math.min(1, least.times) * longest
+            alarms.now - spell.lastTime >= Math.min(1, least.timerMultiple) * longest
           if (staysRight || !mustHoldForever(goals[goal])) spells[goal] = undefined
         }
       }
-      const isLong = (waits >= least.waits && alarms.now - start >= least.times * longest) || world.work > least.work
+      const isLong =
+        (waits >= least.waits && alarms.now - start >= least.timerMultiple * longest) || world.work > least.work
       const isWatched = spells.some((spell) => spell && spell.stem < maxMoves)
       if (isAtRest || world.isOvergrown || (!isWatched && (isLong || world.moves.length >= maxMoves))) return undefined
       const { length } = world.moves

@@ -251,7 +251,11 @@ export class RunGenerator {
         return watch.passed.count >= milestones
           ? { ...wanted, moves: world.moves.slice(0, watch.passed.moves) }
           : undefined
-      const least = { waits: wanted.claim === 'stuck' ? waitLimits.few : waitLimits.most, times: 0, work: Infinity }
+      const least = {
+        waits: wanted.claim === 'stuck' ? waitLimits.few : waitLimits.most,
+        timerMultiple: 0,
+        work: Infinity,
+      }
       const proposal = this.#proposalOf(yield* this.#runRecovery(least, maxMoves + 1))
       return proposal?.claim === wanted.claim ? proposal : undefined
     } catch (error) {
@@ -280,8 +284,12 @@ export class RunGenerator {
     const { work } = world
     const isLong = this.#longRecoveryWork <= longRecoveries.share * work
     const least = isLong
-      ? { waits: waitLimits.many, times: longRunTimerMultiple, work: work + Math.max(longRecoveries.work, work / 2) }
-      : { waits: watch.goals.length > 0 ? waitLimits.few : 0, times: 0, work: Number.POSITIVE_INFINITY }
+      ? {
+          waits: waitLimits.many,
+          timerMultiple: longRunTimerMultiple,
+          work: work + Math.max(longRecoveries.work, work / 2),
+        }
+      : { waits: watch.goals.length > 0 ? waitLimits.few : 0, timerMultiple: 0, work: Number.POSITIVE_INFINITY }
     const stuck = yield* this.#runRecovery(least, this.options.depth)
     if (isLong) this.#longRecoveryWork += world.work - work
     return stuck

@@ -7,7 +7,7 @@ import { workPerSlice } from './slices.js'
 /** Number of states to expand between two readings of the clock. */
 const usualStride = 256
 /** Above this many symmetry permutations the stride shrinks, since a predicate may be evaluated once for each. */
-const fewRenamings = 120
+const maxRenamingsAtFullStride = 120
 /** If a stride takes longer than this, the next one is shortened. */
 const maxStrideMs = 250
 
@@ -23,8 +23,8 @@ export class Levels implements Schedule {
   #stride: number
 
   constructor(readonly search: Search) {
-    const renamings = Math.max(fewRenamings, search.reductions?.symmetry?.renamings ?? 0)
-    this.#maxStride = workPerSlice(search, Math.ceil((usualStride * fewRenamings) / renamings))
+    const renamings = Math.max(maxRenamingsAtFullStride, search.reductions?.symmetry?.renamings ?? 0)
+    this.#maxStride = workPerSlice(search, Math.ceil((usualStride * maxRenamingsAtFullStride) / renamings))
     this.#stride = this.#maxStride
   }
 
@@ -66,7 +66,7 @@ export class Levels implements Schedule {
     const [from, started] = [expander.cursor, now()]
     const to = Math.min(from + (deferredError ? 1 : this.#stride), this.#end)
     try {
-      if (this.isAtDepthLimit) this.#probe(to)
+      if (this.isAtDepthLimit) this.#visitDepthLimit(to)
       else if (!reducers.some((each) => each.advance?.(to))) expander.advance(to, deferredError ? to : this.#end)
     } catch (error) {
       this.#defer(error)
@@ -89,7 +89,7 @@ export class Levels implements Schedule {
   }
 
   /** Counts the states at the depth limit that have successors, and judges those that are stuck. */
-  #probe(to: number): void {
+  #visitDepthLimit(to: number): void {
     const { search } = this
     const { expander, successors } = search
     search.factsAtDepthLimit ??= search.stepFacts

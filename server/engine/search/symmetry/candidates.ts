@@ -1,6 +1,6 @@
 /** Chooses the roles for which a check tries symmetry reduction. */
 import type { Protocol } from '../../../../protocols/model/index.js'
-import { severalOf } from '../reductions/refusal.js'
+import { multiNodeRoles } from '../reductions/refusal.js'
 
 /** Limit on the size of the symmetry group. Beyond it, verifying one step or predicate could block the check. */
 const maxRenamings = 5040
@@ -12,7 +12,7 @@ export const renamingsOf = ({ nodes }: Protocol, roles: readonly string[]): numb
 
 /** The sets of roles whose nodes may be interchangeable, those with the most renamings first. */
 export function symmetryCandidates(protocol: Protocol): (readonly string[])[] {
-  const several = severalOf(protocol)
+  const several = multiNodeRoles(protocol)
   return [several, ...(several.length > 1 ? several.map((role) => [role]) : [])]
     .filter((roles) => roles.length > 0 && renamingsOf(protocol, roles) <= maxRenamings)
     .sort((one, other) => renamingsOf(protocol, other) - renamingsOf(protocol, one))

@@ -110,7 +110,7 @@ export class Experiments {
       const key = [moment.configuration, moment.network, moment.dues, given.length].join(' ')
       if (seen.has(key)) return seen.get(key)
       seen.set(key, moments.length - 1)
-      longest = Math.max(longest, sideSteps.agenda.longest(moment.dues))
+      longest = Math.max(longest, sideSteps.agenda.msToLastTimer(moment.dues))
       if (moment.now - since > Math.max(times * longest, this.moments.at(-1)!.now)) return undefined
       const waited = sideSteps.wait(moment)
       if (!waited) return moments.length - 1

@@ -163,7 +163,7 @@ export class IterativeDeepening {
     const { moments } = this
     this.stuck.judgeDeadlock(moment)
     this.longestDeadline = Math.max(this.longestDeadline, this.#deadlineIn(moment))
-    this.longestTimer = Math.max(this.longestTimer, moments.agenda.longest(moment.dues), this.longestDeadline)
+    this.longestTimer = Math.max(this.longestTimer, moments.agenda.msToLastTimer(moment.dues), this.longestDeadline)
     for (const { take } of disturbancesOf('free', moments, moment, undefined))
       for (const next of take()) this.#visit(next, this.#ageAfterDisturbing(id))
     const [[waits, milliseconds], later] = [this.#ageOf(id), moments.wait(moment)]

@@ -22,7 +22,7 @@ export class Stretch {
     if (this.#start === undefined) this.#start = now
     else this.waits++
     this.milliseconds = now - this.#start
-    this.#longest = Math.max(this.#longest, this.agenda.longest(dues))
+    this.#longest = Math.max(this.#longest, this.agenda.msToLastTimer(dues))
   }
 
   /** Has it had so many waits, and outlasted its timers? */

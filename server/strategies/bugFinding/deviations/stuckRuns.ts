@@ -116,7 +116,7 @@ export class StuckRuns implements StallFindings {
       b = action.b < 0 ? -1 - position : position
     }
     const left = kind === ActionKind.timer && !model.clock ? agenda.timesLeft(from.dues, a)[b] : 0
-    const due = left > 0 && left < never ? agenda.later(from, left) : from
+    const due = left > 0 && left < never ? agenda.advanced(from, left) : from
     const isStart = kind === ActionKind.restart || kind === ActionKind.join
     const taken = moments.take({ ...due, burst: 0 }, isStart ? { kind, a } : { kind, a, b })
     return taken?.find(({ trail }) => isLike(trail, action))

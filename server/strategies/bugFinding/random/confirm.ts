@@ -50,7 +50,7 @@ export class Follower {
 
   #take(before: Moment, move: RunMove): Moment | undefined {
     const { moments } = this
-    const from = { ...(move.waited > 0 ? moments.agenda.later(before, move.waited / 1000) : before), burst: 0 }
+    const from = { ...(move.waited > 0 ? moments.agenda.advanced(before, move.waited / 1000) : before), burst: 0 }
     moments.load(from)
     const outcomes = firstResult(this.#candidatesFor(move), (wanted) => moments.take(from, wanted))
     return outcomes?.find(({ trail }) => areSame(trail.step?.choices, move.choices)) ?? outcomes?.[0]
@@ -124,7 +124,7 @@ export class Follower {
       if (!ticks) {
         const isTimed = model.environment.at(search.successors.configuration[model.nodes.length], slot.stabilise) === 0
         if (isTimed && !model.nodes.every((_, node) => search.successors.timeOf(node))) return undefined
-        moment = agenda.later(moment, Math.ceil(this.#owed / 1000))
+        moment = agenda.advanced(moment, Math.ceil(this.#owed / 1000))
         this.#owed = 0
       } else {
         moment = ticks[0]

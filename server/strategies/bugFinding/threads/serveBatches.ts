@@ -12,7 +12,7 @@ import type { BatchEnd, BatchState, BatchTask } from './batchTask.js'
 export function serveBatches(declared: Protocol, { milestones }: CheckOptions = {}): Handler<BatchTask, BatchEnd> {
   return async ({ names, suspected, seed, checked, incidents, options, thresholds }, { signal, progress }) => {
     let end: BatchEnd | undefined
-    async function errand(first: Attempt): Promise<CheckReport> {
+    async function workerTask(first: Attempt): Promise<CheckReport> {
       const protocol = prepared(withOnlyProperties(declared, checked), declared, incidents)
       const batch = new Batch(first, { protocol, names, suspected, seed, member: 'randomRuns' }, () => false)
       for (await batch.takeTurn(); !batch.hasEnded; await batch.takeTurn()) progress(stateOf(batch))
@@ -22,7 +22,7 @@ export function serveBatches(declared: Protocol, { milestones }: CheckOptions = 
     }
     const { untilViolation, ...own } = options
     const given = { ...own, milestones, signal, threads: 1 } as CheckOptions
-    await checkWith({ errand, thresholds, untilViolation, isSpeculative: true }, declared, given)
+    await checkWith({ workerTask, thresholds, untilViolation, isSpeculative: true }, declared, given)
     return end!
   }
 }

@@ -151,7 +151,7 @@ test('the counts are repeated while no search reports, and an error of the callb
     joint.end(attempt)
     while (counts.length < 2) await sleep(10)
   }
-  await assert.rejects(joint.during(attempt, work), /from the callback/)
+  await assert.rejects(joint.withHeartbeat(attempt, work), /from the callback/)
   assert.deepEqual(counts, [9, 9])
 })
 
@@ -168,7 +168,7 @@ test('the progress of a long check has what will end it', async () => {
       options: { ...options, progress: (now: CheckProgress) => (latest = now) },
     } as unknown as Attempt
     const joint = new CombinedProgress()
-    await joint.during(attempt, async () => joint.begin(attempt)!({ ...progress, growing: undefined, ...more }))
+    await joint.withHeartbeat(attempt, async () => joint.begin(attempt)!({ ...progress, growing: undefined, ...more }))
     return latest!.endsBy && Object.keys(latest!.endsBy)
   }
   const growing = { of: 'epoch of node', unit: 'value', largest: 9 } as const

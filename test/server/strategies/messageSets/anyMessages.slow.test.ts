@@ -5,7 +5,7 @@ import { reportText } from '../../../../server/common/text/report.js'
 import { thresholds } from '../../../../server/engine/checker/attempts/thresholds.js'
 import { checkWith } from '../../../../server/engine/checker/check.js'
 import { check } from '../../../../server/engine/checker/index.js'
-import { worthThreads } from '../../../../server/engine/search/options.js'
+import { startThreadsAfter } from '../../../../server/engine/search/options.js'
 import { longTest, test } from '../../../effort.js'
 import { ccfPreVote } from '../../../models/bugs/ccfPreVote.js'
 import { replay } from '../../../oracles/reference/replay.js'
@@ -77,7 +77,7 @@ test('the number of threads changes no verdict, run or count', async () => {
   for (const last of ['overpaid', 'few messages'] as const) {
     const resultWith = async (threads: number) => {
       const only = ['paid once', 'one unpaid', last] as const
-      const { properties, statistics } = await check(market, { threads, only, states: 2 * worthThreads.states })
+      const { properties, statistics } = await check(market, { threads, only, states: 2 * startThreadsAfter.states })
       assert.equal(properties['paid once'].anyMessages, true)
       return [properties['paid once'], properties['one unpaid'], properties[last].verdict, statistics.distinct]
     }

@@ -34,7 +34,7 @@ export async function lookBeyondBound(
   const { borders, checkedBeyondBound = [] } = evidence
   if (!borders.protocol.within || report.statistics.outside === 0) return report
   const task = beyondTaskOf(report, borders, checkedBeyondBound)
-  if (task.names.length === 0 || (task.maxWiderStates === 0 && task.sought.length === 0)) return report
+  if (task.names.length === 0 || (task.maxStatesBeyond === 0 && task.sought.length === 0)) return report
   const model = borders.model ?? pure(() => new Model(borders.protocol))
   const search = pure(() => new BeyondSearch(model, task))
   await unlessTimedOut(clock.runProbe(search))
@@ -79,7 +79,7 @@ function beyondTaskOf(report: CheckReport, borders: BorderHistory, judged: reado
     countsMessages,
     isRelative: borders.isRelative,
     maxInsideStates: statesFor(guaranteesOf(statistics).states === 'covering' ? 'covering' : 'real'),
-    maxWiderStates: boundsChildren(report) ? statesFor('moreChildren') : needsMessages ? statesFor('moreMessages') : 0,
+    maxStatesBeyond: boundsChildren(report) ? statesFor('moreChildren') : needsMessages ? statesFor('moreMessages') : 0,
   }
 }
 

@@ -122,7 +122,7 @@ export class Alarms {
   }
 
   /** Advances time. @param way how far each node's clock advances. Default: all by the same amount. */
-  pass(microseconds: number, way?: Way): void {
+  advance(microseconds: number, way?: Way): void {
     this.now += microseconds
     for (let node = 0; node < this.times.length; node++) this.times[node] += way ? way.clocks[node] : microseconds
   }

@@ -17,7 +17,7 @@ export interface InFlightMessage {
   readonly origin: number
   readonly ordinal: number
   /** A sequence number that increases with each message sent in the run. */
-  readonly age: number
+  readonly sequence: number
   /** Microseconds until its deadline, in a timed model. */
   left: number
   /** The local state in which its receiver has last deferred it. */
@@ -203,7 +203,7 @@ export class Network {
   }
 
   /** Advances time. @param isTimed true if delivery deadlines are in force, and so count down */
-  pass(microseconds: number, isTimed: boolean): void {
+  advance(microseconds: number, isTimed: boolean): void {
     const { localStates, protocol, times } = this.model
     const isRunning = (flight: InFlightMessage) =>
       (flight.envelope.order || localStates.all[this.configuration[flight.to]].isReachable) &&
@@ -259,6 +259,16 @@ export class Network {
   #put(envelope: Envelope, ordinal: number, left: number): void {
     const { from, to } = envelope
     const { origin } = this
-    this.inboxes[to].push({ envelope, from, to, origin, ordinal, age: this.#sent++, left, deferredIn: -1, dueAt: -1 })
+    this.inboxes[to].push({
+      envelope,
+      from,
+      to,
+      origin,
+      ordinal,
+      sequence: this.#sent++,
+      left,
+      deferredIn: -1,
+      dueAt: -1,
+    })
   }
 }

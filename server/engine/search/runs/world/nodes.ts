@@ -27,7 +27,7 @@ const workCosts = { start: 3, cachedStep: 0.5, newStep: 12, valuesPerStep: 64 }
 const cacheTrial = { steps: 2000, newShare: 1 / 3 }
 
 /** The size of a node's context is measured once in this many of its steps. */
-const measuredEvery = 4
+const measureIntervalSteps = 4
 
 export class Nodes {
   /** Work so far. The unit is one in-place step on a small context. */
@@ -46,7 +46,7 @@ export class Nodes {
   readonly #sizes: number[]
   readonly #picking = new PickingAtOnce(({ length }, _, place) => this.pick(length, place))
   /** Can messages for a node skip interning? Not in a set network, where equal messages must merge. */
-  readonly #passes: (node: number) => boolean
+  readonly #skipsInterning: (node: number) => boolean
 
   /** @param locals the run's local states, by node */
   constructor(
@@ -60,7 +60,7 @@ export class Nodes {
     )
     this.#steps = model.nodes.map(() => 0)
     this.#sizes = model.nodes.map(() => 0)
-    this.#passes = (node) => this.#canOwn[node] && model.mailboxes.discipline !== 'set'
+    this.#skipsInterning = (node) => this.#canOwn[node] && model.mailboxes.discipline !== 'set'
   }
 
   begin(): void {
@@ -143,7 +143,7 @@ export class Nodes {
   }
 
   #owner(node: number): OwnedNode | undefined {
-    if (this.#steps[node]++ % measuredEvery === 0) this.#measure(node)
+    if (this.#steps[node]++ % measureIntervalSteps === 0) this.#measure(node)
     this.work += this.#sizes[node] / workCosts.valuesPerStep
     const owned = this.#owned[node]
     if (owned?.isOwner) return owned
@@ -156,7 +156,7 @@ export class Nodes {
     )
       return undefined
     this.work++
-    return (this.#owned[node] = localStates.own(this.locals[node], false, this.#passes))
+    return (this.#owned[node] = localStates.own(this.locals[node], false, this.#skipsInterning))
   }
 
   #measure(node: number): void {

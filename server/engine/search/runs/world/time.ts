@@ -40,7 +40,7 @@ export function takeOverdue(world: World, pick: ChoicePicker): boolean {
   const { all, times } = world.alarms
   if (!world.isTimed) return false
   const overdue = world.network.ready().filter(({ left }) => left === 0)
-  if (overdue.sort((one, other) => one.age - other.age).some((flight) => world.deliver(flight))) return true
+  if (overdue.sort((one, other) => one.sequence - other.sequence).some((flight) => world.deliver(flight))) return true
   return all.some((alarms, node) =>
     alarms.some(({ latest }, place) => latest <= times[node] && fireOneOutcome(world, node, place, pick)),
   )

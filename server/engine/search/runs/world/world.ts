@@ -314,7 +314,7 @@ export class World {
     if (!this.mayRestart(node)) return false
     const move = this.#begin(ActionKind.restart, node)
     this.#environment = this.model.environment.afterRecovery(this.#environment, node)
-    return this.#end(move, this.#started(node))
+    return this.#end(move, this.#startStep(node))
   }
 
   mayJoin(node: number): boolean {
@@ -328,7 +328,7 @@ export class World {
     if (!this.mayJoin(node)) return false
     const move = this.#begin(ActionKind.join, node)
     this.#spend(slot.join)
-    return this.#end(move, this.#started(node))
+    return this.#end(move, this.#startStep(node))
   }
 
   leave(node: number): boolean {
@@ -370,7 +370,7 @@ export class World {
     return this.#end(move)
   }
 
-  /** @param pair one of `Connections.pairs` */
+  /** Breaks the connection between one of `Connections.pairs`. */
   disconnect([a, b]: readonly [number, number]): boolean {
     const { connections, environment } = this.model
     const { breakSlot } = environment
@@ -399,7 +399,7 @@ export class World {
   wait(microseconds: number): boolean {
     const { alarms, network, isTimed } = this
     if (!this.hasTicks) {
-      alarms.pass(microseconds)
+      alarms.advance(microseconds)
       this.#waited += microseconds
       return true
     }
@@ -414,8 +414,8 @@ export class World {
     const move = this.#begin(ActionKind.tick, -1, way ? way.length : ticks * tick)
     move.way = way
     this.nodes.work += way ? 4 : 0.5
-    alarms.pass(move.operand, way)
-    network.pass(move.operand, isTimed)
+    alarms.advance(move.operand, way)
+    network.advance(move.operand, isTimed)
     return this.#end(move)
   }
 
@@ -445,7 +445,7 @@ export class World {
     this.#environment = this.model.environment.spend(this.#environment, budget)
   }
 
-  #started(node: number): Step {
+  #startStep(node: number): Step {
     return this.nodes.general(() => this.model.localStates.restart(this.configuration[node]))
   }
 

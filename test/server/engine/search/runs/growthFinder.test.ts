@@ -81,7 +81,7 @@ const duel: Trap = {
   },
 }
 
-test('the survey finds a ticket that rises only in a duel, and knows its copy', () => {
+test('the growth probe finds a ticket that rises only in a duel, and knows its copy', () => {
   const { values, growing, copies } = surveyed(duel).rises
   assert.equal(values, 'endless')
   assert.deepEqual([growing.map(({ of }) => of).sort(), copies], [['highest of b', 'ticket of a'], ['highest of b']])
