@@ -26,7 +26,7 @@ export const extensions: readonly ExtensionLoader[] = [
     load: async () => (await import('./macroSteps/search.js')).macroSteps,
   },
   {
-    // With partial order, that search adds symmetry itself.
+    // The partial-order search applies symmetry itself.
     isNeeded: (plan) => plan.symmetry && !plan.partialOrder,
     load: async () => (await import('./symmetry/search.js')).symmetry,
   },

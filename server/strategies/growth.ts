@@ -9,7 +9,7 @@ import { portionsOf } from '../engine/checker/attempts/thresholds.js'
 import { isLimitOfSize } from '../engine/checker/limits.js'
 import { isUnlimited, withoutCopies, workOf } from '../engine/search/index.js'
 
-/** After a limit, the probe may have done as much work as the full search, within this range of portions. */
+/** After a limit, the probe may do as much work as the full search did, clamped to this range of portions. */
 const lastPortions = { min: 4, max: 32 }
 
 /** Gives the growth probe its turns. It has no verdicts, but tells the other strategies what keeps growing. */
@@ -25,7 +25,7 @@ export class Growth extends Strategy {
     return this.attempt.evidence.probe.work
   }
 
-  /** Late pauses are rare, so the probe cannot wait until the time for an endless model is up. */
+  /** Pauses become rare late in a search, so the probe must run well before the time limit for endless models. */
   override get isUrgent(): boolean {
     return this.#isUrgent
   }
@@ -42,7 +42,7 @@ export class Growth extends Strategy {
     return evidence.probe.step(clock, thresholds.portion)
   }
 
-  /** Names what grows as the cause of a limit. After few states, a higher limit is the thing to try. */
+  /** Reports what grows as the cause of a limit, unless the search was so small that a higher limit may do. */
   override async merge(report: CheckReport): Promise<CheckReport> {
     const { evidence, clock, thresholds, options, isMain, isSpeculative } = this.attempt
     const { limits, statistics } = report
@@ -61,7 +61,7 @@ export class Growth extends Strategy {
   }
 }
 
-/** What the search has found comes first, because it may have a proof and a place. */
+/** Merges the growth found by the search and by the probe. The search's is first: it may have a proof and place. */
 function joined(found: Growing | undefined, probed: readonly Growing[]): readonly Growing[] {
   if (!found) return probed
   const same = probed.find(({ of, unit }) => unit === found.unit && (of === found.of || unit === 'messages'))

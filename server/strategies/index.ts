@@ -1,6 +1,6 @@
 /**
- * The strategies that take turns with the full search, and the schedule; see `nextTurn`. The two columns are for a model
- * that seems finite, and for one whose values or messages keep growing. Verdicts join the report in the order of the rows.
+ * The strategies that take turns with the full search, and their schedule; see `nextTurn`. Each pair has one figure for
+ * a model that seems finite, and one for a model that keeps growing. Verdicts join the report in row order.
  */
 import type { StrategyRow } from '../engine/checker/attempts/portfolio/strategy.js'
 

@@ -1,4 +1,4 @@
-/** An `unknown` names what has ruled out each stronger search, so that the author knows what to change. */
+/** Adds to an `unknown` what ruled out each stronger search, so that the author knows what to change. */
 
 import { ProtocolError } from '../../protocols/model/index.js'
 import { type StrongerSearch, searchNames } from '../common/report/obstacles.js'
@@ -14,7 +14,7 @@ export function sayWhy(report: CheckReport, attempt: Attempt): CheckReport {
   if (attempt.turns) return report
   const { limits, properties, statistics, growing, large } = report
   const open = declaredNames(attempt.protocol).filter((name) => properties[name].verdict === 'unknown')
-  // No other search gets to the end of a context that grows for ever, and a single node has no orders of steps to save.
+  // No other search can exhaust a context that grows forever, and a single node has no interleavings to reduce.
   const isHopeless = (growing?.endless && growing.unit !== 'messages') || isSingleNode(attempt)
   const isRandom = !['breadth-first', 'depth-first', undefined].includes(attempt.options.order)
   if (!limits.some(isLimitOfSize) || (open.length === 0 && report.verdict !== 'unknown') || isRandom) return report
@@ -32,7 +32,7 @@ export function sayWhy(report: CheckReport, attempt: Attempt): CheckReport {
 const isSingleNode = ({ protocol }: Attempt): boolean =>
   Object.keys(protocol.nodes).length === 1 && multiNodeRoles(protocol).length === 0
 
-/** What rules out a search whatever the machines do. A check that has met its limit early has tried none. */
+/** Records the obstacles that follow from the declaration alone. A check that hit its limit early tried no search. */
 function noteDeclared({ protocol, options, evidence: { borders, obstacles } }: Attempt): void {
   const { model } = borders
   if (multiNodeRoles(protocol).length === 0) obstacles.note('symmetry', 'no role has several nodes')

@@ -1,6 +1,6 @@
 /**
- * Iterative deepening: checks the protocol under a bound, and then under ever wider ones. Each is an ordinary check, so it
- * assumes nothing new. But we have chosen the bound, and the author has not: so the property stays `unknown`.
+ * Iterative deepening: checks the protocol under ever wider bounds. Each is an ordinary check, so it adds no
+ * assumption. The author did not choose the bound, though, so a property that holds within it stays `unknown`.
  */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { type Hint, missesBug, type TriedBound } from '../../common/report/hints.js'
@@ -26,7 +26,7 @@ import { OldBugs } from './oldBugs.js'
 
 export interface Bound extends BoundedVariant {
   readonly facts: TriedBound
-  /** What the counterexample of an earlier version needs. Without this, that version is checked under the bound. */
+  /** The bound that an earlier version's counterexample needs. If absent, that version is checked under the bound. */
   neededBy?(name: string): Pick<TriedBound, 'needed' | 'includesBug'> | undefined
 }
 
@@ -36,23 +36,24 @@ interface Trial {
   readonly bound: Bound
   readonly names: readonly string[]
   readonly turns: Turns
-  /** Is it a check of an earlier version? */
+  /** Whether it checks an earlier, faulty version instead of the current one. */
   readonly isOfOldBug: boolean
 }
 
 /**
- * In portions of work. A bound that takes more than `ofLast` is the last one, since the author will repeat it in each
- * check. After `ofEndless`, a growth probe gets `ofProbe` to show that it has no end. After a limit, a strategy may do `afterLimit`, or four times the work of the search, up to `mostAfterLimit`.
+ * Work thresholds, in portions. A bound that costs more than `lastBound` is the last, since the author will pay for it
+ * in every check. After `beforeProbe`, a growth probe gets `probe` to show that the trial is endless. After the full
+ * search hits a limit, the budget is four times its work, clamped between `afterLimit` and `mostAfterLimit`.
  */
 const portions = { ofLast: 50, ofEndless: 8, ofProbe: 4, afterLimit: 4, mostAfterLimit: 128 }
 
-/** The check itself seeks bugs among more runs than a trial has. */
+/** Switched off in trials: the main check runs these searches on a superset of a trial's runs. */
 const searchesForBugs = ['mishaps', 'randomRuns', 'rounds', 'novelty', 'persuasion']
 
 export abstract class Deepening extends Strategy {
-  /** Is it only for a check in which no other strategy has a bound to offer? */
+  /** Whether to run only if no other strategy has a bound to suggest. */
   protected readonly isFallback: boolean = false
-  /** Do its bounds cut runs short? Those runs decide liveness. */
+  /** Whether its bounds truncate runs. If so, they cannot decide liveness properties. */
   protected readonly cutsRuns: boolean = false
   readonly #oldBugs = new OldBugs(this.attempt)
   /** By property, the trial with the widest bound that has decided it. */
@@ -66,15 +67,15 @@ export abstract class Deepening extends Strategy {
   static override isRuledOut({ declared, options, isSpeculative, isMain }: Attempt): boolean {
     const { from, order = 'breadth-first', untilViolation } = options
     const isSample = order !== 'breadth-first' && order !== 'depth-first'
-    // Given steps and serial orders belong to the protocol as it is.
+    // A given prefix of steps, or a serial baseline, is only valid for the unbounded protocol.
     return !isMain || isSample || Boolean(isSpeculative || untilViolation || from || baselineOf(declared.properties))
   }
 
-  /** Has the model something to bound? @param report that of the full search, once it has ended */
+  /** Whether the model has anything to bound. @param report the full search's report, once it has ended */
   protected abstract hasBounds(report?: CheckReport): boolean
   /** @param level from 0 @returns `undefined` if there is no wider bound */
   protected abstract boundAt(level: number): Bound | undefined
-  /** @returns whether the bounds so far are outdated */
+  /** Refreshes the bounds. @returns whether the earlier ones are outdated */
   protected update?(): Promise<boolean>
 
   /** A bound only removes runs, so a counterexample inside it is one of the declared protocol. */
@@ -82,7 +83,7 @@ export abstract class Deepening extends Strategy {
     return Object.fromEntries([...this.#violations].map(([name, report]) => [name, report.properties[name]]))
   }
 
-  /** Whoever asks for all states gets these checks only after a limit, unless that limit leaves no time. */
+  /** A check that asks for all states gets trials only after it hits a limit, unless that is a time limit. */
   appliesTo({ awaits, hintsOn, hasRun }: CheckStatus): boolean {
     const { complete, order, seconds } = this.attempt.options
     const mayTakeTurns = seconds !== undefined || !(complete || order === 'depth-first')
@@ -112,7 +113,7 @@ export abstract class Deepening extends Strategy {
     else this.#isOver = true
   }
 
-  /** A search that has met a limit on its size leaves an `unknown`, which needs a bound. */
+  /** If the full search hit a limit, extra turns look for a bound within which each `unknown` property holds. */
   override lastTurns(report: CheckReport): LastTurns | undefined {
     const { properties, limits, statistics } = report
     const { thresholds } = this.attempt
@@ -158,17 +159,17 @@ export abstract class Deepening extends Strategy {
     return new Map(acceptsRuns(this.attempt) ? reports.filter(isViolated) : [])
   }
 
-  /** Does the bound exclude a violation or a goal that the check has met? */
+  /** Whether the bound excludes a violation or witness that the main check has found. */
   #losesRun({ names, turns }: Trial): boolean {
     return names.some((name) => this.#hasRun(name) && !turns.report!.properties[name].trace)
   }
 
-  /** @returns `undefined` if no earlier bug is known that can be compared */
+  /** Whether the trial's bound includes the earlier bug. @returns `undefined` if no comparable bug is known */
   #neededBy({ bound, level }: Trial, name: string): Partial<TriedBound> | undefined {
     return bound.neededBy ? bound.neededBy(name) : this.#oldBugs.factsAt(level, bound)
   }
 
-  /** Is a violation known that no bound includes yet? With a timing, a wider bound seldom ends. */
+  /** Whether a known violation lies outside all bounds so far. False for timed models: wider bounds seldom finish. */
   get #isBelowBug(): boolean {
     const { protocol, earlier } = this.attempt
     const isBelow = (name: string): boolean => {
@@ -184,7 +185,7 @@ export abstract class Deepening extends Strategy {
     return bound !== undefined && this.#oldBugs.replay(this.#level, bound)
   }
 
-  /** An earlier version comes first, because a bound under which it holds too is of no use. */
+  /** Starts the next trial. An earlier version goes first: a bound that hides its bug says nothing about the fix. */
   #begin(isOpen: KnownResults['isOpen']): Trial | undefined {
     const { declared, thresholds, options } = this.attempt
     const level = this.#level
@@ -195,7 +196,7 @@ export abstract class Deepening extends Strategy {
     const version: Protocol = sought?.version ?? declared
     const bounded = unlessThrown(() => version.with(bound.fields), ProtocolError)
     if (!bounded || names.length === 0) return undefined
-    // A bounded model is small or hopeless, so it gets the stronger searches at once.
+    // A bounded model is either small or hopeless, so lower the thresholds to start the stronger searches at once.
     const { few, some, idle } = thresholds
     const hasty = {
       ...thresholds,
@@ -212,7 +213,7 @@ export abstract class Deepening extends Strategy {
     return { level, bound, names, turns: this.turns.at(-1)!, isOfOldBug: sought !== undefined }
   }
 
-  /** Do values rise under a bound that leaves them alone? */
+  /** Whether values keep rising in a trial whose bound does not limit them, so that it will never finish. */
   async #isEndless({ hasEnded, work, attempt: { evidence } }: Turns): Promise<boolean> {
     const { clock, thresholds } = this.attempt
     const { portion } = thresholds
@@ -231,7 +232,7 @@ export abstract class Deepening extends Strategy {
     }
     const { report, hasEnded } = turns
     if (!hasEnded) return
-    // A short search never pauses, and so has told its turns nothing.
+    // A short search never pauses, so its work has not been recorded yet.
     turns.work = Math.max(turns.work, report ? workOf(report.statistics) : 0)
     if (report && isOfOldBug && this.#oldBugs.note(report, level, bound)) return
     this.#level++
@@ -239,7 +240,7 @@ export abstract class Deepening extends Strategy {
     if (!report || isOfOldBug) return
     const hasAnswer = (name: string) => {
       const { verdict, trace } = report.properties[name]
-      // What no run inside the bound reaches may be reached outside.
+      // A goal that is unreachable within the bound may still be reachable outside it.
       return (verdict !== 'violated' || trace) && triedHint(report, name, bound.code)
     }
     for (const name of names.filter(hasAnswer)) this.#reached.set(name, trial)

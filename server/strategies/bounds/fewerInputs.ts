@@ -1,4 +1,4 @@
-/** Smaller budgets of inputs. */
+/** Bounds a protocol by lowering the budgets of its inputs. */
 import { countBy } from 'es-toolkit'
 import type { Protocol } from '../../../protocols/model/index.js'
 import { rangesIn } from '../../../protocols/model/roles/anyNode.js'
@@ -6,7 +6,7 @@ import type { Trace } from '../../common/report/trace/trace.js'
 import { isPlain, sourceOf } from '../../common/wording/expressions.js'
 import type { BoundedVariant } from '../../engine/search/growth/valueBounds.js'
 
-/** @returns `undefined` if no budget is larger, or if one that is larger cannot be written as code */
+/** Caps each input budget. @returns `undefined` if none exceeds the cap, or the change cannot be printed as code */
 export function withFewerInputs({ inputs: declared }: Protocol, most: number): BoundedVariant | undefined {
   const isLarger = ({ max }: { readonly max: number | 'unbounded' }) => max === 'unbounded' || max > most
   const roles = Object.entries(declared).filter(([, list]) => list?.some(isLarger))
@@ -20,7 +20,7 @@ export function withFewerInputs({ inputs: declared }: Protocol, most: number): B
   return { fields: { inputs }, code: `inputs: ${sourceOf(inputs)}` }
 }
 
-/** How often a run gives the same input, at most. */
+/** The largest number of times that any one input occurs in a trace. */
 export function inputsNeededBy({ steps }: Trace): number {
   const events = steps.flatMap(({ action }) => (action.type === 'input' ? JSON.stringify(action.event) : []))
   return Math.max(0, ...Object.values(countBy(events, (event) => event)))

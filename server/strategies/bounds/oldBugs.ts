@@ -1,4 +1,4 @@
-/** Which bounds include the bugs of an earlier version. One does if that version is violated under it. */
+/** Tracks which bounds include the bugs of an earlier version, that is, under which bounds that version still fails. */
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { TriedBound } from '../../common/report/hints.js'
 import type { CheckReport } from '../../common/report/report.js'
@@ -7,7 +7,7 @@ import type { Attempt } from '../../engine/checker/attempts/attempt.js'
 import { pure } from '../../engine/confinement/index.js'
 import type { BoundedVariant } from '../../engine/search/growth/valueBounds.js'
 
-/** Properties of which at least one has to be violated. */
+/** A faulty version, and the properties of which it violates at least one. */
 interface Bug {
   readonly version: Protocol
   readonly names: readonly string[]
@@ -25,17 +25,17 @@ export class OldBugs {
 
   constructor(readonly attempt: Attempt) {}
 
-  /** A bug that no bound includes so far. */
+  /** A bug that no bound has included yet. */
   get sought(): Bug | undefined {
     return this.#all.find(({ names }) => !names.some((name) => this.#shown.has(name)))
   }
 
-  /** Takes the known counterexamples under a bound, which is much cheaper than a search. @returns whether one fits */
+  /** Replays the known counterexamples under a bound, which is cheaper than a search. @returns whether one fits */
   replay(level: number, { fields, facts }: BoundedVariant & { readonly facts: TriedBound }): boolean {
     const earlier = this.attempt.earlier!
     const fitting = this.#all.filter(({ version, names: [name] }) => {
       const [run] = earlier.runsOf(name)
-      // The steps alone do not show that these go on as they should, and a replay may leave `within`.
+      // Replaying the steps alone cannot confirm these kinds of counterexample, and a replay may leave `within`.
       if (!run || run.trap || run.raised || run.deadLetters || 'within' in fields) return false
       if (this.#shown.has(name) || this.#replayed.get(name) === level) return false
       this.#replayed.set(name, level)
@@ -48,7 +48,7 @@ export class OldBugs {
     return fitting.length > 0
   }
 
-  /** Takes the report of an earlier version under a bound. @returns whether it shows a bug */
+  /** Records the report of an earlier version under a bound. @returns whether it shows a bug */
   note({ properties }: CheckReport, level: number, { facts }: { readonly facts: TriedBound }): boolean {
     const violated = Object.keys(properties).filter(
       (name) => properties[name].trace && this.attempt.earlier!.bugs.has(name),
@@ -57,7 +57,7 @@ export class OldBugs {
     return violated.length > 0
   }
 
-  /** @returns `undefined` if there is no earlier version that can be compared */
+  /** Whether the bound at `level` includes the old bugs. @returns `undefined` if no earlier version is comparable */
   factsAt(
     level: number,
     { facts }: { readonly facts: TriedBound },

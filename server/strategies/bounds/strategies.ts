@@ -1,4 +1,4 @@
-/** The bounds that a check tries by itself: on premature timeouts, on rising values, on both, and on inputs. */
+/** The bounds that a check tries automatically: on premature timeouts, on rising values, on both, and on inputs. */
 import type { Growing } from '../../common/report/estimate.js'
 import type { CheckReport } from '../../common/report/report.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
@@ -7,7 +7,7 @@ import { ValueBounds, withinOf } from '../../engine/search/growth/valueBounds.js
 import { type Bound, Deepening } from './deepening.js'
 import { inputsNeededBy, withFewerInputs } from './fewerInputs.js'
 
-/** With terms or timeouts, each further one multiplies the states. */
+/** The bound at each level. It starts in steps of one, because each extra term or timeout multiplies the states. */
 const sizes = [0, 1, 2, 3, 4, 5, 7, 10, 20, 50, 100]
 
 /** A timed model keeps its durations, since they may be what makes it safe. */
@@ -16,7 +16,7 @@ const mayBoundTimeouts = ({ declared, evidence }: Attempt): boolean =>
   declared.prematureTimeouts === undefined &&
   evidence.borders.model?.localStates.table.timerLists.hasTimeouts === true
 
-/** @param other a further bound */
+/** The bound on premature timeouts at a level. @param other a second bound to combine it with */
 function timeoutsAt(level: number, other?: Bound): Bound | undefined {
   const prematureTimeouts = sizes[level]
   if (prematureTimeouts === undefined) return undefined
@@ -37,11 +37,11 @@ export class TimeoutBounds extends Deepening {
   }
 }
 
-/** Lets the rising values rise once, twice, and so on. */
+/** Bounds values that keep rising, such as terms: allows one increase, then two, and so on. */
 export class RisingValueBounds extends Deepening {
   protected override readonly cutsRuns = true
   #bounds: ValueBounds | undefined
-  /** What has grown in the full search itself. */
+  /** The values that the full search itself saw growing. */
   #grown: readonly Growing[] = []
 
   protected hasBounds(report?: CheckReport): boolean {
@@ -59,7 +59,7 @@ export class RisingValueBounds extends Deepening {
     return { ...change, facts: { limits: bounds.limitsAt(rises) }, neededBy }
   }
 
-  /** A value that the probe has named late may be what keeps a trial from ending. */
+  /** Rebuilds the bounds if the growth probe has found another rising value, which may keep a trial from finishing. */
   protected override async update(): Promise<boolean> {
     const { evidence, clock } = this.attempt
     const { rises } = evidence.probe
@@ -72,7 +72,7 @@ export class RisingValueBounds extends Deepening {
   }
 }
 
-/** For a model in which even timely timeouts raise a value. */
+/** Bounds both, for a model in which even timeouts that are not premature raise a value. */
 export class TimeoutAndValueBounds extends RisingValueBounds {
   protected override readonly isFallback = true
 
@@ -86,7 +86,7 @@ export class TimeoutAndValueBounds extends RisingValueBounds {
   }
 }
 
-/** For a model that is just too large. It begins with as many inputs as an old counterexample has. */
+/** Bounds the inputs of a model that is simply too large, starting with as many as an old counterexample needs. */
 export class InputBounds extends Deepening {
   protected override readonly isFallback = true
 

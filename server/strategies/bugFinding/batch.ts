@@ -1,6 +1,6 @@
 /**
- * One search for bugs beside a check. The random hunt is a sequence of such legs, each with the next seed and the same
- * amount of work. A leg depends only on its plan, so any thread can run it: see threads/legsAhead.ts.
+ * One batch of a bug-finding search. A random search is a sequence of batches, with consecutive seeds and equal work. A
+ * batch depends only on its plan, so any thread can run it: see threads/batchesAhead.ts.
  */
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { Established } from '../../common/report/established.js'
@@ -11,15 +11,15 @@ import { establishedBy } from '../../engine/checker/stalls.js'
 import { defaultMemory, type SearchOptions } from '../../engine/search/index.js'
 import { inheritedOptions } from './shared.js'
 
-/** Limits on the tables of a leg, in bytes. A random hunt seldom needs its old steps again. */
+/** Memory limits for a batch's tables. A random search seldom reuses its cached steps, so it needs less. */
 const maxMemory = { deviations: 2 ** 29, others: 2 ** 27 }
 
 export interface BatchPlan {
   /** The check's protocol, prepared for all incidents so far. */
   readonly protocol: Protocol
-  /** The properties that it looks for. */
+  /** The properties to check. */
   readonly names: readonly string[]
-  /** Those among them that an earlier leg has a warning about. */
+  /** Those of them about which an earlier batch has already warned. */
   readonly suspected: readonly string[]
   readonly seed: number
   readonly member: NonNullable<SearchOptions['member']>
@@ -27,9 +27,7 @@ export interface BatchPlan {
 }
 
 export class Batch extends Turns {
-  /**
-   * Has the leg ended only because its work or its memory was used up, or to show a warning? Then the next one follows.
-   */
+  /** Whether the batch ended only for lack of work or memory, or to show a warning. If so, another one follows. */
   isSpent = false
 
   constructor(
@@ -43,7 +41,7 @@ export class Batch extends Turns {
       maxMemory[member === 'deviations' ? member : 'others'],
       (attempt.options.memory ?? defaultMemory) / 4,
     )
-    // A leg is limited by its turns. The default limit of a hunt would also count the time in which it waits.
+    // Only work limits a batch. The default time limit of a random search would also count the time between turns.
     const own = { order: 'hunt', takesTurns: true, memory, seed, seconds: Number.POSITIVE_INFINITY } as const
     const changes = { ...forProtocol(protocol), options: { ...own, member, firstRuns }, earlier: undefined }
     const isSpeculative = attempt.isSpeculative || attempt.options.order !== 'hunt'
@@ -70,7 +68,7 @@ export class Batch extends Turns {
       (name) => !plan.suspected.includes(name),
     )
     const { thresholds, options } = this.attempt
-    // The next one has to pass the milestones again.
+    // Each batch has to reach the milestones afresh, so it gets extra work for each.
     const maxWork = thresholds.batch * (1 + Object.keys(options.milestones ?? {}).length)
     const isDone = search && (work >= maxWork || hasWarning) && !this.isConcluding
     this.isSpent = Boolean(isDone || (work > 0 && report?.limits.some(({ limit }) => limit === 'memory')))

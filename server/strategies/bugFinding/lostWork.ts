@@ -1,6 +1,7 @@
 /**
- * A fix that refuses every request violates no invariant. So this notes what the faulty version does in runs that violate
- * nothing, and looks for the same in runs of the fix: the states that nodes enter, and the keys of contexts that change.
+ * Detects a fix that does less than the faulty version: one that refuses every request violates no invariant. It
+ * records which states nodes enter and which context keys change in the faulty version's clean runs, and looks for the
+ * same in runs of the fix.
  */
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { Work } from '../../common/report/hints.js'
@@ -18,7 +19,7 @@ export class LostWork {
   /** By the JSON of a {@link Work}: in how many harmless runs the faulty version has done it. */
   readonly #before = new Map<string, number>()
   readonly #after = new Set<string>()
-  /** The states and keys that the fix has. What it has removed or renamed is not missed. */
+  /** The states and keys that exist in the fix. Those that it removed or renamed are not reported as lost. */
   readonly #kept = new Set<string>()
   readonly #runs = { faulty: 0, fixed: 0 }
 
@@ -27,20 +28,20 @@ export class LostWork {
       for (const { path } of stateNodes(machine.root)) this.#kept.add(JSON.stringify({ role, state: path.join('.') }))
   }
 
-  /** Could more runs of the fix show something? */
+  /** Whether more runs of the fix could change the result. */
   get isOpen(): boolean {
     const { fixed } = this.#runs
     return this.#before.size > 0 && (fixed === 0 || (fixed < maxRuns.fixed && this.#missing.length > 0))
   }
 
-  /** What the runs of the fix should have done many times by now, and never have. */
+  /** The work that runs of the fix should have done many times by now, but never did. */
   get lost(): Work[] {
     const { faulty, fixed } = this.#runs
     const isDue = (work: string) => ((this.#before.get(work)! - 1) * fixed) / faulty >= enoughMeetings
     return this.#missing.filter(isDue).map((work) => JSON.parse(work))
   }
 
-  /** @param take takes one run of the faulty version, and returns its violations */
+  /** Watches a run of the faulty version. @param take takes the run, and returns its violations */
   *inFaulty<Claims extends readonly unknown[]>(
     runs: RunGenerator,
     take: Generator<void, Claims>,
@@ -66,7 +67,7 @@ export class LostWork {
   }
 }
 
-/** @param done gets what the run does @param seen gets all keys of its contexts */
+/** @param done collects the work that the run does @param seen collects all keys of its contexts */
 function* watching<T>(
   { world, watch, model }: RunGenerator,
   run: Generator<void, T>,
@@ -81,7 +82,7 @@ function* watching<T>(
       done.add(JSON.stringify({ role, state }))
     for (const [key, value] of chart ? Object.entries(context) : []) {
       const work = JSON.stringify({ role, key })
-      // A handler that throws does no work.
+      // A handler's `error` key does not count: throwing is not useful work.
       const isInternal = kind.hidden?.keys.includes(key) || (kind.isGenerated && key === 'error')
       const text = isInternal || done.has(work) ? undefined : unlessThrown(() => JSON.stringify(toJson(value)))
       if (text === undefined) continue

@@ -1,6 +1,6 @@
 /**
- * Gives the faulty version of a protocol the same random runs as the hunt gives its fix, and counts those that violate it.
- * "No violation in 10,000 runs" means little, unless those runs have often met the old bug.
+ * Runs the faulty version of a protocol with the same seeds as the random search of its fix, and counts the violations.
+ * "No violation in 10,000 runs" means little unless those runs often hit the old bug.
  */
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { Hint } from '../../common/report/hints.js'
@@ -28,19 +28,16 @@ import { LostWork } from './lostWork.js'
 import { runsWith } from './random/randomRuns.js'
 import { areRunsRuledOut, asksForBrevity, shiftsStates } from './shared.js'
 
-/**
- * The sample has enough with `many` violations, or with `few` after so many `portions` of work. It gives up after
- * `most`.
- */
+/** Stop at `many` violations, or at `few` after `portions` of work. Give up after `most` portions, or `afterLimit`. */
 const enough = { many: 100, few: 5, portions: 10, most: 500, afterLimit: 150 }
 
-/** Runs that have only seemed to violate a property, after which none of that kind is counted. */
+/** After this many unconfirmed violations of a property, stop counting runs for it. */
 const maxUnconfirmed = 3
 
 interface Tally {
   runs: number
   violating: number
-  /** Has the semantics confirmed one of them? */
+  /** Whether the reference semantics has confirmed one of the violations. */
   isConfirmed: boolean
   unconfirmed: number
 }
@@ -52,14 +49,14 @@ export class Sample extends Strategy {
   readonly #faulty: Protocol
   readonly #tallies = new Map<string, Tally>()
   #protocol: Protocol
-  /** The runs of each leg. Like those of the hunt, they begin anew with the next seed. */
+  /** The work of each batch. As in the random search, each batch starts afresh with the next seed. */
   readonly #batches: { work: number }[] = []
   #runs: RunGenerator | undefined
   readonly #lostWork: LostWork
-  /** The runs of the fix in which {@link LostWork} looks. The hunt's own may be taken by other threads. */
+  /** The runs of the fix that {@link LostWork} watches. Those of the random search may be on other threads. */
   #runsOfFix: RunGenerator | undefined
   #fixed: Protocol
-  /** The first runs that seem to violate properties. */
+  /** Runs that seem to violate a property, and await confirmation. */
   readonly #claims: ProposedRun[] = []
   #hasFailed = false
 
@@ -87,7 +84,7 @@ export class Sample extends Strategy {
     return sumOf(this.#batches, ({ work }) => work)
   }
 
-  /** It has no count until the semantics has confirmed a run. */
+  /** Whether a run awaits confirmation. Its property has no count until then. */
   get #isConfirming(): boolean {
     return this.#claims.length > 0
   }
@@ -130,7 +127,7 @@ export class Sample extends Strategy {
       const incidents = restartFor(error, 'incident')?.incidents
       if (!incidents && !isIgnorableError(error)) throw error
       this.#hasFailed = !incidents
-      // These runs need not be finite.
+      // Random runs need no finite state space, so they can use fresh ids.
       const preparedFor = (version: Protocol) =>
         prepared(withOnlyProperties(version, [...this.#tallies.keys()]), version, [...(incidents ?? []), 'freshIds'])
       this.#protocol = preparedFor(this.#faulty)
@@ -191,7 +188,7 @@ export class Sample extends Strategy {
     return Math.max(1, stepWork * (runs.world.work - work))
   }
 
-  /** A hunt that begins with the run lets the semantics take it, and writes its trace. */
+  /** Confirms a claim by replaying it as the first run of a batch, which also produces its trace. */
   async #confirm(claim: ProposedRun): Promise<void> {
     const name = claim.property!
     if (shiftsStates(this.#protocol)) return this.#settle(name, undefined)
@@ -208,7 +205,7 @@ export class Sample extends Strategy {
     await this.#settle(name, batch.report?.properties[name].trace)
   }
 
-  /** Ends the first claim. @param trace its run, if the semantics has taken it */
+  /** Resolves the oldest claim. @param trace its trace, if it was confirmed */
   async #settle(name: string, trace: Trace | undefined): Promise<void> {
     const tally = this.#tallies.get(name)!
     this.#claims.shift()

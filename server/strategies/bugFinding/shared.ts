@@ -1,4 +1,4 @@
-/** When the searches for bugs apply. */
+/** Preconditions and options that all bug-finding searches share. */
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
 import { mayRunAtRandom } from '../../engine/search/index.js'
@@ -16,9 +16,9 @@ export const inheritedOptions = [
 
 export const areRunsRuledOut = ({ options, turns }: Attempt): boolean => turns !== undefined || !mayRunAtRandom(options)
 
-/** Only relative counters keep to `apart`, and they would shift the states between the steps of a run or a plan. */
+/** Whether `apart` is set. It needs relative counters, which would shift the states between the steps of a run. */
 export const shiftsStates = ({ growing }: Protocol): boolean => growing?.apart !== undefined
 
-/** A very low limit on states asks for a check that ends at once. */
+/** Whether the limit on states is so low that the user evidently wants an immediate answer. */
 export const asksForBrevity = ({ options, thresholds }: Attempt): boolean =>
   options.order !== 'hunt' && options.states !== undefined && options.states <= thresholds.few

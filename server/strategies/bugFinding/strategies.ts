@@ -1,4 +1,4 @@
-/** The searches for bugs that take turns with the full search. They only add runs: no `holds` rests on them. */
+/** The bug-finding searches that take turns with the full search. They only add runs: no `holds` depends on them. */
 
 import { mapValues } from 'es-toolkit'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
@@ -33,22 +33,22 @@ const notes = [
   'Not varied: the oldest message arrives first, random delays are spread over their range, and clocks do not drift. Of the inputs without a low `max`, only two are free. All bounds apply.',
 ]
 
-/** The work that it may have done after a limit. */
+/** Total work, in portions, that a search may reach after the full search hits a limit; more when checking a fix. */
 const lastPortions = { usual: 5, ofFix: 200 }
 
-/** The first member of a hunt may use up a low limit on states alone. So each other one gets this work for each state. */
+/** The first random search may use up a low state limit by itself, so each other one gets this much work per state. */
 const workPerRandomState = 10
 
-/** A full search with so many levels has covered all runs of the usual length, so a search for bugs ends after so much work. */
+/** A full search deeper than `levels` covers all runs of the usual length, so bug finding stops after `portions`. */
 const deep = { levels: 1000, portions: 32 }
 
 abstract class BugSearch extends Strategy {
-  /** A search ends at its first violation or witness. Then the next one looks for the other properties. */
+  /** A batch ends at its first violation or witness, and the next one checks the remaining properties. */
   override readonly turns: Batch[] = []
   /** The attempt's protocol, if it had to be prepared for more incidents. */
   #protocol: Protocol | undefined
   #hasFailed = false
-  /** The old counterexamples that legs have got. A check that begins again has them all again. */
+  /** Old counterexamples that have been given to a batch. A restarted check replays them all again. */
   readonly #given = new Set<object>()
   #ahead: BatchesAhead | undefined
   abstract readonly member: BatchPlan['member']
@@ -57,7 +57,7 @@ abstract class BugSearch extends Strategy {
     return areRunsRuledOut(attempt)
   }
 
-  /** A run that is being shrunk or confirmed waits for nobody. */
+  /** Shrinking or confirming a run takes priority over all other strategies. */
   override get isUrgent(): boolean {
     return this.turns.at(-1)?.isConcluding || this.#suspects.length > 0
   }
@@ -80,10 +80,10 @@ abstract class BugSearch extends Strategy {
 
   appliesTo({ profile: { levels, states, isSample }, awaits }: CheckStatus): boolean {
     const { protocol, thresholds } = this.attempt
-    // A search that hardly branches is itself one long run, but it finds no loop in which a counter rises.
+    // A search that hardly branches is itself one long run, but it cannot find a loop in which a counter rises.
     const isOneRun = states < 2 * levels && propertiesOf(protocol).every(([, { decidedBy }]) => decidedBy !== 'path')
     const isSpent = levels > deep.levels && (isOneRun || this.work >= deep.portions * thresholds.portion)
-    // Each search computes the initial states again, so their cost alone is no reason for another one.
+    // Each search recomputes the initial states, so their cost alone is no reason to start another.
     const isOfUse = (isSample || levels > 1) && !isSpent && !asksForBrevity(this.attempt)
     return (isOfUse || this.isUrgent) && awaits(this.#scope)
   }
@@ -108,24 +108,24 @@ abstract class BugSearch extends Strategy {
     const begin = () => this.#begin({ ...this.#nextPlan(isOpen), ...(firstRuns.length > 0 && { firstRuns }) })
     const batch = currentOrNew(this.turns, begin)
     await batch.takeTurn()
-    // A leg may end at its first counterexample or at an incident, before it has taken all the old ones.
+    // A batch may end at a counterexample or an incident before it has replayed all the old counterexamples.
     if (batch.hasEnded && !batch.isSpent) for (const run of batch.plan.firstRuns ?? []) this.#given.delete(run)
-    // Elsewhere the search of all states has a better use for the processors.
+    // In a finite model, the full search makes better use of the processors.
     const isEndless = profile && (profile.isSample || doValuesRise(profile) || profile.network === 'piling')
-    // What other threads do is wasted unless the first leg ends, and most checks end before that.
+    // Work on other threads is wasted unless the first batch ends, and most checks finish before that.
     const isWorthThreads = isEndless && this.work > 0.75 * this.attempt.thresholds.batch
     const { pool } = this.attempt
     if (pool && isWorthThreads && this.member === 'randomRuns')
       (this.#ahead ??= new BatchesAhead(this.attempt, pool as BatchesAhead['pool'])).prepare(this.#nextPlan(isOpen))
   }
 
-  /** A search that has met its limit on states or memory leaves an `unknown`, which needs a scope. */
+  /** If the full search hit a state or memory limit, extra turns establish what each `unknown` was tested against. */
   override lastTurns({ properties, limits, statistics }: CheckReport): LastTurns | undefined {
     const { options, thresholds, evidence } = this.attempt
     const isCut = limits.some(({ limit }) => limit === 'states' || limit === 'memory')
     const { model } = evidence.borders
     if (!model || !isCut || options.untilViolation) return undefined
-    // Where no mishap can happen, random runs look beyond the limit. They are also the evidence for a fix.
+    // If no deviation is possible, random runs look beyond the limit instead. They are also the evidence for a fix.
     const isOfFix = this.member === 'randomRuns' && this.attempt.earlier !== undefined
     const givesScope = this.member === (isDistributed(model) ? 'deviations' : 'randomRuns')
     const isRandomOnly = options.order === 'hunt'
@@ -141,14 +141,14 @@ abstract class BugSearch extends Strategy {
     this.#ahead?.end()
     const report = searched.statistics.hunt ? this.#joinedTo(searched, isDecisive) : searched
     this.attempt.evidence.isRounded ||= this.turns.some(({ attempt }) => attempt.evidence.isRounded)
-    // A loop with counters rests on probes, and a complete search does not.
+    // A loop with counters rests on extrapolation, so a complete search overrules it.
     const isRefuted = (name: string) =>
       this.verdicts[name].trace!.raised && report.properties[name]?.verdict === 'holds'
     const runs = Object.entries(this.verdicts).filter(([name]) => !report.properties[name]?.trace && !isRefuted(name))
     if (runs.length === 0) return report
     const merged = mergeVerdicts(this.#withCoverage(report), Object.fromEntries(runs))
     const isOpen = awaitedNames(this.attempt.protocol).some((name) => merged.properties[name].verdict === 'unknown')
-    // The advice about the limits of a search is of no use once its properties are decided.
+    // Advice about the search's limits is useless once all properties are decided.
     return isOpen ? merged : { ...merged, limits: [], estimate: undefined, large: undefined, growing: undefined }
   }
 
@@ -169,7 +169,7 @@ abstract class BugSearch extends Strategy {
     return withAssumptions(own.reduce(withCoverageOf, report), own.flatMap(foundAssumptions))
   }
 
-  /** The old counterexamples that no leg has taken yet. */
+  /** The old counterexamples that no batch has replayed yet. */
   get #suspects(): Trace[] {
     const all = (this.member === 'randomRuns' && this.attempt.earlier?.suspectRuns) || []
     return all.filter((run) => !this.#given.has(run) && !this.verdicts[run.property])
@@ -191,10 +191,10 @@ abstract class BugSearch extends Strategy {
     return this.#ahead?.take(plan, isHarmless) ?? new Batch(this.attempt, plan, isHarmless)
   }
 
-  /** A long run meets incidents that the search of all states never gets to. @returns `false` if the check has to act */
+  /** Handles an error of a batch: long runs hit incidents that the full search misses. @returns `false` to rethrow */
   #goOnAfter(error: unknown): boolean {
     const { protocol, declared, options } = this.attempt
-    // The author has asked for these runs.
+    // The author asked for these runs, so their errors are the check's own.
     if (options.order === 'hunt') return false
     const met = restartFor(error, 'incident')?.incidents
     if (!met) {
@@ -202,7 +202,7 @@ abstract class BugSearch extends Strategy {
       return error instanceof ProtocolError
     }
     const isNew = (incident: Incident) => met.includes(incident) && !incidentsOf(protocol).includes(incident)
-    // A hunt need not be finite.
+    // A random search needs no finite state space, so it can use fresh ids.
     const incidents: readonly Incident[] = isNew('manyIds') ? [...met, 'freshIds'] : met
     this.#protocol = prepared(unprepared(protocol), declared, incidents)
     return !isNew('error')
@@ -211,7 +211,7 @@ abstract class BugSearch extends Strategy {
 
 const hasRun = (report: CheckReport): boolean => Object.keys(verdictsWithTrace(report)).length > 0
 
-/** Finds the deep bug to which a search that multiplies never gets. */
+/** Finds deep bugs that an exhaustive search never reaches. */
 export class RandomRuns extends BugSearch {
   readonly member = 'randomRuns'
 
@@ -224,7 +224,7 @@ export class RandomRuns extends BugSearch {
   }
 }
 
-/** Finds the bug that needs a long run but few deviations from the fault-free schedule, and gives an `unknown` its scope. */
+/** Finds bugs that need a long run but few deviations, and reports how many deviations an `unknown` has survived. */
 export class Deviations extends BugSearch {
   readonly member = 'deviations'
 

@@ -1,29 +1,29 @@
 /**
- * A message is dead if its receiver ignores it in every local state that it can still reach. A round takes the steps that
- * were known before it for all that there are, and verifies that later.
+ * A message is dead if its receiver ignores it in every local state that it can still reach. Each round assumes that
+ * the steps known at its start are all there are, and verifies that later.
  */
 import { getOrMake } from '../../common/util/collections.js'
 import { PairMemo } from '../../engine/interning/index.js'
 import { everything } from './localGraph.js'
 import { type hasEffect, isHandled, type LocalConfig, type LocalMoves } from './localMoves.js'
 
-/** A message, and whether its receiver may still crash, as one number. */
+/** Encodes the query "is this message dead?" as one number: the envelope, and whether its receiver may crash. */
 export const questionOf = (envelope: number, { mayCrash }: Pick<LocalConfig, 'mayCrash'>): number =>
   2 * envelope + Number(mayCrash)
 
 export class DeadMessages {
-  /** Number of pairs of a local state and a question that are taken for dead. */
+  /** Number of (local state, query) pairs that are assumed dead. */
   size = 0
   readonly #answers = new PairMemo()
-  /** By local state: the questions that are taken for dead. */
+  /** By local state: the queries that are assumed dead. */
   readonly #assumed = new Map<number, number[]>()
   readonly #successors = new Map<number, readonly number[]>()
-  /** A message that waits at the head of its channel keeps all later ones out. */
+  /** Whether an ignored message stays at the head of its channel and blocks all later ones. */
   readonly #mayBlock: boolean
   /**
-   * What keeps a message alive. Under fifo it waits behind others, so it seldom meets the local states that it would
-   * change, and the steps that are known mislead. An enabled transition is the safer sign. The test at the end of a
-   * round needs no such caution.
+   * The test for a step that keeps a message alive. Under FIFO a message waits behind others, so it seldom reaches the
+   * local states that it would change, and the known steps mislead: an enabled transition is the safer sign. The
+   * verification at the end of a round needs no such caution.
    */
   readonly #counts: typeof hasEffect
 
@@ -68,7 +68,7 @@ export class DeadMessages {
     return rest
   }
 
-  /** Does a step of this round lead from a local state in which a message was dropped to one that heeds it? */
+  /** Whether this round found a step from a local state that dropped a message to one that reacts to it. */
   isRefuted(): boolean {
     const now = new DeadMessages(this.moves, everything)
     for (const [local, questions] of this.#assumed) {

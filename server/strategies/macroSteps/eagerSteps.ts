@@ -1,6 +1,6 @@
 /**
- * Eager steps. If a node has one step, which is invisible, and nothing that others do can give it another, it takes
- * that step at once. What others can send it is taken from the rounds before, and verified later.
+ * Eager steps. If a node has a single, invisible step, and no other node can enable a second, it takes that step at
+ * once. What other nodes can send it is assumed from earlier rounds, and verified later.
  */
 import { getOrMake } from '../../common/util/collections.js'
 import { envelopesIn } from '../../engine/search/vectorPairs.js'
@@ -11,7 +11,7 @@ import type { LocalConfig } from './localMoves.js'
 
 export class EagerSteps {
   readonly #isFifo: boolean
-  /** The local states that had an eager step, each with the requests whose replies are taken not to matter. */
+  /** The local states that had an eager step, each with the requests whose replies are assumed not to matter. */
   readonly #assumed = new Map<number, Set<number>>()
   readonly #unsolicited = new Map<number, readonly number[]>()
   readonly #awaited = new Map<LocalConfig, readonly number[] | undefined>()
@@ -20,12 +20,12 @@ export class EagerSteps {
     this.#isFifo = lazy.moves.model.mailboxes.discipline === 'fifo'
   }
 
-  /** Can a node have an eager step with some mailbox? Most cannot, and then none of their slices is asked about. */
+  /** Whether the node can have an eager step with any mailbox. Most cannot, which saves querying their slices. */
   isPossibleIn(config: LocalConfig): boolean {
     return this.#awaitedIn(config) !== undefined
   }
 
-  /** The step that is eager unless {@link mayBeAnswered}. */
+  /** The slice's eager step, if any. It only counts if {@link mayBeAnswered} is false. */
   stepFrom(slice: NodeSlice): SmallStep | undefined {
     const { mailboxes } = this.lazy.moves.model
     const awaited = this.#awaitedIn(slice.config)
@@ -38,7 +38,7 @@ export class EagerSteps {
     return steps[0]
   }
 
-  /** May a request in another node's mailbox get a reply that matters to a local state? */
+  /** Whether a request in another node's mailbox may get a reply that matters to the local state. */
   mayBeAnswered(local: number, mailbox: number): boolean {
     const { moves, dead } = this.lazy
     const { envelopes, localStates } = moves.model
@@ -51,7 +51,7 @@ export class EagerSteps {
     return false
   }
 
-  /** Has this round sent a message that would have mattered to a node, had it waited? */
+  /** Whether this round sent a message that would have mattered to a node, had it not stepped eagerly. */
   isRefuted(): boolean {
     const { moves } = this.lazy
     const { graph, model } = moves
@@ -69,8 +69,9 @@ export class EagerSteps {
   }
 
   /**
-   * The queues in which a message that matters may arrive unasked. Each must hold one already, or its arrival would give
-   * the node a second step. @returns `undefined` if the node would then have several steps anyway
+   * The queues in which a relevant, unsolicited message may arrive. Each must already hold one, or its arrival would
+   * give the node a second step.
+   * @returns `undefined` if the node would then have several steps anyway
    */
   #awaitedIn(config: LocalConfig): readonly number[] | undefined {
     if (!this.#awaited.has(config)) this.#awaited.set(config, this.#findAwaited(config))
@@ -94,13 +95,13 @@ export class EagerSteps {
     return queues.size > room ? undefined : [...queues]
   }
 
-  /** A message waits behind equal ones, or under fifo behind all of its sender. */
+  /** The queue in which a message waits: behind equal messages or, under FIFO, behind all from its sender. */
   #queueOf(envelope: number): number {
     const { from, content } = this.lazy.moves.model.envelopes.all[envelope]
     return this.#isFifo ? from : content
   }
 
-  /** Under fifo, it matters when a message is ignored, unless it is dead: that makes way for the next one. */
+  /** Under FIFO even an ignored message matters, unless it is dead: removing it unblocks the next one. */
   #matters(local: number, envelope: number, dead = this.lazy.dead): boolean {
     if (!this.#isFifo) return this.lazy.moves.heeds(local, envelope)
     return !dead.isDead(local, questionOf(envelope, { mayCrash: false }))

@@ -9,7 +9,7 @@ import { hasEffect, LocalMoves } from './localMoves.js'
 import { PredicateReads } from './predicateReads.js'
 import { Projections } from './projections.js'
 
-/** What one round takes for granted. */
+/** The three reductions of one round, which assume that the steps known at its start are all there are. */
 export interface Assumed {
   readonly dead: DeadMessages
   readonly lazy: LazySteps
@@ -22,7 +22,7 @@ export class Knowledge {
   readonly moves: LocalMoves
   readonly projections: Projections
   readonly reads: PredicateReads
-  /** The real runs that decide properties. */
+  /** By property, the real run that decides it. */
   readonly runs = new Map<string, ShownRun>()
 
   /** @param matters see {@link LocalMoves} */
@@ -37,17 +37,17 @@ export class Knowledge {
     this.reads = new PredicateReads(this.projections, symmetry, (property) => this.runs.has(property))
   }
 
-  /** Estimated cost of learning it, in successors. */
+  /** Estimated work spent on learning all this, in successors. */
   get work(): number {
     return 100 * this.moves.size + 100 * this.graph.size + 30 * this.reads.evaluations
   }
 
-  /** An estimate for JavaScript objects. */
+  /** Estimated heap size. */
   get bytes(): number {
     return 250 * this.moves.size + 50 * this.graph.size
   }
 
-  /** Takes what was known before a round for all that there is. */
+  /** Builds reductions which assume that what was known before `round` is complete. */
   assume(round = this.graph.round): Assumed {
     const dead = new DeadMessages(this.moves, round)
     const lazy = new LazySteps(dead, this.projections)

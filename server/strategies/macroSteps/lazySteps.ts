@@ -1,7 +1,7 @@
 /**
- * Lazy steps. A step that no other node and no property can notice waits until its node takes one that they can
- * (Lipton's right movers). Together they are one macro step, which depends only on the slice of the node, and on which
- * of its messages are dead on arrival.
+ * Lazy steps. A step that no other node and no property can observe is postponed until its node takes a visible one
+ * (Lipton's right movers). Together they form one macro step, which depends only on the node's slice, and on which of
+ * the messages that it sends are dead on arrival.
  */
 import { getOrMake } from '../../common/util/collections.js'
 import { PairMemo } from '../../engine/interning/index.js'
@@ -10,7 +10,7 @@ import { type DeadMessages, questionOf } from './deadMessages.js'
 import type { LocalConfig, LocalMove, LocalMoves } from './localMoves.js'
 import type { Projections } from './projections.js'
 
-/** The part of a state that decides what one node can do: its local state, the surroundings and its mailbox. */
+/** The part of a state that decides what one node can do: its local state, its mailbox, the environment's state. */
 export interface NodeSlice {
   readonly config: LocalConfig
   readonly mailbox: number
@@ -19,21 +19,21 @@ export interface NodeSlice {
 
 export interface SmallStep {
   readonly move: LocalMove
-  /** Without dead messages, and without those that the step sends. */
+  /** The slice after the step, without dead messages and without those that the step sends. */
   readonly to: NodeSlice
-  /** Does it emit nothing, spend no budget, need no condition, and change nothing that a predicate reads? */
+  /** Whether it emits nothing, spends no budget, has no condition, and changes nothing that a predicate reads. */
   readonly isInvisible: boolean
   /** For a loss: the number of equal messages before this one. */
   readonly copy: number
 }
 
-/** A step, and the lazy steps before it. */
+/** A step, linked to the lazy steps before it. */
 export interface MacroStep {
   readonly last: SmallStep
   readonly before: MacroStep | undefined
 }
 
-/** A node may take lazy steps for ever. Beyond so many slices, they count as ordinary ones. Tests set fewer. */
+/** A node may take lazy steps forever, so beyond this many slices they count as ordinary ones. Tests lower it. */
 export const laziness = { maxSlices: 256 }
 const maxCachedSlices = 1 << 14
 
@@ -49,7 +49,7 @@ export class LazySteps {
     this.moves = dead.moves
   }
 
-  /** The slice of a node in a state. Slices from earlier calls may no longer be the same objects. */
+  /** The slice of a node in a state. May clear the cache, so do not compare it with slices from earlier calls. */
   sliceIn({ configuration, network }: VectorPair, node: number): NodeSlice {
     if (this.#cached.length > maxCachedSlices) {
       this.#cached = []
@@ -58,7 +58,7 @@ export class LazySteps {
     return this.#of(this.moves.configOf(configuration[node], configuration[network.length]), network[node])
   }
 
-  /** May the steps of a slice be computed before a state with it is judged? It might lie beyond the bound. */
+  /** Whether a local state is known to be inside the bound, so that its steps may be computed ahead of the search. */
   isInside(config: LocalConfig): boolean {
     return !this.moves.model.protocol.within || this.moves.graph.isExpanded(config.local, this.dead.round)
   }
@@ -87,10 +87,10 @@ export class LazySteps {
   }
 
   /**
-   * The macro steps from a slice. One is left out if it ends a lazy step after a shorter one with the same effects. The
-   * result does not depend on the order of the steps.
+   * The macro steps from a slice. One is omitted if a shorter one with the same effects reaches its end by one more
+   * lazy step. The result does not depend on the order of the steps.
    *
-   * @param isDead answers a {@link questionOf} for the receiver as it is now
+   * @param isDead answers a {@link deadQueryOf} for the receiver's current state
    */
   macroStepsFrom(start: NodeSlice, isDead: (question: number) => boolean): MacroStep[] {
     const isLazy = ({ isInvisible, move }: SmallStep) =>
@@ -98,7 +98,7 @@ export class LazySteps {
     if (!this.stepsFrom(start).some(isLazy)) return this.stepsFrom(start).map((last) => ({ last, before: undefined }))
     const found: MacroStep[] = []
     const reached = new Set([start])
-    /** By effects: the slices that are found or covered. */
+    /** By effects: the slices that are already found or subsumed. */
     const covered = new Map<number, Set<NodeSlice>>()
     const coveredFor = ({ effects }: LocalMove) => getOrMake(covered, effects, () => new Set<NodeSlice>())
     for (let level: readonly (MacroStep | undefined)[] = [undefined]; level.length > 0;) {
@@ -119,7 +119,7 @@ export class LazySteps {
     return found
   }
 
-  /** Adds the slices from which nothing can be reached that cannot be reached from this one. */
+  /** Adds the slices that this one subsumes: everything reachable from them is reachable from it. */
   #cover(slice: NodeSlice, isLazy: (step: SmallStep) => boolean, covered: Set<NodeSlice>): void {
     if (!this.isInside(slice.config)) return
     for (const step of this.stepsFrom(slice)) if (isLazy(step)) covered.add(step.to)
@@ -131,7 +131,7 @@ export class LazySteps {
 
   #step(from: LocalConfig, move: LocalMove, mailbox: number, copy = 0): SmallStep {
     const { after, observations, gate } = move
-    // The restart of a sender ends the loss of its messages.
+    // Once a sender restarts, its messages can no longer be lost.
     const mayBeDisabled =
       gate !== 0 || (move.kind === ActionKind.lose && this.moves.model.losses.arePossibleIn(from.environment))
     const isAlone = after.environment === from.environment && observations === 0 && !mayBeDisabled
@@ -148,5 +148,5 @@ export class LazySteps {
   }
 }
 
-/** @returns `false` if the set had the item */
+/** Adds an item to a set. @returns `false` if it was already there */
 const addNew = <T>(set: Set<T>, item: T): boolean => set.size < set.add(item).size

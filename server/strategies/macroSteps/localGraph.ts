@@ -1,15 +1,15 @@
-/** What the steps of single nodes have shown so far. Each entry has the round in which it was learnt. */
+/** The steps of single nodes that have been seen so far. Each entry records the round in which it was learnt. */
 import { PairMemo } from '../../engine/interning/index.js'
 import type { Permutation } from '../../engine/search/symmetry/symmetricNodes.js'
 import type { Symmetry } from '../../engine/search/symmetry/symmetry.js'
 import type { Model } from '../../engine/semantics/index.js'
 
-/** Instead of a round: all that is known by now. */
+/** Pass this as a round to get everything that is known so far. */
 export const everything = Number.POSITIVE_INFINITY
 
 type Rename = (value: number, to: Permutation) => number
 
-/** Pairs of numbers, together with all their renamings. */
+/** A set of number pairs, closed under the renamings of nodes. */
 class Relation {
   /** Number of pairs. */
   size = 0
@@ -44,15 +44,15 @@ class Relation {
   }
 }
 
-/** The parameter `before` asks for what was known before that round. */
+/** The transition graph of local states. The parameter `before` limits a query to what earlier rounds learnt. */
 export class LocalGraph {
   round = 0
-  /** A local state that is expanded has a step to itself. */
+  /** Steps other than crashes. A self-loop marks a local state as expanded. */
   readonly #steps: Relation
   readonly #crashes: Relation
-  /** A message that was delivered is its own reply. */
+  /** From requests to replies. A self-loop marks a message as delivered. */
   readonly #replies: Relation
-  /** By node: the messages that it was sent other than in reply to its own. */
+  /** By node: the messages sent to it that are not replies to its own. */
   readonly #unsolicited: Relation
 
   constructor(
@@ -81,7 +81,7 @@ export class LocalGraph {
     ;(isCrash ? this.#crashes : this.#steps).add(local, next, this.round)
   }
 
-  /** @param cause the message whose delivery has sent them, if any */
+  /** @param cause the message whose delivery sent them, if any */
   addSent(sent: readonly number[], cause: number | undefined): void {
     const { all } = this.model.envelopes
     if (cause !== undefined) this.#replies.add(cause, cause, this.round)
@@ -96,7 +96,7 @@ export class LocalGraph {
     return this.#steps.has(local, local, before)
   }
 
-  /** The local states after one step. Those that are not expanded lie beyond the bound, or are yet to come. */
+  /** The expanded local states after one step. Unexpanded ones are outside the bound, or not yet reached. */
   successorsOf(local: number, mayCrash: boolean, before: number): number[] {
     const all = this.#steps.targetsOf(local, before).concat(mayCrash ? this.#crashes.targetsOf(local, before) : [])
     return all.filter((next) => next !== local && this.isExpanded(next, before))

@@ -1,4 +1,4 @@
-/** Asks the semantics what one node can do, whatever the others are doing. All answers go into the {@link LocalGraph}. */
+/** Computes what one node can do, regardless of the others. All results are recorded in the {@link LocalGraph}. */
 
 import { getOrMake } from '../../common/util/collections.js'
 import { PairMemo } from '../../engine/interning/index.js'
@@ -20,13 +20,13 @@ import {
 import type { LocalGraph } from './localGraph.js'
 import { MacroStepsRefused } from './task.js'
 
-/** What a configuration holds for one node: its local state, and the surroundings. */
+/** One node's part of a configuration: its local state, and the environment's state. */
 export interface LocalConfig {
   readonly id: number
   readonly node: number
   readonly local: number
   readonly environment: number
-  /** Is a crash left in the budget? */
+  /** Whether the budget allows another crash. */
   readonly mayCrash: boolean
   own: readonly LocalMove[] | undefined
 }
@@ -35,19 +35,19 @@ export interface LocalMove extends CodedAction {
   readonly after: LocalConfig
   readonly sent: readonly number[]
   readonly observations: number
-  /** Number of the condition that has to be true, plus 1; 0 if there is none. */
+  /** 1 + the index of the input condition that must hold; 0 if there is none. */
   readonly gate: number
   /** Equal for moves with the same `sent`, `observations` and `gate`. */
   readonly effects: number
 }
 
-/** Leaves the other nodes and the observers as they are. */
+/** Computes the successors of one node, leaving the other nodes and the observers unchanged. */
 class OneNode extends Successors {
   override effects(): void {}
 }
 
 export class LocalMoves {
-  /** Number of lists of moves. */
+  /** Number of move lists computed. */
   size = 0
   readonly #semantics: OneNode
   readonly #configs: LocalConfig[] = []
@@ -58,7 +58,7 @@ export class LocalMoves {
   readonly #isFifo: boolean
   readonly #trials: Trials
 
-  /** @param matters tells a delivery that has an effect from one that ignores its message */
+  /** @param matters distinguishes a delivery that has an effect from one that ignores its message */
   constructor(
     readonly model: Model,
     readonly graph: LocalGraph,
@@ -117,17 +117,18 @@ export class LocalMoves {
     return moves
   }
 
-  /** Called for each message in flight. A node that is down takes only orders. */
+  /** Refuses a `boot` or `retire` message under FIFO. Called for each message in flight. */
   refuseOrder(envelope: number): void {
     if (this.#isFifo && this.model.envelopes.all[envelope].order)
       throw new MacroStepsRefused('in a `fifo` network, an ignored message may hold up a `boot` or a `retire`')
   }
 
   /**
-   * Would a message have an effect in a local state? The two may never meet, so a failure only counts as an effect.
+   * Whether a message would have an effect in a local state. The pair may be unreachable, so an error is not reported,
+   * but counts as an effect.
    *
-   * @param isInFlight is the message on its way while the node is in this local state?
-   * @param counts what counts as an effect; at least what {@link matters}
+   * @param isInFlight whether the message is known to be in flight while the node is in this local state
+   * @param counts what counts as an effect; at least everything that {@link matters} accepts
    */
   heeds(local: number, message: number, isInFlight = false, counts = this.matters): boolean {
     const { localStates, envelopes } = this.model
@@ -173,7 +174,7 @@ export class LocalMoves {
     return { successor }
   }
 
-  /** A message that is lost or ignored may as well stay in flight, unless it holds up others. */
+  /** Whether to keep a move. A lost or ignored message may as well stay in flight, unless it blocks others. */
   #isNeeded(kind: number, step: Step | undefined, local: number): boolean {
     if (kind === ActionKind.lose) return this.#isFifo
     if (kind === ActionKind.deliver && this.#isFifo) return true
@@ -184,26 +185,26 @@ export class LocalMoves {
 export const hasEffect = ({ next, sent, observations }: Step, local: number): boolean =>
   next !== local || sent.length > 0 || observations !== 0
 
-/** A timer that is set again is another timer, so fairness no longer owes the old one. */
+/** For liveness, resetting a timer is an effect too: it ends the fairness obligation of the old timer. */
 export const mattersToPaths = (step: Step, local: number): boolean =>
   hasEffect(step, local) || step.timers.put.length > 0
 
 export const isHandled = (step: Step, local: number): boolean => step.handled || hasEffect(step, local)
 
 /**
- * Delivers messages in local states that they may never meet. It has tables of its own, because a report says what was
- * never tested by what the tables of the search lack.
+ * Delivers messages in local states that they may never reach. It uses separate tables, because a report derives its
+ * list of untested transitions from the search's tables.
  */
 class Trials {
   #own: Model | undefined
   readonly #locals = new Map<number, number>()
   readonly #envelopes = new Map<number, number>()
-  /** The model does not remember a failure, and one such as an endless loop is slow. */
+  /** Caches failures: the model does not, and one such as an infinite loop is slow to repeat. */
   readonly #failures = new PairMemo()
 
   constructor(readonly model: Model) {}
 
-  /** Does an outcome of the delivery pass a test? A failure of the machine passes. */
+  /** Whether some outcome of the delivery passes a test. An error in the machine counts as passing. */
   passes(local: number, envelope: number, test: (step: Step, local: number) => boolean): boolean {
     const { model } = this
     if (model.localStates.ignores(local, envelope)) return false

@@ -1,4 +1,4 @@
-/** Records macro steps in the core's memory. core/assembly/macroSteps.ts has the layout. */
+/** Records macro steps in the WebAssembly core's memory. See core/assembly/macroSteps.ts for the layout. */
 
 import type { MacroStepCallbacks } from '../../engine/search/core/coreJudging.js'
 import { field } from '../../engine/search/core/coreMemory.js'
@@ -15,17 +15,17 @@ import type { Assumed, Knowledge } from './knowledge.js'
 import type { SmallStep } from './lazySteps.js'
 import { macroStepsIn } from './reducedSteps.js'
 
-/** Requests of the core. */
+/** The kinds of request that the core makes. */
 const asked = { macroSteps: 0, isDead: 1, forcedMove: 2, mayBeAnswered: 3, mayBeEager: 4 } as const
 const answer = { no: 1, yes: 2 } as const
-/** Bit of a forced move that only drops dead messages. */
+/** Flags a forced move that only drops dead messages. */
 const isCleaning = 0x200
 const nodesOfKey = 512
 
 export class MacroLists implements MacroStepCallbacks {
-  /** Number of lists and forced moves. */
+  /** Number of entries recorded. */
   size = 0
-  /** One for each request, in their order. */
+  /** The address of a memo table for each kind of request. */
   readonly #memos: readonly number[]
   readonly #projections: number
   /** By node: the core's number of each projection. */
@@ -99,7 +99,7 @@ export class MacroLists implements MacroStepCallbacks {
     memory.core.markHarmless(configuration)
   }
 
-  /** Adds the list for the shown state to the tree of its slice. */
+  /** Adds the current state's macro steps to the decision tree of its slice. */
   #recordList(node: number, slice: readonly [number, number, number]): void {
     const { memory, moves } = this.store
     const answers = new Map<number, boolean>()
@@ -146,7 +146,7 @@ export class MacroLists implements MacroStepCallbacks {
   #addMove(words: number[], { move: { sent, observations, gate }, to: { config, mailbox } }: SmallStep): void {
     const { moves, components } = this.store
     const { node, local, environment } = config
-    // Step properties may not read the action, so any kind will do whose second operand has no meaning.
+    // Step properties cannot read the action, so any kind without a second operand will do.
     words.push(ActionKind.restart | (sent.length << 16), moves.numberOf(components.width + node, mailbox), gate)
     words.push(moves.numberOf(node, local), moves.numberOf(components.nodes, environment), observations)
     for (const envelope of sent) words.push(questionOf(envelope, config))

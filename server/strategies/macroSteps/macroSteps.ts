@@ -1,4 +1,4 @@
-/** A round with all three reductions, which the core applies. It also assumes that it knows all that predicates read. */
+/** A round with all three reductions, applied by the core. It also assumes that all predicate reads are known. */
 import type { Finding } from '../../engine/properties/index.js'
 import { RunEndings } from '../../engine/search/contentRuns/endings.js'
 import { runOf } from '../../engine/search/contentRuns/runs.js'
@@ -108,7 +108,7 @@ function unfold(search: Search, assumed: Assumed, finding: Finding): ShownRun | 
 
 const unfolded = ({ model, limits }: Search) => ({ model, limits, shortest: false })
 
-/** The run up to the first step that decides a property. */
+/** Follows the steps up to the first one that decides the property. */
 function runAlong(
   search: Search,
   property: string,
@@ -129,8 +129,8 @@ function runAlong(
 }
 
 /**
- * Takes the steps as far as they are possible. Dead messages in the same channel come first: those ahead of a delivery
- * arrive, and those behind the loss of a suffix are lost.
+ * Takes the steps as far as they are enabled. Dead messages in the same channel go first: those ahead of a delivery are
+ * delivered, and those behind the loss of a suffix are lost.
  */
 function* realSteps(successors: Successors, start: VectorPair, steps: readonly SmallStep[]): Iterable<Successor> {
   const { envelopes, mailboxes } = successors.model
@@ -145,7 +145,7 @@ function* realSteps(successors: Successors, start: VectorPair, steps: readonly S
     let wanted: Successor | undefined
     for (let left = mailboxes.count(state.network[move.after.node]); !wanted; left--) {
       const like = stepsFrom(successors, state, (action) => isLike(action, move))
-      // The crash of a sender loses only the last of equal messages.
+      // Of several equal messages, the crash of a sender loses only the last.
       wanted = like[copy] ?? like.at(-1)
       const next = wanted ?? (left > 0 && anyStep(successors, state, isInTheWay))
       if (!next) return

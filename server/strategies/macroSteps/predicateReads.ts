@@ -1,6 +1,7 @@
 /**
- * An abstract state is the projections of all nodes. A predicate that reads nothing else in one of its states has the
- * same value in all of them. This runs each predicate once for each abstract state, to see what it reads.
+ * An abstract state is the projections of all nodes. A predicate that reads nothing else in one concrete state has the
+ * same value in all states with those projections. This runs each predicate once per abstract state, to record its
+ * reads.
  */
 import { getOrMake } from '../../common/util/collections.js'
 import { readsOnlyByName } from '../../engine/code/readsByName.js'
@@ -24,7 +25,7 @@ import type { Key, Projections } from './projections.js'
 import { MacroStepsRefused } from './task.js'
 
 interface Predicate {
-  /** What a message calls it. */
+  /** How messages to the user refer to it. */
   readonly subject: string
   /** `undefined` for `within` and `when`, which concern all properties. */
   readonly property?: string
@@ -32,17 +33,17 @@ interface Predicate {
   mayCompareContexts?: boolean
 }
 
-/** The local states of all nodes. For a step, those of the `mover` after it follow; -1 is a step of no node. */
+/** The local states of all nodes. For a step, the `mover`'s next local state follows; -1 means no node moves. */
 interface Scene {
   readonly locals: readonly number[]
   readonly mover?: number
 }
 
-/** Largest number of ways in which the contexts of one abstract state may be one object or several. */
+/** Maximum number of ways to try in which the contexts of one abstract state may alias each other. */
 const maxSharings = 1000
 
 export class PredicateReads {
-  /** Number of calls of predicates. */
+  /** Number of predicate calls. */
   evaluations = 0
   readonly #refusals = new Map<string, MacroStepsRefused>()
   readonly #bounds: Predicate[] = []
@@ -53,7 +54,7 @@ export class PredicateReads {
   #settled = new Set<number>()
   readonly model: Model
 
-  /** @param isDecided is a property of no more interest? */
+  /** @param isDecided whether a property is decided, so that its reads no longer matter */
   constructor(
     readonly projections: Projections,
     readonly symmetry: Symmetry | undefined,
@@ -69,12 +70,12 @@ export class PredicateReads {
     }
   }
 
-  /** Which one is met first depends on threads, so this is the least. */
+  /** The alphabetically first refusal, since the order in which they arise depends on threads. */
   get refusal(): MacroStepsRefused | undefined {
     return this.#refusals.get([...this.#refusals.keys()].sort()[0])
   }
 
-  /** Makes the projections cover all that was read. */
+  /** Extends the projections to cover all reads so far. */
   renew(): void {
     if (!this.projections.isOutdated) return
     this.projections.renew()
@@ -87,13 +88,13 @@ export class PredicateReads {
   }
 
   /**
-   * Notes what the predicates read in a state inside the bound, or just beyond it.
-   * @returns `true` if the projections cover all that is read in it
+   * Records what the predicates read in a state inside the bound, or just beyond it.
+   * @returns `true` if the projections cover all those reads
    */
   noteState(configuration: Int32Array): boolean {
     return this.#note(1, configuration, ({ locals }) => {
       this.#runAll(this.#ofStates, { locals })
-      // The search does not judge invisible steps, so each node must be free to take one.
+      // The search does not check invisible steps, so every `step` property must allow one at each node.
       for (let mover = -1; mover < locals.length && this.#ofSteps.length > 0; mover++)
         this.#runAll(this.#ofSteps, { locals: mover < 0 ? locals : [...locals, locals[mover]], mover }, true)
     })
@@ -106,7 +107,7 @@ export class PredicateReads {
     this.#noteOrbit(2, scene, (each) => this.#runAll(this.#ofSteps, each))
   }
 
-  /** @param kind tells the callers apart */
+  /** @param kind separates the callers' abstract states */
   #note(kind: number, configuration: Int32Array, run: (scene: Scene) => void): boolean {
     const { length } = this.model.nodes
     if (this.#settled.has(this.#numberOf(kind, configuration, length))) return true
@@ -151,7 +152,7 @@ export class PredicateReads {
     }
   }
 
-  /** No proxy sees `===`. So contexts with equal projections are tried as one object and as several, in every way. */
+  /** A proxy cannot observe `===`, so try every way in which contexts with equal projections may be aliased. */
   #comparesContexts(predicate: Predicate, scene: Scene, value: unknown, taken: readonly number[]): boolean {
     const projections = taken.map((at) => this.projections.ofContext(scene.locals[at]))
     if (new Set(projections).size === projections.length) return false
@@ -167,8 +168,9 @@ export class PredicateReads {
   }
 
   /**
-   * @param owners by index in the scene: the node whose context object another one shares
-   * @returns the value, and the indices whose contexts were taken
+   * Runs a predicate on proxies.
+   * @param owners by index in the tuple: the index whose context object it shares
+   * @returns the value, and the indices whose contexts were read
    */
   #run(predicate: Predicate, { locals, mover }: Scene, owners: ReadonlyMap<number, number>) {
     const { nodes, envelopes } = this.model
@@ -234,11 +236,11 @@ export class PredicateReads {
   }
 }
 
-/** An error counts as a value. If the search judges the state, it reports the error. */
+/** An error counts as a value. The search reports it if it ever checks the state. */
 const outcomeOf = (run: () => unknown): boolean | 'throws' => truthOf(() => runOnProxies(() => Boolean(run())))
 
 /**
- * All ways to divide items into groups of equal projections, beginning with that which leaves each alone.
+ * All partitions of items into groups of equal projections, starting with the one that has only singletons.
  *
  * @yields for each item, the first item of its group
  */

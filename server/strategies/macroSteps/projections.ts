@@ -1,4 +1,4 @@
-/** The projection of a local state is all that predicates are known to read of it. */
+/** The projection of a local state is the part of it that predicates are known to read. */
 import { getOrMake } from '../../common/util/collections.js'
 import { replaced } from '../../engine/confinement/index.js'
 import { NumberedTexts } from '../../engine/search/reductions/numbered.js'
@@ -10,7 +10,7 @@ export class Projections {
   /** Number of reads, repeats included, that the projections do not cover. */
   uncovered = 0
   readonly views: Views
-  /** By role and id. */
+  /** The node facts that were read, by role and fact id. */
   readonly #facts = new Map<string, Map<string, NodeFact>>()
   /** The keys that were read, by the shape of the context. Not by role, because roles may share a context object. */
   readonly #keys = new Map<string, Set<Key>>()
@@ -20,7 +20,7 @@ export class Projections {
   #ofContexts: number[] = []
   #texts = new NumberedTexts()
   readonly #shapes = new WeakMap<object, string>()
-  /** A context of each shape that predicates may take. */
+  /** One sample context for each shape that predicates may read. */
   readonly #contexts = new Map<string, object>()
   /** The objects inside the values that were read, and their shapes. */
   readonly #partShapes = new Set<string>()
@@ -30,12 +30,12 @@ export class Projections {
     this.views = new Views(model)
   }
 
-  /** Has a predicate read something that the projections do not cover? */
+  /** Whether a predicate has read something that the projections do not cover. */
   get isOutdated(): boolean {
     return this.#newFacts.size + this.#newKeys.size > 0
   }
 
-  /** Makes the projections cover all that was read. */
+  /** Extends the projections to cover all reads so far. */
   renew(): void {
     for (const { role, fact } of this.#newFacts.values()) this.#factsOf(role).set(fact.id, fact)
     for (const [shape, keys] of this.#newKeys)
@@ -70,7 +70,7 @@ export class Projections {
     return (this.#ofLocals[local] ??= this.#project(local))
   }
 
-  /** Contexts can be one object only if this is the same. */
+  /** The projection of the context alone. Two contexts can be the same object only if this is equal. */
   ofContext(local: number): number {
     return (this.#ofContexts[local] ??= this.#projectContext(this.views.node(local)))
   }
@@ -86,7 +86,7 @@ export class Projections {
     const names = facts.map((fact) =>
       fact === contextIdentity ? this.ofContext(local) : this.#nameOf(fact.dataIn(view)),
     )
-    // A report names the nodes that fail in a stored state, even if no property asks.
+    // A report names the nodes that fail in a stored state, even if no property reads their status.
     return this.#texts.of(JSON.stringify([view.status === 'error', names]))
   }
 
@@ -103,7 +103,7 @@ export class Projections {
     return this.model.envelopes.ids.includes(key as string)
   }
 
-  /** The keys of an object that no renaming changes, as a text. */
+  /** An object's shape: its keys other than node ids, which no renaming changes, as a string. */
   #shapeOf(object: object): string {
     const make = () => JSON.stringify(keysOf(object).flatMap((key) => (this.#isId(key) ? [] : String(key))))
     return getOrMake(this.#shapes, object, make)
@@ -127,7 +127,7 @@ export class Projections {
     })
   }
 
-  /** A context may be the very object that another one holds, and `===` then reads all of it. */
+  /** A context may be the very object that another context holds, and `===` then depends on all its keys. */
   #compareShape(shape: string): void {
     const context = this.#contexts.get(shape)
     if (context && this.#partShapes.has(shape)) this.noteAllKeys(context)

@@ -1,6 +1,6 @@
 /**
- * Turns a path through states without dead messages into a real one. That takes the same actions, and between them
- * delivers each dropped message as soon as it can. So it owes nothing for these, and is fair if the stored path is.
+ * Turns a path through states without dead messages into a real one. The real path takes the same actions, and delivers
+ * each dropped message as early as possible, so it is fair whenever the stored path is.
  */
 import { areEqual } from '../../engine/interning/index.js'
 import { emptyRun } from '../../engine/search/contentRuns/runs.js'
@@ -20,7 +20,7 @@ import {
   type VectorPair,
 } from '../../engine/semantics/index.js'
 
-/** Dropped messages that cannot be delivered may pile up with each lap. Unless they are dead letters, no loop closes. */
+/** Undeliverable dropped messages may accumulate with each lap. Unless they are dead letters, no loop closes. */
 const maxLaps = 16
 
 /** A real run. Only its first state has no action. */
@@ -29,7 +29,7 @@ type Run = (VectorPair & Partial<Successor>)[]
 export class RealPaths {
   readonly #successors: Successors
 
-  /** @param heeds would a dropped message have an effect in a local state? */
+  /** @param reactsTo whether a dropped message would have an effect in a local state */
   constructor(
     readonly search: Search,
     readonly heeds: (local: number, envelope: number) => boolean,
@@ -69,7 +69,7 @@ export class RealPaths {
     return lap < 0 ? undefined : this.#stored(run.slice(0, lapStarts[lap + 1] + 1), lapStarts[lap])
   }
 
-  /** Is the last state like the first, apart from the messages to a node that is down for good all the while? */
+  /** Whether the last state equals the first, ignoring messages to a node that is permanently down throughout. */
   #closes(states: Run): boolean {
     const [first, last] = [states[0], states.at(-1)!]
     const staysDown = (node: number) =>
@@ -80,7 +80,7 @@ export class RealPaths {
     )
   }
 
-  /** Extends a run by an action of the stored path. @returns `false` if that does not lead to the `next` state of it */
+  /** Extends a run by an action of the stored path. @returns `false` if that does not lead to `next` */
   #take(run: Run, wanted: CodedAction, next: VectorPair): boolean {
     const successors = this.#successors
     const { envelopes } = this.search.model
@@ -94,7 +94,7 @@ export class RealPaths {
     return dropped ? run.push(dropped) > 0 && this.#take(run, wanted, next) : false
   }
 
-  /** Extends a run until no message can be delivered that a stored state lacks. @returns `false` if one has an effect */
+  /** Delivers all deliverable messages that the stored state lacks. @returns `false` if one has an effect */
   #deliverDropped(run: Run, stored: VectorPair): boolean {
     const successors = this.#successors
     const { envelopes } = this.search.model
@@ -112,7 +112,7 @@ export class RealPaths {
     }
   }
 
-  /** Does the loaded state have all messages of a stored one, in their order? */
+  /** Whether the loaded state has all messages of a stored one, in the same order. */
   #hasMessagesOf(stored: VectorPair): boolean {
     const { model } = this.search
     return stored.network.every((mailbox, node) => {

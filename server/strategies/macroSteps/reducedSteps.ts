@@ -4,7 +4,7 @@ import { questionOf } from './deadMessages.js'
 import type { Assumed } from './knowledge.js'
 import type { MacroStep, SmallStep } from './lazySteps.js'
 
-/** A node may take eager steps for ever, so only this many follow a macro step; as in the core. */
+/** A node may take eager steps forever, so at most this many follow a macro step. The core has the same limit. */
 const maxForcedMoves = 32
 
 export interface ReducedSuccessor extends VectorPair {
@@ -29,7 +29,7 @@ export function reducedSuccessors(assumed: Assumed, state: VectorPair): ReducedS
     })
 }
 
-/** @param onAnswer gets each question on which the result depends */
+/** @param onAnswer called for each dead-message query on which the result depends */
 export function macroStepsIn(
   { lazy, dead }: Assumed,
   state: VectorPair,
@@ -44,7 +44,7 @@ export function macroStepsIn(
   })
 }
 
-/** Changes a state by a step, apart from its observers. */
+/** Applies a step to a state in place, except to its observers. */
 export function applyStep({ dead }: Assumed, { configuration, network }: VectorPair, { move, to }: SmallStep): void {
   const { envelopes, mailboxes } = dead.moves.model
   const { config, mailbox } = to
@@ -58,7 +58,7 @@ export function applyStep({ dead }: Assumed, { configuration, network }: VectorP
   }
 }
 
-/** Drops the dead messages of the first node whose slice has changed, or takes its eager step. @returns `false` if none */
+/** Drops a changed node's dead messages, or takes its eager step. @returns `false` if no node has either */
 function applyForcedMove(assumed: Assumed, before: VectorPair, state: VectorPair & { steps: SmallStep[] }): boolean {
   const { lazy, dead, eager } = assumed
   const { configuration, network } = state
@@ -90,6 +90,6 @@ export function hasDeadMessage({ lazy, dead }: Assumed, state: VectorPair, node:
   return dead.cleaned(config, mailbox) !== mailbox
 }
 
-/** Has a node a dead message or an eager step? */
+/** Whether a node has a dead message or an eager step. */
 export const hasForcedMove = (assumed: Assumed, state: VectorPair, node: number): boolean =>
   hasDeadMessage(assumed, state, node) || eagerStepIn(assumed, state, node) !== undefined

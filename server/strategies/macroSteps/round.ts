@@ -1,6 +1,6 @@
 /**
- * One round of a search in macro steps. It assumes that the earlier rounds have shown all steps of single nodes. If that
- * turns out to be wrong where it mattered, the next round begins.
+ * One round of a search in macro steps. It assumes that earlier rounds have seen all steps of single nodes. If that
+ * proves wrong in a way that mattered, the search restarts with the next round.
  */
 import type { ReductionReport } from '../../common/report/report.js'
 import { Restart } from '../../engine/confinement/index.js'
@@ -15,13 +15,13 @@ import type { Assumed, Knowledge } from './knowledge.js'
 import { Scout } from './scout.js'
 import { MacroStepsRefused, type MacroTask } from './task.js'
 
-/** A round that has to be repeated goes on to `factor` times its states, and at least to `min`, to learn more. */
+/** To learn more, an invalidated round continues to `factor` times its states, and to at least `min` states. */
 const learning = { min: 20_000, factor: 3 }
 /** The assumptions are verified whenever the states have grown by this factor. */
 const verifiedAfter = 1.25
-/** A round that has added this share to the graph is tested for {@link Staleness}. */
+/** A round that has grown the local graph by this fraction is tested for {@link Staleness}. */
 const staleAbove = 0.25
-/** If fewer states have anything to reduce, the search of all states is faster, and another round does not pay. */
+/** If a smaller share of states can be reduced, the full search is faster, and another round is not worthwhile. */
 const minReducedShare = 0.25
 
 export const noRealRun = (property: string) =>
@@ -29,14 +29,14 @@ export const noRealRun = (property: string) =>
 
 export abstract class Round implements Reduction {
   readonly finishesLevels = true
-  /** Round 0 only walks. */
+  /** Round 0 only takes random walks. */
   readonly #scout: Scout | undefined
   readonly #graphBefore: number
   readonly #staleness: Staleness
-  /** The work of the task, apart from that of this round and of the knowledge. */
+  /** The task's work, excluding this round's and that of the knowledge. */
   readonly #workBefore: number
   #verifiedAt = 0
-  /** Number of states when it turned out that the round should be repeated. */
+  /** The number of states at which the round was found to need repeating. */
   #invalidatedAt: number | undefined
 
   constructor(
@@ -51,17 +51,17 @@ export abstract class Round implements Reduction {
     this.#workBefore = task.work - knowledge.work
   }
 
-  /** Number of answers that the round has worked out and remembers, besides those about dead messages. */
+  /** Number of results that the round has computed and cached, other than those about dead messages. */
   protected abstract readonly answers: number
-  /** Is an assumption wrong, by what is known now? */
+  /** Whether what is known now contradicts one of the round's assumptions. */
   protected abstract isRefuted(): boolean
-  /** Would a round with these assumptions skip a state because of a node? */
+  /** Whether a round with these assumptions would skip the state because of this node. */
   protected abstract isSkipped(assumed: Assumed, state: VectorPair, node: number): boolean
-  /** A cheaper guess for the states of the scout: would it save anything there? */
+  /** A cheaper estimate, for states of the warm-up walks: whether the reductions would save anything there. */
   protected abstract saves(assumed: Assumed, state: VectorPair, node: number): boolean
-  /** @returns `undefined` if no real run follows the path to the finding */
+  /** Turns the path to a finding into a real run. @returns `undefined` if there is none */
   protected abstract unfold(finding: Finding): ShownRun | undefined
-  /** Throws a refusal that could not be thrown where it arose. */
+  /** Throws a deferred refusal, which could not be thrown where it arose. */
   protected abstract throwRefusal(): void
 
   get report(): ReductionReport {
@@ -88,7 +88,7 @@ export abstract class Round implements Reduction {
     this.#unfoldFindings()
   }
 
-  /** A limit may have ended the search within the level of a finding, before it was unfolded. */
+  /** Unfolds findings first: a limit may have ended the search in the middle of their level. */
   runTo({ property }: Finding): ShownRun {
     const lost = this.#unfoldFindings()
     if (lost) throw noRealRun(lost)
@@ -141,7 +141,7 @@ export abstract class Round implements Reduction {
     return hasGrown && this.#staleness.measure() >= minReducedShare
   }
 
-  /** @returns a property whose finding has no real run */
+  /** Turns all findings into real runs. @returns a property whose finding has none */
   #unfoldFindings(): string | undefined {
     const { runs } = this.knowledge
     for (const finding of this.search.findings) {
@@ -161,8 +161,8 @@ export abstract class Round implements Reduction {
 const sampleSize = 200
 
 /**
- * Nothing is dead in a local state that is new, and a new request may get any reply. So a round that learns much may keep
- * many states that the next one would skip. Whether it does is measured, because the next round begins from nothing.
+ * Measures how outdated a round's assumptions are. Nothing is dead in a new local state, and a new request may get any
+ * reply, so a round that learns much may keep many states that the next would skip. But the next starts from scratch.
  */
 class Staleness {
   readonly #hashes: ValueHashes
@@ -188,7 +188,7 @@ class Staleness {
     return sample.filter(isSkipped).length / Math.max(1, sample.length)
   }
 
-  /** States are chosen by their content, because their numbers depend on threads. */
+  /** Samples states by a hash of their content, because their numbers depend on threads. */
   #sample(): VectorPair[] {
     const { search } = this
     const [from, to] = [search.levelEnds.at(-2) ?? 0, search.levelEnds.at(-1)!]

@@ -1,4 +1,4 @@
-/** Random walks before the first round. They meet most steps of the nodes, deep ones too, and so save many rounds. */
+/** Random walks before the first round. They discover most local steps, even deep ones, and so save many rounds. */
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { getOrMake } from '../../common/util/collections.js'
 import { unlessThrown } from '../../common/util/errors.js'
@@ -11,14 +11,14 @@ import type { SmallStep } from './lazySteps.js'
 import { applyStep } from './reducedSteps.js'
 
 const maxSteps = 50
-/** The walks end when the last `patience` of them have learnt nothing, or after so much work. */
+/** The walks end after `maxIdleWalks` in a row have learnt nothing, or after `maxWork`. */
 export const scouting = { patience: 300, maxWork: 15_000_000 }
-/** Chances that a walk considers steps that spend a budget. With small ones, faults and inputs come late. */
+/** Probabilities that a walk considers steps that spend a budget. Small ones make faults and inputs come late. */
 const hastes = [1, 0.3, 0.1, 0.03]
 const maxSamples = 200
 
 export class Scout {
-  /** Some states of the walks, with all their messages. */
+  /** A uniform sample of the walks' states, with all their messages. */
   readonly samples: VectorPair[] = []
   #steps = 0
   readonly #assumed: Assumed
@@ -31,7 +31,7 @@ export class Scout {
   readonly #unexplored: { readonly state: VectorPair; readonly step: SmallStep }[] = []
   #walks = 0
   #idleWalks = 0
-  /** The walk that is under way, and the size of the graph before it. */
+  /** The current walk, and the size of the graph when it began. */
   #current: { readonly steps: Iterator<void>; readonly size: number } | undefined
 
   constructor(readonly knowledge: Knowledge) {
@@ -56,14 +56,14 @@ export class Scout {
     const { graph } = this.knowledge
     this.#current ??= { steps: this.#walk(hastes[this.#walks++ % hastes.length]), size: graph.size }
     const { steps, size } = this.#current
-    // The search reports an error, if it gets there.
+    // Ignore errors: the search reports one if it reaches it.
     if (unlessThrown(() => steps.next().done, ProtocolError) === false) return false
     this.#idleWalks = graph.size > size ? 0 : this.#idleWalks + 1
     this.#current = undefined
     return true
   }
 
-  /** A state with an unexpanded local configuration, or else one in which a walk has learnt something, or an initial one. */
+  /** Prefers a state with an unexpanded local configuration, then one where a walk learnt something, then a start. */
   #nextStart(): VectorPair {
     const [successors, random] = [this.#successors, this.#random]
     for (let next = this.#unexplored.pop(); next; next = this.#unexplored.pop()) {
@@ -117,7 +117,7 @@ export class Scout {
     return steps
   }
 
-  /** Notes what the predicates read in a state. @returns `false` if it is outside the bound */
+  /** Records what the predicates read in a state. @returns `false` if it is outside the bound */
   #admits({ configuration, network }: VectorPair): boolean {
     const { reads, model } = this.knowledge
     reads.noteBound(configuration)

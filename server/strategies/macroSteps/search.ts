@@ -38,7 +38,7 @@ export const macroSteps: SearchExtension = {
   },
 }
 
-/** Each round of a search in macro steps has a new store, and the same model. */
+/** Knowledge outlives a round: each round has a new store, but the same model. */
 const knowledgeByModel = new WeakMap<Model, Knowledge>()
 
 function macroSearch(model: Model, options: SearchOptions, plan: SearchPlan, task: MacroTask): CoreSearch {
@@ -62,7 +62,7 @@ function macroSearch(model: Model, options: SearchOptions, plan: SearchPlan, tas
   })
 }
 
-/** Of the three reductions of macro steps, only that of dead messages keeps all fair paths. */
+/** For liveness: of the three reductions, only dropping dead messages preserves all fair paths. */
 function singleStepSearch(
   model: Model,
   options: SearchOptions,

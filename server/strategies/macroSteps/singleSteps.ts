@@ -26,10 +26,10 @@ import { hasDeadMessage } from './reducedSteps.js'
 import { noRealRun, Round } from './round.js'
 import { MacroStepsRefused, type MacroTask } from './task.js'
 
-// A round for liveness. It only drops dead messages, so each edge is one real action, and owes and settles what that
-// action does. It works with the direct expander.
+// A round for liveness. It only drops dead messages, so each edge is one real action, with that action's fairness
+// obligations. It uses the direct expander.
 
-/** The states lack some messages, so a function that reads them gets the search refused. */
+/** Views that refuse the search when a function reads the messages, because the states lack some of them. */
 export class WatchedViews extends Views {
   constructor(
     model: Model,
@@ -60,7 +60,7 @@ export class SingleSteps extends Round {
   protected answers = 0
   protected readonly isSkipped = hasDeadMessage
   protected readonly saves = hasDeadMessage
-  /** By a local state with the bit of `questionOf`, and a mailbox: the mailbox without its dead messages. */
+  /** Cache from (2 * local state + whether it may crash, mailbox) to the mailbox without its dead messages. */
   readonly #cleaned = new PairMemo()
   readonly #represented = copyOf(this.search.successors)
   readonly #expanded = copyOf(this.search.successors)
@@ -126,7 +126,7 @@ export class SingleSteps extends Round {
     return states && runOf(this.search, states, finding)
   }
 
-  /** The scout tells early what would otherwise show only when paths are judged. */
+  /** The warm-up walks reveal early a refusal that would otherwise only arise when paths are checked. */
   protected throwRefusal(): void {
     const refusal = this.task.refusal ?? this.knowledge.reads.refusal
     if (refusal) throw refusal
@@ -142,8 +142,8 @@ export class SingleSteps extends Round {
 }
 
 /**
- * A **dead letter** is a message to a node that has crashed for good. That it is dead needs no assumption, and it has no
- * deadline. So a search can drop it without rounds, and with a timing.
+ * Drops **dead letters**: messages to a node that has crashed permanently. They are dead without any assumption, and
+ * have no deadline, so this reduction needs no rounds and works in timed models.
  */
 export class DeadLetters implements Reduction {
   readonly report = { macroSteps: { rounds: 1 } }
@@ -178,7 +178,7 @@ export class DeadLetters implements Reduction {
     for (let node = 0; node < network.length; node++) {
       if (network[node] === emptyMailbox || !isDownForGood(this.search.model, configuration[node])) continue
       if (result === state) {
-        // What the steps of `from` still owe is looked up by the state in which they end.
+        // Keep the state in which `from` ends unchanged: its pending goals are looked up by that state.
         if (this.search.model.prefixRuns?.some(({ states }) => isSameState(states.at(-1)!, state))) return state
         result = this.#represented
         copyInto(result, state)

@@ -1,4 +1,4 @@
-/** A search in macro steps, beside a search of all states that is large. */
+/** The strategy that runs a search in macro steps alongside a large full search. */
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../common/report/report.js'
 import { foundAssumptions, withAssumptions } from '../../common/wording/assumptions.js'
@@ -43,13 +43,13 @@ import {
 } from './scope.js'
 import { MacroStepsRefused, MacroTask } from './task.js'
 
-/** The sets of roles whose nodes may be interchangeable, the best first. The last is empty. */
+/** Candidate sets of roles whose nodes may be interchangeable, best first. The last set is empty. */
 function symmetriesOf({ protocol, options: { reductions }, thresholds }: Attempt): (readonly string[])[] {
   const asked = typeof reductions === 'object' ? reductions.symmetry : undefined
   // Only the direct expander compares conditions under renamings.
   if (inputsOf(protocol).some(({ when }) => when)) return [[]]
   if (asked !== undefined) return [...(asked ? [asked === true ? multiNodeRoles(protocol) : asked] : []), []]
-  // Macro steps are slower anyway, so fewer renamings pay.
+  // Macro steps are slower anyway, so symmetry pays off with fewer renamings.
   const pays = (roles: readonly string[]) => renamingsOf(protocol, roles) >= Math.max(2, thresholds.renamings / 4)
   return [...symmetryCandidates(protocol).filter(pays), []]
 }
@@ -62,8 +62,8 @@ function withImpossibleFaults(report: CheckReport, { impossibleFaults, assumed =
 }
 
 /**
- * Why a search cannot decide a property, as a clause. Liveness has a search of its own, because it allows only one of the
- * three reductions. One that drops nothing but dead letters serves both.
+ * Why each kind of search cannot decide a property, as a clause. Liveness has its own search, because it allows only
+ * one of the three reductions. A search that drops only dead letters serves both safety and liveness.
  */
 const obstacles = {
   safety: (_: Protocol, property: KnownProperty) =>
@@ -74,11 +74,11 @@ const obstacles = {
 
 const inherited = [...executionOptions, 'states', 'only', 'expect', 'untilViolation'] as const
 
-/** Which run such a search finds depends on its threads. So it is repeated in one, as far as its last finding. */
+/** The run that it finds depends on thread timing, so it is repeated on one thread up to its last finding. */
 async function searchInMacroSteps(attempt: Attempt): Promise<CheckReport> {
   const { protocol, options, checker, clock } = attempt
   const task = options.task as MacroTask
-  // A function may read the messages at any time, also while paths are judged or the report is written.
+  // A function may read the messages at any time, even while paths are checked or the report is written.
   const searched = await checker.search(attempt).catch((error) => Promise.reject(task.refusal ?? error))
   if (task.refusal) throw task.refusal
   const report = await inTask(() => lookBeyondBound(searched, attempt))
@@ -89,13 +89,13 @@ async function searchInMacroSteps(attempt: Attempt): Promise<CheckReport> {
   return mergeVerdicts(report, verdictsWithTrace(await searchInMacroSteps(repeated)))
 }
 
-/** Decides safety with far fewer states, but cannot show the shortest run, nor count the states. */
+/** Decides safety with far fewer states, but can neither show the shortest run nor count the real states. */
 export class MacroSteps extends Strategy {
   override readonly proves = true
   readonly #symmetries: (readonly string[])[]
   /** The properties that macro steps may still decide; `undefined` before the search has paused. */
   #scope: readonly string[] | undefined
-  /** Is the full search known to have no end? Then any saving pays. */
+  /** Whether the full search is known to be infinite, in which case any saving is worthwhile. */
   #isOnlyHope = false
 
   static override isRuledOut({ protocol, options, evidence }: Attempt): boolean {
@@ -112,7 +112,7 @@ export class MacroSteps extends Strategy {
     this.#symmetries = concern === 'safety' ? symmetriesOf(attempt) : [[]]
   }
 
-  /** A complete search has also decided that a goal is out of reach within the bound. */
+  /** A complete search also decides that a goal is unreachable within the bound. */
   get verdicts(): CheckReport['properties'] {
     if (!this.#report) return {}
     const { statistics, limits, properties } = this.#report
@@ -129,7 +129,7 @@ export class MacroSteps extends Strategy {
     return this.isNeededFor(profile)
   }
 
-  /** Macro steps seldom make a growing network finite. @param from the number of states from which they pay */
+  /** Macro steps seldom make a growing network finite. @param from the number of states from which they pay off */
   protected isNeededFor(profile: ModelProfile, from = this.attempt.thresholds.many): boolean {
     const { thresholds } = this.attempt
     const isLarge =
@@ -152,7 +152,7 @@ export class MacroSteps extends Strategy {
     evidence.checkedBeyondBound = [...(evidence.checkedBeyondBound ?? []), ...Object.keys(found)]
     if (Object.keys(found).length === 0) return full
     const reduced = this.#report!
-    // Only this search has seen whether its verdicts need finer ticks.
+    // Only this search knows whether its verdicts need finer ticks.
     const own = this.turns.at(-1)!.attempt.evidence
     evidence.hasTies ||= own.hasTies
     evidence.isRounded ||= own.isRounded
@@ -174,7 +174,7 @@ export class MacroSteps extends Strategy {
   }
 
   #admits(model: Model, name: string, property: KnownProperty): boolean {
-    // Whichever search decides the declared properties has to say whether a node may fail.
+    // Whichever search decides the declared properties must also decide whether a node can fail.
     if (isImplied(property)) return true
     const concern = isOfPathsIn(model, name) ? 'liveness' : 'safety'
     if (this.concern !== concern && this.concern !== 'deadLetters') return false
@@ -201,7 +201,7 @@ export class MacroSteps extends Strategy {
     return new Turns(own, (error) => this.#goOnAfter(error), searchInMacroSteps)
   }
 
-  /** Tries again without the symmetry or the property at fault. @returns `false` if the error ends the check */
+  /** Retries without the offending symmetry or property. @returns `false` if the error ends the check */
   #goOnAfter(error: unknown): boolean {
     if (!(error instanceof MacroStepsRefused || isStrategyLocalError(error))) return false
     if (error instanceof ReductionRefused && this.#symmetries.length > 1) {
@@ -210,7 +210,7 @@ export class MacroSteps extends Strategy {
       return true
     }
     const property = error instanceof MacroStepsRefused ? error.property : undefined
-    // Reports omit an implied property that is unknown, so without it a `holds` would hide that a node may fail.
+    // Reports omit an unknown implied property, so dropping it would let `holds` hide that a node may fail.
     const isAlone = property !== undefined && !isImplied(this.attempt.protocol.properties[property])
     this.#note(
       error instanceof MacroStepsRefused ? error.why : (error as Error).message,
@@ -236,7 +236,7 @@ export class DeadMessages extends MacroSteps {
     super(attempt, dropsOnlyDeadLetters(attempt.protocol) ? 'deadLetters' : 'liveness')
   }
 
-  /** Its first phase costs as much as a million states, in which an early pass over paths may well end the check. */
+  /** Its first phase costs as much as a million states, within which an early liveness pass may end the check. */
   protected override isNeededFor(profile: ModelProfile): boolean {
     if (profile.hasDeadLetters) return !doValuesRise(profile)
     return this.concern === 'liveness' && super.isNeededFor(profile, 6 * this.attempt.thresholds.many)

@@ -5,7 +5,7 @@ export class MacroTask implements SearchTask {
   readonly mayUseDisk = false
   /** Work of all rounds so far; see `workOf`. It changes only between levels, so it does not depend on threads. */
   work = 0
-  /** Set when a function has read the messages of a state that lacks some. No result of the search counts then. */
+  /** Set if a function read the messages of a state that lacks some. That invalidates all the search's results. */
   refusal: MacroStepsRefused | undefined
 
   /**
@@ -18,9 +18,9 @@ export class MacroTask implements SearchTask {
   ) {}
 }
 
-/** Ends a search in macro steps that cannot decide a property, or any. Other searches still may. */
+/** Aborts a search in macro steps that cannot decide one property, or any. Other searches still may. */
 export class MacroStepsRefused extends Error {
-  /** @param property is missing if the reason concerns all of them */
+  /** @param property absent if the reason applies to all properties */
   constructor(
     readonly why: string,
     readonly property?: string,

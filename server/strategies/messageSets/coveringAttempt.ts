@@ -1,4 +1,4 @@
-/** One search of sets, of links or for proofs, and which of its verdicts count for the declared protocol. */
+/** One over-approximating search (message sets, links or proofs), and which verdicts carry over to the protocol. */
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../common/report/report.js'
 import { foundAssumptions, withAssumptions } from '../../common/wording/assumptions.js'
@@ -15,7 +15,7 @@ import type { CoveringTask } from './task.js'
 
 export class CoveringAttempt {
   readonly turns: Turns
-  /** The bound whose number of messages it ignores; `undefined` if its runs stay inside `within`. */
+  /** The bound whose limit on messages this search ignores; `undefined` if its runs stay inside `within`. */
   readonly #lifted: MessageBound | undefined
 
   constructor(
@@ -42,10 +42,10 @@ export class CoveringAttempt {
   get verdicts(): CheckReport['properties'] {
     const { abandoned, hasDoubtfulCuts } = this.options.task
     const { report } = this.turns
-    // Reports omit an implied property that is unknown, so `holds` would pass the check although a node may fail.
+    // Reports omit an unknown implied property, so `holds` would pass the check although a node may fail.
     const mayFail = [...abandoned].some((name) => isImplied(this.attempt.protocol.properties[name]))
     const coversAll = report?.statistics.complete && !mayFail && !hasDoubtfulCuts
-    // `within` may read a message for the first time after its bound was lifted.
+    // `within` may first read a message's contents only after its bound was lifted.
     const areRunsValid =
       !this.#lifted || !(this.#lifted.hasReadContents || this.attempt.evidence.borders.read === 'contents')
     return Object.fromEntries(
@@ -57,7 +57,7 @@ export class CoveringAttempt {
 
   /** See `Strategy.merge`. @param decided some of its {@link verdicts} */
   merge(report: CheckReport, isReplaced: boolean, decided = this.verdicts): CheckReport {
-    // A run to an error may be lost, because its search began again or it leaves the bound. Then nothing may hold.
+    // A run to an error may have been lost in a restart, or leave the bound. Then no property may be said to hold.
     const mayFail = Object.entries(this.attempt.protocol.properties).some(
       ([name, property]) => isImplied(property) && !decided[name] && report.properties[name].verdict === 'unknown',
     )
@@ -84,7 +84,7 @@ export class CoveringAttempt {
 }
 
 /**
- * A try without the bound on messages that has cut a complete search.
+ * Extra turns without the bound on messages, if that bound truncated an otherwise complete search.
  *
  * @param scope the properties that the strategy may still decide
  */
@@ -100,7 +100,7 @@ export function turnsWithoutBound(
   return { maxWork, hasRun, isOpen, isWanted: () => scope().some(isOpen) }
 }
 
-/** A machine may fail on a duplicate that the declared network does not have. */
+/** Records a failure as an obstacle: a machine may fail on a duplicate that the declared network never makes. */
 export function noteFailure(attempt: Attempt, error: unknown): void {
   const failure = error instanceof TimedOut ? error.message : 'the check fails'
   noteForBoth(attempt, `${failure} if messages may arrive any number of times`)

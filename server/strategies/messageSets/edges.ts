@@ -11,19 +11,19 @@ interface Edge {
   readonly target: number
   /** Bit of the message that is delivered; -1 if there is none. */
   readonly cause: number
-  /** Is a copy of that message used up? */
+  /** Whether the step consumes a copy of that message. */
   readonly consumes: boolean
   readonly node: number
-  /** Local states of the node, with the names that nodes have in the source. */
+  /** The node's local states, under the node names of the source. */
   readonly before: number
   readonly after: number
-  /** List of the messages that are sent, with the names that nodes have in the target. */
+  /** Id of the list of sent messages, under the node names of the target. */
   readonly sent: number
   /** See {@link SetSymmetry}. */
   readonly renaming: number
 }
 
-/** The steps between configurations that the search has met, and what they do to a set of messages. Edges count from 1. */
+/** The known steps between configurations, and their effect on a set of messages. Edges are numbered from 1. */
 export class Edges {
   size = 0
   /** Number of sets that {@link apply} has computed. */
@@ -31,12 +31,12 @@ export class Edges {
   /** Vector of the target, after {@link apply}. */
   readonly locals: Int32Array
   readonly #edges = new Rows(6)
-  /** Numbers each change from one local state to another. `#before` has the first of the two. */
+  /** Numbers each pair of local states that a step connects. `#before` holds the first of each pair. */
   readonly #changes = new PairMemo()
   readonly #before: number[] = []
   /** By change: the messages that are known to get no new replies after it. */
   readonly #settled = new Rows()
-  /** By configuration: its latest edge, and see {@link repeated}. */
+  /** By configuration: its latest edge, and its {@link repeated} messages. */
   readonly #sources = new Rows(2)
   /** Messages whose replies are not in the set yet. */
   readonly #open: number[] = []
@@ -98,7 +98,7 @@ export class Edges {
     return this.#edges.words[6 * edge + 4]
   }
 
-  /** List of the messages that nodes can send again and again without changing a configuration, such as heartbeats. */
+  /** Id of the list of messages, such as heartbeats, that can be resent forever without leaving a configuration. */
   repeated(configuration: number): number {
     return this.#sources.get(configuration, 1)
   }
@@ -107,7 +107,7 @@ export class Edges {
     this.#sources.set(configuration, 1, list)
   }
 
-  /** Computes the set after a step, and after all steps that then only send. @param set has all its replies */
+  /** Computes the set after a step and all send-only steps that follow. @param set must be closed under replies */
   apply(edge: number, set: Int32Array, into: Int32Array): void {
     const { bits, symmetry } = this
     const renaming = this.renaming(edge)
@@ -135,7 +135,7 @@ export class Edges {
     this.#saturate(configuration, into)
   }
 
-  /** Adds the replies that an earlier message gets after a step, unless they are those that it got before. */
+  /** Adds the replies that a message in the set gets after a step, unless it got the same ones before. */
   #answer(edge: number, bit: number, set: Int32Array): void {
     const { bits, symmetry } = this
     const renaming = this.renaming(edge)
@@ -170,7 +170,7 @@ export class Edges {
   }
 }
 
-/** Renames a configuration to its representative, and messages with it. Renamings have numbers; 0 changes nothing. */
+/** Renames a configuration to its representative, and its messages with it. Renaming 0 is the identity. */
 export class SetSymmetry {
   readonly permutations: Permutation[] = []
   readonly #numbers = new Map<string, number>()
@@ -184,7 +184,7 @@ export class SetSymmetry {
     this.#numberOf(proofs.model.nodes.map((_, node) => node))
   }
 
-  /** @param state has no messages */
+  /** @param state a state without messages */
   represent(state: VectorPair): { configuration: Int32Array; renaming: number } {
     const { canonical } = this.proofs
     canonical.of(state.configuration, state.network)

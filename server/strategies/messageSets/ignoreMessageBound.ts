@@ -1,6 +1,6 @@
 /**
- * A bound on the number of messages that cuts some transition every time is no bound that the author meant: with
- * five servers, `messages.length <= 3` forbids every broadcast. So the check begins again without that bound.
+ * A bound on the number of messages that always blocks some transition cannot be what the author meant: with five
+ * servers, `messages.length <= 3` forbids every broadcast. So the check restarts without that bound.
  */
 
 import type { BoundReport } from '../../common/report/bounds.js'
@@ -17,8 +17,8 @@ import { obstacleToProofs } from './proofs/scope.js'
 import { obstacleToSets } from './scope.js'
 
 /**
- * Default limits on the states, which may be endless without the bound. A proof decides many such models with many
- * nodes, but only gets a share of the work that the search of all states has done.
+ * Default limits on states, which may be infinite without the bound. Proofs decide many such models with many nodes,
+ * but their budget is a share of the full search's work, so they need a higher limit.
  */
 const maxStates = { withProofs: 5_000_000, withoutProofs: 100_000 }
 
@@ -42,7 +42,7 @@ export const ignoreMessageBound: FollowUp = async (report, attempt) => {
 const tooTight = ({ bounds }: { readonly bounds?: readonly BoundReport[] }): BoundReport | undefined =>
   bounds?.find(({ kind, alwaysCuts }) => kind === 'messages' && alwaysCuts)
 
-/** @returns `undefined` if `within` looks into the messages, because then no counterexample may leave it */
+/** @returns `undefined` if `within` reads message contents, because then no counterexample may leave it */
 async function searchWithout(attempt: Attempt, { properties }: CheckReport): Promise<CheckReport | undefined> {
   const { protocol, declared, options, evidence } = attempt
   if (evidence.borders.read === 'contents') return undefined

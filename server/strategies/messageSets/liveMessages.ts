@@ -1,16 +1,16 @@
 /**
  * Finds the messages that can still have an effect in each configuration, as a compiler finds live variables. Sets are
- * compared by these alone. The answer is right for the edges that are known, and grows with them.
+ * compared by live messages alone. The result is correct for the known edges, and grows with them.
  */
 import type { Edges } from './edges.js'
 import { active, emptySet } from './messageBits.js'
 import { has, include, lowest, Rows } from './rows.js'
 
-/** Columns of {@link LiveMessages.#marks}. The first is a flag, the others are moments. */
+/** Columns of {@link LiveMessages.#marks}. The first is a flag, the others are logical timestamps. */
 const mark = { mustSpread: 0, gathered: 1, grown: 2, revived: 3 } as const
 /** Number of configurations between two yields. */
 const stride = 64
-/** A longer chain of replies counts as having an effect. */
+/** A chain of replies longer than this is assumed to have an effect. */
 const longestChain = 4
 
 export class LiveMessages {
@@ -18,7 +18,7 @@ export class LiveMessages {
   readonly #possible = new Rows()
   readonly live = new Rows()
   readonly #marks = new Rows(4)
-  /** Number of times that an update has looked at a configuration. */
+  /** Number of configuration visits in all updates. */
   swept = 0
   #moment = 1
   #updateBegan = 0
@@ -31,7 +31,7 @@ export class LiveMessages {
     return this.#possible.bytes + this.live.bytes + this.#marks.bytes
   }
 
-  /** Notes the set that `edges` has just computed for a configuration. */
+  /** Records the set that `edges` has just computed for a configuration. */
   note(configuration: number, set: Int32Array): void {
     const { bits, locals } = this.edges
     const { width } = bits
@@ -47,13 +47,13 @@ export class LiveMessages {
     }
   }
 
-  /** Notes that a configuration has new edges or messages. */
+  /** Marks a configuration as having new edges or messages. */
   noteChange(configuration: number): void {
     this.#marks.set(configuration, mark.mustSpread, 1)
     this.#marks.set(configuration, mark.gathered, 0)
   }
 
-  /** Did the last {@link update} find a message live that was taken for dead? */
+  /** Whether the last {@link update} found a live message here that had been assumed dead. */
   isRevived(configuration: number): boolean {
     return this.#marks.get(configuration, mark.revived) > this.#updateBegan
   }
@@ -85,7 +85,7 @@ export class LiveMessages {
     return true
   }
 
-  /** @returns `true` if more messages are live */
+  /** Pulls live messages back from the configuration's successors. @returns `true` if it gained any */
   #gather(configuration: number): boolean {
     const { edges } = this
     const since = this.#marks.get(configuration, mark.gathered)

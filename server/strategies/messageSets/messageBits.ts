@@ -6,41 +6,41 @@ import { type Model, nowhere } from '../../engine/semantics/index.js'
 import type { NodeMoves } from './nodeMoves.js'
 import { lowest } from './rows.js'
 
-/** Largest size of a set, in words. It also ends an exchange of ever new messages that changes no node. */
+/** Maximum size of a set, in words. Also ends an exchange of ever new messages that changes no node. */
 const maxWords = 256
 
 export const emptySet = (): Int32Array => new Int32Array(maxWords)
 
-/** The reaction to a message that may change the configuration, or that is used up. */
+/** The reaction to a message whose delivery may change the configuration, or consumes it. */
 export const active = 1
-/** The empty list, and so the reaction to a message that has no effect. */
+/** The id of the empty list, which is also the reaction to a message that has no effect. */
 export const nothing = 0
 const noReactions = new Int32Array(0)
 
 /**
- * Numbers messages as bits of a set, and knows how local states react to them. A counted message has two bits: "at
- * least one copy", and after it "any number of copies".
+ * Maps messages to the bits of a set, and caches how local states react to them. A counted message has two adjacent
+ * bits: "at least one copy" and "any number of copies".
  */
 export class MessageBits {
   /** Number of words that a set needs so far. */
   width = 1
-  /** By bit. */
+  /** By bit: the envelope, its receiver, and whether its copies are counted. */
   readonly envelopes: number[] = []
   readonly receivers: number[] = []
   readonly isCounted: boolean[] = []
   /** For each node, the set of the messages to it. */
   readonly addressedTo: readonly Int32Array[]
-  /** Interned lists of first bits, sorted. The first two stand for {@link nothing} and {@link active}. */
+  /** Interned, sorted lists of first bits. The first two stand for {@link noReaction} and {@link activeReaction}. */
   readonly lists: (readonly number[])[] = [[], []]
   readonly model: Model
   readonly #bits = new Map<number, number>()
   readonly #byText = new Map([['', nothing]])
   readonly #bySent = new WeakMap<readonly number[], number>()
   readonly #joined = new PairMemo()
-  /** By local state, and by the place of a bit among those to its node: the reaction plus 1. */
+  /** By local state, and by a bit's index among the bits addressed to that node: the reaction plus 1. */
   readonly #reactions: Int32Array[] = []
   readonly #places: number[] = []
-  /** For each node, the number of places. */
+  /** For each node, the number of bits addressed to it. */
   readonly #counts: Int32Array
   #reactionBytes = 0
 
@@ -84,7 +84,7 @@ export class MessageBits {
     return bits
   }
 
-  /** The list of those envelopes that enter the network. */
+  /** The id of the list of those envelopes that enter the network. */
   listOf(sent: readonly number[] | undefined): number {
     if (!sent?.length) return nothing
     return getOrMake(this.#bySent, sent, () =>
@@ -103,7 +103,7 @@ export class MessageBits {
     return this.#joined.get(one, other)
   }
 
-  /** What the receiver does with a message: {@link active}, or else the list of its replies. */
+  /** What the receiver does with a message: {@link activeReaction}, or else the id of the list of its replies. */
   reaction(configuration: Int32Array, bit: number): number {
     const known = this.knownReaction(configuration[this.receivers[bit]], bit)
     return known >= 0 ? known : this.#react(configuration, bit)

@@ -15,16 +15,16 @@ export interface NodeMove extends CodedAction {
   readonly after: Int32Array
 }
 
-/** The steps of `from` may end in a partition. It only prevents steps, so the sets begin after its heal. */
+/** Heals any partition that the steps of `from` leave behind. A partition only prevents steps, so this is sound. */
 export function healed({ nodes, environment }: Model, configuration: Int32Array): Int32Array {
   const now = configuration[nodes.length]
   const isParted = environment.at(now, slot.partition) !== 0
   return isParted ? configuration.with(nodes.length, environment.part(now, 0)) : configuration
 }
 
-/** Asks the semantics what nodes can do in a configuration. Losses and partitions only prevent steps, so they are left out. */
+/** Computes what nodes can do in a configuration. Losses and partitions only prevent steps, so they are omitted. */
 export class NodeMoves extends Successors {
-  /** Has the condition of an input read the messages in flight? */
+  /** Whether the condition of an input has read the messages in flight. */
   get hasReadMessages(): boolean {
     return this.views.networkRead
   }

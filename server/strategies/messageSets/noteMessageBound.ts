@@ -9,7 +9,7 @@ import { pure } from '../../engine/confinement/index.js'
 import { isImplied, propertiesOf } from '../../engine/properties/index.js'
 import { obstacleToLinks, scopeOfBoth } from './scope.js'
 
-/** Says of each property that holds under a bound on messages what is known without that bound. */
+/** Adds to each property that holds under a bound on messages what is known about it without that bound. */
 export const noteMessageBound: FollowUp = (report, { protocol, options, evidence }) => {
   if (!evidence.borders.read) return report
   const properties = { ...report.properties }
@@ -19,7 +19,7 @@ export const noteMessageBound: FollowUp = (report, { protocol, options, evidence
   for (const [name, property] of propertiesOf(protocol)) {
     const known = properties[name]
     if (known.verdict !== 'holds' || known.trace || known.anyMessages || isImplied(property)) continue
-    // Liveness without `bounds` is from a search that nothing has cut. With time, a finer tick may still reach the bound.
+    // A liveness verdict without `bounds` comes from an untruncated search. A finer tick may still reach the bound.
     const isUncut = report.statistics.outside === 0 || (property.decidedBy === 'path' && !known.bounds)
     if (isUncut && protocol.timing.kind === 'asynchronous') {
       const text = report.statistics.outside === 0 ? `${known.text} ${alsoHoldsText}` : known.text

@@ -14,7 +14,7 @@ import type { SetStore } from './setStore.js'
 
 interface Copy {
   readonly envelope: number
-  /** First stage in which it is in flight. */
+  /** The first stage of the path in which this copy is in flight. */
   readonly since: number
   deliveries: number
 }
@@ -24,7 +24,7 @@ interface Planned {
   readonly delivered: Copy | undefined
 }
 
-/** @returns the run, if it decides the property, and the types of the messages that the path needs duplicates of */
+/** @returns the run, if it decides the property, and the message types of which the path needs duplicates */
 export function realRun(
   search: Search,
   moves: NodeMoves,
@@ -50,10 +50,7 @@ export function realRun(
   return { run, overused }
 }
 
-/**
- * Takes as much of a path as is possible in the declared model.
- * @throws ProtocolError if `within` fails on the way
- */
+/** Follows a path as far as the declared model allows. @throws ProtocolError if `within` throws on the way */
 export function statesAlong(search: Search, moves: NodeMoves, path: StagedPath): VectorPair[] {
   const bound = new Judge(search.model)
   const configurations = new TupleTree(search.model.width)
@@ -62,7 +59,7 @@ export function statesAlong(search: Search, moves: NodeMoves, path: StagedPath):
   )
 }
 
-/** @returns the states before the first step that decides */
+/** Takes the planned steps. @returns the states before the first step that decides the property */
 function follow(
   { model, successors }: Search,
   start: VectorPair,
@@ -82,15 +79,15 @@ function follow(
     )
     const judged = next && judge(before, next)
     if (judged === 'decides') break
-    // A step that is not possible is skipped, because the finding may not depend on it.
+    // Skip a step that is not enabled, because the finding may not depend on it.
     if (judged) states.push(next)
   }
   return states
 }
 
-/** Plans the steps of a path, with those that only send where a later delivery needs their messages. */
+/** Plans the steps of a path, inserting send-only steps where a later delivery needs their messages. */
 class Supply {
-  /** By stage. */
+  /** The planned steps of each stage. */
   readonly steps: Planned[][] = []
   readonly copies: Copy[] = []
   /** By stage: the moves that leave its configuration as it is. */
@@ -124,8 +121,8 @@ class Supply {
   /**
    * Finds or makes a copy of a message for a delivery in a stage.
    *
-   * @param mayReuse may a copy be delivered again, if there is no other way?
-   * @param sought the latest stage for which each message was sought, so that replies do not go in circles
+   * @param mayReuse whether a copy may be delivered again, as a last resort
+   * @param sought the latest stage for which each message was sought, to stop cyclic chains of replies
    */
   #take(envelope: number, stage: number, mayReuse: boolean, sought: Map<number, number>): Copy | undefined {
     if ((sought.get(envelope) ?? -1) >= stage) return undefined
@@ -167,7 +164,7 @@ export interface StagedPath {
   readonly stages: readonly Stage[]
 }
 
-/** The path to a state and along one more edge, unless that is 0. Nodes keep the names that they have at the start. */
+/** The path to a state, followed by the edge `last` unless that is 0. Nodes keep their initial names. */
 export function stagesTo(store: SetStore, edges: Edges, state: number, last: number): StagedPath {
   const { bits, symmetry } = edges
   const path = pathTo(store, state)

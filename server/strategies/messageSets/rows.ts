@@ -1,6 +1,6 @@
 /** Tables of integers, and sets of bits in them. */
 
-/** A constant, because look-ups in `Math` are slow while `pure()` replaces `Math.random`. */
+/** Cached, because look-ups in `Math` are slow while `pure()` replaces `Math.random`. */
 const { clz32 } = Math
 
 export const has = (words: Int32Array, bit: number): boolean => (words[bit >> 5] & (1 << bit)) !== 0
@@ -9,7 +9,7 @@ export function include(words: Int32Array, bit: number, at = 0): void {
   words[at + (bit >> 5)] |= 1 << bit
 }
 
-/** The lowest bit of a set's word with this index. */
+/** The position in a set of the lowest bit of `word`, which is the set's word at `index`. */
 export const lowest = (word: number, index: number): number => 32 * index + 31 - clz32(word & -word)
 
 /** Rows of equal width in one array, which grows in both directions. New cells are 0. */

@@ -8,7 +8,7 @@ import { baselineOf, propertiesOf } from '../../engine/properties/index.js'
 import { type CheckOptions, mayPend, optionForAllStates } from '../../engine/search/index.js'
 import { callCarriersOf, Model } from '../../engine/semantics/index.js'
 
-/** More messages must never forbid a step. Limits on depth and messages ask about real runs, which sets do not show. */
+/** Why links do not apply. Extra messages must never disable a step, and `depth` and `inFlight` need real runs. */
 export function obstacleToLinks(protocol: Protocol, options: CheckOptions): AnyMessagesObstacle | undefined {
   if (protocol.timing.kind !== 'asynchronous') return 'timing'
   if (protocol.prematureTimeouts !== undefined) return 'prematureTimeouts'
@@ -30,10 +30,10 @@ export function scopeOf(protocol: Protocol): string[] {
   )
 }
 
-/** All that more runs cannot make true, unless they follow single messages or compare with other runs. */
+/** The properties that extra runs cannot make true, except those that track single messages or compare runs. */
 export function scopeOfLinks(protocol: Protocol): string[] {
   const { order, duplication } = protocol.network
-  // Such a network is a set already, in which a delivery takes nothing.
+  // Such a network is already a set, in which a delivery consumes nothing.
   if (order !== 'fifo' && duplication === 'unbounded') return []
   const hasLifetimes = Object.values(protocol.nodes).some(({ machine }) => kindOf(machine).expiryEvent)
   return propertiesOf(protocol).flatMap(([name, property]) => {
@@ -49,8 +49,8 @@ export const scopeOfBoth = (protocol: Protocol): string[] => [
 ]
 
 /**
- * Is a search for any number of messages of use while the full search runs? A bound on messages often leaves few states,
- * so it waits unless the full search takes a noticeable time, or has used a part of its limit on states.
+ * Whether a search for any number of messages is worth running alongside the full search. A bound on messages often
+ * leaves few states, so wait until the full search has taken noticeable time, or used part of its state limit.
  */
 export function needsAnyMessages(attempt: Attempt, profile: ModelProfile): boolean {
   const { options, thresholds } = attempt
@@ -66,7 +66,7 @@ export const needsSets = (attempt: Attempt, profile: ModelProfile): boolean =>
     !attempt.options.complete &&
     !optionForAllStates(attempt.options))
 
-/** What rules out message sets rules out proofs, too. */
+/** Records an obstacle for both message sets and proofs: what rules out the former rules out the latter. */
 export function noteForBoth({ evidence }: Attempt, reason: string, names?: readonly string[]): void {
   for (const search of ['messageSets', 'proofs'] as const) evidence.obstacles.note(search, reason, names)
 }

@@ -34,12 +34,12 @@ export const messageSets: SearchExtension = {
   },
 }
 
-/** Number of states that are expanded before the clock is read again. */
+/** Number of states to expand between two checks of the time. */
 const stride = 16
 
 /**
- * Expands message sets breadth-first, taking messages for dead until a step shows otherwise. When no state is left, it
- * updates the live messages and repeats the comparisons that they affect. It is done when that adds no state.
+ * Expands message sets breadth-first, assuming that messages are dead until a step shows otherwise. When no state is
+ * left, it updates the live messages and repeats the affected comparisons. It is done when that adds no state.
  */
 class Passes implements Schedule {
   readonly kind = 'other'

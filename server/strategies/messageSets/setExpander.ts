@@ -24,11 +24,11 @@ import { SetJudge } from './setJudge.js'
 import type { SetStore } from './setStore.js'
 import type { SetTask } from './task.js'
 
-/** How far a configuration has come: it is judged and has its repeated messages; it also has its own edges. */
+/** A configuration is `entered` once it is checked and has its repeated messages, `expanded` once it has edges. */
 const phase = { new: 0, entered: 1, expanded: 2 } as const
 const outside = -1
 
-/** Expands states whose network is a set of messages. Each step between two configurations is computed and judged once. */
+/** Expands states whose network is a set of messages. Each step between configurations is computed only once. */
 export class SetExpander implements Expander {
   readonly isConsistent = true
   cursor = 0
@@ -73,7 +73,7 @@ export class SetExpander implements Expander {
 
   begin(): void {
     const { search, store } = this
-    // From now on, the border gets the numbers of `#reached`.
+    // From here on, the border identifies configurations by their numbers in `#reached`.
     search.border.forget()
     for (const { property } of search.findings) this.#judge.skip(property)
     for (const [state, { configuration: given, network }] of store.starts.entries()) {
@@ -194,14 +194,14 @@ export class SetExpander implements Expander {
     }
   }
 
-  /** Judges a new configuration, to which an edge leads from a state, and finds its repeated messages. */
+  /** Checks a new configuration, reached by an edge from a state, and finds its repeated messages. */
   #enter(entered: StateVectors, state: number, edge: number): void {
     const { configuration, locals } = entered
     const { symmetry, search } = this
     this.#phases.set(configuration, 0, phase.entered)
     symmetry?.properties.compare(configuration, this.#pair(locals))
     for (const name of this.#judge.decided('state', entered, entered)) this.#confirm(name, state, edge)
-    // This stands for all steps that change no node, such as losses and ignored messages.
+    // This stuttering step stands for all steps that change no node, such as losses and ignored messages.
     if (search.judge.judgesSteps) this.#judgeStep(entered, entered, state, edge)
     if (search.stopped) return
     symmetry?.equivariance.verify(locals, this.#empty)
@@ -218,7 +218,7 @@ export class SetExpander implements Expander {
     for (const name of this.#judge.decided('step', before, after)) this.#confirm(name, state, edge)
   }
 
-  /** Accepts a finding if the declared network has a run to it. @throws Restart if it lacks copies for that */
+  /** Accepts a finding if the declared network has a run to it. @throws Restart if that run needs extra copies */
   #confirm(property: string, state: number, edge: number): void {
     const { search, store, task } = this
     const { run, overused } = realRun(search, this.#moves, property, stagesTo(store, this.edges, state, edge))

@@ -22,8 +22,8 @@ class WithoutHeld extends Views {
 }
 
 /**
- * Judges configurations, and steps between them. It abandons a property that reads the messages in flight or the action
- * of a step, because the search knows neither the real network nor all actions.
+ * Checks configurations, and the steps between them. It abandons a property that reads the messages in flight or the
+ * action of a step, because the search knows neither the real network nor all actions.
  */
 export class SetJudge {
   #tests: readonly Test[]
@@ -49,7 +49,7 @@ export class SetJudge {
     })
   }
 
-  /** Does `within` admit a configuration while no message is in flight? Then the sets admit it with any messages. */
+  /** Whether `within` admits a configuration with an empty network. If so, sets admit it with any messages. */
   isInside(locals: Int32Array, empty: Int32Array): boolean {
     const within = this.#within
     this.#views.forget()
@@ -63,7 +63,7 @@ export class SetJudge {
     return !this.#closed.has(name)
   }
 
-  /** Names of the open properties that a step decides, or the state after it, or that state if it is stuck. */
+  /** Names of the open properties that are decided by a step, by the state after it, or by a deadlock there. */
   decided(by: Test['of'], before: StateVectors, after: StateVectors): string[] {
     const found: string[] = []
     for (const { name, of, decides } of this.#tests) {

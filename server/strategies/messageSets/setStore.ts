@@ -10,8 +10,8 @@ const column = { configuration: 0, predecessor: 1, edge: 2, next: 3 } as const
 const covered = -1
 
 /**
- * Stores states as a configuration and a set of messages. Each configuration has a list of sets, of which none covers
- * another. The sets are no real networks, so to other parts all networks look empty, and no state can be looked up.
+ * Stores states as a configuration and a set of messages. Each configuration has an antichain of sets: none covers
+ * another. The sets are not real networks, so to other code all networks look empty and no state can be looked up.
  */
 export class SetStore implements StateStore {
   readonly files = new RecordFiles()
@@ -80,7 +80,7 @@ export class SetStore implements StateStore {
     return state
   }
 
-  /** Does a kept state have all live messages of a set? Drops the states that have only some of them, and no others. */
+  /** Whether a stored state has all live messages of a set. Drops states whose live messages are a strict subset. */
   covers(configuration: number, set: Int32Array, live: Rows, width: number): boolean {
     const mask = live.at(configuration, width)
     let previous = -1

@@ -18,7 +18,7 @@ import { noteBeyondProofs } from './proofs/scope.js'
 import { needsSets, noteForBoth, obstacleToSets, scopeOf, scopeOfBoth } from './scope.js'
 import { SetTask } from './task.js'
 
-/** Decides safety with any number of messages. Either this or the full search may be endless where the other is not. */
+/** Decides safety for any number of messages. It may be finite where the full search is not, and vice versa. */
 export class MessageSets extends Strategy {
   override readonly proves = true
   #sets: CoveringAttempt | undefined
@@ -48,11 +48,11 @@ export class MessageSets extends Strategy {
     return awaits(names)
   }
 
-  /** Message sets also take the properties that hold, since these may hold with any number of messages. */
+  /** Also takes on the properties that already hold, since they may hold for any number of messages. */
   async step({ isOpen, hasRun }: KnownResults): Promise<void> {
     const { turns, names, options } = (this.#sets ??= this.#begin(this.#scope.filter((name) => !hasRun!(name))))
     const awaited = awaitedNames(turns.attempt.protocol).filter((name) => !options.task.abandoned.has(name))
-    // Its runs count only once it has ended, and it would go on for properties that others have decided.
+    // Stop it if it only continues for properties that others have decided: its runs count only once it has ended.
     const hasOnlyRuns =
       names.some((name) => this.hasRun(name)) && awaited.every((name) => !isOpen(name) || this.hasRun(name))
     await (hasOnlyRuns ? turns.stop() : turns.runTurn())

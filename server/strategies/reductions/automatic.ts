@@ -1,4 +1,4 @@
-/** Searches with a reduction that the author has not named, beside a full search that is large. */
+/** Strategies that try a reduction which the author did not ask for, alongside a large full search. */
 import { ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../common/report/report.js'
 import { foundAssumptions, withAssumptions } from '../../common/wording/assumptions.js'
@@ -26,7 +26,7 @@ abstract class ReducedSearch extends Strategy {
     return Boolean(cluster || reductions !== 'auto' || whyNoReduction(protocol, options))
   }
 
-  /** Is a candidate worth a search? @param factor by which it has to shrink the states, if they lack room */
+  /** Whether a candidate is worth a search. @param factor the shrinkage needed, if the states do not fit */
   protected pays(_candidate: Reductions, _factor?: number): boolean {
     return true
   }
@@ -35,7 +35,7 @@ abstract class ReducedSearch extends Strategy {
     return this.replacesFullSearch ? this.#report!.properties : {}
   }
 
-  /** After a limit it may know less than the full search, because its runs are longer. */
+  /** Only without a limit: after one, it may know less than the full search, because its runs are longer. */
   override get replacesFullSearch(): boolean {
     return this.#report?.limits.length === 0
   }
@@ -88,7 +88,7 @@ abstract class ReducedSearch extends Strategy {
       const isOfSymmetry = error instanceof ReductionRefused && error.reduction === 'symmetry'
       this.candidates = isOfSymmetry ? this.candidates.slice(1) : []
       this.#refused.push(refusalText(error) ?? `A search with reductions has failed: ${(error as Error).message}`)
-      // The full search may decide all properties before it gets to the same fault.
+      // The full search may decide all properties before it reaches the same error.
       return error instanceof ProtocolError || restartFor(error, 'savesTooLittle') !== undefined
     }
     return new Turns(deriveAttempt(this.attempt, { options, isSpeculative: true }), isHarmless, searchReduced)
@@ -114,7 +114,7 @@ export class Symmetry extends ReducedSearch {
     return ReducedSearch.isRuledOut(attempt) || (reductions !== 'auto' && Boolean(complete || untilViolation))
   }
 
-  /** Few renamings save no time, but they may save enough room. */
+  /** A few renamings save no time, but they may save enough memory. */
   protected override pays({ symmetry }: Reductions, factor = this.attempt.thresholds.renamings): boolean {
     return renamingsOf(this.attempt.protocol, symmetry as string[]) >= factor
   }

@@ -34,7 +34,7 @@ export async function withNamedReductions(attempt: Attempt, search: Search): Pro
 }
 
 /**
- * If partial order saves too little, or one of its trials does not end, the search goes without it.
+ * Searches with the named reductions, but drops partial order if it saves too little or one of its trials hangs.
  *
  * The core refuses a reduction for a whole level, although part of the level may decide all properties. So retry with
  * the direct expander, which stops at its last finding. Its runs are real even if the nodes are not symmetric.
@@ -64,9 +64,9 @@ async function withFallbacks(attempt: Attempt, search: Search): Promise<CheckRep
 }
 
 /**
- * Symmetry with crashes in the middle of a broadcast. A broadcast has an order, so it is not symmetric. The model in
- * which a step serves its receivers in any order is, and it has all runs of the declared one. So what it cannot do is
- * impossible. A run that it finds may be impossible too, and is searched for again in the declared model.
+ * Symmetry with crashes in the middle of a broadcast. A broadcast has an order, so it is not symmetric. A model in
+ * which steps send in any order is symmetric, and includes all declared runs, so its `holds` carries over. A run that
+ * it finds may be spurious, and is searched for again in the declared model.
  */
 async function inAnySendOrder(attempt: Attempt, reductions: Reductions): Promise<CheckReport> {
   const { protocol, checker } = attempt

@@ -6,7 +6,7 @@ import { restartFor, TimedOut } from '../../engine/confinement/index.js'
 import { propertiesOf } from '../../engine/properties/index.js'
 import { type CheckOptions, ReductionRefused } from '../../engine/search/index.js'
 
-/** Reason why no reduction can be used, whatever the machines do. */
+/** Why the options or properties rule out all reductions, whatever the machines do. */
 export function whyNoReduction(protocol: Protocol, { order, storage, checkpoint }: CheckOptions): string | undefined {
   if (order !== undefined && order !== 'breadth-first') return `the order is ${order}.`
   if (storage === 'fingerprints') return 'states are stored as fingerprints.'
@@ -15,7 +15,7 @@ export function whyNoReduction(protocol: Protocol, { order, storage, checkpoint 
   return ofPaths && `"${ofPaths[0]}" is a liveness property.`
 }
 
-/** Searches with the attempt's reductions, and notes a refusal for the report of an `unknown`. */
+/** Searches with the attempt's reductions, and records any refusal for the report of an `unknown`. */
 export async function searchReduced(attempt: Attempt): Promise<CheckReport> {
   const { evidence, options, checker } = attempt
   try {

@@ -45,7 +45,7 @@ export async function verify(attempt: Attempt, full: CheckReport): Promise<Check
 function compare(protocol: Protocol, full: CheckReport, reduced: CheckReport): void {
   for (const [name, { verdict }] of Object.entries(full.properties)) {
     const other = reduced.properties[name].verdict
-    // A limit may have cut only one of the two searches.
+    // A limit may have stopped only one of the two searches.
     if (other === verdict || other === 'unknown' || verdict === 'unknown') continue
     throw new ProtocolError(
       `"${protocol.name}": the reductions change the verdict on "${name}": ${verdict} in full, ${other} reduced. ` +

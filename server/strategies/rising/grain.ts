@@ -1,9 +1,10 @@
 /**
- * The grain of a protocol whose machines read clocks: the greatest common divisor of all its constants of time. Those in
- * the author's code are found by probing the states of a finished search in which all times are whole grains:
+ * The **grain** of a protocol whose machines read clocks is the greatest common divisor of all its time constants.
+ * Those in the author's code are found by probing the states of a finished search in which all times are multiples of
+ * it:
  *
- * - a step that then makes a time, a delay or a turn of its clock that is no whole grain has added a constant;
- * - a step, a property or a monitor that changes its behaviour while one time moves on by less than a grain has compared
+ * - a step that then produces a time, a delay or a clock adjustment that is not a multiple has added a constant;
+ * - a step, a property or a monitor whose behaviour changes when one time advances by less than a grain has compared it
  *   with a constant.
  */
 
@@ -37,7 +38,7 @@ import { inBatches, Occasions } from './occasions.js'
 import { statesOnGrain } from './relativeReduction.js'
 import { Piece } from './thresholds.js'
 
-/** Number of times that the author's code is run for steps, and for properties, in one pass over the states. */
+/** Maximum runs of the author's code for steps, and again for properties, in one pass over the states. */
 const maxTries = 100_000
 /**
  * How many offsets are tried within the common divisor of the time constants (the grain): this many evenly spaced ones,
@@ -56,7 +57,7 @@ interface Quantity {
 }
 
 export class Grain {
-  /** Does a machine or a monitor take a transition on a strict comparison of times, such as `readClock() > until`? */
+  /** Whether a machine or monitor takes a transition on a strict time comparison, such as `readClock() > until`. */
   isStrict = false
   readonly #model: Model
   readonly #views: Views
@@ -101,7 +102,7 @@ export class Grain {
     }
   }
 
-  /** Probes states, until the tries are used up. */
+  /** Probes states until {@link maxTries} is used up. */
   #visit(states: readonly number[], probe: (state: VectorPair) => void): Generator<void, void> {
     this.#tries = 0
     return inBatches(states.keys(), (index) => {
@@ -111,7 +112,7 @@ export class Grain {
     })
   }
 
-  /** Does an observer start with a quantity, or has a step shown one to the observers? */
+  /** Whether an observer starts with a time or duration, or has been shown one by a step. */
   get #observersSeeTime(): boolean {
     const { observers, observations } = this.#model
     return [...this.#quantities.values()].some(
@@ -147,7 +148,7 @@ export class Grain {
     this.#quantities.set(key, { parts, rate, steps: new DisplacedSteps(this.#model, parts.numbers) })
   }
 
-  /** A state as the search has compared it. It is valid until the next call. */
+  /** A state in the normal form in which the search compared it. Valid until the next call. */
   #stateAt(number: number): VectorPair {
     const { search } = this
     const normal = search.store instanceof TableStore ? search.store.normal : undefined
@@ -219,7 +220,7 @@ export class Grain {
     if (!this.#views.networkRead) settled.add(configuration)
   }
 
-  /** Probes what `step` properties and observers make of the steps out of a state. */
+  /** Probes how `step` properties and observers treat the steps out of a state. */
   #probeTransitions(occasions: Occasions, before: VectorPair): void {
     const model = this.#model
     if (!this.#isWhole(before)) return
@@ -295,7 +296,7 @@ export class Grain {
     return whole
   }
 
-  /** Does the code behave differently at an offset of 0 or `this.ms` than in between, as a strict comparison does? */
+  /** Whether the code behaves differently at offset 0 or `this.ms` than in between, as a strict comparison does. */
   #isOpen(piece: Piece): boolean {
     return !piece.has(0) || !piece.has(this.ms)
   }
@@ -335,8 +336,8 @@ function endsOf(delay: number): number[] {
 }
 
 /**
- * Are clocks read at whole ticks only, even in real time? Then no constant or comparison needs a finer tick. It is so if
- * the clocks agree, only steps of exact timers read them or set timers, and no property reads them.
+ * Whether clocks are read at whole ticks only, even in real time, so that nothing needs a finer tick. That is so if the
+ * clocks agree, only the steps of exact timers read them or set timers, and no property reads them.
  *
  * @param search a finished search of a model with clocks
  * @param properties names of the properties that count

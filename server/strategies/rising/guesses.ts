@@ -1,18 +1,18 @@
-/** The settings of `growing` that a check tries for counters which it has seen rising, one after the other. */
+/** The settings of `growing` that a check tries in turn for counters that it has seen rising. */
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { RisingCounters } from '../../engine/search/growth/growthFindings.js'
 import { mayIgnoreDeadLetters } from '../../engine/search/reductions/dropping.js'
 import type { Counters } from '../../engine/semantics/index.js'
 import type { GrowingRefused } from './invariance.js'
 
-/** Gaps from this width on count as one. It doubles whenever a narrower one has left something open. */
+/** Gaps between counters of at least this width are treated alike. It doubles whenever a search is inconclusive. */
 const widths = { first: 4, last: 32 }
 
 export class Guesses {
   #keys: readonly string[]
   #width = widths.first
   #ignoresDeadLetters: boolean
-  /** The first is the current one. */
+  /** The remaining candidates for `period` and `countsFromZero`, the current one first. */
   readonly #kinds: Omit<Counters, 'keys'>[]
 
   constructor(
@@ -33,7 +33,7 @@ export class Guesses {
       : [...periods].flatMap((period) => zeros.map((countsFromZero) => ({ period, countsFromZero })))
   }
 
-  /** For one search, which writes into it. */
+  /** The current guess, as a fresh object, because the search writes into it. */
   next(): Counters {
     const gaps = { width: this.#width, hasCut: false }
     const ignoresDeadLetters = this.#ignoresDeadLetters
@@ -46,20 +46,20 @@ export class Guesses {
     }
   }
 
-  /** @returns `false` if no guess is left */
+  /** Doubles the gap width. @returns `false` if that exceeds the maximum */
   widen(): boolean {
     this.#width *= 2
     return this.#width <= widths.last
   }
 
-  /** @returns `false` if they were kept already */
+  /** Stops ignoring dead letters. @returns `false` if they were already kept */
   keepDeadLetters(): boolean {
     const wereIgnored = this.#ignoresDeadLetters
     this.#ignoresDeadLetters = false
     return wereIgnored
   }
 
-  /** Counters that are copied to other keys take these along. @returns `false` if the refusal suggests no remedy */
+  /** Adjusts the guess to a refusal, say by adding keys that counters are copied to. @returns whether it could */
   mend({ copiedTo = [], isAboutGap = false, needsDeadLetters }: GrowingRefused['facts']): boolean {
     if (needsDeadLetters) return this.keepDeadLetters()
     const more = copiedTo.filter((key) => !this.#keys.includes(key))
@@ -67,7 +67,7 @@ export class Guesses {
     return more.length > 0 || (isAboutGap && this.widen())
   }
 
-  /** @returns `false` if no guess is left */
+  /** Moves on to the next candidate. @returns `false` if none is left */
   reject(): boolean {
     this.#width = widths.first
     this.#kinds.shift()

@@ -22,7 +22,7 @@ import { Occasions } from './occasions.js'
 import { OtherNumbers } from './otherNumbers.js'
 import { dependenceOnAge, type Trial } from './shortHorizon.js'
 
-/** Thrown if a machine or property does more with growing numbers than to raise and compare them. */
+/** Thrown if a machine or property does more with growing numbers than raise and compare them. */
 export class GrowingRefused extends ProtocolError {
   constructor(
     { name, growing }: Protocol,
@@ -37,31 +37,31 @@ export class GrowingRefused extends ProtocolError {
 }
 
 export interface Misfit {
-  /** A clause about the behaviour that depends on the size of the numbers. */
+  /** A clause that describes the behaviour which depends on the size of the numbers. */
   readonly what: string
-  /** The property that shows it; or the name of a condition. */
+  /** The property or condition that shows this behaviour. */
   readonly property?: string | undefined
-  /** The keys that get one of the numbers in that step. */
+  /** The keys to which that step copies one of the numbers. */
   readonly copiedTo?: readonly string[] | undefined
-  /** Does it only depend on the width of a gap; see `WideGaps`? */
+  /** Whether it depends only on the width of a gap; see `WideGaps`. */
   readonly isAboutGap?: boolean
-  /** Is the only fault that dead letters are ignored? */
+  /** Whether the only problem is that dead letters are ignored. */
   readonly needsDeadLetters?: boolean
 }
 
 /** A step or a function that behaves differently after a displacement. */
 interface Culprit extends Pick<Misfit, 'property' | 'copiedTo'> {
   readonly subject: string
-  /** A verb phrase. */
+  /** What it does differently, as a verb phrase. */
   readonly does: string
 }
 
-/** A number that moves this far with the growing numbers is made of one of them. */
+/** A shift so large that any number which moves by exactly this much must derive from a growing number. */
 const far = 2 ** 20
 
 /**
- * Number of displacements tried for a step, or a function of the state, that resembles an earlier one: `some` at first,
- * and `few` after {@link maxTries}.
+ * Number of displacements tried for a step, or a function of the state, that resembles an earlier one: `earlyTries` at
+ * first, and `lateTries` after {@link maxTries}.
  */
 const some = { steps: 16, functions: 2 }
 const few = { steps: 2, functions: 1 }
@@ -74,14 +74,14 @@ const toZero: Displacement = (number) => -number
 const unmoved: Displacement = () => 0
 
 /**
- * Code that reads no time or growing number need not run again. It still uses up its displacements, because the ids of
- * observers' states, which checkpoints hold, depend on those that come later.
+ * Skips the reruns of code that reads no time or growing number. It still consumes its displacements, because the ids
+ * of observer states, which checkpoints store, depend on the later ones.
  */
 function* unlessBlind(isBlind: boolean, displacements: Iterable<Displacement>): Iterable<Displacement> {
   for (const by of displacements) if (!isBlind) yield by
 }
 
-/** Views that also notice whether a function has ever read a clock. */
+/** Views that also record whether a function has ever read a clock. */
 class WatchedViews extends RoleViews {
   isClockRead = false
 
@@ -105,7 +105,7 @@ export class Invariance {
   readonly #erasedLocals: string[] = []
   /** Kinds of steps and states already tried with all displacements. A kind ignores times, growing numbers and ids. */
   readonly #kinds = new Set<string>()
-  /** For each configuration: has no function read the network there? */
+  /** By configuration: whether its functions were verified without reading the network, and so need no repeat. */
   readonly #settled: boolean[] = []
   /** Pairs of a state and observations that were compared, by observer. */
   readonly #observed: readonly PairMemo[]
@@ -145,7 +145,7 @@ export class Invariance {
       this.#fail({ what: 'a function reads `messages`', needsDeadLetters: true })
   }
 
-  /** Fails if a step makes a number that may lie beyond a wide gap in one state, and inside it in another. */
+  /** Fails if a step produces a number that may lie beyond a wide gap in one state, and inside it in another. */
   #verifyRises(given: readonly number[], results: readonly number[], property?: string): void {
     if (this.#relative.gaps?.mayLeap(given, results))
       this.#fail({ what: 'a step lowers one of them, or raises it by too much', property, isAboutGap: true })
@@ -206,7 +206,7 @@ export class Invariance {
     this.#verifyRises(own, this.#numbers.in(expected))
   }
 
-  /** The keys in the result of a step whose numbers are larger if the growing numbers are. */
+  /** The keys in a step's result whose numbers shift along with the growing numbers. */
   #keysThatFollow(local: number, cause: Cause, expected: unknown): string[] {
     const distance = far * (this.model.protocol.growing!.period ?? 1)
     const moved = this.#speculation.run(() => this.#steps.run(local, cause, () => distance))
@@ -216,7 +216,7 @@ export class Invariance {
     )
   }
 
-  /** Does a local state hold a time or a growing number, besides its clock? */
+  /** Whether a local state holds a time or a growing number, other than its clock. */
   #remembers(local: number): boolean {
     const { parts } = this.#relative
     return parts.ofLocal(local).length > (parts.hasClocks ? 1 : 0)
@@ -248,7 +248,7 @@ export class Invariance {
   /** Text of a value, with times, growing numbers and node ids erased. */
   #erasedText(value: unknown): string {
     const period = this.model.protocol.growing?.period
-    // Remainders stay, because a shift by whole periods reaches only the numbers with the same one.
+    // Keep remainders, because a shift by whole periods only reaches numbers with the same remainder.
     const erase: Displacement = period ? (number) => (number % period) - number : toZero
     const { key } = this.model.values.of(this.#numbers.moved(value, erase))
     return this.model.nodes.reduce((text, { id }) => text.replaceAll(id, '@'), key)
@@ -277,8 +277,8 @@ export class Invariance {
   }
 
   /**
-   * Yields all shifts for a new kind of transition or cut. These take no turns and have a count of their own, so that
-   * they do not change the shifts of {@link #tries}.
+   * Yields all shifts for a new kind of transition or excluded state. These have their own count and do not advance the
+   * rotation, so that they do not change the shifts of {@link #tries}.
    */
   *#triesIfNew(kindOf: () => string, own: readonly number[], now: number): Iterable<Displacement> {
     if (this.#tried.stepsAndCuts >= maxTries.functions) return
@@ -412,7 +412,7 @@ export class Invariance {
     }
   }
 
-  /** Value of a function of the author, in a form that `===` compares. */
+  /** The result of one of the author's functions, interned so that `===` compares it. */
   #valueOf(name: string, run: () => unknown): unknown {
     const value = this.#occasions.outcomeOf(name, run)
     return typeof value === 'object' && value !== null ? this.model.values.of(value) : value

@@ -78,7 +78,7 @@ export class Occasions {
     return typeof cause === 'number' ? this.model.localStates.all[local].timers[cause].event : cause
   }
 
-  /** Value of a function of the author. An error counts as a value, because the search may never judge this state. */
+  /** Calls one of the author's functions. An error counts as a value: the search may never check this state. */
   outcomeOf(name: string, run: () => unknown): unknown {
     try {
       return evaluate(name, run, () => true)
@@ -88,7 +88,7 @@ export class Occasions {
     }
   }
 
-  /** Can a node that is down restart, join or be booted in a state? */
+  /** Whether a node that is down can restart, join or be booted in a state. */
   #mayStart(node: number, { configuration, network }: VectorPair): boolean {
     const { protocol, nodes, localStates, environment, mailboxes, envelopes } = this.model
     for (let position = 0; position < mailboxes.count(network[node]); position++) {
@@ -111,7 +111,7 @@ export class Occasions {
     }
     for (let position = 0; position < mailboxes.count(mailbox); position++) {
       const { content } = envelopes.all[mailboxes.at(mailbox, position)]
-      // If the node turns the message away, its machine may get another event for it.
+      // If the node rejects the message, its machine may get another event instead.
       for (const each of [content, queues?.refusedBy(content) ?? content]) {
         if (!localStates.ignores(local, each)) visit(envelopes.all[each].event, each)
       }
@@ -149,10 +149,10 @@ function functionsOf(property: Property<never>): StateFunction[] {
   return found
 }
 
-/** Number of items between two yields. Putting up the guard of `pure` costs more than visiting a state. */
+/** Number of items between two yields. Setting up the guard of `pure` costs more than visiting a state. */
 const batchSize = 64
 
-/** Visits items under the guard against effects, until `visit` returns `false`. Yields often. */
+/** Visits items under the guard against side effects, until `visit` returns `false`. Yields often. */
 export function* inBatches<T>(items: Iterable<T>, visit: (item: T) => boolean): Generator<void, void> {
   const iterator = items[Symbol.iterator]()
   const visitBatch = (): boolean => {

@@ -1,6 +1,6 @@
 /**
- * Values with which a check repeats steps, to test that shifting all times or growing numbers (terms, ballots) changes
- * nothing. A condition in the code may hold for few values, such as one second of each day. So likely boundaries are
+ * The values with which a check repeats steps, to test that shifting all times or growing numbers (terms, ballots)
+ * changes nothing. A condition may hold for few values, such as one second of each day, so likely boundaries are
  * chosen: at and near the numbers in the code, and at multiples of those and of the usual time units. Random values are
  * added.
  */
@@ -16,7 +16,7 @@ const units = [1000, 60_000, hour, 24 * hour, 7 * 24 * hour]
 const consecutive = 100
 /** How many random values are tried. */
 const byChance = 100
-/** How many of {@link Range.lengths} are tried at all, and how many are combined as period and remainder. */
+/** How many of {@link ValueRange.lengths} are tried at all, and how many are combined as period and remainder. */
 const maxLengths = { all: 100, combined: 16 }
 
 /** Range of the numbers that are tried. */
@@ -34,9 +34,9 @@ interface Range {
 type Way = (to: number) => Displacement
 
 interface Ways {
-  /** Ways that shift all numbers by the same amount. */
+  /** Shifts that move all numbers by the same amount. */
   readonly together: readonly Way[]
-  /** Ways that make times beyond the horizon older, or a wide gap between counters wider. */
+  /** Shifts that make times beyond the horizon older, or a wide gap between counters wider. */
   readonly ages: readonly Way[]
 }
 
@@ -93,7 +93,7 @@ export class OtherNumbers {
     return { together, ages: [...ages, ...wider] }
   }
 
-  /** Displacements to every value, by the first way and by each of `ages`. The other ways take turns. */
+  /** Displacements to every value, by the first shift and by each of `ages`. The other shifts take turns. */
   *every({ together: [first, ...others], ages }: Ways): Iterable<Displacement> {
     for (const [index, to] of this.#all.entries()) {
       yield first(to)
@@ -117,7 +117,7 @@ export class OtherNumbers {
   }
 }
 
-/** Dates that the functions of a protocol may mean, up to 30 years after the start. In milliseconds. */
+/** The dates that a protocol's functions may test for, in ms, up to 30 years after the start. */
 const datesIn = (protocol: Protocol, tick: number): Range => ({
   lengths: lengthsIn(protocol, units),
   most: 30 * 365 * 24 * hour,

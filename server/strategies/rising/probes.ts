@@ -35,7 +35,7 @@ export async function probeNumbers(
   return { grain: cut ? 1 : grain.ms, isStrict: grain.isStrict, outlines: tick > 1 ? grain.outlines() : undefined }
 }
 
-/** @returns whether the probe was cut, by a limit or because the user's code does not end with other times */
+/** @returns whether the probe was cut short, by a limit or because the user's code hangs with other times */
 async function probeGrain(runner: Runner, grain: Grain, speculate: SliceRunner): Promise<boolean> {
   try {
     return (await runner.complete(grain.probe(), () => undefined, undefined, speculate)) !== undefined

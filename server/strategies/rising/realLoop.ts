@@ -1,4 +1,4 @@
-/** Takes a loop of a search with `growing` again and again, with the counters that it really has. */
+/** Confirms a loop that a search with `growing` has found, by repeating it with the real counter values. */
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { unlessThrown } from '../../common/util/errors.js'
 import { roundsToTake } from '../../engine/search/growth/limits.js'
@@ -8,7 +8,7 @@ import type { Search } from '../../engine/search/search.js'
 import { pairOf } from '../../engine/search/vectorPairs.js'
 import { actorOf, copyInto, copyOf, isSameState, Successors, type VectorPair } from '../../engine/semantics/index.js'
 
-/** Yields often. @returns the round in which the steps change or meet the goal; `undefined` if the loop lasts */
+/** Yields often. @returns the round in which the steps change or reach the goal; `undefined` if the loop persists */
 export function* lastRoundOf(
   search: Search,
   { property, instance, loop }: ViolatingLoop,
@@ -26,7 +26,7 @@ export function* lastRoundOf(
       return !next
     }
     copyInto(successors, state)
-    // Machines are slow, so other actions are tried last.
+    // Running machines is slow, so try the same kind of action on the same node first.
     successors.expand({ wants: (kind, a) => kind === action.kind && actorOf(model, kind, a) === node, successor })
     if (!next) successors.expand({ successor })
     return next

@@ -25,9 +25,9 @@ export const relativeNumbers: SearchExtension = {
 }
 
 /**
- * For machines that read clocks, or have numbers that only grow. The store merges states that differ only in absolute
- * time, or by the same amount in all these numbers, so that there are finitely many. The stored states are real ones.
- * This reduction has {@link Invariance} test that the difference does not matter.
+ * The reduction for machines that read clocks, or have numbers that only grow. The store merges states that differ only
+ * by a uniform shift of all these numbers, so that there are finitely many. The stored states are real ones, and
+ * {@link ShiftInvariance} tests that the shift does not matter.
  */
 class RelativeReduction implements Reduction, SuccessorSink {
   readonly shiftsNumbers = true
@@ -41,7 +41,7 @@ class RelativeReduction implements Reduction, SuccessorSink {
     readonly normal: NormalForms,
   ) {
     this.#before = copyOf(search.successors)
-    // Run few steps twice to detect hidden state in machines: `Invariance` repeats steps, and so detects it too.
+    // Double-run only a few steps to detect hidden state: `ShiftInvariance` repeats steps, and so detects it too.
     search.model.localStates.runs.twice = 500
   }
 
@@ -130,7 +130,7 @@ export function* statesOnGrain(search: Search, starts: readonly number[], grain:
   yield* inBatches(reached, (from) => {
     for (let { state, isTick } of successorsOf(from, false)) {
       for (let passed = 1; isTick && passed < ticks; passed++) {
-        // A tick that changes nothing is no action.
+        // A tick that changes nothing has no action, so the state stays the same.
         state = successorsOf(state, true)[0]?.state ?? state
       }
       reached.add(state)

@@ -3,17 +3,17 @@ import { numbersIn } from '../../engine/code/digest.js'
 import type { ShortHorizon } from '../../engine/confinement/index.js'
 import { type Displacement, type Model, MovableNumbers } from '../../engine/semantics/index.js'
 
-/** Code of the author in one situation, which can run again with other times. */
+/** A piece of the author's code in one situation, which can be rerun with other times. */
 export interface Trial {
   /** The times that it can see, a node's own clock first. */
   readonly own: readonly number[]
-  /** Does it behave differently after a displacement? */
+  /** Whether it behaves differently after a displacement. */
   differs(by: Displacement): boolean
   /** Runs it with times that `numbers` has moved. */
   run?(numbers: MovableNumbers, by: Displacement): unknown
 }
 
-/** A step seldom uses an old time at more places, and a report names only the first ones. */
+/** A step seldom uses an old time in more places than this, and a report names only the first few. */
 const maxStacks = 8
 
 /**
@@ -32,14 +32,14 @@ export function dependenceOnAge(
   const newer = [...trial.own.filter((time) => time > latest), 0]
   const ages = newer.flatMap((later) => old.map((time) => later - time))
   const stacks = stacksOfUses(model, trial, olderBy(1))
-  // A comparison flips on one side only.
+  // A comparison flips in only one direction, so a change in both means that the age itself is used.
   if (trial.differs(olderBy(1)) && trial.differs(olderBy(-1))) return { age: ages[0], isCompared: false, stacks }
   const ends = flipWithin(-by(latest), (distance) => trial.differs(olderBy(distance)))
   const candidates = ages.flatMap((age) => ends.map((end) => age + end))
   return { age: likeliest(model, candidates), isCompared: true, stacks }
 }
 
-/** Two adjacent distances between 0 and `far`, the lower first, of which only one makes a difference. */
+/** Bisects for two adjacent distances between 0 and `far`, lower first, of which only one changes the behaviour. */
 function flipWithin(far: number, differs: (distance: number) => boolean): number[] {
   let [same, other] = [0, far]
   while (Math.abs(other - same) > 1) {
@@ -50,7 +50,7 @@ function flipWithin(far: number, differs: (distance: number) => boolean): number
   return same < other ? [same, other] : [other, same]
 }
 
-/** Clocks show whole milliseconds, so `> 50` equals `>= 51`. Prefers a number of the code, then a whole number of ticks. */
+/** Clocks show whole ms, so `> 50` equals `>= 51`. Prefers a number in the code, then a whole number of ticks. */
 function likeliest({ protocol: { nodes, properties, within, inputs }, clock }: Model, ages: readonly number[]): number {
   const inCode = numbersIn([nodes, properties, within, inputs])
   return ages.find((age) => inCode.includes(age)) ?? ages.find((age) => age % clock!.tick === 0) ?? ages[0]
@@ -62,12 +62,12 @@ function stacksOfUses({ times }: Model, trial: Trial, by: Displacement): string[
   try {
     trial.run?.(watched, by)
   } catch {
-    // The code may not get along with objects in place of numbers. Its uses until then are known.
+    // The code may throw on objects in place of numbers. Its uses up to that point are recorded.
   }
   return [...watched.stacks].slice(0, maxStacks)
 }
 
-/** Replaces the times that move with objects that note where they are converted to numbers. */
+/** Replaces shifted times with objects that record a stack trace wherever they are converted to numbers. */
 class WatchedTimes extends MovableNumbers {
   readonly stacks = new Set<string>()
 

@@ -1,6 +1,7 @@
 /**
- * Checks with `growing`, beside a search that rising counters keep from an end. A bound on them decides safety, but
- * cuts every endless election. So this runs only for liveness properties, and then decides the others, too.
+ * Checks with a guessed `growing`, alongside a search that rising counters make infinite. A bound on them decides
+ * safety but truncates every endless election, so this runs only for liveness properties, and then decides the others
+ * too.
  */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport, PropertyReport } from '../../common/report/report.js'
@@ -44,25 +45,25 @@ import type { Counters } from '../../engine/semantics/index.js'
 import { Guesses } from './guesses.js'
 import { GrowingRefused } from './invariance.js'
 
-/** With `growing` declared, a gap seems to widen without end once two counters are this far apart. */
+/** With `growing` declared, a gap is taken to widen forever once two counters are this far apart. */
 const farApart = 8
 
-/** A search that gets large within so many levels is far from its widest one. */
+/** A search that will be large within this many more levels is taken to be far from finishing. */
 const nearLevels = 4
 
-/** The work for which it looks for counters after the search has ended. */
+/** Work that the probe may spend looking for counters after the full search has ended. */
 const lastProbeWork = 100_000
 
 export class Rising extends Strategy {
   override readonly proves = true
   override readonly shiftsCounters = true
-  /** That of the check, until this strategy leaves the bound. */
+  /** The check's own growth probe, replaced when this strategy drops the bound. */
   #probe = this.attempt.evidence.probe
   #guesses: Guesses | undefined
   #hasEnded = false
-  /** Has the search shown a sign of rising counters? */
+  /** Whether the search has shown a sign of rising counters. */
   #hasSign = false
-  /** Does this strategy search without the declared `within`, which has cut a complete search? */
+  /** Whether it searches without the declared `within`, which truncated an otherwise complete search. */
   #isBeyondBound = false
   /** Properties that depend on the size of the counters. */
   readonly #refused = new Set<string>()
@@ -80,7 +81,7 @@ export class Rising extends Strategy {
     return this.#guesses?.counters ?? (growing ? { keys: growing.keys, hasZero: false } : this.#probe.rises.counters)
   }
 
-  /** Not if its levels multiply so fast that it gets neither to an end nor as deep as a loop. */
+  /** False if its levels multiply so fast that it will neither finish nor get deep enough to find a loop. */
   override get mayFinish(): boolean {
     const { few, large } = this.attempt.thresholds
     const search = this.turns.at(-1)?.search
@@ -126,7 +127,7 @@ export class Rising extends Strategy {
     if (!model || limits.some(({ limit }) => limit === 'seconds' || limit === 'cancelled')) return undefined
     if (statistics.complete) {
       const isCutBy = (kind: string) => bounds.some((bound) => bound.kind === kind)
-      // Without `within`, no violation can be shown.
+      // A violation found without `within` could not be reported, so that is useless with `untilViolation`.
       const mayLeave = this.turns.length === 0 && !protocol.growing && !options.untilViolation
       if (mayLeave && isCutBy('within') && pure(() => hasCounters(model))) this.#leaveBound()
       else if (!isCutBy('apart')) return undefined
@@ -195,7 +196,7 @@ export class Rising extends Strategy {
     return true
   }
 
-  /** Keeps the verdicts of a search that are true of the protocol. */
+  /** Keeps those verdicts of a search that are valid for the declared protocol. */
   #take(turns: Turns): void {
     const { report, attempt } = turns
     const { gaps, guess } = countersOf(turns)
@@ -212,7 +213,7 @@ export class Rising extends Strategy {
 
 const countersOf = ({ attempt }: Turns): Counters => attempt.protocol.growing!
 
-/** That a loop repeats, or that a trap has no way out, rests on the probes as much as a `holds` does. */
+/** Adds a caveat to a loop or a trap: that it never ends rests on the probes as much as a `holds` does. */
 function qualified(found: PropertyReport, protocol: Protocol): PropertyReport {
   const { trace, text } = found
   if (!trace || (trace.loop === undefined && !trace.trap)) return found
@@ -228,7 +229,7 @@ function hasSign(search: Search): boolean {
   return search.model.protocol.growing!.apart === undefined && most - least >= farApart
 }
 
-/** What holds without `within` holds with it. But a counterexample has to stay inside, and none there exists. */
+/** Merges verdicts found without `within`. A `holds` carries over, but a counterexample would have to stay inside. */
 function withVerdictsBeyondBound(
   report: CheckReport,
   all: readonly CheckedVariant[],

@@ -1,6 +1,6 @@
 /**
  * Finds where a function of time changes its behaviour. Code that only adds and subtracts times gives a result whose
- * numbers are linear in each of them. A comparison ends such a piece.
+ * numbers are linear in each time. A comparison ends such a linear piece.
  */
 
 import { opaqueName } from '../../common/util/instances.js'
@@ -11,7 +11,7 @@ import { entriesIn, itemsIn } from '../../engine/semantics/index.js'
 interface Sample {
   shape: string
   readonly numbers: number[]
-  /** For each number, the nearest key of an object above it; empty if there is none. */
+  /** For each number, the key of the nearest enclosing object property; empty if there is none. */
   readonly keys: string[]
 }
 
@@ -30,8 +30,8 @@ export class Piece {
   }
 
   /**
-   * The last offset at which the function is still linear; `undefined` if it is linear at all of `moments`.
-   * @param moments moments to try, rising from 3 on
+   * The last offset at which the function is still linear; `undefined` if it is linear at all of `offsets`.
+   * @param offsets the offsets to try, ascending from 3
    */
   endAmong(moments: readonly number[]): number | undefined {
     if (this.#second.shape !== this.#first.shape) return 1
@@ -55,7 +55,7 @@ export class Piece {
     }
   }
 
-  /** Is the function's result at this offset still on the line of the piece? */
+  /** Whether the function's result at this offset is still on the line. */
   has(moment: number): boolean {
     const { shape, numbers } = sampleOf(this.at(moment))
     const isOnLine = (first: number, index: number) =>

@@ -1,6 +1,6 @@
 /**
- * Probes try only some values of a counter. If a condition on it has always had one result, as `token === 1 << 10` has,
- * a value that they have missed may give the other. So the steps of a search are repeated, with breakpoints.
+ * Probes try only some values of a counter. If a condition on it, such as `token === 1 << 10`, always had one result, a
+ * value that they missed may give the other. To find such conditions, the search's steps are repeated with breakpoints.
  */
 import { unlessThrown } from '../../common/util/errors.js'
 import type { Condition } from '../../engine/code/conditions.js'
@@ -15,7 +15,7 @@ import { pairOf } from '../../engine/search/vectorPairs.js'
 import { DisplacedSteps, Views } from '../../engine/semantics/index.js'
 import { Occasions } from './occasions.js'
 
-/** @param search a complete one, with `growing` @returns a clause such as "`token === limit` was never true" */
+/** @param search a complete search with `growing` @returns a clause such as "`token === limit` was never true" */
 export async function untakenBranchIn(search: Search): Promise<string | undefined> {
   const { protocol } = search.model
   const ofMachines = functionsIn([protocol.nodes])
@@ -24,7 +24,7 @@ export async function untakenBranchIn(search: Search): Promise<string | undefine
     const watched = conditionsIn(protocol, protocol.growing!.keys).flatMap((condition) => {
       const { owner, isPlain, isRelative } = condition
       const isOfMachine = ofMachines.includes(owner)
-      // That a property always finds two counters in order is its success.
+      // A property that always finds two counters in order simply holds, so that is not suspicious.
       if (!isOfMachine && (isPlain || isRelative)) return []
       const text = textOf(condition)
       const watch = (test: string) => breakpoints.add(...rangeIn(owner, statementOf(condition)), test)[0]

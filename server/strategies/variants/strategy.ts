@@ -1,4 +1,6 @@
-/** Checks of variants, beside a search that is long. What holds alone, or in a model with more runs, holds here, too. */
+/**
+ * Checks variants alongside a long search. A property that holds alone, or in a model with more runs, holds here too.
+ */
 import { subjectOf } from '../../../protocols/model/errorSubject.js'
 import { ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../common/report/report.js'
@@ -37,10 +39,10 @@ import {
 import { type Model, ViewDiffers } from '../../engine/semantics/index.js'
 import { loosened, mayHaveVariants, variantsOf } from './variants.js'
 
-/** Portions of work up to which a full search whose messages do not pile up may well end by itself. */
+/** Work, in portions, within which a full search without a growing backlog may well finish by itself. */
 const shortSearchPortions = 100
 
-/** The check of a variant, once it has begun. */
+/** A variant whose check has started. */
 interface Begun extends ProtocolVariant {
   readonly turns: Turns
 }
@@ -48,7 +50,7 @@ interface Begun extends ProtocolVariant {
 export class Variants extends Strategy {
   override readonly proves = true
   override readonly rulesOutErrors = true
-  /** Variants that have not begun; `undefined` before the search has paused. */
+  /** Variants that have not started; `undefined` until the search first pauses. */
   #planned: ProtocolVariant[] | undefined
   readonly #begun: Begun[] = []
 
@@ -76,7 +78,7 @@ export class Variants extends Strategy {
     return profile.states > few && isNeeded && awaits(this.#scopeOf(search.model))
   }
 
-  /** The variant that has done the least work is next, because any of them may be endless where another is not. */
+  /** Advances the variant that has done the least work, because any of them may be infinite where another is not. */
   async step({ isOpen }: KnownResults): Promise<void> {
     for (const { names, turns } of this.#running) if (!names.some(isOpen)) await turns.stop()
     const [least] = this.#running.sort((one, other) => one.turns.work - other.turns.work)
@@ -103,7 +105,7 @@ export class Variants extends Strategy {
     return merged !== report && isDecided ? withVariantStatistics(merged, all) : merged
   }
 
-  /** A complete search is in doubt about a violation that it has met just beyond the bound. */
+  /** Whether a variant may decide the property: not if a complete search hit a violation just beyond the bound. */
   #isUnknown(report: CheckReport, name: string): boolean {
     const isInDoubt = report.statistics.complete && this.attempt.evidence.borders.has('violated', name)
     return isUnknownIn(report, name) && !isInDoubt
@@ -138,7 +140,7 @@ export class Variants extends Strategy {
     const { memory = defaultMemory } = attempt.options
     const options = { memory: memory / 2 / count, storage: 'exact' } as const
     const isHarmless = (error: unknown) => {
-      // The variant may fail in a state that the check does not have, or does not need.
+      // The variant may throw in a state that the real check never reaches, or does not need.
       if (error instanceof ProtocolError) this.#goOnAfter(error, { without, names })
       return error instanceof ProtocolError
     }
@@ -148,7 +150,7 @@ export class Variants extends Strategy {
     return this.#begun.at(-1)
   }
 
-  /** If one property has failed, the others get another check. */
+  /** Handles a variant's error. If one property caused it, the others are checked again without that one. */
   #goOnAfter(error: ProtocolError, variant: ProtocolVariant): void {
     const { property } = subjectOf(error)
     const { without, names } = variant

@@ -1,4 +1,4 @@
-/** Variants of a protocol in which a safety property may be easier to decide, and whose `holds` is true of it, too. */
+/** Variants of a protocol in which a safety property may be easier to decide, and whose `holds` carries over to it. */
 import { asynchronous, type Protocol } from '../../../protocols/model/index.js'
 import type { Restriction } from '../../common/report/report.js'
 import type { ProtocolVariant } from '../../engine/checker/attempts/otherChecks.js'
@@ -6,10 +6,10 @@ import { type KnownProperty, propertiesOf } from '../../engine/properties/index.
 import { mayPend, unprepared } from '../../engine/search/index.js'
 import { type Loosened, type Model, type Prefixed, prefixOf } from '../../engine/semantics/index.js'
 
-/** Such a property adds nothing to a state, and rules out few searches. */
+/** Whether a property only reads states or steps. It then adds nothing to a state, and rules out few searches. */
 const isPlain = ({ decidedBy, judges }: KnownProperty): boolean => decidedBy === 'state' || judges === 'steps'
 
-/** The loosest first. @param model of the protocol */
+/** The variants of a model's protocol, loosest first. */
 export function variantsOf(model: Model): ProtocolVariant[] {
   const protocol = unprepared(model.protocol)
   const all = propertiesOf(protocol)
@@ -28,7 +28,7 @@ export function variantsOf(model: Model): ProtocolVariant[] {
   })
 }
 
-/** Can any variant exist? This needs no model. */
+/** Whether any variant can exist. A cheap test that needs no model. */
 export const mayHaveVariants = (protocol: Protocol): boolean =>
   looseningsOf(protocol).length > 0 ||
   (propertiesOf(protocol).length > 1 && !propertiesOf(protocol).every(([, property]) => isPlain(property)))
@@ -43,7 +43,7 @@ export const whyNeeded = {
   },
 }
 
-/** A looser model may be unable to take the steps of `from`, so none keeps them. They stay inside `within`. */
+/** The sets of restrictions to drop. All drop `from`, whose steps a looser model may be unable to take. */
 function looseningsOf(protocol: Protocol): Restriction[][] {
   const ofModel = looserModelsOf(protocol)
   return prefixOf(protocol) ? [...ofModel, []].map((without) => [...without, 'from']) : ofModel
@@ -52,20 +52,20 @@ function looseningsOf(protocol: Protocol): Restriction[][] {
 function looserModelsOf(protocol: Protocol): Restriction[][] {
   const fifo: Restriction[] = protocol.network.order === 'fifo' && !whyNeeded.fifo(protocol) ? ['fifo'] : []
   const isTimed = protocol.timing.kind !== 'asynchronous' && !whyNeeded.timing(protocol)
-  // Without `fifo`, other timeouts are premature.
+  // Dropping `fifo` changes which timeouts are premature, so their bound has to go too.
   if (protocol.prematureTimeouts !== undefined)
     return fifo.length > 0 ? [['fifo', 'prematureTimeouts'], ['prematureTimeouts']] : [['prematureTimeouts']]
   if (!isTimed) return fifo.length > 0 ? [fifo] : []
-  // With the timing and without `fifo`, there are more states, and no search is gained.
+  // Dropping `fifo` but keeping the timing would add states without enabling any other search.
   return fifo.length > 0 ? [['fifo', 'timing'], ['timing']] : [['timing']]
 }
 
-/** Does a run that violates the property in the protocol violate it in the variant, too? */
+/** Whether a run that violates the property in the protocol also violates it in the variant. */
 function isKept({ decidedBy, judges }: KnownProperty, protocol: Protocol, without: readonly Restriction[]): boolean {
   if (without.every((each) => each === 'from')) return true
   // More steps may lead out of a deadlock, and the order of the network decides which copy of a message has arrived.
   if (decidedBy === 'deadlock' || judges === 'pairs') return false
-  // Ticks are steps that the variant lacks, and a network that is a set calls each duplicate a delivery.
+  // The variant lacks ticks, and a `set` network reports each duplicate as a delivery.
   return judges !== 'steps' || !(without.includes('timing') || isSet(loosened(protocol, without)))
 }
 

@@ -1,9 +1,9 @@
 /**
- * The messages that may pile up while a loop repeats, because none of its steps depends on them:
+ * Messages that may accumulate while a loop repeats, because none of its steps depends on them:
  *
- * - those that are stranded, if the same nodes are down and the same links are cut all the while;
- * - those behind a **blocker**, which is the head of its link in every state, and from whose link no step takes anything.
- *   In an unordered network, these are its own copies. The blocker is no part of the pile, so fairness still sees it.
+ * - stranded messages, if the same nodes are down and the same links are cut throughout the loop;
+ * - messages behind a **blocker**: one that heads its link in every state, on a link from which no step takes anything.
+ *   In an unordered network, these are its own copies. The blocker itself stays, so fairness still sees it.
  */
 
 import { isStranded } from '../../../engine/search/faultFree/schedule.js'
@@ -48,7 +48,7 @@ export class Backlogs {
     if (this.blockers.length === 0) return live
     const blocked = new Set<number>()
     const kept = (envelope: number) => {
-      // The notice of a broken connection overtakes.
+      // The notice of a broken connection overtakes the blocker.
       if (blocked.has(this.#linkOf(envelope)) && !envelopes.all[envelope].isNotice) return nowhere
       if (this.blockers.includes(envelope)) blocked.add(this.#linkOf(envelope))
       return envelope

@@ -1,6 +1,6 @@
 /**
- * Searches all runs with 0, 1, 2 ... mishaps. This is delay-bounded search: a run in good weather is cheap however long
- * it is, and most bugs need few deviations from it.
+ * Delay-bounded search: explores all runs with 0, 1, 2 ... deviations from the fault-free schedule. A fault-free run is
+ * cheap however long it is, and most bugs need few deviations.
  */
 
 import {
@@ -20,20 +20,19 @@ import { LongRuns } from './longRuns.js'
 import { Moments } from './moments.js'
 import { StuckRuns } from './stuckRuns.js'
 
-/** The run in good weather has the search to itself for this much work. */
+/** Work that the fault-free run may do before the other subsearches get a turn. */
 const headStart = 4000 * newStepWork
 
-/** The duration of runs doubles whenever those with one mishap are complete. */
+/** Run duration, in multiples of the longest timer. It doubles whenever all runs with one deviation are explored. */
 const timesLongestTimer = { first: 2, most: 8 }
 
 /**
- * The shares of ladders, if each other search has one. A timed one is `urgent` while it works on the first scope with a
- * mishap, and once it has a scope, `later`, it would only take turns from those that find bugs. The other ladder of
- * `faults` is the first to get to two.
+ * Scheduling weights; the default is 1. A fixed-duration search is `urgent` until it has covered one deviation, and
+ * `later` afterwards, when it would only delay those that find bugs. The `faults` search is the first to cover two.
  */
 const shares = { urgent: 3, later: 1 / 6, faults: 2 }
 
-/** One of the searches that take turns. */
+/** One of the searches that share the turns of a {@link DeviationSearch}. */
 interface Part {
   readonly steps: Iterator<void>
   readonly ladder?: IterativeDeepening
@@ -50,12 +49,12 @@ export class DeviationSearch implements Schedule {
   readonly #longRuns: LongRuns
   #latest: Part
   #scope: DeviationScope = {}
-  /** The ladders whose runs outlast the timers, by what they count. */
+  /** The fixed-duration searches, whose runs outlast the timers, by the kind of deviation that they count. */
   readonly #timed: Partial<Record<keyof DeviationCounts, Part>> = {}
-  /** Have all runs without a mishap shown their timers? */
+  /** Whether all runs without a deviation have been explored, so that their timers are known. */
   #hasGoodWeather = false
   #loads = 0
-  /** The work before the turn of the latest part, until that turn has ended. */
+  /** The work count when the current turn began; `undefined` between turns. */
   #turnStart: number | undefined
 
   constructor(
@@ -113,7 +112,7 @@ export class DeviationSearch implements Schedule {
 
   advance(isDue: () => boolean): void {
     const { search, stuck } = this
-    // A calm answers for all ladders, so none may complete a level before it has ended.
+    // A recovery phase serves all subsearches, so none may complete a level until it has ended.
     if (!stuck.isInCalm && !this.isMidway)
       this.#latest = this.#open.reduce((least, each) => (each.work < least.work ? each : least))
     const [next, work] = [this.#latest, (this.#turnStart ??= this.#work)]
@@ -161,8 +160,8 @@ export class DeviationSearch implements Schedule {
   }
 
   /**
-   * Runs that end a few waits after each disturbance get to the most bugs. But they may end before a timer can run out,
-   * and each free event multiplies them. So the scope comes from a ladder whose runs all have one duration.
+   * Runs that end a few waits after their last disturbance find most bugs, but may end before a timer expires, and each
+   * free event multiplies them. So the reported scope comes from a search whose runs have a fixed duration.
    */
   #beginTimed(counted: keyof DeviationCounts, duration: number): void {
     this.#open = this.#open.filter((each) => each !== this.#timed[counted])
@@ -180,10 +179,10 @@ export class DeviationSearch implements Schedule {
     if (counted === 'mishaps') this.#hasGoodWeather = true
     const isClean = !this.#hasViolation && stuck.violations.size + stuck.inDoubt.size === 0
     const isTooShort = horizon && horizon.milliseconds < Math.max(1, duration > 0 ? longestDeadline : longestTimer)
-    // A ladder that has not completed one mishap would not get there with longer runs.
+    // A search that has not yet covered one deviation would never finish with longer runs.
     if (isTooShort && count > 0 && longestTimer > 0 && !this.#timed[counted])
       this.#beginTimed(counted, timesLongestTimer.first * longestTimer)
-    // Good weather alone is the same for all kinds.
+    // Runs without a deviation are the same for every kind, so they are reported only once.
     if (isClean && !isTooShort && (count > 0 || counted === 'mishaps'))
       this.#scope = joinScopes([
         this.#scope,

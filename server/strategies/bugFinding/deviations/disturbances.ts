@@ -1,4 +1,4 @@
-/** What may happen in place of the next step of good weather. `docs/large-models.md` has the definition. */
+/** Disturbances: what may replace the next step of the fault-free schedule. See `docs/large-models.md`. */
 import { getOrMake } from '../../../common/util/collections.js'
 import { memoize } from '../../../engine/code/syntax.js'
 import { contentOf, held, isHeld, released } from '../../../engine/search/agenda.js'
@@ -8,29 +8,29 @@ import { ActionKind, isFailure, type Model, slot } from '../../../engine/semanti
 import type { Moment, Moments } from './moments.js'
 
 /**
- * - `free`: an input at a quiet moment, or the end of a fault or a delay. All others are **mishaps**.
- * - `fault`: a declared one.
- * - `timing`: a late message, an isolated node, an early timer, or an input in the middle of a burst.
+ * - `free`: an input at a quiet point, or the end of a fault or a delay. All other kinds count as **deviations**.
+ * - `fault`: a declared fault.
+ * - `timing`: a late message, an isolated node, a premature timeout, or an input in the middle of a burst.
  * - `cut`: any split of the nodes into two sides.
  */
 export type DisturbanceKind = 'free' | 'fault' | 'timing' | 'cut'
 
 export interface Disturbance {
-  /** Equal for disturbances of one sort, such as all crashes. */
+  /** Groups disturbances of the same sort, such as all crashes. */
   readonly sort: number | string
-  /** The node that it hits, or whose message it hits. */
+  /** The node that it affects, or whose message it affects; -1 if there is none. */
   readonly node: number
-  /** The moments after it; none if it is not possible. The moment before it must be loaded, and stays so. */
+  /** Returns the resulting run states; none if it is not enabled. Its source state must be loaded, and stays so. */
   take(): readonly Moment[]
 }
 
-/** A run has at most `free` free inputs whose `max` is above `max`. Otherwise good weather alone might have no end. */
+/** Of inputs with a budget above `max`, only `free` per run are free, or there might be endless deviation-free runs. */
 const ampleInputs = { max: 4, free: 2 }
 
 /** With more nodes, there are too many ways to split them. */
 export const maxNodesForCuts = 10
 
-/** @param good the step that good weather takes in the loaded moment; `undefined` if that is quiet */
+/** Lists the disturbances of one kind. @param scheduled the next fault-free step; `undefined` at a quiet point */
 export function disturbancesOf(
   kind: DisturbanceKind,
   moments: Moments,
@@ -69,7 +69,7 @@ class DisturbanceList {
       if (isHeld(entry)) this.#change('release', -1, { queue: queue.with(at, released(entry)) })
   }
 
-  /** A fault comes at a quiet moment, or just before a step that it affects. */
+  /** Faults are injected at a quiet point, or just before a step that they affect. */
   fault(): void {
     const { good } = this
     const { nodes, envelopes, partitions, connections, queues } = this.#model
@@ -121,7 +121,7 @@ class DisturbanceList {
     for (const lies of this.#has(slot.byzantine) ? equalLies(this.#model)[node] : [])
       this.all.push({ sort: ActionKind.byzantine, node, take: () => this.#tell(lies) })
     if (mailboxes.discipline !== 'set' && !connections) return
-    // A set delivers a message again, and a new connection may overtake an old one.
+    // A `set` network can redeliver a message, and a new connection may overtake an old one.
     const mailbox = this.moments.search.successors.network[node]
     for (let b = 0; b < mailboxes.count(mailbox); b++) {
       const a = mailboxes.at(mailbox, b)
@@ -132,7 +132,7 @@ class DisturbanceList {
     }
   }
 
-  /** The crash of a sender loses the message that would arrive next, and under FIFO all those behind it. */
+  /** A crashed sender loses the message that would arrive next and, under FIFO, all those behind it. */
   #loseLink(from: number, to: number): void {
     const { moments } = this
     const { envelopes, losses } = this.#model
@@ -153,14 +153,14 @@ class DisturbanceList {
     this.all.push({ sort: ActionKind.lose, node: from, take })
   }
 
-  /** Each of the lies is sent and delivered at once, as far as the model allows. */
+  /** Sends each Byzantine message and delivers it at once, as far as the model allows. */
   #tell(lies: readonly number[]): Moment[] {
     const { moments } = this
     const after = (moment: Moment, wanted: () => ActionPattern) => {
       moments.load(moment)
       return moments.take(moment, wanted())
     }
-    // A lie to a node that cannot restart does not enter the queue.
+    // A message to a node that cannot restart never enters the queue.
     const deliver = (before: Moment) => (sent: Moment) =>
       (sent.queue.length > before.queue.length &&
         after(sent, () => deliveryOf(moments, sent, sent.queue.length - 1))) ||
@@ -210,7 +210,7 @@ class DisturbanceList {
     return this.#model.localStates.all[this.moments.search.successors.configuration[node]]
   }
 
-  /** Tells equal messages apart, which have different places in the queue. */
+  /** The index in the queue of the message at a mailbox position. Distinguishes equal messages. */
   #entryAt(node: number, position: number): number {
     const { moments, moment } = this
     const { content } = this.#model.envelopes.all[this.#envelopeAt(node, position)]

@@ -1,4 +1,4 @@
-/** Searches all runs with 0, 1, 2 ... mishaps of some kinds, each up to a horizon. */
+/** Explores all runs with 0, 1, 2 ... deviations of given kinds, each up to a horizon. */
 import type { DeviationCounts, Horizon } from '../../../common/report/established.js'
 import { isHeld, ListInterner, never, waitLimits } from '../../../engine/search/agenda.js'
 import { faultFreeStep } from '../../../engine/search/faultFree/schedule.js'
@@ -7,44 +7,44 @@ import { type Disturbance, type DisturbanceKind, disturbancesOf } from './distur
 import type { Moment, Moments, Trail } from './moments.js'
 import type { StuckRuns } from './stuckRuns.js'
 
-/** Each further mishap multiplies the runs. So two searches with fewer kinds get further than the one with all. */
+/** Each extra deviation multiplies the runs, so the two searches with fewer kinds get deeper than the one with all. */
 const kindsByCount: Readonly<Record<keyof DeviationCounts, readonly DisturbanceKind[]>> = {
   mishaps: ['fault', 'timing'],
   faults: ['fault'],
   cuts: ['cut'],
 }
 
-/** A prime above the size of any level. Its multiples visit a level in a scattered order. */
+/** A prime larger than any level. Stepping by it visits a level's entries in a scattered order. */
 const stride = 15_485_863
 
-/** Only a model in which each mishap leads to a few new moments gets so far, and any search follows such a line sooner. */
+/** Only a model that barely branches gets this deep, and any other search covers such a model sooner. */
 const maxDeviations = 1000
 
 type Age = readonly [waits: number, milliseconds: number]
 const newborn: Age = [0, 0]
 
 /**
- * A ladder numbers the moments in the order in which it meets them. A run is cut off at some **age**, which counts from
- * its last disturbance, or from its start if the ladder has a `duration`.
+ * Explores the runs level by level, numbering run states in the order of discovery. A run is truncated at a certain
+ * **age**, which counts from its last disturbance, or from its start if the search has a `duration`.
  */
 export class IterativeDeepening {
-  /** The most milliseconds that a timer or a deadline has had left at a quiet moment. */
+  /** The longest time, in ms, that any timer or deadline had left at a quiet point. */
   longestTimer = 0
-  /** The same for the deadlines alone, which nodes compare with their clocks. */
+  /** The same for deadlines alone: timestamps that nodes compare with their clocks. */
   longestDeadline = 0
   readonly moments: Moments
   readonly #keys = new ListInterner()
-  /** By the number of a moment, from 1: its first run, and the least age with which it was met, in waits and in time. */
+  /** By run state id, from 1: the first path to it, and the least age at which it was reached, in waits and in ms. */
   readonly #trails: (Trail | undefined)[] = [undefined]
   readonly #waits: number[] = [0]
   readonly #milliseconds: number[] = [0]
   readonly #isWaiting: boolean[] = [false]
-  /** The quiet moments of this level at which the horizon has ended a run that could go on. */
+  /** The quiet run states of this level at which the horizon truncated a run. */
   readonly #cutOff = new Set<number>()
   #reach = Number.POSITIVE_INFINITY
-  /** By node, for its whole role: the names of the timers that were pending where a run was cut off, or have run out. */
+  /** By node, shared within a role: the names of timers that were pending at a truncation, and of those that fired. */
   readonly #timers: readonly Record<'pending' | 'expired', Set<string>>[]
-  /** The moments that the next level has to disturb. */
+  /** The run states to which the next level applies its disturbances. */
   #level = new Set<number>()
   #unexpanded: { readonly moment: Moment; readonly id: number }[] = []
 
@@ -75,9 +75,9 @@ export class IterativeDeepening {
   }
 
   /**
-   * Ends when one more mishap leads to nothing new, or at {@link maxDeviations}. Yields often.
+   * Deepens until one more deviation reaches nothing new, or up to {@link maxDeviations}. Yields often.
    *
-   * @param onComplete gets no horizon if all runs have repeated themselves, or come to rest
+   * @param onComplete called after each level, without a horizon if every run has looped or come to rest
    */
   *climb(onComplete: (count: number, horizon: Horizon | undefined) => void): Generator<void, void> {
     const { moments } = this
@@ -104,7 +104,7 @@ export class IterativeDeepening {
     isWanted: (each: Disturbance) => boolean,
   ): Generator<void, void> {
     const { moments } = this
-    // An unfinished level is then an even sample.
+    // Scatter the order, so that an unfinished level is still an even sample.
     for (let index = 0; index < level.length; index++) {
       const at = (index * stride) % level.length
       const moment = this.#momentOf(level[at])
@@ -120,8 +120,8 @@ export class IterativeDeepening {
   }
 
   /**
-   * No run is older than it is long, so every run is complete up to the least age at which one was cut off. Earlier
-   * levels still count: if a mishap has led beyond their end, that has used it up.
+   * A run's age never exceeds its length, so all runs are covered up to the least age at which one was truncated.
+   * Earlier levels still count: a run that needed a deviation to get past their end has spent that deviation.
    */
   *#horizon(): Generator<void, Horizon | undefined> {
     const { model, search, agenda } = this.moments
@@ -141,7 +141,7 @@ export class IterativeDeepening {
     return this.hasCutOffRuns ? { milliseconds: this.#reach, timers: [...timers].sort() } : undefined
   }
 
-  /** Visits all that follows without another mishap. */
+  /** Explores everything that is reachable without another deviation. */
   *#goOn(): Generator<void, void> {
     const { moments } = this
     do {
@@ -172,11 +172,11 @@ export class IterativeDeepening {
       this.duration > 0 ? milliseconds >= this.duration || waits >= waitLimits.most : waits >= waitLimits.few
     if (later && isOld) this.#cutOff.add(id)
     else if (later) this.#visit(later, [waits + 1, milliseconds + later.now - moment.now])
-    // A calm begins by ending the delays. That is a free event, so a later moment gets that calm.
+    // A recovery phase begins by ending all delays. That is a free event, so a later run state covers this one.
     if (moment.cut === 0 && !moment.queue.some(isHeld)) yield* this.stuck.seekAfter(moment)
   }
 
-  /** A node may keep the end of a lease, or its start. The declared `horizon` is the greatest age that it compares. */
+  /** The farthest deadline, in ms. A node may store a lease's start instead; then `horizon` bounds its duration. */
   #deadlineIn({ trail }: Moment): number {
     const { model, search } = this.moments
     if (!model.times) return 0
@@ -199,7 +199,7 @@ export class IterativeDeepening {
     const isNew = id === this.#trails.length
     if (isNew) this.#trails.push(trail)
     else if (this.#waits[id] <= waits && this.#milliseconds[id] <= milliseconds) return
-    // A moment that is reached sooner leaves more time after the next mishap.
+    // Reaching a run state earlier leaves more time after the next deviation, so it must be disturbed again.
     if (isNew || this.duration > 0) this.#level.add(id)
     this.#waits[id] = Math.min(this.#waits[id] ?? waits, waits)
     this.#milliseconds[id] = Math.min(this.#milliseconds[id] ?? milliseconds, milliseconds)

@@ -7,7 +7,7 @@ import type { Moment } from './moments.js'
 import { Stretch } from './stretch.js'
 import type { StuckRuns } from './stuckRuns.js'
 
-/** The run in good weather has at least so many steps. */
+/** Minimum length of the fault-free run. */
 const longRunSteps = 250
 
 export class LongRuns {
@@ -16,7 +16,7 @@ export class LongRuns {
 
   constructor(readonly stuck: StuckRuns) {}
 
-  /** Takes a free event whenever nothing new is to be expected without one. Yields often. */
+  /** Follows the fault-free schedule, adding a free event whenever the run has nothing new to show. Yields often. */
   *inGoodWeather(): Generator<void, void> {
     const { moments } = this.stuck
     const seen = new Set<number>()
@@ -31,7 +31,7 @@ export class LongRuns {
     }
   }
 
-  /** One run for each fault that may come at the outset. A machine may count many ticks before it notices one. */
+  /** Takes one run for each fault that is enabled at the start. A machine may need many ticks to notice a fault. */
   *afterFaults(): Generator<void, void> {
     const { moments } = this.stuck
     const quiet = this.#firstQuiet
@@ -41,7 +41,7 @@ export class LongRuns {
       yield* this.#follow(next, false)
   }
 
-  /** @returns the last quiet moment: there the run is long, repeats itself, or has come to rest */
+  /** Follows a run until it is long enough, loops or comes to rest. @returns its last quiet state */
   *#follow(from: Moment, isFirstRun: boolean): Generator<void, Moment | undefined> {
     const { stuck } = this
     const { moments } = stuck

@@ -1,6 +1,6 @@
 /**
- * Decides whether some steps can repeat for ever, fairly, while a goal stays pending. Their last state may differ from
- * their first in two ways: messages that are never delivered may pile up, and counters may rise.
+ * Decides whether a sequence of steps is a fair loop in which a goal stays pending. Its last state may differ from its
+ * first in two ways: undelivered messages may accumulate, and counters may rise.
  */
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { unlessThrown } from '../../../common/util/errors.js'
@@ -32,7 +32,7 @@ import { Backlogs } from './backlogs.js'
 import type { Moments } from './moments.js'
 import { type Constants, Rise } from './rise.js'
 
-/** A state, and the step that has led to it. */
+/** A state, with the step that led to it. */
 interface Arrival extends VectorPair, CodedAction {
   readonly step: Step | undefined
 }
@@ -40,20 +40,20 @@ interface Arrival extends VectorPair, CodedAction {
 /** The state before a loop's first step, and the one after each step. */
 type Round = readonly Arrival[]
 
-/** A loop with counters is taken this many more times to learn their rates, and is then probed so many rounds ahead. */
+/** A loop with counters is repeated `taken` times to learn their rates, then probed at each distance in `ahead`. */
 const rounds = { taken: 8, ahead: [0, 1000, 1_000_001] }
 
 export class Loops {
-  /** Number of the states that it has expanded. */
+  /** Number of states expanded. */
   work = 0
-  /** The machines' work in loops that have lasted. Turns do not count it, so that no limit loses a loop that was found. */
+  /** Machine work spent on confirmed loops. Turns do not count it, so that no limit discards a loop once found. */
   excusedWork = 0
   isTaking = false
-  /** The rounds that have led to the end of their loop. */
+  /** Keys of the rounds from which a loop is known to terminate. */
   readonly #ending = new Set<string>()
   readonly #model: Model
   readonly #parts: MovedParts
-  /** Only the conditions of inputs read these. */
+  /** Only the `when` conditions of inputs read these views. */
   readonly #views: Views
   readonly #successors: Successors
   #constants: Constants | undefined
@@ -67,7 +67,7 @@ export class Loops {
     this.#successors = new Successors(model, this.#views)
   }
 
-  /** A property may refuse to have its numbers shifted, as `causally` does. Then a loop has to repeat them exactly. */
+  /** Zeroes a state's numbers. If a property forbids that, as `causally` does, a loop must repeat them exactly. */
   withoutNumbers(state: VectorPair): VectorPair {
     return unlessThrown(() => this.#parts.state(state, (number) => -number), ProtocolError) ?? state
   }
@@ -85,14 +85,15 @@ export class Loops {
     if (!piled.every((node) => this.#staysOrGrows(node, first, last))) return undefined
     if (!isSameState(first, last) && !this.#mayIgnore(piles, round)) return undefined
     if (recurs && piles.blockers.length > 0 && !isSameState(first, last)) {
-      // Strong fairness may owe what waits behind a blocker, and only the second round has all of that from its start.
+      // Strong fairness may require delivering what waits behind a blocker. Only the second round starts with all of
+      // it.
       const second = this.#repeating(goal, round, piles)(last)
       if (!second || !(yield* this.#isFair(goal, second, []))) return undefined
     }
     return { backlogs: piled, ...(rising && { rising: { keys: rising.keys, numbers: this.#parts.numbers } }) }
   }
 
-  /** Really takes a proved loop for long, since probes miss a limit that the code computes. Yields often. */
+  /** Confirms a loop by executing many rounds, since probes miss a limit that the code computes. Yields often. */
   *lasts(goal: LivenessGoal, first: Round, keys: readonly string[]): Generator<void, boolean> {
     const { protocol, localStates } = this.#model
     const piles = new Backlogs(this.#model, first, first.slice(1))
@@ -106,7 +107,7 @@ export class Loops {
       const { computed } = localStates
       passed.push(key)
       const next: Round | undefined = this.#ending.has(key) ? undefined : repeat(from)
-      // Larger counters may make a blocker welcome.
+      // With larger counters, the receiver may accept the blocker.
       round = next && (piles.blockers.length === 0 || (yield* this.#isFair(goal, round, next))) ? next : undefined
       this.excusedWork += newStepWork * (localStates.computed - computed)
       yield
@@ -118,7 +119,7 @@ export class Loops {
     return false
   }
 
-  /** A pile may also change once in another way, as when a set has a message sent again. Then a later round closes. */
+  /** A backlog may also change just once, as when a `set` message is resent. A later round closes that loop. */
   #staysOrGrows(node: number, first: VectorPair, last: VectorPair): boolean {
     const { mailboxes } = this.#model
     const growth = mailboxes.count(last.network[node]) - mailboxes.count(first.network[node])
@@ -139,7 +140,7 @@ export class Loops {
     return !needsLuck && round.every(isInside) && goals.isMissedIn(goal, round)
   }
 
-  /** Has chance decided the step, or does it decide whether a timer fires next? */
+  /** Whether the step made a random choice, or chance decides if a timer fires next. */
   #draws({ step, configuration }: Arrival): boolean {
     const { nodes, localStates } = this.#model
     const timers = nodes.flatMap((_, node) => localStates.all[configuration[node]].timers)
@@ -153,7 +154,7 @@ export class Loops {
     return !areRead || round.every((each) => isSameState(each, piles.removedFrom(each)))
   }
 
-  /** @param second the next round, which may settle what is owed to a message with a counter */
+  /** @param second the next round, which may discharge the obligation to deliver a message that holds a counter */
   *#isFair({ labels }: LivenessGoal, round: Round, second: Round): Generator<void, boolean> {
     const obligations = new FairnessObligations(this.#successors, labels)
     const run = [...round, ...second.slice(1)]
@@ -173,7 +174,7 @@ export class Loops {
     return owed.flat().every((label) => settled.has(label) || lapses(label))
   }
 
-  /** Do the same steps go on with larger counters, also where one of them meets a number of the code or the state? */
+  /** Tests whether the loop repeats with larger counters, also where one reaches a number in the code or the state. */
   *#probe(
     goal: LivenessGoal,
     first: Round,
@@ -198,13 +199,13 @@ export class Loops {
       if (!end || !isSameState(piles.removedFrom(end), rise.after(ahead + 1))) return undefined
       yield
     }
-    // Large counters may allow an input or a delivery that fairness then demands.
+    // Large counters may enable an input or a delivery that fairness then requires.
     const late = repeat(rise.after(farthest))!
     if (!(yield* this.#isFair(goal, late, repeat(late.at(-1)!) ?? []))) return undefined
     return { second: taken[1], keys: rise.keys }
   }
 
-  /** @returns a function that takes the round from another state, if it is possible there and still misses the goal */
+  /** @returns a function that replays the round from another state, provided that it still misses the goal there */
   #repeating(goal: LivenessGoal, first: Round, piles: Backlogs): (from: VectorPair) => Round | undefined {
     const shapeOf = (state: VectorPair) => this.withoutNumbers(piles.removedFrom(state))
     const shapes = first.map(shapeOf)
@@ -216,14 +217,14 @@ export class Loops {
       }, ProtocolError)
   }
 
-  /** The node of an action, and the link and type of its message. Larger counters change neither. */
+  /** The node of an action, or the link and type of its message. Larger counters change neither. */
   #originOf(kind: number, a: number): number | string {
     if (!isAboutMessage(kind)) return actorOf(this.#model, kind, a)
     const { from, to, type } = this.#model.envelopes.all[a]
     return `${from} ${to} ${type}`
   }
 
-  /** Takes the steps of a round from another state. Each must lead to the same state but for numbers. */
+  /** Replays a round from another state. Each step must lead to the same state as before, apart from numbers. */
   #again(round: Round, fits: (state: VectorPair, at: number) => boolean, from: VectorPair): Round | undefined {
     const successors = this.#successors
     const again: Arrival[] = [{ ...round[0], ...copyOf(from) }]

@@ -1,4 +1,4 @@
-/** Takes the steps of a search for mishaps: stores their states, and keeps the pending goals up to date. */
+/** Takes the steps of a delay-bounded search: stores their states, and keeps the pending goals up to date. */
 
 import { Agenda, type MessageQueue, type RemainingTimes, released } from '../../../engine/search/agenda.js'
 import type { DirectExpander } from '../../../engine/search/directExpander.js'
@@ -24,7 +24,7 @@ import {
   type VectorPair,
 } from '../../../engine/semantics/index.js'
 
-/** A run, as its last step and the run before that. In an initial state, `a` is one of `Successors.starts`. */
+/** A run as a linked list: its last step, and the run before it. At the start, `a` is one of `Successors.starts`. */
 export interface Trail extends CodedAction {
   readonly state: number
   readonly before: Trail | undefined
@@ -32,21 +32,21 @@ export interface Trail extends CodedAction {
   readonly length: number
 }
 
-/** A run, and what its scheduler remembers. */
+/** A point in a run: the path to it, its pending goals, and the scheduler's state. */
 export interface Moment extends SchedulerState {
   readonly trail: Trail
   readonly pending: PendingGoals
-  /** How many inputs with an ample budget have come at no cost. */
+  /** How many inputs with a large budget have been taken without counting as deviations. */
   readonly inputs: number
 }
 
 export const withoutDelays = (moment: Moment): Moment => ({ ...moment, cut: 0, queue: moment.queue.map(released) })
 
-/** The search for which steps are taken. Its store must hold states as they are. */
+/** The search on whose behalf steps are taken. Its store must hold states unreduced. */
 export interface Host {
   readonly expander: DirectExpander
   load(state: number): void
-  /** Stores and judges the successor that a sink has received. @returns `false` if a bound or a limit excludes it */
+  /** Stores and checks the successor that a sink has received. @returns `false` if a bound or a limit excludes it */
   admit(kind: number, a: number, b: number, step: Step | undefined): boolean
 }
 
@@ -57,7 +57,7 @@ export class Moments implements Stepper<Moment> {
   readonly agenda: Agenda
   readonly goals: GoalTracker
   luck: Luck
-  /** See {@link breakOff}. */
+  /** Whether it is suspended in {@link breakOff}. */
   isMidway = false
 
   constructor(readonly host: Host) {
@@ -100,7 +100,7 @@ export class Moments implements Stepper<Moment> {
     return result
   }
 
-  /** Yields only for the sake of the clock: no search counts this as a step, or lets another run go on. */
+  /** Yields only so that the caller can check the time. This counts as no step, and no other run may proceed. */
   *breakOff(): Generator<void, void> {
     this.isMidway = true
     yield
@@ -123,7 +123,7 @@ export class Moments implements Stepper<Moment> {
     return advanceTime(this, { ...quiet, pending: this.goals.afterWaiting(pending, pairOf(this.search, trail.state)) })
   }
 
-  /** Leaves the vectors of the search alone, because they hold a successor. */
+  /** Reads a run's state into a copy, because the search's own vectors hold a successor. */
   #stateOf({ trail }: Moment): VectorPair {
     const state = copyOf(this.search.successors)
     this.search.readState(trail.state, state.configuration, state.network)

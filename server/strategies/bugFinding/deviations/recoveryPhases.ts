@@ -1,7 +1,7 @@
 /**
- * A **calm** is good weather without a disturbance, other than those that fairness demands. A **stubborn** one exploits
- * that weak fairness owes no message that has to wait now and then. It never delivers those that wait in its first quiet
- * moment, and a node that has to restart crashes again at once.
+ * A **recovery phase** follows the fault-free schedule, plus the actions that fairness requires. A **starving** one
+ * exploits the fact that weak fairness need not deliver a message that is disabled now and then: it never delivers the
+ * messages that wait at its first quiet point, and a node that has to restart crashes again at once.
  */
 import { chainTo, getOrMake } from '../../../common/util/collections.js'
 import { contentOf, held, ListInterner, waitLimits } from '../../../engine/search/agenda.js'
@@ -18,16 +18,16 @@ import { Loops } from './loops.js'
 import { type Moment, type Moments, type Trail, withoutDelays } from './moments.js'
 import { Stretch } from './stretch.js'
 
-/** A run that misses a goal for ever. The steps after `stem` repeat; without any, the run has come to rest. */
+/** A run that never reaches a goal. The steps after `stem` repeat; if there are none, the run has come to rest. */
 export interface StuckRun {
   readonly stem: Trail
   readonly end: Trail
   readonly recurrence: Recurrence
 }
 
-/** The goal is still pending at the end of a calm, but no loop was proved. */
+/** The goal is still pending at the end of a recovery phase, but no loop was proved. */
 export interface Stall {
-  /** For how long; `undefined` if the calm has not outlasted its timers, so that the goal may just be late. */
+  /** How long it was pending; `undefined` if the phase did not outlast its timers, so the goal may just be late. */
   readonly milliseconds: number | undefined
   readonly end: Trail | undefined
 }
@@ -38,25 +38,25 @@ export const isStuck = (outcome: Outcome): outcome is StuckRun => outcome !== 'h
 export const isStall = (outcome: Outcome): outcome is Stall => outcome !== 'harmless' && !isStuck(outcome)
 
 interface Limits {
-  /** Ends the calm early, whatever timers are pending. */
+  /** Ends the phase after this many waits, whatever timers are pending. */
   readonly waits?: number | undefined
-  /** Of the whole run, in steps. Only for shrinking, which asks {@link RecoveryPhases.lasts} once, at its end. */
+  /** Maximum steps of the whole run. Only for shrinking, which calls {@link RecoveryPhases.confirm} at its end. */
   readonly length?: number
-  /** The quiet moments that earlier calms with this goal and this luck have passed. This one adds its own. */
+  /** The quiet states that earlier phases with the same goal and `Luck` have visited. This phase adds its own. */
   readonly known?: Set<number>
   readonly isStubborn?: boolean
 }
 
 interface Weather {
   readonly luck: Luck
-  /** Only in a stubborn calm: the contents of the messages that it never delivers. */
+  /** In a starving phase: the contents of the messages that it never delivers. */
   readonly starved?: ReadonlySet<number>
 }
 
-/** A loop may pass this many quiet moments that are equal but for numbers, as with a rotating leader. */
+/** A loop may span this many quiet states that differ only in their numbers, as with a rotating leader. */
 const maxPeriod = 7
 
-/** The contexts are measured at every nth quiet moment. */
+/** The size of the contexts is measured at every nth quiet point. */
 const measuredEvery = 2
 
 export class RecoveryPhases {
@@ -72,7 +72,7 @@ export class RecoveryPhases {
     return 2 * this.#keys.bytes
   }
 
-  /** Goes on until a goal is met. Yields often. @param index of the goal */
+  /** Runs a recovery phase until the goal is reached or the run proves stuck. Yields often. @param index of the goal */
   *run(index: number, from: Moment, luck: Luck, limits: Limits): Generator<void, Outcome> {
     const { waits, length, known, isStubborn } = limits
     const { moments, loops } = this
@@ -82,7 +82,7 @@ export class RecoveryPhases {
     const weather: Weather = isStubborn ? { luck, starved: new Set(moment?.queue.map(contentOf)) } : { luck }
     let [failedProofs, nextProof] = [0, 0]
     const whole = new Stretch(moments.agenda)
-    /** Since the goal was last pending. */
+    /** The interval in which the goal has held without a break. */
     let right: Stretch | undefined
     let firstSize: number | undefined
     try {
@@ -93,7 +93,7 @@ export class RecoveryPhases {
         const isPending = pending.includes(index)
         if (!isPending && !mustHoldForever(goal)) return 'harmless'
         const live = withoutStranded(moments.model, pairOf(moments.search, trail.state))
-        // What follows a later right moment depends on how long the goal has been right.
+        // Once the goal holds, the outcome depends on how long it has held, so only the first such state is cached.
         if (isPending || !right) {
           const key = this.#keys.idOf([Number(isPending)], live.configuration, live.network, dues)
           if (known?.has(key)) return 'harmless'
@@ -134,12 +134,12 @@ export class RecoveryPhases {
     }
   }
 
-  /** Is the run still stuck after many real rounds? Yields often. */
+  /** Whether the run is still stuck after many executed rounds. Yields often. */
   *lasts(goal: LivenessGoal, { stem, end, recurrence: { rising } }: StuckRun): Generator<void, boolean> {
     return !rising || (yield* this.loops.lasts(goal, this.#roundOf(stem, end), rising.keys))
   }
 
-  /** The same endless run, with a loop that begins as early as it can. A calm only tries quiet moments. Yields often. */
+  /** Moves the start of the loop as early as possible, since a recovery phase only tries quiet points. Yields often. */
   *earliest(goal: LivenessGoal, stuck: StuckRun): Generator<void, StuckRun> {
     const shapeAt = ({ state }: Trail) => this.loops.withoutNumbers(pairOf(this.moments.search, state))
     let { stem, end } = stuck
@@ -176,7 +176,7 @@ export class RecoveryPhases {
     return states
   }
 
-  /** @returns the moment itself if nothing has to happen; `undefined` if the run leaves the bound */
+  /** @returns `quiet` itself if nothing has to happen; `undefined` if the run leaves the bound */
   *#nextQuiet(goal: LivenessGoal, quiet: Moment, weather: Weather): Generator<void, Moment | undefined> {
     const { moments } = this
     const waited = moments.wait(quiet)
@@ -193,7 +193,7 @@ export class RecoveryPhases {
     return !waited && moment?.trail === quiet.trail ? quiet : moment
   }
 
-  /** As `Moments.take`, but with one outcome at most. */
+  /** Like `RunStepper.take`, but picks at most one outcome. */
   #take(from: Moment, wanted: ActionPattern, { luck }: Weather): Moment[] | undefined {
     const { moments } = this
     moments.load(from)
@@ -201,7 +201,7 @@ export class RecoveryPhases {
     return all?.length ? [all[luck.pick(all.length)]] : all
   }
 
-  /** Takes the steps of good weather up to the next quiet moment. */
+  /** Follows the fault-free schedule up to the next quiet point. */
   *#settle(from: Moment, { luck, starved }: Weather): Generator<void, Moment | undefined> {
     const { moments } = this
     for (let moment = from; ; yield* moments.breakOff()) {

@@ -18,22 +18,22 @@ interface Component {
   readonly index: number
   numbersOf(id: number): readonly number[]
   moved(id: number, by: Displacement): number
-  /** The user's values in it. */
+  /** The user-defined values in the component. */
   valuesOf(id: number): unknown[]
 }
 
-/** The numbers in the user's code. */
+/** The numeric constants in the user's code. */
 export interface Constants {
   readonly all: readonly number[]
-  /** Those of the functions that use `%`, with 0. Empty if there is no such function. */
+  /** The constants of functions that use `%`, plus 0. Empty if there is no such function. */
   readonly ofRemainders: readonly number[]
 }
 
-/** A counter that rises by more than 1 may step over a remainder. It gets at most this many periods to hit it. */
+/** A counter that rises by more than 1 may skip a remainder. Try at most this many periods to hit it. */
 const maxPeriods = 8
 
 export class Rise {
-  /** @param rates for each component: by how much each of its numbers rises in a round */
+  /** @param rates for each component, the increase per round of each of its numbers */
   private constructor(
     readonly model: Model,
     readonly state: VectorPair,
@@ -68,8 +68,8 @@ export class Rise {
   }
 
   /**
-   * The rounds around those in which a counter gets to a constant, to a slower number, that far ahead of one, or to a
-   * remainder that the code may test.
+   * The rounds in and around which a comparison may flip: a counter reaches a constant, catches up with a slower
+   * number, leads one by a constant, or hits a remainder that the code may test.
    */
   roundsToMeet({ all, ofRemainders }: Constants): number[] {
     const numbers = [...this.rates.values()].flatMap((rates) => [...rates])

@@ -1,12 +1,12 @@
-/** How long good weather has to last. The model's timers decide that: heartbeats would use up any fixed number of waits. */
+/** Decides how long a fault-free run must last. That depends on the timers: heartbeats would use up any fixed count. */
 import { type Agenda, longRunTimerMultiple, waitLimits } from '../../../engine/search/agenda.js'
 import type { Moment } from './moments.js'
 
-/** Measures a stretch of good weather against the timers that are pending in it. */
+/** Measures a fault-free interval of a run against the timers that are pending in it. */
 export class Stretch {
   waits = 0
   milliseconds = 0
-  /** Is it back at an earlier quiet moment? */
+  /** Whether the run has returned to an earlier quiet state. */
   repeats = false
   readonly #seen = new Set<string>()
   #longest = 0
@@ -14,7 +14,7 @@ export class Stretch {
 
   constructor(readonly agenda: Agenda) {}
 
-  /** Called for each quiet moment. */
+  /** Records a quiet point of the run. */
   pass({ trail, dues, now }: Moment): void {
     const key = `${trail.state} ${dues}`
     this.repeats = this.#seen.has(key)
@@ -25,12 +25,12 @@ export class Stretch {
     this.#longest = Math.max(this.#longest, this.agenda.msToLastTimer(dues))
   }
 
-  /** Has it had so many waits, and outlasted its timers? */
+  /** Whether it has had at least `waits` waits, and lasted `times` as long as its longest timer. */
   isLong(waits: number, times = longRunTimerMultiple): boolean {
     return this.waits >= waits && this.milliseconds >= times * this.#longest
   }
 
-  /** Does it repeat itself, or is it long, or as long as it may get? */
+  /** Whether it loops, is long enough, or has reached the maximum number of waits. */
   isOver(waits: number, times = longRunTimerMultiple): boolean {
     return this.repeats || this.isLong(waits, times) || this.waits >= waitLimits.most
   }

@@ -1,4 +1,4 @@
-/** Looks for a system that is stuck: one that good weather does not bring to its goal any more. */
+/** Looks for a stuck system: one that never reaches its goal, even after all faults have stopped. */
 import { chainTo, getOrMake } from '../../../common/util/collections.js'
 import { never } from '../../../engine/search/agenda.js'
 import { ActionTranslator } from '../../../engine/search/contentRuns/actionTranslator.js'
@@ -12,21 +12,21 @@ import { ActionKind, type CodedAction, indexIn, isAboutMessage, isLike } from '.
 import type { Moment, Moments, Trail } from './moments.js'
 import { isStall, isStuck, RecoveryPhases, type StuckRun } from './recoveryPhases.js'
 
-/** A stall is suspicious only if so many calms with other draws stall, too. */
+/** A stall is reported only if this many more recovery phases, with other random choices, stall too. */
 const otherCalms = 6
-/** So many steps of a stall are kept, to find what repeats in it. */
+/** Number of steps of a stall that are kept, to find what repeats in it. */
 const shownSteps = 300
-/** Once a calm has left a property in doubt, the later ones only look for a short loop. */
+/** Once a property is in doubt, later recovery phases only look for a short loop, within this many waits. */
 const waitsInDoubt = 40
-/** A stubborn calm only looks for a short loop, too. Most are unfair, and so have no end. */
+/** A starving phase also looks only for a short loop. Most such phases are unfair, and would never end. */
 const stubbornWaits = 16
-/** Shrinking ends after so many steps, or once its new steps have looked at so many values. */
+/** Shrinking stops after this many steps, or once its uncached steps have visited this many values. */
 const shrinkingLimits = { steps: 300_000, values: 100_000 }
 
 export class StuckRuns implements StallFindings {
   readonly violations = new Map<string, StuckPath>()
   readonly suspicions = new Map<string, Suspicion>()
-  /** The properties that are under suspicion, or whose goal waits for a timer that no calm can outlast. */
+  /** The properties that have stalled, or whose goal waits for a timer that no recovery phase can outlast. */
   readonly inDoubt = new Set<string>()
   isInCalm = false
   readonly #calms: RecoveryPhases
@@ -42,7 +42,7 @@ export class StuckRuns implements StallFindings {
     return this.moments.goals.all.length > 0
   }
 
-  /** Is it confirming or shrinking a violation? */
+  /** Whether it is confirming or shrinking a violation. */
   get isConcluding(): boolean {
     return this.#calms.loops.isTaking || this.violations.size > this.moments.search.violatedOnPaths.size
   }
@@ -59,13 +59,13 @@ export class StuckRuns implements StallFindings {
     return this.#calms.bytes
   }
 
-  /** @param quiet a moment that is loaded */
+  /** Checks for a deadlock. @param quiet a quiet run state, which must be loaded */
   judgeDeadlock(quiet: Moment): void {
     const { search } = this.moments
     if (search.judge.judgesStuck && search.successors.isStuck()) search.judgeStuck(quiet.trail.state)
   }
 
-  /** Lets a calm follow for each goal that is pending. Yields often. */
+  /** Runs a recovery phase from this point for each pending goal. Yields often. */
   *seekAfter(moment: Moment, luck = this.moments.luck): Generator<void, void> {
     const { goals, search } = this.moments
     this.isInCalm = true
@@ -102,7 +102,7 @@ export class StuckRuns implements StallFindings {
     this.isInCalm = false
   }
 
-  /** Takes an action that another scheduler has chosen. @returns `undefined` if it is not possible */
+  /** Takes an action that another scheduler has chosen. @returns `undefined` if it is not enabled */
   follow(from: Moment, action: CodedAction): Moment | undefined {
     const { moments } = this
     const { model, agenda, search } = moments
@@ -122,14 +122,14 @@ export class StuckRuns implements StallFindings {
     return taken?.find(({ trail }) => isLike(trail, action))
   }
 
-  /** May a message that waits in a quiet moment become possible again and again, and still never be owed for long? */
+  /** Whether a waiting message could be enabled infinitely often but never continuously, which weak fairness allows. */
   #mayStarve({ fairness, labels }: LivenessGoal, { queue }: Moment): boolean {
     const { network, faults } = this.moments.model.protocol
     const mayRelapse = faults.crash?.max === Number.POSITIVE_INFINITY && labels.declaredFor('restarts') !== 'none'
     return queue.length > 0 && fairness.deliveries !== 'strong' && (network.unhandled === 'keep' || mayRelapse)
   }
 
-  /** Leaves out steps, as long as a calm after the others is stuck sooner. */
+  /** Shrinks a stuck run: drops steps as long as a recovery phase after the remaining ones gets stuck sooner. */
   *#shrink(index: number, found: StuckRun, luck: Luck, isStubborn: boolean): Generator<void, void> {
     const { goals, search, model } = this.moments
     const goal = goals.all[index]
@@ -149,14 +149,14 @@ export class StuckRuns implements StallFindings {
       if (!best.recurrence.rising) this.violations.set(goal.property, violationOf(goal, best))
     }
     if (best !== found && !(yield* this.#calms.lasts(goal, best))) best = found
-    // A shorter run without counters may be in place already.
+    // A shorter run without counters may already be recorded.
     const shown = this.violations.get(goal.property)!
     const earliest = yield* this.#calms.earliest(goal, best)
     if (earliest.end.length < shown.stem.length + shown.loop.length)
       this.violations.set(goal.property, violationOf(goal, earliest))
   }
 
-  /** Skips the steps that are not possible. */
+  /** Replays steps from an initial state, skipping those that are not enabled. */
   *#replay(first: Trail, steps: readonly Trail[], luck: Luck): Generator<void, Moment> {
     const { moments } = this
     const counterparts = new ActionTranslator(moments.model)

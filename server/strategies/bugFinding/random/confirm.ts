@@ -1,4 +1,4 @@
-/** Lets the semantics take the moves of a random run, in the states of a search, which judges them. */
+/** Confirms a random run by replaying its moves under the reference semantics, in a search that checks each state. */
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import type { Trace } from '../../../common/report/trace/trace.js'
 import { firstResult } from '../../../common/util/collections.js'
@@ -12,23 +12,23 @@ import { ActionKind, type Choice, slot } from '../../../engine/semantics/index.j
 import type { Moment, Moments } from '../deviations/moments.js'
 import type { StuckRuns } from '../deviations/stuckRuns.js'
 
-/** How far the semantics has followed a script. */
+/** How far the replay of a script got. */
 export interface Followed {
   /** `undefined` if the search has no such initial state. */
   readonly moment: Moment | undefined
-  /** Have all moves been taken? A search that has found what it seeks takes no more. */
+  /** Whether all moves were taken. A search that has found what it seeks stops early. */
   readonly isWhole: boolean
 }
 
 export class Follower {
-  /** By the id of a move, the envelopes that its step has sent. */
+  /** By move id, the envelopes that its step sent. */
   readonly #sent = new Map<number, readonly number[]>()
-  /** The microseconds that the script has waited beyond the ticks so far. A jump may make it negative. */
+  /** Microseconds by which the script's time is ahead of the ticks taken. Negative after a tick that overshoots. */
   #owed = 0
 
   constructor(readonly moments: Moments) {}
 
-  /** Yields often. */
+  /** Replays a script as far as possible. Yields often. */
   *follow({ setting: { start, luck }, moves }: RunScript): Generator<void, Followed> {
     const { moments } = this
     let moment = moments.withLuck(luck, () => moments.first(start))
@@ -56,13 +56,13 @@ export class Follower {
     return outcomes?.find(({ trail }) => areSame(trail.step?.choices, move.choices)) ?? outcomes?.[0]
   }
 
-  /** The actions of the loaded state that may be the move, the most likely one first. */
+  /** The actions of the loaded state that may correspond to the move, most likely first. */
   #candidatesFor(move: RunMove): ActionPattern[] {
     const { kind, node, operand, flight, timer } = move
     const { model, search } = this.moments
     if (flight) return this.#messagesFor(move)
     if (timer !== undefined) {
-      // Only the first of equal timers has an action.
+      // Of several equal timers, only the first has an action.
       const { timers } = model.localStates.all[search.successors.configuration[node]]
       const places = [...timers.keys()].filter((place) => timers[place].name === timer)
       return places
@@ -99,7 +99,7 @@ export class Follower {
       .map(wanted)
   }
 
-  /** A message is known by the step that has sent it, because the two models may number calls differently. */
+  /** Identifies a message by the step that sent it, because the two models may number calls differently. */
   #contentOf({ origin, ordinal, from, to, envelope }: NonNullable<RunMove['flight']>): number {
     const { envelopes, values } = this.moments.model
     const sent = envelopes.all[this.#sent.get(origin)?.[ordinal] ?? -1]
@@ -107,7 +107,7 @@ export class Follower {
     return values.unnoted(() => envelopes.intern(from, to, envelope.sent))
   }
 
-  /** A model has no tick that changes nothing. Time passes all the same. */
+  /** Advances time by the move's duration, even where the model omits a tick because it would change nothing. */
   *#wait(before: Moment, { operand, way }: RunMove): Generator<void, Moment | undefined> {
     const { moments } = this
     const { model, agenda, search } = moments
@@ -115,7 +115,7 @@ export class Follower {
     let moment = before
     for (this.#owed += operand; this.#owed > 0; yield* moments.breakOff()) {
       moments.load(moment)
-      // The ways of a tick get their numbers when it is first expanded.
+      // The variants of a tick are only numbered when it is first expanded.
       if (way) moments.take(moment, { kind: ActionKind.tick, a: -1 })
       const number =
         way && ways.all.findIndex(({ length, clocks }) => length === way.length && `${clocks}` === `${way.clocks}`)
@@ -135,7 +135,7 @@ export class Follower {
   }
 }
 
-/** Takes the steps of a trace. Yields often. @returns `undefined` if the model has no such run */
+/** Replays the steps of a trace. Yields often. @returns `undefined` if the model has no such run */
 export function* followTrace(stuck: StuckRuns, trace: Trace): Generator<void, Moment | undefined> {
   const { moments } = stuck
   const [run] = unlessThrown(() => runsLike(moments.model, [trace], trace.tick), ProtocolError) ?? []
@@ -149,7 +149,7 @@ export function* followTrace(stuck: StuckRuns, trace: Trace): Generator<void, Mo
   return moment
 }
 
-/** Options may come in another order, if the search ignores that of a Set. */
+/** Compares chosen values where possible: options may be reordered if the search ignores the order of a Set. */
 function areSame(some: readonly Choice[] = [], others: readonly Choice[] = []): boolean {
   const isSame = ({ options, index }: Choice, other: Choice | undefined) =>
     typeof options[index] === 'object' ? index === other?.index : options[index] === other?.options[other.index]

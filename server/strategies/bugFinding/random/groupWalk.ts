@@ -2,7 +2,7 @@ import { uniformly } from '../../../engine/search/schedules/walks.js'
 import { ActionKind, actorOf, indexIn, type Step, type SuccessorSink } from '../../../engine/semantics/index.js'
 import { type Enabled, isCause, isTimeout, type MemberContext, type Next } from './member.js'
 
-/** Length of a run, for each node and each timeout that it allows. */
+/** A run gets this many steps per node and per allowed timeout. */
 const stepsPerNode = 8
 
 export const majorityOf = (nodes: readonly number[]): number => (nodes.length >> 1) + 1
@@ -16,7 +16,7 @@ export class GroupWalk {
   readonly #roles: readonly (readonly number[])[]
   readonly #steps: SingleSteps
   #group = new Set<number>()
-  /** Envelopes that the group has received from a network that keeps them, until they are sent again. */
+  /** Envelopes that the group has received from a `set` network. They are not redelivered until they are sent again. */
   readonly #received = new Set<number>()
   #runs = 0
   #timeoutsLeft = 0
@@ -93,12 +93,12 @@ export class GroupWalk {
     return false
   }
 
-  /** Takes an action in the group that is no delivery. @returns `false` if there is none */
+  /** Takes an action other than a delivery within the group. @returns `false` if there is none */
   beginRound(admits: (action: Enabled) => boolean = () => true): boolean {
     const { model, random } = this.hunt
     const actions = this.enabled.filter((action) => this.#mayBeginRound(action) && admits(action))
     while (actions.length > 0) {
-      // Restarts and the like usually come before the next cause.
+      // Prefer restarts and other consequences to the next spontaneous event.
       const consequences = actions.filter((action) => !isCause(model, action))
       const preferred = consequences.length > 0 && random.below(4) > 0 ? consequences : actions
       // Draw the kind first, or the many possible faults would crowd out a single input.
@@ -118,8 +118,8 @@ export class GroupWalk {
 }
 
 /**
- * Lists actions without storing their successors, and takes one of them. Running machines is most of the cost of a
- * hunt, so a member that asks only for the deliveries it wants gets much further in the same time.
+ * Lists actions without storing their successors, and takes one of them. Running machines dominates the cost of a
+ * random search, so a walker that asks only for the deliveries it wants gets much further in the same time.
  */
 class SingleSteps implements SuccessorSink {
   #listed: Enabled[] = []
@@ -134,7 +134,7 @@ class SingleSteps implements SuccessorSink {
     if (this.hunt.expander.search.reducers.length > 0) this.all()
   }
 
-  /** All enabled actions. This also judges the state if it is stuck. */
+  /** All enabled actions. As a side effect, checks the state for a deadlock. */
   all(): readonly Enabled[] {
     if (this.#all) return this.#all
     this.#all = this.#listed = []
@@ -174,8 +174,8 @@ class SingleSteps implements SuccessorSink {
 }
 
 /**
- * Member of the sequence 1, 1, 2, 1, 1, 2, 4, ... (Luby, Sinclair, Zuckerman, "Optimal Speedup of Las Vegas Algorithms",
- * 1993). Runs with these lengths spend as much time on many short runs as on a few long ones.
+ * The nth term of the sequence 1, 1, 2, 1, 1, 2, 4, ... (Luby, Sinclair, Zuckerman, "Optimal Speedup of Las Vegas
+ * Algorithms", 1993). Runs with these lengths spend as much time on many short runs as on a few long ones.
  *
  * @param index from 1
  */

@@ -6,10 +6,10 @@ import type { Random } from '../../../engine/search/random.js'
 import type { Search } from '../../../engine/search/search.js'
 import { copyOf, type VectorPair } from '../../../engine/semantics/index.js'
 
-/** Tracks how many of the author's milestones the runs of a hunt have passed in turn, and lets runs begin there. */
+/** Tracks how many of the author's milestones random runs have passed, in order, and lets new runs start from them. */
 export class Milestones {
   readonly #predicates: readonly StatePredicate[]
-  /** The initial states; then, for each milestone that was passed, the states in which a run has passed it. */
+  /** The initial states, followed by one list per milestone of the states in which a run passed it. */
   readonly #stages: number[][] = [[]]
   /** By state: 1 + the most milestones that a known run to it has passed; 0 if the state is new. */
   #marks = new Int32Array(1024)
@@ -43,7 +43,7 @@ export class Milestones {
 
   /**
    * Draws the first state of a run. The furthest milestone gets most runs, but never all, because it may be a dead end.
-   * Of a few states there, the nearest one wins, since it has spent least of the budgets.
+   * Among a few random states there, the shallowest wins, since it has spent the least of its budgets.
    *
    * @param depths by state: the number of steps to it
    */

@@ -5,14 +5,14 @@ import { changesState, isCause, isNeedless, isTimeout, type Member, type MemberC
 /** Number of distinct steps after which a run ends, which bounds its memory. */
 const maxSteps = 1 << 19
 
-/** A state that a run has kept, and what happened on the way to it. */
+/** A state in the search's frontier, with counts of what happened on the path to it. */
 interface Kept {
   readonly state: number
   readonly timeouts: number
   readonly causes: number
   /** Sum of the ages of the causes, in steps. */
   readonly earliness: number
-  /** Number of steps in which a machine has changed its state, and not only its context. */
+  /** Number of steps in which a machine changed its control state, and not only its context. */
   readonly changes: number
 }
 
@@ -31,7 +31,7 @@ export class Novelty implements Member, SuccessorSink {
   readonly #seen = new Map<number, number>()
   readonly #bitOfType = new Map<string, number>()
   readonly #typesByMailbox = new Map<number, number>()
-  /** States that are left in this level; the last one comes next. */
+  /** The remaining states of this level; the last one is expanded next. */
   #level: Kept[] = []
   #nextLevel: Kept[] = []
   #from = startAt(0)
@@ -82,8 +82,8 @@ export class Novelty implements Member, SuccessorSink {
       })
     }
     if (this.#level.length === 0) {
-      // The first run to a step is kept. Prefer one whose causes come early, because more happens at once in it;
-      // then one that disturbs the machines least, because they still wait for the late messages.
+      // Only the first path to a step is kept. Prefer one whose causes come early, because it has more concurrency;
+      // then one that changes the machines least, because they are still waiting for the late messages.
       this.#level = this.#nextLevel.sort((one, other) => one.earliness - other.earliness || other.changes - one.changes)
       this.#nextLevel = []
     }
@@ -105,7 +105,7 @@ export class Novelty implements Member, SuccessorSink {
     return hash >> 2
   }
 
-  /** Two bits for each message type: the mailbox has one such message, and it has two. Beyond 15, types share bits. */
+  /** Two bits per message type: whether the mailbox has one such message, and two. Beyond 15, types share bits. */
   #typesIn(mailbox: number): number {
     let types = this.#typesByMailbox.get(mailbox)
     if (types !== undefined) return types

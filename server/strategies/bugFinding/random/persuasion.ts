@@ -1,7 +1,7 @@
 /**
- * Most lies only add to what a node has heard, so a random walk seldom completes a quorum. This member tries lies out,
- * each from all Byzantine nodes at once, and tells one to which the node reacts. A trial runs the machine, so it begins
- * with the lies that resemble the node's latest message, such as those of the same round and value.
+ * Most Byzantine messages (lies) only add to what a node has heard, so a random walk seldom completes a quorum. This
+ * walker tries each lie from all Byzantine nodes at once, and sends one to which the node reacts. Trials are expensive,
+ * so it starts with lies that resemble the node's latest message, such as those of the same round and value.
  */
 import { isDeepStrictEqual } from 'node:util'
 import { envelopesIn, pairOf } from '../../../engine/search/vectorPairs.js'
@@ -21,16 +21,16 @@ import { equalLies } from '../deviations/disturbances.js'
 import { GroupWalk } from './groupWalk.js'
 import type { Member, MemberContext, Next } from './member.js'
 
-/** Each run draws how often it turns to each node, how many lies it then tries, and its share of ordinary steps. */
+/** Drawn for each run: how often it targets each node, how many lies it tries each time, its share of normal steps. */
 const draws = { moves: [4, 6, 12], trials: [10, 10, 20, 40], ordinary: [0, 0, 0.3, 0.6, 0.8] }
 
 const minTimeouts = 2
 
-/** Steps that were tried out. Their states are neither stored nor judged. */
+/** Steps taken tentatively. Their states are neither stored nor checked. */
 interface Trial {
   readonly actions: readonly CodedAction[]
   readonly end: VectorPair
-  /** Has a correct node sent or emitted something, or entered another state of its machine? */
+  /** Whether a correct node has sent or emitted something, or changed its control state. */
   readonly hasReaction: boolean
 }
 
@@ -41,7 +41,7 @@ export class Persuasion implements Member {
   #run!: { readonly trials: number; readonly ordinary: number; moves: number }
   #planned: CodedAction[] = []
   #state = 0
-  /** By node: the envelope that it has last sent or received. */
+  /** By node: the envelope that it last sent or received. */
   #latest: (number | undefined)[] = []
 
   constructor(readonly hunt: MemberContext) {
@@ -94,7 +94,7 @@ export class Persuasion implements Member {
     return this.#run.moves > 0 || this.#planned.length > 0 ? this.#state : -1
   }
 
-  /** The best lie causes a reaction. The next best enables one to an input or a timer. */
+  /** Picks a lie that makes the node react or, failing that, one after which it reacts to an input or a timer. */
   #plan(state: VectorPair, node: number): readonly CodedAction[] {
     const { random } = this.hunt
     const start: Trial = { actions: [], end: state, hasReaction: false }
@@ -113,7 +113,7 @@ export class Persuasion implements Member {
     return heard.length > 0 && random.below(2) === 0 ? heard[0].actions : []
   }
 
-  /** Groups of equal lies, by the number of fields that they share with the node's latest message. */
+  /** Groups of equal lies, ranked by the number of fields that they share with the node's latest message. */
   #likeliestLies(node: number): number[][] {
     const { model, random } = this.hunt
     const latest = this.#latest[node]

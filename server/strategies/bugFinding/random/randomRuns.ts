@@ -1,4 +1,4 @@
-/** The member of a hunt that takes runs which store nothing, and lets the search take those that seem to decide something. */
+/** The walker that takes fast, stateless random runs, and has the search confirm any that seem to decide a property. */
 import type { Protocol } from '../../../../protocols/model/index.js'
 import type { Established } from '../../../common/report/established.js'
 import type { Trace } from '../../../common/report/trace/trace.js'
@@ -16,15 +16,15 @@ import { Follower, followTrace } from './confirm.js'
 import { look, type Member, type MemberContext } from './member.js'
 
 /**
- * Now and then the search takes a run that has found nothing, too. Its states count for premises, and it tries the
- * calms that these runs lack. That begins after so many steps, and each of its steps stands for so many of theirs.
+ * The search also replays some uneventful runs: their states count towards premises, and it adds the recovery phases
+ * that they lack. This starts after `after` steps, and replays one step per `stepsPerStep` random ones.
  */
 const samples = { after: 20_000, stepsPerStep: 400, maxMoves: 200 }
 
-/** A stuck run that is not confirmed is tried again with so many moves of its calm, and then with twice as many. */
+/** An unconfirmed stuck run is retried with this many moves of its recovery phase, then twice as many, and so on. */
 const firstOfCalm = 100
 
-/** The same seed gives the same runs. @param sampling how a model draws its initial states, if they are too many to list */
+/** Creates the random runs for a seed. @param sampling how to draw initial states, if they are too many to list */
 export function runsWith(
   protocol: Protocol,
   seed: number,
@@ -39,7 +39,7 @@ export function runsWith(
 
 export class RandomRuns implements Member {
   readonly name = 'random runs'
-  /** Is it shrinking or confirming a run? */
+  /** Whether it is shrinking or confirming a run. */
   isConcluding: boolean
   readonly #runs: RunGenerator
   /** See `SearchOptions.firstRuns`. */
@@ -67,12 +67,12 @@ export class RandomRuns implements Member {
     this.#follower = new Follower(stuck.moments)
   }
 
-  /** What has happened in the runs. */
+  /** Counts of the steps, crashes and timeouts in the runs. */
   get events(): RunGenerator['world']['events'] {
     return this.#runs.world.events
   }
 
-  /** A claim that has been confirmed decides its property, and is then of no interest. */
+  /** The number of runs and of claims. A confirmed claim decides its property, so only unconfirmed ones matter. */
   get sample(): NonNullable<Established['sample']> {
     const claims = [...this.#claims].filter(([name]) => name !== undefined)
     return { runs: this.#ended, unconfirmed: Object.fromEntries(claims) }
@@ -105,10 +105,10 @@ export class RandomRuns implements Member {
     const found = yield* runs.next()
     assertPrepared(runs.model)
     this.#ended++
-    // The search takes few of these runs, and must not report that nothing has happened in the others.
+    // The search replays few of these runs, so copy their coverage, or it would report observations as never made.
     model.coverage.observedIn(runs.model.coverage)
     if (found.claim === 'nothing') return yield* this.#sampleIfDue(found)
-    // A claim that the search has not confirmed is likely to come again and again.
+    // An unconfirmed claim tends to recur, so back off: confirm only the 1st, 4th, 16th ... occurrence.
     const isDue = found.claim === 'milestone' || Number.isInteger(Math.log2(countIn(this.#claims, found.property)) / 2)
     if (!isDue) return
     this.isConcluding = true
@@ -134,7 +134,7 @@ export class RandomRuns implements Member {
     this.#sampled += 1 + search.generated - generated
   }
 
-  /** Where chance decides, good weather may only be sure to fail once the trouble has spread. */
+  /** Confirms a run, adding ever more of its recovery phase: with chance, failure may only become certain late. */
   *#confirmWhole(proposal: ProposedRun): Generator<void, void> {
     const { recovery = [] } = proposal
     yield* this.#confirm(proposal)
@@ -149,7 +149,7 @@ export class RandomRuns implements Member {
     yield* this.#judge(moment, proposal.claim === 'stuck' || proposal.claim === 'nothing', proposal.setting.luck)
   }
 
-  /** The search has judged the states on the way. This judges the end of a run. */
+  /** Checks the end of a run for deadlock and liveness. The search has already checked the states on the way. */
   *#judge(end: Moment | undefined, mayBeStuck: boolean, luck?: Luck): Generator<void, void> {
     const { stuck } = this
     if (!end || this.hunt.expander.search.stopped) return

@@ -19,20 +19,20 @@ import { Persuasion } from './persuasion.js'
 import { RandomRuns } from './randomRuns.js'
 import { Rounds } from './rounds.js'
 
-/** New states may become ever rarer, and random runs store none. So a limit on states also limits the work. */
+/** New states may become ever rarer, and random runs store none, so a limit on states also has to limit the work. */
 const maxWorkFor = (states = Number.POSITIVE_INFINITY): number => Math.max(1_000_000, 20 * states)
 
-/** A search that samples runs. Its {@link Member} chooses the steps. */
+/** A search that samples runs. Its {@link Walker} chooses the steps. */
 export class RandomSearch implements Schedule {
   readonly kind = 'sample'
   readonly queue = 0
-  /** Only random runs look for a system that is stuck. */
+  /** Looks for liveness violations. Only the `randomRuns` walker has it. */
   readonly stuck: StuckRuns | undefined
   readonly #member: Member
   readonly #runs: RandomRuns | undefined
   readonly #milestones: Milestones
   readonly #counts = { runs: 0, steps: 0, crashes: 0, timeouts: 0 }
-  /** The state that is expanded; -1 between two runs. */
+  /** The state being expanded; -1 between runs. */
   #state = -1
   /** The state whose successors are admitted. */
   #from = 0
@@ -138,7 +138,7 @@ export class RandomSearch implements Schedule {
     return this.stuck?.moments.isMidway ?? false
   }
 
-  /** Beside other searches, a witness ends it too, because it counts only once it is in a report. */
+  /** When taking turns with other searches, it also stops at a witness, which only counts once it is in a report. */
   get #hasFound(): boolean {
     const { findings, violatedOnPaths, model } = this.search
     const counts = (name: string) => this.takesTurns || !propertyOf(model.protocol, name)!.isGoal
@@ -175,12 +175,12 @@ export class RandomSearch implements Schedule {
     const { search } = this
     if (!search.complete && this.#hasFound) search.stopped = true
     this.#state = this.#member.next(this.#next)
-    // Random runs store few of their states, so they cannot tell that none is left.
+    // Random runs store few of their states, so they cannot detect that the state space is exhausted.
     if (this.#runs) return
     const taken = this.#next.find(({ state }) => state === this.#state)
     if (taken?.kind === ActionKind.crash) this.#counts.crashes++
     if (taken?.kind === ActionKind.timer && taken.step?.transitions.length) this.#counts.timeouts++
-    // Long runs would be slow to make use of a new milestone.
+    // End the run, so that the next one can start from the new milestone.
     if (this.#milestones.passed > this.#passedBefore) this.#state = -1
     this.#stepsWithoutNew = search.states.size > this.#statesBefore ? 0 : this.#stepsWithoutNew + 1
     const isSpent = !this.takesTurns && this.#work >= maxWorkFor(this.options.states)
@@ -190,7 +190,7 @@ export class RandomSearch implements Schedule {
   #admit(kind: number, a: number, b: number, step: Step | undefined): boolean {
     const { search } = this
     const depth = this.#depths[this.#from] + 1
-    // A state at the limit on depth is judged, but its successors are not visited.
+    // A state at the depth limit is checked, but its successors are not visited.
     if (depth >= (search.limits.depth ?? Number.POSITIVE_INFINITY) || search.stopped) return false
     search.generated++
     const { store } = this.expander

@@ -1,9 +1,9 @@
 import { GroupWalk, majorityOf } from './groupWalk.js'
 import type { Member, MemberContext, Next } from './member.js'
 
-/** Probability that a round has another group than the one before. */
+/** Probability that a new round draws a new group. */
 const regrouping = 0.3
-/** Number of groups in a row in which nothing can happen, after which a run ends. */
+/** A run ends after this many consecutive groups in which nothing can happen. */
 const maxIdleGroups = 4
 const minTimeouts = 2
 

@@ -1,4 +1,4 @@
-/** The data that a check exchanges with a thread that runs a leg of its hunt. */
+/** The data that a check exchanges with a thread that runs a batch of its random search. */
 import type { Protocol } from '../../../../protocols/model/index.js'
 import type { Established } from '../../../common/report/established.js'
 import type { RandomSearchReport } from '../../../common/report/randomSearch.js'
@@ -11,7 +11,7 @@ import { incidentsOf, unprepared } from '../../../engine/search/index.js'
 import type { BatchPlan } from '../batch.js'
 import { inheritedOptions } from '../shared.js'
 
-/** A `BatchPlan` as plain data, with all that the leg inherits. */
+/** A `BatchPlan` as plain data, with everything that the batch inherits from the check. */
 export interface BatchTask extends Pick<BatchPlan, 'names' | 'suspected' | 'seed'> {
   /** The properties of the whole check, apart from the implied ones. */
   readonly checked: readonly string[]
@@ -20,25 +20,25 @@ export interface BatchTask extends Pick<BatchPlan, 'names' | 'suspected' | 'seed
   readonly thresholds: Thresholds
 }
 
-/** A leg after one of its turns. */
+/** The state of a batch after one of its turns. */
 export interface BatchState {
   readonly work: number
   readonly established: Established | undefined
   readonly covered: RandomSearchReport | undefined
   readonly isConcluding: boolean
-  /** The properties of which it would have something to report if it were stopped now. */
+  /** The properties that it would report as violated, or as suspect, if it were stopped now. */
   readonly violated: readonly string[]
   readonly suspected: readonly string[]
 }
 
-/** A leg after its last turn. */
+/** The state of a batch after its last turn. */
 export interface BatchEnd extends BatchState {
   readonly report: CheckReport
   readonly isSpent: boolean
   readonly isRounded: boolean
 }
 
-/** @returns `undefined` if another thread cannot make the plan's protocol from the declared one */
+/** Serialises a plan. @returns `undefined` if another thread cannot derive its protocol from the declared one */
 export function taskOf({ declared, options, thresholds }: Attempt, plan: BatchPlan): BatchTask | undefined {
   const plain = unprepared(plan.protocol)
   const checked = Object.keys(plain.properties)

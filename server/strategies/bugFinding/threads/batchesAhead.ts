@@ -1,6 +1,6 @@
 /**
- * Other threads run the coming legs of a check's hunt ahead of time, and record each turn. When the check gets to such
- * a leg, it reads these turns, and counts their work as its own. So its result does not depend on the threads.
+ * Worker threads run upcoming batches of a random search ahead of time, and record each turn. When the check reaches
+ * such a batch, it replays the turns and counts their work as its own, so its result does not depend on the threads.
  */
 import os from 'node:os'
 import type { Established } from '../../../common/report/established.js'
@@ -12,7 +12,7 @@ import { mergeVerdicts, verdictsWithTrace } from '../../../engine/checker/attemp
 import { Batch, type BatchPlan } from '../batch.js'
 import { type BatchEnd, type BatchState, type BatchTask, taskOf } from './batchTask.js'
 
-/** The check's own thread runs all other searches, too, and could not keep up with more. */
+/** The check's own thread also runs all other searches, and could not keep up with more workers. */
 const maxThreads = 8
 
 type BatchWorker = Channel<BatchTask, BatchEnd>
@@ -31,12 +31,12 @@ export class BatchesAhead {
     this.#maxThreads = Math.min(attempt.options.threads ?? os.availableParallelism(), pool.maxThreads, maxThreads)
   }
 
-  /** The threads that take part, with the check's own. */
+  /** Number of threads in use, including the check's own. */
   get threads(): number {
     return 1 + this.#workers.length
   }
 
-  /** @returns `undefined` if no thread has begun the leg */
+  /** Returns the recorded batch for a plan; `undefined` if no thread has started it. */
   take(plan: BatchPlan, isHarmless: Batch['isHarmless']): Batch | undefined {
     const key = JSON.stringify(taskOf(this.attempt, plan))
     const recording = this.#recordings.get(key)
@@ -44,12 +44,12 @@ export class BatchesAhead {
     return recording && new RecordedBatch(this.attempt, plan, isHarmless, recording)
   }
 
-  /** Gives legs to the idle threads, and takes back those that will not come. @param next if nothing is found */
+  /** Assigns batches to idle threads, and cancels obsolete ones. @param next the next plan, if nothing is found */
   prepare(next: BatchPlan): void {
     const first = this.#maxThreads > 1 ? taskOf(this.attempt, next) : undefined
     if (!first) return
     if (!this.#hasStarted) this.#start()
-    // The check's own thread keeps its share of the legs.
+    // The check's own thread keeps its share of the batches.
     const isOwn = (seed: number) => (seed - (this.attempt.options.seed ?? 1)) % this.#maxThreads === 0
     const seeds = Array.from({ length: this.#maxThreads }, (_, ahead) => first.seed + ahead).filter(
       (seed) => !isOwn(seed),
@@ -72,7 +72,7 @@ export class BatchesAhead {
 
   #start(): void {
     this.#hasStarted = true
-    // The check may have begun again, and left the threads of its first attempt behind.
+    // A restarted check may have left the threads of its first attempt running.
     this.pool.end()
     // A thread that fails to load the protocol does not take part.
     for (const ready of this.pool.start(this.#maxThreads - 1))
@@ -83,10 +83,10 @@ export class BatchesAhead {
   }
 }
 
-/** The turns of a leg, as they arrive from another thread. */
+/** The turns of a batch, as they arrive from another thread. */
 class Recording {
   readonly states: BatchState[] = []
-  /** Resolves to `undefined` if the leg or its thread fails. */
+  /** Resolves to `undefined` if the batch or its thread fails. */
   readonly end: Promise<BatchEnd | undefined>
   readonly #stop = new AbortController()
   #onState: (() => void) | undefined
@@ -99,7 +99,7 @@ class Recording {
     this.end = worker.ask(task, { signal: this.#stop.signal, progress }).catch(() => undefined)
   }
 
-  /** Waits for the state after a turn. @param signal makes the leg end early */
+  /** Waits for the state after a turn. @param signal ends the batch early */
   async after(turn: number, signal: AbortSignal | undefined): Promise<BatchState | BatchEnd | undefined> {
     if (turn < this.states.length) return this.states[turn]
     const cancel = () => this.cancel()
@@ -147,7 +147,7 @@ class RecordedBatch extends Batch {
     if ('report' in state) this.#adopt(state)
   }
 
-  /** The other thread is further on. Only what it had found by the present turn counts. */
+  /** The other thread is ahead, so keep only what it had found by the current turn. */
   override async stop(): Promise<void> {
     const recording = this.#recording
     if (!recording) return super.stop()
@@ -170,7 +170,7 @@ class RecordedBatch extends Batch {
     this.attempt.evidence.isRounded = isRounded
   }
 
-  /** Repeats all turns so far, so that an error of the leg arises here, and in the same turn. */
+  /** Repeats all turns so far on this thread, so that the batch's error is thrown here, in the same turn. */
   async #takeOver(): Promise<void> {
     this.#recording = undefined
     this.work = 0

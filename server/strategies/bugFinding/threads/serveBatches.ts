@@ -1,4 +1,4 @@
-/** The side of a thread that runs a leg of the hunt for a check in another thread. */
+/** The worker side: runs a batch of random search for a check on another thread. */
 import type { Protocol } from '../../../../protocols/model/index.js'
 import type { CheckReport } from '../../../common/report/report.js'
 import type { Handler } from '../../../common/threads/channel.js'
@@ -8,7 +8,7 @@ import { type CheckOptions, prepared } from '../../../engine/search/index.js'
 import { Batch } from '../batch.js'
 import type { BatchEnd, BatchState, BatchTask } from './batchTask.js'
 
-/** Sends the state after each turn as its progress. Any error is left to the check's own thread, which meets it again. */
+/** Reports the state after each turn as progress. After an error, the check's own thread reruns the batch. */
 export function serveBatches(declared: Protocol, { milestones }: CheckOptions = {}): Handler<BatchTask, BatchEnd> {
   return async ({ names, suspected, seed, checked, incidents, options, thresholds }, { signal, progress }) => {
     let end: BatchEnd | undefined

@@ -1,4 +1,4 @@
-/** The moves between configurations. The semantics computes each once, and sees at most one message at a time. */
+/** The moves between configurations. Each is computed once, with at most one message in flight. */
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { TupleTree } from '../../../engine/interning/index.js'
 import {
@@ -25,11 +25,11 @@ export interface Move extends CodedAction {
 export interface Configuration {
   readonly id: number
   readonly vector: Int32Array
-  /** `undefined` until it is judged. */
+  /** Whether it satisfies `within`; `undefined` until that is checked. */
   isInside?: boolean
-  /** Can something other than a fault happen without a message? Known with its own moves. */
+  /** Whether anything but a fault can happen without a message. Set when those moves are computed. */
   hasProgress?: boolean
-  /** By the message that they need, or by {@link noMessage}. */
+  /** Cached moves, by the message that they need, or by {@link noMessage}. */
   readonly moves: Map<number, readonly Move[]>
   readonly losses: Map<number, readonly Move[]>
 }
@@ -40,7 +40,7 @@ export class Configurations {
   readonly all: Configuration[] = []
   readonly vectors: TupleTree
   readonly successors: Successors
-  /** Number of moves. */
+  /** Number of moves computed. */
   computed = 0
   readonly #views: Views
 
@@ -70,12 +70,12 @@ export class Configurations {
     return from.moves.get(message) ?? this.#compute(from, message, false)
   }
 
-  /** No machine runs for this, because the message may be unable to arrive in this configuration. */
+  /** The move that loses a message. Runs no machine: the message may be undeliverable in this configuration. */
   lossOf(from: Configuration, message: number): Move | undefined {
     return (from.losses.get(message) ?? this.#compute(from, message, true))[0]
   }
 
-  /** Could the message be delivered, if it were the first of its link? */
+  /** Whether the message could be delivered if it were at the head of its link. */
   accepts(from: Configuration, message: number): boolean {
     return this.movesOf(from, message).some(({ kind }) => kind === ActionKind.deliver)
   }

@@ -1,4 +1,4 @@
-/** Looks for a real run to what the links have found. They only guide the search, so the run needs no further test. */
+/** Looks for a real run to a finding of the link search. Links only guide it, so the run needs no further check. */
 import { appendTo, chainTo, countIn } from '../../../common/util/collections.js'
 import { RunEndings } from '../../../engine/search/contentRuns/endings.js'
 import { runOf } from '../../../engine/search/contentRuns/runs.js'
@@ -10,9 +10,9 @@ import type { Configuration } from './configurations.js'
 import type { LinkStore } from './linkStore.js'
 
 const maxExpansions = 1000
-/** More equal messages in flight seldom help, and retries would add them for ever. */
+/** More copies of a message in flight seldom help, and retries would add them forever. */
 const maxCopies = 4
-/** A move towards the goal is worth this many steps, such as a retry and the delivery of its copy. */
+/** The weight of the A* heuristic: a move towards the goal may take this many steps, such as a retry and delivery. */
 const weight = 4
 
 interface Path {
@@ -36,7 +36,7 @@ export function guidedRun(
   const endings = new RunEndings(search.model, search.limits, property)
   const { isAboutDeadlocks, property: known } = endings.test
   const seen = new Set<string>()
-  /** By their rank. */
+  /** The open list, bucketed by estimated cost. */
   const open: Path[][] = []
   const add = (path: Path): void => {
     const { configuration, network } = path.state
@@ -73,7 +73,7 @@ function hasTooManyCopies(messages: readonly number[]): boolean {
   return messages.some((message) => countIn(counts, message) > maxCopies)
 }
 
-/** Numbers of moves, by the text of a configuration's vector. */
+/** The number of moves from each configuration to the goal, keyed by its vector as a string. */
 function distancesTo(goal: Configuration, all: readonly Configuration[]): Map<string, number> {
   const sources = new Map<Configuration, Configuration[]>()
   for (const source of all.filter(Boolean))

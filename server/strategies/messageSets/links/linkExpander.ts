@@ -10,7 +10,7 @@ import { guidedRun } from './guidedRun.js'
 import type { Edge, LinkState, LinkStore } from './linkStore.js'
 import type { Link } from './links.js'
 
-/** A move, and the link from which it has taken its message. */
+/** A move, and what is left of the link from which it took its message. */
 interface Choice {
   readonly move: Move
   readonly left?: Link
@@ -19,13 +19,13 @@ interface Choice {
 
 const bytesOfEdge = 72
 
-/** Expands states whose network consists of links, and judges them. What it finds counts only with a real run. */
+/** Expands and checks states whose network consists of links. A finding counts only once it has a real run. */
 export class LinkExpander implements Expander {
   readonly isConsistent = true
-  /** Number of the states that are expanded or covered. */
+  /** Number of states that have been expanded or covered. */
   cursor = 0
   readonly judge: SetJudge
-  /** Is a property about paths open? */
+  /** Whether to record edges, which only an undecided liveness property needs. */
   keepsEdges = false
   readonly #runs = new Map<string, ShownRun>()
   readonly #judgedMoves = new WeakSet<Move>()
@@ -94,7 +94,7 @@ export class LinkExpander implements Expander {
     return choices
   }
 
-  /** Is there a real state among these in which only faults can happen? */
+  /** Whether this state represents a real state in which only faults can happen. */
   #mayBeStuck({ configuration, network }: LinkState): boolean {
     const mayIdle = ({ current }: Link) =>
       current.certain.length === 0 ||
@@ -131,7 +131,7 @@ export class LinkExpander implements Expander {
   #enter(configuration: Configuration): void {
     configuration.isInside = true
     this.#judge('state', configuration, configuration)
-    // This stands for all steps that change no node, such as the losses that are left out.
+    // This stuttering step stands for all steps that change no node, such as the omitted losses.
     if (this.search.judge.judgesSteps) this.#judge('step', configuration, configuration)
   }
 

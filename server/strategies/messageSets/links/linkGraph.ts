@@ -1,4 +1,4 @@
-/** The kept states as a graph for fair paths. Its labels are those of all actions but deliveries; see `recurrence.ts`. */
+/** Presents the uncovered states as a graph for fair paths. Deliveries have no labels here; see `recurrence.ts`. */
 import type { Fairness } from '../../../../protocols/model/index.js'
 import { getOrMake } from '../../../common/util/collections.js'
 import type { OutcomeTree, RandomChoices } from '../../../engine/search/liveness/endComponents.js'
@@ -10,7 +10,7 @@ import { ActionKind, indexIn } from '../../../engine/semantics/index.js'
 import { type Configuration, type Configurations, type Move, noMessage } from './configurations.js'
 import { type Edge, kept, type LinkState } from './linkStore.js'
 
-/** What configurations owe, and what their moves settle, under one fairness. */
+/** The fairness obligations of configurations, and those that each move discharges, under one fairness setting. */
 export class MoveLabels {
   readonly labels: FairLabels
   readonly #obligations: FairnessObligations
@@ -53,9 +53,9 @@ export class LinkGraph implements FairGraph, Pick<RandomChoices, 'openIn' | 'at'
   targets = new Int32Array(0)
   discharged: readonly (readonly number[])[] = []
   enabled: readonly number[] = []
-  /** The edges that no fair run takes infinitely often. They still count as possible. */
+  /** The edges that no fair run takes infinitely often. They still count as enabled. */
   readonly removed = new Set<Edge>()
-  /** Number of edges that {@link expand} has given. */
+  /** Number of edges that {@link expand} has returned. */
   work = 0
 
   constructor(
@@ -99,7 +99,7 @@ export class LinkGraph implements FairGraph, Pick<RandomChoices, 'openIn' | 'at'
     return 0
   }
 
-  /** The outcomes of one step are the edges that have its action, and take its message from the same place. */
+  /** Groups random outcomes: edges with the same action, and a message from the same place, form one step. */
   at(state: number): ReturnType<RandomChoices['at']> {
     const edges = this.states[state].edges!
     const drawn = [...edges.entries()].filter(([, { move }]) => move.step?.choices?.some(({ isChance }) => isChance))

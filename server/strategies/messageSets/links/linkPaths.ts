@@ -1,4 +1,4 @@
-/** Judges the liveness properties in a graph of links. It only rules violations out, and abandons what it suspects. */
+/** Checks liveness properties on a graph of links. It can only rule violations out, and abandons suspect properties. */
 import { instancesOf } from '../../../../protocols/model/forEach.js'
 import { getOrMake } from '../../../common/util/collections.js'
 import {
@@ -29,7 +29,7 @@ export class LinkPaths {
 
   constructor(readonly expander: LinkExpander) {}
 
-  /** Number of the edges that all passes have looked at. */
+  /** Number of edges that all passes have visited. */
   get work(): number {
     return this.#finishedWork + (this.#graph?.work ?? 0)
   }
@@ -39,7 +39,7 @@ export class LinkPaths {
     return propertiesOf(search.model.protocol).filter(([name]) => isOfPathsIn(search.model, name) && judge.isOpen(name))
   }
 
-  /** Judges the states that are expanded. Yields often. */
+  /** Checks the states expanded so far. Yields often. */
   *run(): Generator<void, void> {
     for (const [name, property] of this.open) {
       this.debts.delete(name)
@@ -67,7 +67,7 @@ export class LinkPaths {
     return mayStay || hasReadMessages
   }
 
-  /** @param onRead called if a function of the property reads the messages in flight, which it does not get to see */
+  /** @param onRead called if a function of the property reads the messages in flight, which are hidden from it */
   #forbiddenBy(name: string, property: PathProperty, onRead: () => void): ViolatingPaths {
     const { search, store } = this.expander
     const { model } = search
@@ -94,7 +94,7 @@ export class LinkPaths {
     )
   }
 
-  /** A `forEach` is cut in debt if any of its instances is. */
+  /** Records the bounds that truncate a run with a pending goal. For a `forEach`, any instance counts. */
   #noteDebts(name: string, owing: ReadonlySet<LinkState>): void {
     const { model, hasStartOutside } = this.expander.search
     const { timerBudgets } = model
@@ -113,7 +113,7 @@ export class LinkPaths {
 /** Number of states between two yields. */
 const stride = 256
 
-/** The expanded states in which a forbidden path may stay. */
+/** The expanded states in which a violating path may stay, because the goal is pending there. */
 function* owingStates(all: readonly LinkState[], { among, entered }: ViolatingPaths): Generator<void, Set<LinkState>> {
   const owing = new Set<LinkState>()
   for (const state of all) {

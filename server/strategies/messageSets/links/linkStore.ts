@@ -9,9 +9,9 @@ import { covers, type Network, NetworkDraft } from './network.js'
 
 export interface Edge {
   readonly move: Move
-  /** `undefined` if `within` cuts the step. It may be covered by now; see {@link kept}. */
+  /** `undefined` if `within` excludes the step. It may have been covered since; see {@link representativeOf}. */
   readonly to: LinkState | undefined
-  /** The link from which the move has taken its message, after that. */
+  /** What is left of the link from which the move took its message. */
   readonly left: Link | undefined
   /** See {@link NetworkDraft}. */
   readonly sent: readonly number[]
@@ -22,14 +22,14 @@ export interface LinkState {
   readonly id: number
   readonly configuration: Configuration
   readonly network: Network
-  /** Number of the states on the path by which it was found. */
+  /** Number of states on the path by which it was found. */
   readonly depth: number
   coveredBy: LinkState | undefined
-  /** `undefined` unless it is expanded, and a property is about paths. */
+  /** Only set for an expanded state, and only while a liveness property is open. */
   edges: readonly Edge[] | undefined
 }
 
-/** The state that stands for one, now. */
+/** The uncovered state that currently subsumes this one. Compresses the path, as in union-find. */
 export function kept(state: LinkState): LinkState {
   let top = state
   while (top.coveredBy) top = top.coveredBy
@@ -37,17 +37,17 @@ export function kept(state: LinkState): LinkState {
   return top
 }
 
-/** The kept states of one configuration. Only one with a star can cover another. */
+/** The uncovered states of one configuration. Only a state with a star can cover another. */
 interface Kept {
   plain: LinkState[]
   starred: LinkState[]
   readonly waiting: LinkState[]
 }
 
-/** Estimated sizes in the heap. */
+/** Estimated heap sizes. */
 const bytesOf = { state: 250, move: 200, link: 1000 }
 
-/** Keeps the states that no other covers. To other parts all networks look empty, and no state can be looked up. */
+/** Stores the states that no other covers. To other code, all networks look empty and no state can be looked up. */
 export class LinkStore implements StateStore {
   readonly files = new RecordFiles()
   readonly isFull = false
@@ -62,7 +62,7 @@ export class LinkStore implements StateStore {
   depth = 0
   /** Number of comparisons of two networks. */
   compared = 0
-  /** Number of states that {@link next} has not given out. */
+  /** Number of states that {@link next} has yet to return. */
   waiting = 0
   /** Memory that the edges hold. */
   edgeBytes = 0
@@ -96,7 +96,7 @@ export class LinkStore implements StateStore {
     return this.all[state].configuration.id
   }
 
-  /** No path through these states need be a run, so it only tells the initial states from the others. */
+  /** Paths through these states need not be runs, so this only distinguishes the initial states from the others. */
   predecessor(state: number): number {
     return state < this.starts.length ? -1 : 0
   }
@@ -143,7 +143,7 @@ export class LinkStore implements StateStore {
     return state
   }
 
-  /** The newest state of the oldest configuration. So links are large before they are passed on. */
+  /** The newest waiting state of the oldest configuration, so that links are saturated before they propagate. */
   next(): LinkState {
     while (!this.#kept[this.#lowest]?.waiting.length) this.#lowest++
     this.waiting--

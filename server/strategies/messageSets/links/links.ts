@@ -1,7 +1,7 @@
 /**
- * A link stands for many queues. It is a list of certain messages and of stars: `a {b, c}*` is every queue that has an
- * `a`, and then any sequence of `b` and `c`, even the empty one. In an unordered network, each distinct message has a
- * link of its own. `docs/internals/retries.md` has the argument.
+ * A link represents a set of queues, like a regular expression. It lists certain (definitely present) messages and
+ * stars: `a {b, c}*` is every queue with an `a` followed by any sequence of `b` and `c`. In an unordered network, each
+ * distinct message has its own link. See `docs/internals/retries.md` for the soundness argument.
  */
 import { getOrMake } from '../../../common/util/collections.js'
 import { changeByDelivery, currentStart, type Model } from '../../../engine/semantics/index.js'
@@ -15,7 +15,7 @@ export interface Head {
   /** The link after its delivery, and after the delivery of a duplicate. */
   readonly rest: Link
   readonly same: Link
-  /** Does the delivery end a connection, and so lose or replace other messages? */
+  /** Whether the delivery ends a connection, and so loses or replaces other messages. */
   readonly flushes: boolean
 }
 
@@ -31,7 +31,7 @@ const sorted = (messages: Iterable<number>): number[] => [...new Set(messages)].
 const fits = (item: Item, star: Item | undefined): boolean =>
   isStar(star) && (isStar(item) ? item.every((message) => star.includes(message)) : star.includes(item))
 
-/** The links between two nodes, or of one message. Equal lists of items are one `Link`. */
+/** Interns the links between two nodes, or those of one message: equal lists of items are the same `Link`. */
 export class Channel {
   readonly empty: Link
   readonly #links = new Map<string, Link>()
@@ -51,7 +51,7 @@ export class Channel {
   }
 }
 
-/** Among adjacent stars, a message spans one interval, and no star lies within its neighbour. So links are finitely many. */
+/** Widens adjacent stars until each message spans one interval and no star includes its neighbour, to bound links. */
 function widened(items: readonly Item[]): readonly Item[] {
   for (const [at, here] of items.entries()) {
     if (!isStar(here)) continue
@@ -74,7 +74,7 @@ export class Link {
   #heads: readonly Head[] | undefined
   #losses: readonly Loss[] | undefined
   #asStar: Link | undefined
-  /** By twice the message, plus 1 for a star. */
+  /** Cache for {@link with}, keyed by 2 * message + 1 for a star. */
   readonly #appended = new Map<number, Link>()
   readonly #covered = new Map<Link, boolean>()
 
@@ -105,13 +105,13 @@ export class Link {
     return this.items.map((item) => (isStar(item) ? item[0] : item))
   }
 
-  /** The link without what is left of a replaced connection, which need not arrive. */
+  /** The link without the remains of a replaced connection, which need not arrive. */
   get current(): Link {
     const start = this.channel.table.model.connections ? currentStart(this.#envelopes) : 0
     return start > 0 ? this.channel.linkOf(this.items.slice(start)) : this
   }
 
-  /** Does it stand for every queue that the other one stands for? */
+  /** Whether it represents every queue that the other link represents. */
   covers(other: Link): boolean {
     if (other === this || !this.hasStar) return other === this
     return getOrMake(this.#covered, other, () => isWithin(other.items, 0, this.items, 0))
@@ -136,7 +136,7 @@ export class Link {
     return this.queue.map((message) => this.channel.table.model.envelopes.all[message])
   }
 
-  /** The stars before a head were empty, so they disappear. A notice may overtake, and so may the message behind it. */
+  /** The stars before a head must have been empty, so they go. A notice may overtake, as may the message behind it. */
   #headsAt(at: number): Head[] {
     const { channel, items } = this
     const { envelopes } = channel.table.model
@@ -157,7 +157,7 @@ export class Link {
   }
 }
 
-/** Does `outer`, from one index on, stand for all queues of `inner` from another? It may miss that, but never invents it. */
+/** Whether `outer` from index `o` includes all queues of `inner` from index `i`. Sound, but incomplete. */
 function isWithin(inner: readonly Item[], i: number, outer: readonly Item[], o: number): boolean {
   if (o === outer.length) return i === inner.length
   if (!isStar(outer[o])) return inner[i] === outer[o] && isWithin(inner, i + 1, outer, o + 1)
@@ -181,7 +181,7 @@ export class LinkTable {
     return this.#ofMessages[message]
   }
 
-  /** Only in a `fifo` network. */
+  /** The channel between two nodes. Only for a `fifo` network. */
   between(from: number, to: number): Channel {
     return this.#channel(from * this.model.nodes.length + to, from, to)
   }

@@ -8,7 +8,7 @@ import { type Channel, type Link, LinkTable } from './links.js'
 /** The links that are not empty, in the order of their channels. */
 export type Network = readonly Link[]
 
-/** Does one network stand for all that the other stands for? */
+/** Whether one network represents every real network that the other represents. */
 export function covers(larger: Network, smaller: Network): boolean {
   let at = 0
   for (const link of larger) {
@@ -17,14 +17,14 @@ export function covers(larger: Network, smaller: Network): boolean {
   return at === smaller.length
 }
 
-/** Makes one network after the other. Connections change its links as they change real queues. */
+/** Builds the network after each move. Connections change its links just as they change real queues. */
 export class NetworkDraft implements LinkQueues {
   readonly table: LinkTable
-  /** The messages of the last step that have entered a link. A broken connection takes none. */
+  /** The messages of the last step that entered a link. A broken connection accepts none. */
   sent: readonly number[] = []
-  /** The channels whose messages it has lost with their connection. */
+  /** The channels whose messages the last step lost along with their connection. */
   flushed: readonly Channel[] = []
-  /** The messages that some link has had too often, so that they are sent as stars. */
+  /** The messages of which some link has held too many copies. They are sent as stars from then on. */
   readonly #repeated = new Set<number>()
   #links: Link[] = []
   #configuration: Int32Array = new Int32Array(0)
@@ -44,8 +44,8 @@ export class NetworkDraft implements LinkQueues {
   }
 
   /**
-   * @param left the link from which the move takes its message, after that
-   * @returns `undefined` if the move would break a connection that is broken already
+   * @param left what is left of the link from which the move takes its message
+   * @returns `undefined` if the move would break a connection that is already broken
    */
   after(network: Network, { kind, a, b, sent, target }: Move, left?: Link): Network | undefined {
     const { connections } = this.model
@@ -101,7 +101,7 @@ export class NetworkDraft implements LinkQueues {
     if (this.flushed.length > 0) this.flushed = []
   }
 
-  /** The number and order of dead letters would only multiply the states. */
+  /** Widens links to permanently crashed nodes into stars: the number and order of dead letters only add states. */
   #end(): Network {
     const { model } = this
     if (model.connections || model.protocol.faults.crash?.restart !== false) return this.#links

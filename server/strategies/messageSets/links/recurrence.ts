@@ -1,6 +1,6 @@
 /**
- * May a fair run stay in some states for ever? A link cannot say what must arrive, but the edges of a component can.
- * Four rules remove what no fair run does infinitely often. `docs/internals/retries.md` says why they are sound.
+ * Decides whether a fair run may stay in a set of states forever. A link cannot say what must arrive, but a component's
+ * edges can. Four rules remove what no fair run does infinitely often; see `docs/internals/retries.md`.
  */
 import type { Fairness } from '../../../../protocols/model/index.js'
 import { getOrMake } from '../../../common/util/collections.js'
@@ -21,14 +21,14 @@ interface Component {
   readonly edges: readonly Edge[]
 }
 
-/** What no forbidden run does again and again, unless it keeps some message for ever as the head of its link. */
+/** What no violating run visits infinitely often, unless some message stays at the head of its link forever. */
 interface Removal {
   readonly dead: Component
-  /** Each of these messages, and the states in which such a run would stay. */
+  /** Each such message, and the states in which that run would stay. */
   readonly keeping: readonly { readonly head: number; readonly states: readonly LinkState[] }[]
 }
 
-/** A state in the middle of a step owes whatever can be delivered after the step. */
+/** The state once all unfinished steps end. Fairness treats what is deliverable there as already enabled. */
 interface AfterSteps {
   readonly configuration: Configuration
   /** The first message that the rest of the step sends on each link. */
@@ -47,7 +47,7 @@ export class Recurrence {
     this.#labels = new FairLabels(table.model, fairness)
   }
 
-  /** Yields often. @param among the states in which the run stays. Loses those in which none can. */
+  /** Yields often. @param among the states in which the run must stay; those in which none can are deleted */
   *mayStay(among: Set<LinkState>, forbidden: ViolatingPaths): Generator<void, boolean> {
     const { graph } = this
     const { visiting = () => true, valueIn } = forbidden
@@ -83,7 +83,7 @@ export class Recurrence {
     return false
   }
 
-  /** The edges that this removes may still recur in a run that leaves the part, so they are put back. */
+  /** Recurses into a part, then restores the edges that it removed: they may recur in a run that leaves the part. */
   *#mayStayInPart(part: readonly LinkState[], forbidden: ViolatingPaths): Generator<void, boolean> {
     const { removed } = this.graph
     const edges = part.flatMap(({ edges }) => edges!.filter((edge) => !removed.has(edge)))
@@ -101,7 +101,7 @@ export class Recurrence {
     const dead = deadIf((channel) => !flushed.has(channel) && !waiting.has(channel), true)
     yield
     if (dead) return { dead, keeping: [] }
-    // A link that is not always open still flows in each run that keeps none of its heads for ever.
+    // A link that is sometimes blocked still flows in every run in which none of its heads stays forever.
     for (const [channel, heads] of waiting) {
       const keeping = heads.map((head) => ({ head, states: states.filter((state) => this.#mayKeep(state, head)) }))
       const mayFlow = !flushed.has(channel) && keeping.every((part) => part.states.length < states.length)
@@ -112,7 +112,7 @@ export class Recurrence {
     return undefined
   }
 
-  /** @returns a function that finds what the rules remove if some links flow, and are perhaps even always open */
+  /** @returns a function that finds what the rules remove, given which links flow and whether they never block */
   #rulesIn({ states, edges }: Component) {
     const { table } = this
     const messagesOf = (...kinds: number[]) =>
@@ -120,7 +120,7 @@ export class Recurrence {
     const sent = new Set(edges.flatMap((edge) => edge.sent))
     const delivered = messagesOf(ActionKind.deliver)
     const taken = messagesOf(ActionKind.deliver, ActionKind.lose)
-    // Rule 4: what is strongly owed again and again is delivered, even if a crash may keep it from being sent.
+    // Rule 4: strong fairness delivers what is enabled infinitely often, even if a crash may prevent its sending.
     const isUnfair = (state: LinkState) =>
       this.#afterSteps(state.configuration).firstSent.some((first) => {
         const { heads = [] } = state.network.find(({ channel }) => channel === table.channelOf(first)) ?? {}
@@ -131,14 +131,14 @@ export class Recurrence {
       const flows = (message: number) => isFlowing(table.channelOf(message))
       const leaves = (message: number) => (areOpen && this.#mustArrive(message) ? delivered : taken).has(message)
       const mayRecur = ({ move: { kind, message }, sent: own }: Edge): boolean => {
-        // Rule 1: what is taken again and again is sent again and again, unless it is the notice of a break.
+        // Rule 1: what is taken infinitely often is sent infinitely often, unless it is the notice of a break.
         const takes = message !== noMessage && kind !== ActionKind.duplicate
         if (takes && !sent.has(message) && !table.model.envelopes.all[message].isNotice) return false
-        // Rule 2: what is sent again and again on a link that flows leaves it again and again.
+        // Rule 2: what is sent infinitely often on a flowing link leaves it infinitely often.
         if (kind === ActionKind.duplicate && flows(message) && !taken.has(message)) return false
         return own.every((each) => !flows(each) || leaves(each))
       }
-      // Rule 3: a certain message leaves a link that flows.
+      // Rule 3: a certain message eventually leaves a flowing link.
       const mayRemain = ({ network }: LinkState): boolean =>
         network.every(({ current }) => current.certain.every((message) => !flows(message) || taken.has(message)))
       const dead = {
@@ -149,7 +149,7 @@ export class Recurrence {
     }
   }
 
-  /** The messages that some state has as a head, but does not owe. */
+  /** The messages that head a link in some state where fairness does not require their delivery. */
   #waitingIn(states: readonly LinkState[]): Set<number> {
     const waiting = new Set<number>()
     for (const { configuration, network } of states)
@@ -159,7 +159,7 @@ export class Recurrence {
     return waiting
   }
 
-  /** May a fair run come to this state again and again, while one copy of a message stays the head of its link? */
+  /** Whether a fair run may visit this state infinitely often while one copy of a message stays at its link's head. */
   #mayKeep({ configuration, network }: LinkState, head: number): boolean {
     const isHead = network.some(({ current }) => current.heads.some(({ message }) => message === head))
     return isHead && !this.#owesStrongly(configuration, head)
@@ -175,7 +175,7 @@ export class Recurrence {
     return this.#labels.levelOfMessage(message) !== 'none' && graph.accepts(after, message)
   }
 
-  /** Does strong fairness owe a message even if it is always lost behind others? See `Obligations`. */
+  /** Whether strong fairness must deliver a message even if it is always lost behind others; see `Obligations`. */
   #mustArrive(message: number): boolean {
     const { protocol, envelopes } = this.table.model
     const { order, unhandled } = protocol.network
@@ -189,7 +189,7 @@ export class Recurrence {
       graph.load(configuration, noMessage)
       const { model, successors } = graph
       for (const node of model.nodes.keys()) successors.finishStep(node)
-      // A broken connection would take no message.
+      // With connections, assume nothing: a broken one would accept no message.
       const firstSent = model.connections ? [] : headsIn(model, successors)
       return { configuration: graph.of(successors.configuration), firstSent }
     })

@@ -22,9 +22,9 @@ export const links: SearchExtension = {
   },
 }
 
-/** Number of states that are expanded before the clock is read again. */
+/** Number of states to expand between two checks of the time. */
 const stride = 8
-/** Paths are judged early, so that a suspect property is soon left to the searches of real states. */
+/** Liveness is checked after `first` states, then at each `factor`, to hand a suspect property over early. */
 const earlyPasses = { first: 2000, factor: 4 }
 
 class LinkSchedule implements Schedule {

@@ -1,4 +1,4 @@
-/** Searches of links, beside the search of all states. What one suspects, the next tries with more precision. */
+/** Runs link searches alongside the full search. What one suspects, the next retries with more precision. */
 
 import { traitsOf } from '../../../common/report/propertyKinds.js'
 import type { CheckReport } from '../../../common/report/report.js'
@@ -24,13 +24,13 @@ import { LinkTask, precisions } from '../task.js'
 /** The states of this search are objects in the heap, which is smaller than the memory of a check. */
 const maxBytes = 500_000_000
 
-/** Message sets that know order and fairness. They decide `fifo`, deadlocks and liveness, but have many more states. */
+/** Like message sets, but with order and fairness. Decides `fifo`, deadlocks and liveness, with many more states. */
 export class Links extends Strategy {
   override readonly proves = true
   readonly #all: CoveringAttempt[] = []
-  /** A node that counts its deliveries has endless states here, even if no random run sees it grow. */
+  /** Detects growth: a node that counts deliveries has infinitely many states here, even if no random run shows it. */
   #growth: GrowthDetector | undefined
-  /** Can no other search say more of a liveness property whose runs a bound has cut? */
+  /** Whether no other search can say more about a liveness property whose runs a bound has truncated. */
   #hasLastWord = false
 
   static override isRuledOut({ protocol, options, evidence }: Attempt): boolean {
@@ -43,7 +43,7 @@ export class Links extends Strategy {
     return Object.assign({}, ...this.#all.map((each) => this.#verdictsOf(each)))
   }
 
-  /** They leave to plain message sets what those can decide. */
+  /** Leaves to plain message sets the properties that those can decide. */
   appliesTo({ profile, awaits }: CheckStatus): boolean {
     const { evidence } = this.attempt
     const mayHelp = doMessagesGrow(profile) || profile.discipline === 'fifo' || profile.seeksPaths

@@ -5,14 +5,14 @@ import type { RecordedState, RecordedStep, Recording } from './tables/recorder.j
 import { areApart, isMessage } from './tables/tables.js'
 import { type Meter, NoProof, type Work } from './work.js'
 
-/** A fault in our own code. The other searches can still decide the property. */
+/** Signals a bug in our own code. The other searches can still decide the property. */
 export class WrongProof extends NoProof {}
 
 function demand(isTrue: boolean, fault: string): asserts isTrue {
   if (!isTrue) throw new WrongProof(`The proof is wrong: ${fault}.`)
 }
 
-/** @throws WrongProof */
+/** Verifies each clause of a refutation. @throws WrongProof */
 export function* checkProof(proof: Proof, meter: Meter): Work {
   const accepted = new Set<Clause>()
   for (const clause of proof.clauses) {
@@ -42,7 +42,7 @@ export function* checkProof(proof: Proof, meter: Meter): Work {
   demand(proof.clauses.at(-1)?.literals.length === 0, 'it ends without a contradiction')
 }
 
-/** If all the literals are false, does unit propagation make one of the premises false? */
+/** Whether assuming all the literals false makes unit propagation falsify one of the premises. */
 function isImplied(literals: readonly number[], premises: readonly Clause[]): boolean {
   const falsified = new Set(literals)
   for (let size = -1; size < falsified.size;) {
@@ -56,7 +56,7 @@ function isImplied(literals: readonly number[], premises: readonly Clause[]): bo
   return false
 }
 
-/** Follows all paths that receive none of the lemma's needs, and notes as bits which of its messages they have sent. */
+/** Verifies a lemma by following all paths that receive none of its `needs`, tracking its `sends` in a bit mask. */
 function* checkLemma(
   proof: Proof,
   clause: readonly number[],
@@ -97,7 +97,7 @@ function* checkLemma(
       if ((targets[edge] === vertex && after === bits) || isCovered(after, visited[targets[edge]])) continue
       visited[targets[edge]].push(after)
       queue.push({ vertex: targets[edge], bits: after })
-      // More bits allow all the same edges, so the new visit stands for this one.
+      // A superset of the bits enables all the same edges, so the new visit subsumes this one.
       if (targets[edge] === vertex) break
     }
     meter.count('edge', firstEdges[vertex + 1] - firstEdges[vertex])
@@ -148,7 +148,7 @@ function isSymmetricAt({ pairs }: Recording, atom: number): boolean {
   return true
 }
 
-/** @param after room for one row */
+/** @param after scratch space for one row */
 function checkStep(
   recording: Recording,
   node: number,

@@ -1,4 +1,4 @@
-/** Each node may have a path for a guess, and yet they may all wait for each other. */
+/** Finds circular waits: each node may have a path that fits a guess, and yet they may all wait for each other. */
 import type { Goal } from './goals/classes.js'
 import { access, type Guess, type Paths } from './paths.js'
 import type { Lemma } from './proof.js'
@@ -13,7 +13,7 @@ export type TableRun = readonly { readonly node: number; readonly edge: number }
 export const endOf = ({ tables, classOf }: Goal, run: TableRun, node: number): number =>
   classOf[node][tables.nodes[node].targets[run.findLast((step) => step.node === node)!.edge]]
 
-/** Runs one path of each node. Messages only accumulate, so the order does not matter. @returns `undefined` if stuck */
+/** Interleaves one path per node. Messages only accumulate, so any order will do. @returns `undefined` if stuck */
 export function interleave({ nodes, signals }: Tables, paths: readonly (readonly number[])[]): TableRun | undefined {
   const isThere = signals.map((signal) => !isMessage(signal))
   const rests = paths.map((path) => path.toReversed())

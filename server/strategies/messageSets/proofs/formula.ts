@@ -1,4 +1,4 @@
-/** The first clauses about a run to a goal: all that is known before any node is asked. */
+/** The initial clauses about a run to a goal: everything that is known before any lemma is learnt. */
 import { getOrMake } from '../../../common/util/collections.js'
 import type { Diagram, Goal, Pair } from './goals/classes.js'
 import { type Lemma, no, type Reason, yes } from './proof.js'
@@ -13,7 +13,7 @@ export class Formula {
   /** See `Proof.endsIn`. */
   readonly endsIn: number[][]
 
-  /** @param solver has no variables yet */
+  /** @param solver must have no variables yet */
   constructor(
     readonly solver: Solver,
     readonly goal: Goal,
@@ -22,7 +22,7 @@ export class Formula {
     this.endsIn = goal.ends.map((own) => own.map(() => solver.addVariable()))
   }
 
-  /** @param pairs those of the goal, up to renamings */
+  /** Adds the initial clauses to the solver. @param pairs the goal's pairs, up to renamings */
   *state(pairs: readonly Pair[]): Work {
     const { tables, diagram } = this.goal
     if (pairs.length === 0 && diagram === false) return this.#add([])
@@ -43,7 +43,7 @@ export class Formula {
     this.solver.add(literals, given)
   }
 
-  /** Adds up the tokens node by node. `sums[n]` says that the nodes so far have more than `n` (Sinz 2005). */
+  /** Encodes a budget as a sequential counter (Sinz 2005): `sums[n]` says that the nodes so far use more than `n`. */
   #stateBudget(budget: number, max: number): void {
     const { signals, nodes } = this.goal.tables
     let earlier: number[] = []
@@ -64,7 +64,7 @@ export class Formula {
     }
   }
 
-  /** A node ends in exactly one class, which fits all messages. */
+  /** Encodes that a node ends in exactly one class, which is compatible with all sent messages. */
   *#stateEnds(node: number): Work {
     const variables = this.endsIn[node]
     this.#add(variables.map(yes))

@@ -11,15 +11,15 @@ import { isMessage } from './tables/tables.js'
 import { type Meter, NoProof, type Work } from './work.js'
 
 /**
- * Decides one goal. The solver guesses which messages are ever sent and how each node ends. Each node confirms its
- * part, or answers with a lemma that excludes the guess.
+ * Decides one goal. The SAT solver guesses which messages are ever sent and how each node ends. Each node either
+ * confirms its part, or answers with a lemma that excludes the guess.
  */
 export class Guesses {
   readonly solver: Solver
   readonly formula: Formula
   #nodes: readonly Paths[] | undefined
 
-  /** @param general the lemmas that name no class, and so serve all goals. It gets the new ones. */
+  /** @param general the lemmas that name no class, and so serve all goals. New ones are appended. */
   constructor(
     readonly goal: Goal,
     readonly renamings: readonly Renaming[],
@@ -47,7 +47,7 @@ export class Guesses {
     return undefined
   }
 
-  /** Excludes the guess that has led to the last run. It may have other runs that are real, so no proof follows. */
+  /** Excludes the guess behind the last run and searches again. That guess may have real runs, so no proof follows. */
   *findOtherRun(run: TableRun): Work<TableRun | undefined> {
     const causes = run.map(({ node, edge }) => this.goal.tables.nodes[node].causes[edge])
     const fewerSignals = causes.filter((cause) => cause !== none).map(no)
@@ -76,7 +76,7 @@ export class Guesses {
     return interleave(goal.tables, paths) ?? (yield* this.#examineStuck(guess, this.#nodes))
   }
 
-  /** @param added the clauses that this guess has led to */
+  /** Adds a lemma and its renamings. @param added the clauses already added for this guess */
   #learn(original: Lemma, added: Set<string>): void {
     this.meter.count('call', this.renamings.length)
     for (const renaming of this.renamings) {
@@ -102,7 +102,7 @@ export class Guesses {
     return undefined
   }
 
-  /** The solver's model. */
+  /** Reads the guess from the solver's model. */
   #guess(): Guess {
     const { solver, goal } = this
     return {
@@ -113,7 +113,7 @@ export class Guesses {
     }
   }
 
-  /** The literals of other ends, and of more signals. */
+  /** The literals that escape a guess: another end for some node, or an additional signal. */
   #waysOutOf(guess: Guess): number[] {
     const otherEnds = guess.ends.map((end, node) => no(this.formula.endsIn[node][end]))
     const moreSignals = [...guess.access.keys()].filter((signal) => !guess.access[signal]).map(yes)
@@ -125,7 +125,7 @@ const maxConfigurations = 200_000
 
 interface State {
   readonly vertices: readonly number[]
-  /** The signals of the guess that can be received, as bits. */
+  /** Bit set of the guessed signals that can be received so far. */
   readonly present: bigint
   readonly run: TableRun
 }

@@ -9,7 +9,7 @@ import { type Meter, NoProof, type Work } from './work.js'
 /** Whether a node may receive a signal. `inCircle`: only after it has itself sent a message with this mark. */
 export const access = { denied: 0, free: 1, inCircle: 2 } as const
 
-/** Has the node a path that receives only these signals, sends all of those, and ends so? */
+/** Asks whether the node has a path that receives only the allowed signals, sends all of `sends`, and ends in `end`. */
 interface Question {
   /** By signal. If some are in a circle, the path has to send one of them. */
   readonly access: Uint8Array
@@ -24,22 +24,22 @@ export interface Guess {
   readonly ends: readonly number[]
 }
 
-/** A mask has a bit for each demanded message that was sent, and one for the circle. */
+/** A mask has one bit for each required message that was sent, and one for the circle. */
 const maxDemands = 29
 const circleBit = 1 << maxDemands
-/** Words of a visit: a vertex with a mask, the previous visit of that vertex, and the visit and edge that led here. */
+/** Layout of a visit: a vertex and a mask, the previous visit of that vertex, and the visit and edge that led here. */
 const word = { vertex: 0, mask: 1, previous: 2, parent: 3, edge: 4, count: 5 } as const
-/** A search cannot be interrupted, and its masks can be exponentially many. */
+/** Bounds one search, which cannot be interrupted and may have exponentially many masks. */
 const maxEdgesPerSearch = 200_000_000
 
 interface EdgeIndex {
-  /** By signal: source, target, list and number of each edge, side by side for speed. */
+  /** By signal: the source, target, message list and index of each edge, flattened for speed. */
   readonly byCause: readonly (readonly number[] | undefined)[]
-  /** By vertex: its first edge to another one. */
+  /** By vertex: its first edge that is not a self-loop. */
   readonly firstMoves: Int32Array
 }
 
-/** Most goals share their tables. */
+/** Memoised, because most goals share their tables. */
 const indexOf = memoize(({ causes, sources, targets, sent, firstEdges }: Table): EdgeIndex => {
   const byCause: number[][] = []
   const firstMoves = firstEdges.slice()
@@ -52,7 +52,7 @@ const indexOf = memoize(({ causes, sources, targets, sent, firstEdges }: Table):
   return { byCause, firstMoves }
 })
 
-/** Answers questions about one node by searching its table. */
+/** Answers path queries about one node by searching its table. */
 export class Paths {
   readonly table: Table
   readonly outgoing: readonly number[]
@@ -65,7 +65,7 @@ export class Paths {
   #visits: Int32Array = new Int32Array(1024)
   #top = 0
   #effort = 0
-  /** The current question. `#masks` is by list of messages. */
+  /** The current query. `#masks` is indexed by message list. */
   #access: Uint8Array = new Uint8Array()
   readonly #masks: Int32Array
   #fullMask = 0
@@ -87,7 +87,7 @@ export class Paths {
     this.#classOf = goal.classOf[node]
   }
 
-  /** This node's part of a guess. With fewer demands, a "no" is still right. */
+  /** This node's part of a guess. Dropping required messages is safe: a "no" is still correct. */
   questionOf({ access, ends }: Guess): Question {
     const sends = this.outgoing.filter((message) => access[message]).slice(0, maxDemands)
     return { access, sends, end: ends[this.node] }
@@ -102,7 +102,7 @@ export class Paths {
     return path.reverse()
   }
 
-  /** Generalises a question without a path: it demands as little, and allows as much, as keeps the answer "no". */
+  /** Generalises a failed query into a lemma: requires as little, and allows as much, as keeps it failing. */
   *explain(refused: Question): Work<Lemma> {
     let question = { ...refused, access: refused.access.slice() }
     if (!this.#exists({ ...question, end: none })) question.end = none
@@ -140,7 +140,7 @@ export class Paths {
     return this.#visit(0, 0, none, none) || this.#searchFrom(0)
   }
 
-  /** Goes on with a failed search with one more signal, and takes that back if it leads to a path. */
+  /** Resumes a failed search with one more signal allowed, and undoes that if it leads to a path. */
   #tryToAllow(signal: number): boolean {
     const top = this.#top
     this.#access[signal] = access.free
@@ -184,7 +184,7 @@ export class Paths {
     const firstMove = this.#index.firstMoves[vertex]
     const end = firstEdges[vertex + 1]
     this.#effort += end - firstEdges[vertex]
-    // A step that only sends does no harm, so no other step is tried in its place.
+    // A step that only sends does no harm, so take it without trying any alternative.
     for (let edge = mask === this.#fullMask ? firstMove : firstEdges[vertex]; edge < firstMove; edge++) {
       if (masks[sent[edge]] & ~mask && (causes[edge] === none || allowed[causes[edge]] & usable))
         return this.#visit(vertex, mask | masks[sent[edge]], at, edge)
@@ -196,7 +196,7 @@ export class Paths {
     return false
   }
 
-  /** Adds a visit, unless an earlier one has sent at least as much. @returns whether it answers the question */
+  /** Adds a visit, unless an earlier one has sent at least as much. @returns whether it answers the query */
   #visit(vertex: number, mask: number, parent: number, edge: number): boolean {
     let visits = this.#visits
     for (let at = this.#latest[vertex]; at !== none; at = visits[at + word.previous]) {

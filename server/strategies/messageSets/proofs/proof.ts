@@ -1,13 +1,13 @@
 /** A proof as data: what the search hands to the checker. */
 import type { Goal } from './goals/classes.js'
 
-/** The literals of a variable. Variable `n` says that signal `n` occurs in the run; those of classes follow. */
+/** The literals of a variable. Variable `n` says that signal `n` occurs in the run; the classes' variables follow. */
 export const yes = (variable: number): number => 2 * variable
 export const no = (variable: number): number => 2 * variable + 1
 
 /**
  * A fact about one node: if it sends all of `sends`, it receives one of `needs` or ends in one of the classes `ends`.
- * Paths do not count that receive a message which never occurs together with one of `sends`.
+ * It ignores paths that receive a message which never occurs together with one of `sends`.
  */
 export interface Lemma {
   readonly node: number
@@ -35,7 +35,7 @@ export type Reason =
     }
   /** A search of all nodes together has excluded one guess; see `searchJointly`. */
   | { readonly kind: 'searched' }
-  /** The clause is not known to be true: it only makes the solver guess another run. No proof may use it. */
+  /** A blocking clause, not known to be true: it only makes the solver guess another run. No proof may use it. */
   | { readonly kind: 'excluded' }
   /** The clause follows from earlier clauses by unit propagation. */
   | { readonly kind: 'derived'; readonly from: readonly Clause[] }

@@ -25,20 +25,20 @@ const maxExpandedStates = 1000
 
 interface Visit extends VectorPair {
   readonly before: Visit | undefined
-  /** By node: how many steps of its plan are behind it. */
+  /** By node: how many steps of its plan it has completed. */
   readonly done: readonly number[]
-  /** The planned steps that are left, and the steps so far that were not planned. */
+  /** The number of planned steps that remain, plus the unplanned steps taken so far. */
   readonly cost: number
 }
 
-/** A best-first search of the declared model, which stays as near to each node's part of a run as it can. */
+/** A best-first search of the declared model that follows each node's part of a table run as closely as it can. */
 export class Repair {
   /** True if the search has run out of states, so that no other plan would help. */
   isExhausted = false
   readonly #plans: readonly PlannedStep[][]
   readonly #endings: RunEndings
   readonly #successors: Successors
-  /** By cost. Among equal ones, the latest comes first. */
+  /** The open list, bucketed by cost. Each bucket is a stack. */
   readonly #open: Visit[][] = []
   /** By state: the most planned steps with which it was reached. */
   readonly #progress = new Map<string, number>()
@@ -56,7 +56,7 @@ export class Repair {
     this.#successors = new Successors(model)
   }
 
-  /** @returns a run that decides the property; `undefined` if none is near */
+  /** @returns a run that decides the property; `undefined` if none is close to the plan */
   *run(): Work<ShownRun | undefined> {
     this.#addStarts()
     for (let expanded = 0; expanded < maxExpandedStates; expanded++) {
@@ -70,7 +70,7 @@ export class Repair {
     return undefined
   }
 
-  /** The search has stored the initial states that are inside the bound. */
+  /** Adds the initial states inside the bound, which are those that the search has stored. */
   #addStarts(): void {
     const { successors } = this.search
     const length = this.#plans.flat().length
@@ -123,7 +123,7 @@ export class Repair {
 const isLike = ({ next, sent }: PlannedStep, local: number, step: Step | undefined): boolean =>
   next === local && sent.every((envelope) => step?.sent.includes(envelope))
 
-/** How far a step takes a node along its plan. It may pass over planned steps that only send. */
+/** How many planned steps a step completes. It may skip planned steps that only send. */
 function takenOf(plan: readonly PlannedStep[], done: number, local: number, step: Step | undefined): number {
   for (let at = done; at < plan.length; at++) {
     if (isLike(plan[at], local, step)) return at + 1 - done

@@ -9,7 +9,7 @@ import { originalOf } from './goals/goalOf.js'
 import { isMessage, type Signal, type Tables } from './tables/tables.js'
 import { BoundFailure } from './work.js'
 
-/** An edge in the terms of the semantics. */
+/** A table edge, translated back into local states and envelopes. */
 export interface PlannedStep {
   readonly node: number
   readonly next: number
@@ -19,7 +19,7 @@ export interface PlannedStep {
 }
 
 /**
- * Takes a run through the tables in the declared model, with its network, `within` and `when`.
+ * Replays a table run in the declared model, with its network, `within` and `when`.
  *
  * @returns `undefined` if that does not decide the property
  */
@@ -29,14 +29,14 @@ export function replay(search: Search, tables: Tables, run: TableRun, property: 
   return path && realRun(search, moves, property, path).run
 }
 
-/** The states of as much of a run through the tables as the declared model takes. */
+/** The states of the longest part of a table run that the declared model can take. */
 export function realStates(search: Search, tables: Tables, run: TableRun): VectorPair[] {
   const moves = new NodeMoves(search.model)
   const path = pathOf(search, moves, tables, run)
   return path ? statesAlong(search, moves, path) : []
 }
 
-/** @throws BoundFailure if the declared model takes the run, and `within` fails in it */
+/** @throws BoundFailure if the declared model takes the run, and `within` throws in it */
 export function replayFailure(search: Search, tables: Tables, run: TableRun): void {
   try {
     realStates(search, tables, run)
@@ -100,7 +100,7 @@ function stepOf({ nodes, signals }: Tables, node: number, taken: number): Planne
   }
 }
 
-/** The search has stored the initial states that are inside the bound. */
+/** Finds an initial state with the wanted first steps. Only those inside the bound are stored in the search. */
 function startOf(search: Search, wanted: readonly PlannedStep[]): VectorPair | undefined {
   const { successors } = search
   for (const start of successors.starts) {

@@ -9,12 +9,12 @@ import { prefixOf } from '../../../engine/semantics/index.js'
 const harmlessIncidents: readonly Incident[] = ['error', 'longWait', 'messagesRead']
 
 /**
- * Why a protocol is left to the other searches, although message sets apply to it. What shows only while code runs is
- * a `NoProof`.
+ * Why proofs do not apply to a protocol, although message sets do. Obstacles that only show at run time are thrown as
+ * `ProofAbandoned`.
  */
 export function obstacleToProofs(protocol: Protocol): string | undefined {
   const { network, faults, membership } = protocol
-  // Tables grow from the first local states and the whole budgets.
+  // Tables are built from the initial local states, with full budgets.
   if (prefixOf(protocol)) return '`from` is set'
   // Observers and refinements depend on the order between nodes, and deadlocks on an empty network.
   if (propertiesOf(protocol).some(([, { decidedBy, judges }]) => decidedBy !== 'state' && judges !== 'steps'))

@@ -52,12 +52,12 @@ export function proofSearch(model: Model, options: SearchOptions, task: ProofTas
   })
 }
 
-/** A property is left after this many runs through the tables that the declared model cannot take. */
+/** A property is abandoned after this many table runs that the declared model cannot take. */
 const maxRuns = 16
 
 /**
- * Records the tables, and then decides one property after the other. It is the expander and the schedule of a search
- * that stores only the initial states. That search is done only if no property was left.
+ * Records the tables, then decides the properties one by one. It acts as both expander and schedule of a search that
+ * stores only the initial states. That search counts as complete only if no property was abandoned.
  */
 export class Prover implements Expander, Schedule {
   readonly kind = 'other'
@@ -111,7 +111,7 @@ export class Prover implements Expander, Schedule {
     const names = properties.map(([name]) => name)
     const implied = properties.find(([, property]) => isImplied(property))?.[0]
     yield* this.#tryProving(names, this.#record())
-    // A report omits the implied property if it is unknown. So nothing may hold before it is decided.
+    // A report omits the implied property if it is unknown, so decide it before any other property can hold.
     if (implied !== undefined) yield* this.#tryProving(names, this.#decide(implied))
     for (const name of names) if (name !== implied) yield* this.#tryProving([name], this.#decide(name))
     if (task.left.size === 0) this.queue = 0
@@ -143,7 +143,7 @@ export class Prover implements Expander, Schedule {
     if (within) yield* this.#excludeFailure(within)
   }
 
-  /** The recorder calls `within` only on some tuples, but a check must not hold if any run makes it fail. */
+  /** Proves that `within` never throws. The recorder calls it on only some tuples, but an error must fail the check. */
   *#excludeFailure(within: (state: never) => boolean): Work {
     const { meter } = this.task
     const goal = yield* failureOf(this.search.model, this.tables!, within, meter)
@@ -168,14 +168,14 @@ export class Prover implements Expander, Schedule {
     const { search, task } = this
     if (task.left.has(name) || task.skipped.has(name) || search.findings.some(({ property }) => property === name))
       return
-    // Counting the nodes that are down makes a goal harder to refute, so it waits for a run that is not real.
+    // Counting crashed nodes makes a goal harder to refute, so only do it after a first run has proved spurious.
     const { maxDown } = search.model.protocol.faults.crash ?? {}
     if (maxDown && (yield* this.#pursue(name, 1))) return
     if (!(yield* this.#pursue(name, maxRuns, maxDown)))
       throw new NoProof('The declared model cannot take the runs that were found.')
   }
 
-  /** Tries at most so many runs through the tables. @returns whether the property is decided */
+  /** Tries to decide a property with at most `runs` table runs. @returns whether it did */
   *#pursue(name: string, runs: number, maxDown?: number): Work<boolean> {
     const { search } = this
     const { meter } = this.task

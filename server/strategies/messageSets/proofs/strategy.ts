@@ -18,7 +18,7 @@ import { obstacleToProofs } from './scope.js'
 import { ProofTask } from './task.js'
 import { BoundFailure } from './work.js'
 
-/** Portions of work that other searches have first. They mostly end sooner than a proof, unless a role has many nodes. */
+/** Head start of the other searches, in portions. They usually beat a proof, unless a role has many nodes. */
 const portionsBefore = { manyNodes: 15, fewNodes: 500 }
 
 /** Looks for inductive invariants, where message sets apply but do not end soon. */
@@ -61,7 +61,7 @@ export class Proofs extends Strategy {
     obstacles.note('proofs', unfinished, this.#proofs.names)
     const merged = this.#proofs.merge(report, isDecisive, this.verdicts)
     if (merged === report || !isDecisive) return merged
-    // A proof visits no states, so their numbers stay those of the full search.
+    // A proof visits no states, so keep the state counts of the full search.
     const { distinct, generated, depth, configurations } = report.statistics
     const statistics = { ...merged.statistics, distinct, generated, depth, configurations }
     return withAssumptions({ ...merged, statistics }, foundAssumptions(report))

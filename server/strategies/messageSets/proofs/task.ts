@@ -3,7 +3,7 @@ import type { CoveringTask } from '../task.js'
 import type { Proof } from './proof.js'
 import { Meter, type NoProof } from './work.js'
 
-/** Asks for a search that decides properties from the tables of single nodes, and visits no states. */
+/** Asks for a search that decides properties from the tables of single nodes, without visiting global states. */
 export class ProofTask implements CoveringTask {
   readonly mayReuseCalls = true
   readonly overapproximates = true
@@ -15,7 +15,7 @@ export class ProofTask implements CoveringTask {
   readonly proofs = new Map<string, Proof>()
   /** Why a property was left to the other searches. */
   readonly left = new Map<string, NoProof>()
-  /** Properties for which another search has a run, or which it has given up. */
+  /** Properties for which another search has found a run, or which it has given up. */
   skipped: ReadonlySet<string> = new Set()
 
   /** @param within the declared bound */

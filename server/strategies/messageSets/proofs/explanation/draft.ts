@@ -1,18 +1,18 @@
 import type { ProofFact, Situation } from '../../../../common/report/proof.js'
 import type { Work } from '../work.js'
 
-/** A fact before it is worked out. That takes a search, so it is done only for the few that are shown. */
+/** A candidate fact. Finishing it takes a search, so that is done only for the few facts that are shown. */
 export interface Draft {
   /** Equal for facts that differ only in the names of nodes. */
   readonly key: string
   /** Equal for facts that also differ in values. */
   readonly form: string
   readonly topic: keyof typeof topics
-  /** The most general wording that the tables confirm, if there is one. */
+  /** Finds the most general wording that the tables confirm, if there is one. */
   finish(): Work<ProofFact | undefined>
 }
 
-/** In the order in which they are shown, each with its share of the list. */
+/** The topics of facts in display order, each with its weight in the selection. */
 export const topics = {
   reachingByQuorum: 12,
   sendingByQuorum: 12,

@@ -5,7 +5,7 @@ import type { Work } from '../work.js'
 import { atOnce, type Draft, formOf, keyOf } from './draft.js'
 import { type Vocabulary, withFewerFields } from './vocabulary.js'
 
-/** Each situation names its node, and has either one message or states. One with a message comes first. */
+/** Each situation names its node, and has either one message or states. A situation with a message comes first. */
 export function draftExclusion(words: Vocabulary, first: Situation, second: Situation): Draft {
   const isOneNode = first.node === second.node
   const { pairs } = words.goal.tables.recording

@@ -1,4 +1,4 @@
-/** Says why a proof holds, in a few facts. It has no influence on the verdict. */
+/** Explains a proof in a few facts. This has no influence on the verdict. */
 
 import type { ProofFact, ProofReason, ProofReport, ValuePattern } from '../../../../common/report/proof.js'
 import { getOrMake } from '../../../../common/util/collections.js'
@@ -38,7 +38,7 @@ export function* explain(search: Search, proof: Proof): Work<ProofReport> {
   return { facts, reasons: groups.flatMap((group) => reasons.get(group) ?? []) }
 }
 
-/** What follows from being leader needs the same votes as being leader, which says nothing new. */
+/** Detects a redundant fact: what follows from being leader needs the same votes as being leader. */
 const isSameQuorum = (one: ProofFact, other: ProofFact): boolean =>
   one.kind === 'needs' &&
   other.kind === 'needs' &&
@@ -49,16 +49,16 @@ const isSameQuorum = (one: ProofFact, other: ProofFact): boolean =>
 const distinct = (drafts: readonly Draft[]): Draft[] =>
   [...Map.groupBy(drafts, ({ key }) => key).values()].map(([first]) => first)
 
-/** Facts of one form. */
+/** Facts that differ only in node names and values. */
 interface Group {
-  /** A short fact about low values, such as the first term. */
+  /** The one to show: a short fact about low values, such as the first term. */
   readonly first: Draft
   readonly similar: number
-  /** Groups with low ranks are chosen. */
+  /** Groups with lower ranks are chosen first. */
   readonly rank: number
 }
 
-/** In the order in which they are shown. */
+/** Groups the drafts by form, in display order. */
 function groupsOf(drafts: readonly Draft[]): Group[] {
   const roughSize = ({ key }: Draft) => Math.floor(key.length / 200)
   const sorted = drafts.toSorted((one, other) => roughSize(one) - roughSize(other) || (one.key < other.key ? -1 : 1))
@@ -74,8 +74,8 @@ type LocalState = Model['localStates']['all'][number]
 type Read = (state: LocalState) => unknown
 
 /**
- * Describes each class by the values in which its local states agree. A key counts only if they do so in all classes of
- * the role. So a pattern fits a local state exactly if it fits its class.
+ * Describes each class by the values on which its local states agree. A key counts only if they agree in every class of
+ * the role, so a pattern matches a local state exactly if it matches its class.
  */
 function* valuesOfClasses(model: Model, { ends }: Goal): Work<Map<LocalClass, ValuePattern>> {
   const { all } = model.localStates
@@ -95,7 +95,7 @@ function* valuesOfClasses(model: Model, { ends }: Goal): Work<Map<LocalClass, Va
   return values
 }
 
-/** What can be said of these states, the most telling first. */
+/** The attributes that can describe these states, most informative first. */
 function readsOf(states: readonly LocalState[]): Map<string, Read> {
   const reads = new Map<string, Read>()
   const active = new Set(states.flatMap(({ chart }) => chart?._nodes ?? []))

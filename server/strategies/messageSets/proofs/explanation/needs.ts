@@ -9,7 +9,7 @@ import type { Work } from '../work.js'
 import { type Draft, formOf, keyOf } from './draft.js'
 import { type NamedMessage, type Vocabulary, withFewerFields } from './vocabulary.js'
 
-/** After so many visits, a search settles for the number of senders that it has shown to be necessary. */
+/** After this many visits, a search settles for the number of senders that it has shown to be necessary. */
 const maxVisits = 100_000
 
 interface Needs {
@@ -26,7 +26,7 @@ export function draftNeeds(words: Vocabulary, lemma: Lemma): Draft {
   const budgets = tokens.map(({ budget, use }) => ({ name: words.describeBudget(budget), uses: use }))
   const named = situationOf(words, lemma)
 
-  /** @param enough the answer need not be exact below this */
+  /** The fewest senders that any node of the situation needs. @param enough the result may be inexact below this */
   function* sendersFor(of: Situation, max: number, enough = 1): Work<number> {
     let senders = max
     for (const node of words.nodesOf(of))
@@ -74,7 +74,7 @@ function majorityOf(words: Vocabulary, { role }: Situation, { texts }: Needs, se
   return others.length === 0 && senders > 1 && count < of && count === (of >> 1) + 1 ? { of, withItself } : undefined
 }
 
-/** A lemma lists the ends that need nothing. A reader wants to know the others. */
+/** A lemma lists the ends that need no message, but a reader wants to know the other ones. */
 function situationOf(words: Vocabulary, { node, sends, ends }: Lemma): Situation {
   const sender = words.situationOf(node, sends)
   if (ends.length === 0) return sender
@@ -95,8 +95,8 @@ function situationOf(words: Vocabulary, { node, sends, ends }: Lemma): Situation
 }
 
 /**
- * From how many nodes must this one receive needed messages to get into the situation, without the needed tokens?
- * Infinite if it cannot get there at all. The answer is never too large.
+ * A lower bound on the number of nodes from which this one must receive needed messages to reach the situation without
+ * the needed tokens. Infinite if it cannot reach it at all.
  */
 function* fewestSenders(words: Vocabulary, of: Situation, node: number, needs: Needs, max: number): Work<number> {
   const { tables, classOf } = words.goal
@@ -142,7 +142,7 @@ function* fewestSenders(words: Vocabulary, of: Situation, node: number, needs: N
   return max
 }
 
-/** A vertex with bits for the messages sent, and for the nodes heard. */
+/** A vertex, with bit masks of the messages sent and of the nodes heard from. */
 interface Visit {
   readonly vertex: number
   readonly sends: number

@@ -1,4 +1,4 @@
-/** The tables have states and steps that no run reaches. A fact that lists them would read as if they happened. */
+/** Finds out which states and steps of the tables really occur. A fact that listed the others would mislead. */
 
 import type { Search } from '../../../../engine/search/search.js'
 import type { VectorPair } from '../../../../engine/semantics/index.js'
@@ -11,13 +11,13 @@ import { renamingsOf } from '../renamings.js'
 import { realStates } from '../replay.js'
 import { Meter, NoProof, type Work } from '../work.js'
 
-/** Work for one question. An explanation must not delay its verdict much. */
+/** Work limit for one question, so that an explanation does not delay its verdict much. */
 const maxWork = 100_000
 
 /**
- * For each question: can one of these nodes get to such an end? Only a run of the declared model says yes.
- * The answer is `undefined` if the solver does not find out soon, or finds a run that the model cannot take.
- * One solver serves all of them, because it only has to look for the ends that no run has shown yet.
+ * For each question: whether one of these nodes can reach such an end. Only a run of the declared model counts as yes.
+ * The answer is `undefined` if the solver takes too long, or finds a run that the model cannot take. One solver serves
+ * all questions, because it only has to look for the ends that no run has reached yet.
  */
 export function* arePossible(
   search: Search,
@@ -25,7 +25,7 @@ export function* arePossible(
   nodes: readonly number[],
   questions: readonly ((end: End) => boolean)[],
 ): Work<(boolean | undefined)[]> {
-  // A goal that no tuple reaches has not needed the vertices for last steps.
+  // A goal with an empty diagram was built without the vertices for last steps.
   const lacksSteps = proved.diagram === false && proved.ends.some((own) => own.some(({ next }) => next))
   const goal = { ...(lacksSteps ? withLastSteps(proved) : proved), pairs: [], diagram: true }
   const meter = new Meter()

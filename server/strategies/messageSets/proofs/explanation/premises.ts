@@ -16,7 +16,7 @@ export function* draftPremises(words: Vocabulary, { clauses, endsIn, goal }: Pro
   const endByVariable = new Map(
     endsIn.flatMap((own, node) => own.map((variable, end) => [variable, goal.ends[node][end]])),
   )
-  /** By node and message. */
+  /** By node and message: the ends that never occur together with that message. */
   const excluded = goal.ends.map(() => new Map<number, End[]>())
   const sending = (signal: number) => words.situationOf(words.messages[signal].from, [signal])
 
@@ -58,7 +58,7 @@ function draftBudget(words: Vocabulary, node: number, budget: number): Draft {
   return draftOf({ kind: 'budget', of, name: words.describeBudget(budget), max }, 'budget', `budget ${budget}`)
 }
 
-/** Circles and joint searches are about the order of steps in one guess, which no short sentence tells. */
+/** Counts the premises that no short sentence can express: circles and joint searches, which concern step order. */
 export function countUnworded({ clauses }: Proof): number {
   const reasons = clauses.map(({ reason }) => reason)
   const circles = new Set(reasons.flatMap((reason) => (reason.kind === 'circle' ? [reason.lemmas] : [])))

@@ -1,4 +1,4 @@
-/** Facts for a proof without premises: the values that the property sees, how they change, and which never meet. */
+/** Facts for a proof without premises: the values that the property sees, how they change, and which never coincide. */
 import type { ProofFact, Situation } from '../../../../common/report/proof.js'
 import type { End } from '../goals/classes.js'
 import { hasBit } from '../tables/pairs.js'
@@ -9,7 +9,7 @@ import { arePossible } from './possible.js'
 import type { Vocabulary } from './vocabulary.js'
 
 const maxListedValues = 6
-/** The pairs are only examples, so those of a node's first classes will do. */
+/** The pairs are only examples, so a node's first few classes are enough. */
 const maxPairedClasses = 30
 
 export function* draftRanges(words: Vocabulary): Work<Draft[]> {
@@ -60,7 +60,7 @@ function draftValues(words: Vocabulary, of: Situation, ends: readonly End[], key
   return all.length > maxListedValues ? draft : { ...draft, finish }
 }
 
-/** @param stateKey a state that the property asks for. Then only the steps that stay in it count. */
+/** @param stateKey a state that the property tests. If given, only the steps that stay in it count. */
 function draftChanges(words: Vocabulary, role: Situation, ends: readonly End[], key: string, stateKey?: string): Draft {
   const changeAt = ({ state, next = state }: End): [string, string] | undefined => {
     const [before, after] = [words.values.get(state)!, words.values.get(next)!]
@@ -83,7 +83,7 @@ function draftChanges(words: Vocabulary, role: Situation, ends: readonly End[], 
   return { ...draftOf({ kind: 'changes', of, key, changes: all }, 'values'), finish }
 }
 
-/** The items of a list, without those that no run has; `undefined` if that is not known of each. */
+/** The items that occur in some real run; `undefined` if that cannot be determined for all of them. */
 function* possible<Item>(
   words: Vocabulary,
   of: Situation,

@@ -57,13 +57,13 @@ function sentText({ sent }: Situation): string {
   return sent.length === 1 ? all : `${sent.length === 2 ? 'both' : 'all of'} ${all}`
 }
 
-/** One span, so that it is clear what an "or" beside it joins. */
+/** Formats context values as one code span, so that it is clear what an adjacent "or" joins. */
 function contextText(pattern: ValuePattern): string {
   const keys = Object.keys(pattern).filter(isOfContext)
   return keys.length > 0 ? code(keys.map((key) => `${nameOf(key)} ${pattern[key]}`).join(', ')) : ''
 }
 
-/** Follows "is": "in `leader` with `term 2`". */
+/** Words a state to follow "is", as in "in `leader` with `term 2`". */
 function stateText(pattern: ValuePattern): string {
   const traits = Object.keys(pattern)
     .filter((key) => !isOfContext(key))

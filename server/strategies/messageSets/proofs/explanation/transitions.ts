@@ -1,4 +1,4 @@
-/** Finds the transitions that a fact is about. The tables keep none, so a few of their steps are taken again. */
+/** Finds the transitions that a fact is about. The tables do not store them, so a few steps are executed again. */
 
 import type { ProofFact, ProofReason } from '../../../../common/report/proof.js'
 import { branchText } from '../../../../common/wording/transitions.js'
@@ -14,7 +14,7 @@ export function transitionsOf(words: Vocabulary, fact: ProofFact): ProofReason['
   const successors = new Successors(words.model)
   successors.initialise([...successors.starts][0])
   for (const node of fact.kind === 'budget' ? [] : words.nodesOf(fact.of)) {
-    // The transitions of an async function are ours, not the user's.
+    // The transitions of an async function are generated, so they mean nothing to the user.
     if (words.model.nodes[node].kind.hidden) break
     for (const edge of sample(words, node, edgesOf(words, fact, node)))
       for (const transition of retake(words, successors, node, edge)) found.add(transition)
@@ -56,7 +56,7 @@ function edgesOf(words: Vocabulary, fact: ProofFact, node: number): number[] {
   return edges
 }
 
-/** The tables also have changes that no run makes. */
+/** Whether the fact lists a change. The tables also contain changes that no run makes. */
 function isListed(fact: Extract<ProofFact, { key: string }>, before: string, after: string): boolean {
   if (fact.kind === 'changes') return fact.changes.some(([from, to]) => from === before && to === after)
   if (fact.kind === 'keeps') return before !== after && fact.values.includes(after)

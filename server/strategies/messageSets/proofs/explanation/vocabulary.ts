@@ -22,12 +22,12 @@ export interface NamedMessage extends RecordedMessage {
 /** A short message is easier to recognise with all its fields, even if some do not matter. */
 const isLong = ({ fields }: NamedMessage): boolean => Object.keys(fields).length > 3
 
-/** Translates between the numbers of a goal and the protocol's words, in both directions. */
+/** Translates between a goal's numeric ids and the protocol's names, in both directions. */
 export class Vocabulary {
-  /** By signal. The tokens come after them. */
+  /** Indexed by signal. Budget tokens have the indices after these. */
   readonly messages: readonly NamedMessage[]
   readonly model: Model
-  /** What each name with an ellipsis means. */
+  /** The message pattern behind each name that ends in an ellipsis. */
   readonly #patterns = new Map<string, { readonly type: string; readonly fields: ValuePattern }>()
 
   constructor(
@@ -54,10 +54,10 @@ export class Vocabulary {
     return { role: nodes[node].role, node: nodes[node].id, sent }
   }
 
-  /** The same for any node of the role and any receivers. */
+  /** Generalises a situation to any node of the role, and any receivers. */
   generalise({ node: _, ...situation }: Situation): Situation {
     const { nodes, envelopes } = this.model
-    // The tables lack the messages that cannot arrive, so they cannot tell that nobody was sent one.
+    // The tables omit messages that cannot arrive, so they cannot show that such a message is never sent.
     if (!this.nodesOf(situation).every((from) => nodes.every((_, to) => envelopes.arrives(from, to)))) return situation
     const messages = new Set(situation.sent.map(({ message }) => message))
     return { ...situation, sent: [...messages].map((message) => ({ message })) }
@@ -101,7 +101,7 @@ export class Vocabulary {
     )
   }
 
-  /** Names one use of a budget. */
+  /** Describes one use of a budget, such as "a crash". */
   describeBudget(budget: number): string {
     const place = this.goal.tables.recording.budgets[budget].slot
     if (place === slot.crash) return 'a crash'
@@ -116,14 +116,14 @@ export class Vocabulary {
     return this.model.nodes.flatMap((each, index) => (each.role === role && (node ?? each.id) === each.id ? index : []))
   }
 
-  /** For each entry of `sent`: the messages of a node that it may mean. */
+  /** For each entry of `sent`: the node's messages that match it. */
   messagesOf({ sent }: Situation, node: number): NamedMessage[][] {
     return sent.map(({ message, to: id }) =>
       this.named(message).filter(({ from, to }) => from === node && (!id || this.model.nodes[to].id === id)),
     )
   }
 
-  /** By end of a node: does the situation mean it? */
+  /** For each end of a node: whether it matches the situation. */
   endsOf({ states = [{}], next }: Situation, node: number): boolean[] {
     return this.goal.ends[node].map(
       (end) =>
@@ -139,8 +139,8 @@ export class Vocabulary {
 }
 
 /**
- * The situation without those fields of its long messages that do not matter for a fact.
- * @param isTrueOf is the fact still true of a situation with more messages?
+ * Drops those fields of the situation's long messages that do not matter for a fact.
+ * @param isTrueOf whether the fact still holds for a situation that matches more messages
  */
 export function* withFewerFields(
   words: Vocabulary,
@@ -168,14 +168,14 @@ export function* withFewerFields(
   return situation
 }
 
-// Describes a set of states or messages by a few of their values.
+// Whether values match a pattern, which describes a set of states or messages by a few of their values.
 
 export const fits = (values: ValuePattern, pattern: ValuePattern): boolean =>
   Object.keys(pattern).every((key) => values[key] === pattern[key])
 
 /**
- * Short patterns that fit the wanted items, and none of the others. Later keys are dropped first. An item is left out
- * if its values do not tell it from the others, or if it would take too many patterns.
+ * Short patterns that match the wanted items and none of the others. Later keys are dropped first. An item is omitted
+ * if its values do not distinguish it from the others, or if it would take too many patterns.
  */
 function patternsOf(
   wanted: readonly ValuePattern[],

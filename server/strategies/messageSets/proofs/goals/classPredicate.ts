@@ -15,9 +15,9 @@ import {
 import { type Meter, NoProof, type Work } from '../work.js'
 import { Classifier, type LocalClass, NewFact, type StandIn } from './classes.js'
 
-/** Views of states without messages, whose nodes may be stand-ins. */
+/** Views of states without messages, whose nodes may be replaced by stand-ins. */
 class ClassViews extends Views {
-  /** By node. */
+  /** The stand-in for each node, while a state is being built from them. */
   standIns: readonly StandIn[] | undefined
 
   override node(local: number): InnerNodeView {
@@ -29,7 +29,7 @@ class ClassViews extends Views {
   }
 }
 
-/** Calls a predicate on a tuple of classes, one for each node. The result is that of all their local states. */
+/** Evaluates a predicate on a tuple of classes, one per node. The result holds for all their local states. */
 export class ClassPredicate {
   readonly #classifier: Classifier
   readonly #views: ClassViews
@@ -59,17 +59,17 @@ export class ClassPredicate {
     this.#network = new Int32Array(model.nodes.length)
   }
 
-  /** Has the last call read the messages in flight? It saw none. */
+  /** Whether the last call read the messages in flight. It saw none. */
   get hasReadNetwork(): boolean {
     return this.#views.networkRead
   }
 
-  /** A state of the last tuple. */
+  /** A view of one state of the last tuple. */
   get lastState(): object {
     return this.#views.of(this.#locals, this.#network)
   }
 
-  /** Does work on the classes of these local states, and begins again whenever the predicate reads a new fact. */
+  /** Runs `work` on the classes of these local states, and restarts it whenever the predicate reads a new fact. */
   *withClasses<T>(locals: readonly (readonly number[])[], work: (classes: LocalClass[][]) => Work<T>): Work<T> {
     const all = locals.flat()
     this.#classifier.isExact ||= this.#real.needsWatching(all)
@@ -92,7 +92,7 @@ export class ClassPredicate {
   }
 
   /**
-   * @param next the class of the node that the step takes to another local state, if there is one
+   * @param next the class that the moving node enters, if the step changes a local state
    * @returns `undefined` if the predicate fails
    */
   valueIn(tuple: readonly LocalClass[], next?: LocalClass): boolean | undefined {
@@ -106,8 +106,8 @@ export class ClassPredicate {
   }
 
   /**
-   * Equal contexts are one object, and no view can notice `===`. So the predicate is called for each way in which the
-   * stand-ins from `index` on may share a context with an earlier one.
+   * Equal contexts are one object, and a view cannot observe `===`. So the predicate is called for each way in which
+   * the stand-ins from `index` on may share a context with an earlier one.
    */
   #valueWithAnySharing(index: number): boolean | undefined {
     const standIns = this.#standIns
@@ -159,7 +159,7 @@ export class ClassPredicate {
     try {
       value = unlessFailing(() => evaluate(this.name, run))
     } catch (error) {
-      // A new fact that is read in only some orders of a Set does not show that the order matters.
+      // A new fact that is read in only some iteration orders of a Set does not show that the order matters.
       if (!this.#classifier.isOutdated) throw error
     }
     if (this.#classifier.isOutdated) throw new NewFact()

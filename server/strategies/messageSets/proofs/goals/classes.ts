@@ -22,29 +22,29 @@ export interface LocalClass {
   readonly after: StandIn
 }
 
-/** The view of a class. It has the facts that were read, and answers any other as the first local state of the class. */
+/** A view that represents a class. It holds the known facts, and takes any other from the class's first local state. */
 export interface StandIn {
   readonly node: number
   readonly view: object
   /** The target of the view. */
   readonly facts: { context: object }
-  /** Equal for contexts that look the same; `undefined` if the context was never taken. */
+  /** Equal for contexts that the predicate cannot tell apart; `undefined` if it never read the context. */
   readonly look: number | undefined
-  /** May another node have the very same context object? */
+  /** Whether another node may have the very same context object. */
   isShared: boolean
   /** The real context, if all local states of the class have the same. */
   only: object | undefined
 }
 
-/** Ends the work on classes that have turned out too coarse. */
+/** Thrown when a predicate reads a new fact, which makes the current classes too coarse. */
 export class NewFact extends Error {}
 
 const negativeZero = Symbol()
 
 export class Classifier {
-  /** Is each local state a class of its own? Then the predicate gets the real views. */
+  /** Whether each local state is its own class. If so, the predicate gets the real views. */
   isExact = false
-  /** Are the last classes too coarse? */
+  /** Whether the last classes have proved too coarse. */
   isOutdated = false
   readonly #views: Views
   readonly #known = new KnownFacts((fact) => {
@@ -53,7 +53,7 @@ export class Classifier {
   })
   readonly #numbers = new Map<unknown, number>()
 
-  /** @param readsOnlyByName what the source of the predicate shows */
+  /** @param readsOnlyByName whether the predicate's source shows that it only reads named properties */
   constructor(
     readonly model: Model,
     readonly readsOnlyByName: boolean,
@@ -61,12 +61,12 @@ export class Classifier {
     this.#views = new Views(model)
   }
 
-  /** Can the predicate compare contexts, or bypass getters? So can a function that it finds in a state. */
+  /** Whether the predicate, or a function that it finds in a state, may compare contexts or bypass getters. */
   get mayReflect(): boolean {
     return !this.readsOnlyByName || !this.model.values.arePlain
   }
 
-  /** @param locals by node */
+  /** Splits each node's local states into classes. @param locals by node */
   classify(locals: readonly (readonly number[])[]): LocalClass[][] {
     const owners = new Map<object, Set<number>>()
     const otherFacts = new Set<unknown>()
@@ -96,12 +96,12 @@ export class Classifier {
     })
   }
 
-  /** Switches to exact classes, for whatever stand-ins cannot show. */
+  /** Switches to exact classes, when stand-ins cannot represent what the predicate reads. */
   requireExact(): void {
     this.isExact = this.isOutdated = true
   }
 
-  /** Not for instances, for objects whose order is watched, or if a context is also a part of a value that is read. */
+  /** False for class instances, for objects whose key order is watched, and if a context is part of a value read. */
   #canStandIn(contexts: ReadonlySet<object>, otherFacts: ReadonlySet<unknown>): boolean {
     const parts = new Set(otherFacts)
     for (const context of contexts) {
@@ -120,7 +120,7 @@ export class Classifier {
     return this.#known.of(this.model.nodes[node].role)
   }
 
-  /** Objects count by identity. Those of contexts are canonical. */
+  /** Numbers a value. Objects compare by identity, which works because those in contexts are interned. */
   #numberOf(value: unknown): number {
     return getOrMake(this.#numbers, Object.is(value, -0) ? negativeZero : value, () => this.#numbers.size)
   }
@@ -131,7 +131,7 @@ export class Classifier {
       .join()
   }
 
-  /** A stand-in does not notice that a missing key is read, so the list of keys always counts. */
+  /** A stand-in cannot observe the read of a missing key, so the list of keys is always part of the signature. */
   #lookOf({ context }: InnerNodeView): number {
     const entries = Object.keys(context).map((key) => [key, this.#known.keys.has(key) && this.#numberOf(context[key])])
     return this.#numberOf(JSON.stringify(entries))
@@ -145,28 +145,28 @@ export class Classifier {
   }
 }
 
-/** A set of tuples of classes: all, none, or a decision by the class of one node. Equal parts are shared. */
+/** A decision diagram for a set of class tuples: all, none, or a branch on one node's class. Subtrees are shared. */
 export type Diagram = boolean | { readonly id: number; readonly node: number; readonly children: readonly Diagram[] }
 
 /** Two nodes in ascending order, each with a class. */
 export type Pair = readonly [node: number, end: number, otherNode: number, otherEnd: number]
 
-/** A class of the ends of one node's paths. */
+/** One way in which a node's path can end: in a class of local states. */
 export interface End {
   readonly state: LocalClass
   /** For a `step` property: the node is about to take the last step of the run, into this class. */
   readonly next?: LocalClass
-  /** The atoms that may be true meanwhile, as bits. */
+  /** Bit set of the atoms that may be true at the same time. */
   readonly fitting: Int32Array
 }
 
 /** A run reaches the goal if its nodes end in one of the pairs, or in a tuple of the diagram. */
 export interface Goal {
-  /** For a `step` property, they have one more vertex for each kind of last step. */
+  /** For a `step` property, the tables have an extra vertex for each kind of last step. */
   readonly tables: Tables
-  /** By node and class. */
+  /** By node: its possible ends. */
   readonly ends: readonly (readonly End[])[]
-  /** By node and vertex; `none` for vertex 0. */
+  /** By node and vertex: the index of the end; `none` for vertex 0. */
   readonly classOf: readonly Int32Array[]
   readonly pairs: readonly Pair[]
   readonly diagram: Diagram

@@ -10,7 +10,7 @@ import type { End, Goal, LocalClass } from './classes.js'
 import { ClassPredicate } from './classPredicate.js'
 import { Tuples } from './tuples.js'
 
-/** @param maxDown leaves out the ends at which more nodes are certainly down */
+/** @param maxDown excludes the ends at which more nodes than this are certainly down */
 export function goalOf(model: Model, tables: Tables, name: string, meter: Meter, maxDown?: number): Work<Goal> {
   const property = propertyOf(model.protocol, name)!
   if (property.decidedBy !== 'state' && property.judges !== 'steps') throw new Error(`"${name}" has no goal.`)
@@ -19,12 +19,12 @@ export function goalOf(model: Model, tables: Tables, name: string, meter: Meter,
   return goalWhere(predicate, tables, (value, tuple) => {
     if (predicate.hasReadNetwork) throw new NoProof('It reads the messages in flight.')
     if (maxDown && tuple.filter(({ state }) => isDown(state)).length > maxDown) return false
-    // A proof must also show that no run makes the predicate fail.
+    // A proof must also show that no run makes the predicate throw.
     return value === undefined || value === property.decisive
   })
 }
 
-/** The ends at which `within` fails while no message is in flight. */
+/** The goal of making `within` throw while no message is in flight. */
 export const failureOf = (model: Model, tables: Tables, within: (state: never) => boolean, meter: Meter): Work<Goal> =>
   goalWhere(new ClassPredicate(model, 'within', within, meter), tables, (value) => value === undefined)
 
@@ -64,11 +64,11 @@ function goalWhere(
 
 // A step that violates a `step` property becomes the end of its node's path: an edge to a vertex without successors.
 
-/** Other steps change no node, so the tuples without a last step stand for them. */
+/** Whether an edge changes its node. Tuples without a last step stand for all the other edges. */
 const changesNode = ({ sources, targets, locals }: Table, edge: number): boolean =>
   sources[edge] !== 0 && locals[sources[edge]] !== locals[targets[edge]]
 
-/** One end for each two classes between which the node has a step. */
+/** One end for each pair of classes between which the node has a step. */
 function lastStepsOf(table: Table, classOf: Int32Array, ends: readonly End[]): End[] {
   const successors = ends.map(() => new Set<number>())
   table.sources.forEach((source, edge) => {

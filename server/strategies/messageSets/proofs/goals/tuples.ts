@@ -3,21 +3,21 @@ import { hasBit } from '../tables/pairs.js'
 import { type Meter, NoProof, type Work } from '../work.js'
 import type { Diagram, End, LocalClass, Pair } from './classes.js'
 
-/** What is known of a pair, as bits: it may occur; it is in a tuple that is sought; it is in one that is not. */
+/** Flags for a pair of classes: it may occur; it is in a tuple of the goal; it is in a tuple outside the goal. */
 const mark = { fits: 1, sought: 2, harmless: 4 }
 const max = { classes: 5000, branches: 2_000_000 }
 
-/** Goes through the tuples of classes in which each two may occur together. */
+/** Enumerates the tuples of classes whose members are pairwise compatible. */
 export class Tuples {
-  /** By node, class, later node, and its class. */
+  /** The flags of each pair, indexed by node, its class, a later node, and that node's class. */
   readonly #marks: Uint8Array[][][] = []
-  /** By hash. */
+  /** The diagram's inner nodes by hash, for sharing. */
   readonly #decisions = new Map<number, Exclude<Diagram, boolean>[]>()
   #nextId = 2
   /** The current tuple, and the marks of each of its classes. */
   readonly #tuple: End[] = []
   readonly #rows: Uint8Array[][] = []
-  /** The marks of all tuples that the last call of `#filter` has tested. */
+  /** The union of the marks of all tuples that the last call of `#filter` tested. */
   #found = 0
   #branches = 0
 
@@ -50,7 +50,7 @@ export class Tuples {
     return this.#filter(0, this.#allEnds(), true, isSought)
   }
 
-  /** Takes the pairs that are sought whatever the other nodes do out of the selection. They are easier to refute. */
+  /** Splits off the pairs that reach the goal whatever the other nodes do, because they are easier to refute. */
   *extractPairs(selected: Diagram): Work<{ pairs: Pair[]; diagram: Diagram }> {
     const pairs: Pair[] = []
     for (const [node, byEnd] of this.#marks.entries()) {
@@ -75,9 +75,9 @@ export class Tuples {
   }
 
   /**
-   * The fitting tuples of a diagram that begin like the current one up to `node`, and pass a test. Marks their pairs.
+   * The compatible tuples of a diagram that extend the current one from `node` on, and pass a test. Marks their pairs.
    *
-   * @param choices for this node and each later one, the classes that fit that beginning
+   * @param choices for this node and each later one, the classes that are compatible with the current prefix
    */
   *#filter(node: number, choices: number[][], among: Diagram, test: (tuple: readonly End[]) => boolean): Work<Diagram> {
     const children = new Array<Diagram>(this.ends[node].length).fill(false)

@@ -4,7 +4,7 @@ const maxIncrement = 1e100
 /** A heap of variables. Those of recent conflicts come first (VSIDS; Moskewicz et al. 2001). */
 export class Activity {
   readonly #heap: number[] = []
-  /** By variable: its place in the heap, or -1. */
+  /** By variable: its index in the heap, or -1. */
   readonly #places: number[] = []
   #scores: number[] = []
   #increment = 1

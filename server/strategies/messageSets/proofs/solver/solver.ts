@@ -3,13 +3,13 @@ import type { Meter, Work } from '../work.js'
 import { Activity } from './activity.js'
 
 const conflictsPerRestart = 100
-/** Half of the learnt clauses are forgotten when there are more than `first`, then `more` more each time. */
+/** Half of the learnt clauses are dropped when they exceed a limit that starts at `first` and grows by `more`. */
 const maxLearnt = { first: 4000, more: 300 }
 const decided = -1
 
 /**
- * An incremental SAT solver that learns clauses from conflicts, and logs from which others each follows. It always
- * decides "false", so that a model has few messages.
+ * An incremental CDCL SAT solver that logs the premises of each learnt clause. It always decides "false", so that a
+ * model has few messages.
  */
 export class Solver {
   bytes = 0
@@ -25,10 +25,10 @@ export class Solver {
   /** By literal: pairs of a clause that watches it and another literal of that clause. */
   readonly #watches: number[][] = []
   readonly #binaries: number[][] = []
-  /** By variable. At level 0, the clause that has implied it is a unit. */
+  /** By variable: its decision level, and the clause that implied it. At level 0, that clause is a unit. */
   readonly #levels: number[] = []
   readonly #impliedBy: number[] = []
-  /** By variable: the last conflict whose analysis has met it. */
+  /** By variable: the last conflict whose analysis visited it. */
   readonly #seenIn: number[] = []
   #conflicts = 0
   readonly #trail: number[] = []
@@ -61,7 +61,7 @@ export class Solver {
     else this.#watch(clause)
   }
 
-  /** The value in the model, until a clause is added. */
+  /** The variable's value in the model. Valid until a clause is added. */
   isTrue(variable: number): boolean {
     return this.#values[yes(variable)] > 0
   }
@@ -262,7 +262,7 @@ export class Solver {
     return { asserted: this.#trail[at] ^ 1, earlier: needed, used: used.concat(units) }
   }
 
-  /** The forgotten clauses stay in the log. */
+  /** Stops watching the worse half of the learnt clauses. They stay in the proof log. */
   #forget(): void {
     this.#learnt.sort((one, other) => one.glue - other.glue || other.clause - one.clause)
     const forgotten = new Set(this.#learnt.splice(this.#maxLearnt >> 1).map(({ clause }) => clause))

@@ -6,8 +6,8 @@ import { type Meter, NoProof, type Work } from '../work.js'
 import { type Bound, localsOf, type Recording } from './recorder.js'
 
 /**
- * What `within` says about single nodes. A step changes one node, so no run inside the bound enters a local state
- * that is outside with all recorded states of the others, and with any messages. All other local states are kept.
+ * What `within` says about single nodes. A step changes one node, so a local state can be excluded if `within` rejects
+ * it with all recorded states of the other nodes, and with any messages. All other local states are kept.
  */
 export class LocalBound implements Bound {
   readonly #within: ClassPredicate

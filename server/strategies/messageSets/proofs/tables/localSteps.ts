@@ -10,7 +10,7 @@ import {
 } from '../../../../engine/semantics/index.js'
 import { NoProof } from '../work.js'
 
-/** In place of a message, a budget, a class, or the local state of a node that has not started. */
+/** Marks the absence of a message, a budget or a class, and the local state of a node that has not started. */
 export const none = -1
 
 /** Larger budgets count as unbounded, which only adds runs. */
@@ -18,19 +18,19 @@ const maxCountedUses = 16
 
 export interface LocalStep {
   readonly next: number
-  /** Envelopes that can arrive. */
+  /** The sent envelopes that can arrive. */
   readonly sent: readonly number[]
   /** Index of the budget that it spends, or `none`. */
   readonly budget: number
 }
 
 export interface Budget {
-  /** Its place in the surroundings. */
+  /** Its slot in the environment's state. */
   readonly slot: number
   readonly max: number
 }
 
-/** All that the recorder knows of a protocol. The steps must include all that a node takes in any real run. */
+/** The recorder's view of a protocol. The steps must include every step that a node takes in any real run. */
 export interface StepSource {
   readonly nodeCount: number
   readonly budgets: readonly Budget[]
@@ -41,8 +41,8 @@ export interface StepSource {
 }
 
 /**
- * Asks the semantics what one node can do while all budgets are full. Losses, partitions, `maxDown` and `when` only
- * prevent steps, so they are ignored.
+ * Computes what one node can do while all budgets are full. Losses, partitions, `maxDown` and `when` only prevent
+ * steps, so they are ignored.
  */
 export class LocalSteps implements StepSource {
   readonly nodeCount: number
@@ -101,7 +101,7 @@ export class LocalSteps implements StepSource {
     return steps
   }
 
-  /** The step that has led to the loaded state. */
+  /** Describes the step that led to the loaded state. */
   #describe(node: number, step: Step | undefined): LocalStep {
     const { envelopes, environment } = this.model
     const { configuration } = this.#successors

@@ -62,17 +62,17 @@ export class Pairs {
     for (const one of atoms) for (const other of atoms) this.rows[one][other >> 5] |= 1 << other
   }
 
-  /** Each round has to repeat all steps of which an atom has changed. */
+  /** Starts a round, in which the caller must add again every step with a changed atom. */
   beginRound(): void {
     this.#firstRecent = this.#firstInRound
     this.#firstInRound = this.rows.map(() => unchanged)
   }
 
   /**
-   * After a step, its new atoms may be true together with all that fitted both its local state and its cause.
+   * Records a step: its new atoms are compatible with every atom that was compatible with both its state and its cause.
    *
    * @param ended the atoms that it makes false
-   * @param isRepeated was the step added before? Then only recent changes matter.
+   * @param isRepeated whether the step was added before, so that only recent changes matter
    */
   addStep(state: number, cause: number, ended: readonly number[], begun: readonly number[], isRepeated: boolean): void {
     const after = this.#after

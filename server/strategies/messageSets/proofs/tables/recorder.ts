@@ -4,11 +4,11 @@ import { type Budget, type LocalStep, none, type StepSource } from './localSteps
 import { Pairs } from './pairs.js'
 
 export interface RecordedStep extends LocalStep {
-  /** Empty if it leaves the bound, because a run ends there. */
+  /** Empty if the step leaves the bound, because a run ends there. */
   sent: readonly number[]
   /** The atom of the message that it receives, or `none`. */
   readonly cause: number
-  /** The atoms of the next local state, if that is another, and of the messages. `undefined` until it is taken. */
+  /** The atoms that it makes true: the next local state, if it differs, and the messages. Unset until it is taken. */
   begun: readonly number[] | undefined
 }
 
@@ -16,7 +16,7 @@ export interface RecordedState {
   readonly local: number
   readonly atom: number
   readonly steps: RecordedStep[]
-  /** By place in the node's inbox: are the steps of that message known? */
+  /** By index in the node's inbox: whether the steps for that message have been recorded. */
   readonly isAsked: boolean[]
   /** The version of the pairs before the last visit; `none` before the first. */
   visitedAt: number
@@ -33,7 +33,7 @@ export interface RecordedMessage {
 export interface Recording {
   readonly pairs: Pairs
   readonly budgets: readonly Budget[]
-  /** By budget and number of uses. */
+  /** The atom for each budget and number of uses. */
   readonly budgetAtoms: readonly (readonly number[])[]
   /** By envelope. */
   readonly messages: ReadonlyMap<number, RecordedMessage>
@@ -41,7 +41,7 @@ export interface Recording {
     /** By local state. The first is `none`. */
     readonly states: Map<number, RecordedState>
     readonly inbox: RecordedMessage[]
-    /** The local states that `within` excludes, whatever the other nodes do. They are judged, but have no steps. */
+    /** The local states that `within` excludes, whatever the other nodes do. They are checked, but have no steps. */
     readonly outside: Set<number>
   }[]
 }
@@ -50,11 +50,11 @@ export interface Recording {
 export interface Bound {
   /** A guess, which {@link wronglyCut} corrects. */
   seemsOutside(node: number, local: number): boolean
-  /** The local states of `outside` that may be inside the bound while the other nodes are in recorded ones. */
+  /** The local states in `outside` that may be inside the bound after all, given the other nodes' recorded states. */
   wronglyCut(recording: Recording): Work<number[]>
 }
 
-/** Gives each local state every message that may have been sent by then, as far as pairs of atoms can tell. */
+/** Delivers to each local state every message that, according to the atom pairs, may have been sent by then. */
 export class Recorder implements Recording {
   readonly pairs: Pairs
   readonly budgets: readonly Budget[]
@@ -63,7 +63,7 @@ export class Recorder implements Recording {
   readonly nodes: Recording['nodes']
   readonly #readmitted = new Set<number>()
   #stepCount = 0
-  /** Set once the bound is known to cut no state wrongly. */
+  /** Whether to record steps that leave the bound. Set once the bound is known to exclude no state wrongly. */
   #takesStepsOut = false
 
   constructor(
@@ -160,7 +160,7 @@ export class Recorder implements Recording {
     }
   }
 
-  /** @returns the atoms that a step makes true; `undefined` if it leaves the bound, and has to wait */
+  /** @returns the atoms that a step makes true; `undefined` if it leaves the bound, and so is deferred */
   #take(node: number, local: number, step: RecordedStep): number[] | undefined {
     const { states, outside } = this.nodes[node]
     const { next } = step

@@ -1,4 +1,4 @@
-/** The form of a recording in which paths are searched. */
+/** Turns a recording into one graph per node, in which paths are searched. */
 import { getOrMake } from '../../../../common/util/collections.js'
 import { type Meter, NoProof, type Work } from '../work.js'
 import { none } from './localSteps.js'
@@ -23,9 +23,9 @@ export const isMessage = (signal: Signal): signal is RecordedMessage => 'envelop
  * before its start, and each other vertex has an edge from an earlier one.
  */
 export interface Table {
-  /** By vertex. */
+  /** By vertex: its local state. */
   readonly locals: readonly number[]
-  /** By vertex, and one more: its first edge. Those that return to the vertex come first. */
+  /** By vertex: the index of its first edge, with a sentinel at the end. Self-loops come first. */
   readonly firstEdges: Int32Array
   /** By edge: two vertices, the signal that it needs or `none`, and the index of its messages in `lists`. */
   readonly sources: Int32Array
@@ -42,7 +42,7 @@ export interface Tables {
   readonly nodes: readonly Table[]
 }
 
-/** Are these two messages of which no run sends both? */
+/** Whether two signals are messages that no run sends both of. */
 export function areApart({ signals, recording }: Tables, one: number, other: number): boolean {
   const [a, b] = [signals[one], signals[other]]
   return isMessage(a) && isMessage(b) && !recording.pairs.has(a.atom, b.atom)
@@ -88,7 +88,7 @@ export function* unfold(recording: Recording, meter: Meter): Work<Tables> {
   return { recording, signals, nodes }
 }
 
-/** @param signals gets the node's tokens */
+/** @param signals the node's tokens are appended to it */
 function* unfoldNode(recording: Recording, node: number, signals: Signal[], meter: Meter): Work<Table> {
   const { pairs, budgetAtoms, messages } = recording
   const { states } = recording.nodes[node]
