@@ -10,10 +10,10 @@ import { isLimitOfSize } from '../engine/checker/limits.js'
 import { isUnlimited, withoutCopies, workOf } from '../engine/search/index.js'
 
 /** After a limit, the probe may do as much work as the full search did, clamped to this range of portions. */
-const lastPortions = { min: 4, max: 32 }
+const portionsAfterLimit = { min: 4, max: 32 }
 
 /** Gives the growth probe its turns. It has no verdicts, but tells the other strategies what keeps growing. */
-export class Growth extends Strategy {
+export class GrowthProbing extends Strategy {
   readonly verdicts = {}
   #isUrgent = false
 
@@ -46,26 +46,26 @@ export class Growth extends Strategy {
   override async merge(report: CheckReport): Promise<CheckReport> {
     const { evidence, clock, thresholds, options, isMain, isSpeculative } = this.attempt
     const { limits, statistics } = report
-    const isCut = report.growing
+    const hitLimit = report.growing
       ? limits.length > 0
       : limits.some(isLimitOfSize) && statistics.distinct >= thresholds.first
-    const isRead = isMain && !isSpeculative && !options.untilViolation
-    if (!isRead || !(isCut || (options.signal?.aborted && limits.length > 0))) return report
+    const isShownToUser = isMain && !isSpeculative && !options.untilViolation
+    if (!isShownToUser || !(hitLimit || (options.signal?.aborted && limits.length > 0))) return report
     const { probe } = evidence
-    const portions = clamp(portionsOf(workOf(statistics), thresholds), lastPortions.min, lastPortions.max)
+    const portions = clamp(portionsOf(workOf(statistics), thresholds), portionsAfterLimit.min, portionsAfterLimit.max)
     await probe.catchUp(clock, portions * thresholds.portion, thresholds.portion)
     await probe.run(clock, (finder) => finder.findBacklog())
     const probed = [...probe.rises.growing, ...(probe.finder?.backlog ? [probe.finder.backlog] : [])]
-    const [first, ...others] = withoutCopies(joined(report.growing, probed), probe.rises.copies)
+    const [first, ...others] = withoutCopies(mergeGrowth(report.growing, probed), probe.rises.copies)
     return first ? withGrowth(report, { ...first, ...(others.length > 0 && { others }) }) : report
   }
 }
 
 /** Merges the growth found by the search and by the probe. The search's is first: it may have a proof and place. */
-function joined(found: Growing | undefined, probed: readonly Growing[]): readonly Growing[] {
+function mergeGrowth(found: Growing | undefined, probed: readonly Growing[]): readonly Growing[] {
   if (!found) return probed
   const same = probed.find(({ of, unit }) => unit === found.unit && (of === found.of || unit === 'messages'))
   const { others, ...first } = found
   const rest = probed.filter((each) => each !== same)
-  return [{ ...same, ...first }, ...joined(others?.[0], rest)]
+  return [{ ...same, ...first }, ...mergeGrowth(others?.[0], rest)]
 }

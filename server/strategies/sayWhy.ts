@@ -8,7 +8,7 @@ import { isLimitOfSize } from '../engine/checker/limits.js'
 import { declaredNames } from '../engine/properties/index.js'
 import { multiNodeRoles, planOf, ReductionRefused } from '../engine/search/index.js'
 import { lossesMatter, refusePartialOrder } from './partialOrder/refusal.js'
-import { whyNeeded } from './variants/variants.js'
+import { whyNotDroppable } from './variants/variants.js'
 
 export function sayWhy(report: CheckReport, attempt: Attempt): CheckReport {
   if (attempt.turns) return report
@@ -36,7 +36,7 @@ const isSingleNode = ({ protocol }: Attempt): boolean =>
 function noteDeclared({ protocol, options, evidence: { borders, obstacles } }: Attempt): void {
   const { model } = borders
   if (multiNodeRoles(protocol).length === 0) obstacles.note('symmetry', 'no role has several nodes')
-  const kept = whyNeeded.timing(protocol) ?? whyNeeded.fifo(protocol)
+  const kept = whyNotDroppable.timing(protocol) ?? whyNotDroppable.fifo(protocol)
   if (kept) obstacles.note('looserModel', kept)
   if (!model) return
   for (const reduction of ['symmetry', 'partialOrder']) {

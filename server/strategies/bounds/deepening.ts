@@ -24,20 +24,20 @@ import type { BoundedVariant } from '../../engine/search/growth/valueBounds.js'
 import { defaultMemory, doValuesRise, type SearchOptions, workOf } from '../../engine/search/index.js'
 import { OldBugs } from './oldBugs.js'
 
-export interface Bound extends BoundedVariant {
+export interface TrialBound extends BoundedVariant {
   readonly facts: TriedBound
   /** The bound that an earlier version's counterexample needs. If absent, that version is checked under the bound. */
   neededBy?(name: string): Pick<TriedBound, 'needed' | 'includesBug'> | undefined
 }
 
 /** The check of the protocol under one bound. */
-interface Trial {
+interface BoundedCheck {
   readonly level: number
-  readonly bound: Bound
+  readonly bound: TrialBound
   readonly names: readonly string[]
   readonly turns: Turns
   /** Whether it checks an earlier, faulty version instead of the current one. */
-  readonly isOfOldBug: boolean
+  readonly checksOldVersion: boolean
 }
 
 /**
@@ -45,20 +45,20 @@ interface Trial {
  * in every check. After `beforeProbe`, a growth probe gets `probe` to show that the trial is endless. After the full
  * search hits a limit, the budget is four times its work, clamped between `afterLimit` and `mostAfterLimit`.
  */
-const portions = { ofLast: 50, ofEndless: 8, ofProbe: 4, afterLimit: 4, mostAfterLimit: 128 }
+const portions = { lastBound: 50, beforeProbe: 8, probe: 4, afterLimit: 4, mostAfterLimit: 128 }
 
 /** Switched off in trials: the main check runs these searches on a superset of a trial's runs. */
-const searchesForBugs = ['mishaps', 'randomRuns', 'rounds', 'novelty', 'persuasion']
+const bugFindingStrategies = ['mishaps', 'randomRuns', 'rounds', 'novelty', 'persuasion']
 
-export abstract class Deepening extends Strategy {
+export abstract class BoundDeepening extends Strategy {
   /** Whether to run only if no other strategy has a bound to suggest. */
   protected readonly isFallback: boolean = false
   /** Whether its bounds truncate runs. If so, they cannot decide liveness properties. */
-  protected readonly cutsRuns: boolean = false
+  protected readonly truncatesRuns: boolean = false
   readonly #oldBugs = new OldBugs(this.attempt)
   /** By property, the trial with the widest bound that has decided it. */
-  readonly #reached = new Map<string, Trial>()
-  #running: Trial | undefined
+  readonly #widestTrials = new Map<string, BoundedCheck>()
+  #running: BoundedCheck | undefined
   #level = 0
   #isCostly = false
   #isOver = false
@@ -74,7 +74,7 @@ export abstract class Deepening extends Strategy {
   /** Whether the model has anything to bound. @param report the full search's report, once it has ended */
   protected abstract hasBounds(report?: CheckReport): boolean
   /** @param level from 0 @returns `undefined` if there is no wider bound */
-  protected abstract boundAt(level: number): Bound | undefined
+  protected abstract boundAt(level: number): TrialBound | undefined
   /** Refreshes the bounds. @returns whether the earlier ones are outdated */
   protected update?(): Promise<boolean>
 
@@ -88,28 +88,28 @@ export abstract class Deepening extends Strategy {
     const { complete, order, seconds } = this.attempt.options
     const mayTakeTurns = seconds !== undefined || !(complete || order === 'depth-first')
     this.#hasRun = hasRun
-    return mayTakeTurns && this.hasBounds() && awaits(this.#wanted(hintsOn))
+    return mayTakeTurns && this.hasBounds() && awaits(this.#propertiesToWiden(hintsOn))
   }
 
   override hintsOn(name: string): Hint[] {
-    const trial = this.#reached.get(name)
-    if (!trial || this.#violations.has(name) || this.#losesRun(trial)) return []
+    const trial = this.#widestTrials.get(name)
+    if (!trial || this.#violations.has(name) || this.#excludesFoundRun(trial)) return []
     const { bound, turns } = trial
     const hint = triedHint(turns.report!, name, bound.code)!
     const { anyMessages } = turns.report!.properties[name]
     const { earlier } = this.attempt
-    const isOfFix = earlier?.isNamed || earlier?.versionOf(name)
-    const needed = this.#neededBy(trial, name) ?? (isOfFix ? { includesBug: false } : {})
+    const checksFix = earlier?.isNamed || earlier?.versionOf(name)
+    const needed = this.#neededBy(trial, name) ?? (checksFix ? { includesBug: false } : {})
     const rung = { ...bound.facts, ...(anyMessages && { anyMessages }), ...needed }
     return [hint.verdict === 'holds' ? { ...hint, rung } : hint]
   }
 
   async step({ isOpen }: KnownResults): Promise<void> {
     const isOutdated = await this.update?.()
-    const isShown = await inTask(() => this.#replaysOldBug())
-    if (isOutdated || isShown) await this.#running?.turns.stop()
-    if (this.#running?.turns.hasEnded !== false) this.#running = this.#begin(isOpen)
-    if (this.#running) await this.#give(this.#running)
+    const foundOldBug = await inTask(() => this.#replayOldBug())
+    if (isOutdated || foundOldBug) await this.#running?.turns.stop()
+    if (this.#running?.turns.hasEnded !== false) this.#running = this.#startTrial(isOpen)
+    if (this.#running) await this.#advance(this.#running)
     else this.#isOver = true
   }
 
@@ -121,10 +121,15 @@ export abstract class Deepening extends Strategy {
     if (limits.length === 0 || !this.hasBounds(report)) return undefined
     const isOpen = (name: string) => properties[name]?.verdict === 'unknown'
     const done = portionsOf(workOf(statistics), thresholds)
-    const isOverdue = limits.some(({ limit }) => limit === 'seconds')
-    const most = isOverdue || this.#isBelowBug ? portions.mostAfterLimit : Math.min(portions.mostAfterLimit, 4 * done)
+    const hitTimeLimit = limits.some(({ limit }) => limit === 'seconds')
+    const most =
+      hitTimeLimit || this.#excludesKnownBug ? portions.mostAfterLimit : Math.min(portions.mostAfterLimit, 4 * done)
     const maxWork = thresholds.portion * Math.max(portions.afterLimit, most)
-    return { maxWork, isOpen, isWanted: () => this.#wanted((name) => properties[name]?.hints ?? []).some(isOpen) }
+    return {
+      maxWork,
+      isOpen,
+      isWanted: () => this.#propertiesToWiden((name) => properties[name]?.hints ?? []).some(isOpen),
+    }
   }
 
   override merge(report: CheckReport): CheckReport {
@@ -139,92 +144,92 @@ export abstract class Deepening extends Strategy {
   get #scope(): string[] {
     const { protocol } = this.attempt
     const isSafety = (name: string) => traitsOf(protocol.properties[name].kind).decidedBy !== 'path'
-    return declaredNames(protocol).filter((name) => !this.cutsRuns || isSafety(name))
+    return declaredNames(protocol).filter((name) => !this.truncatesRuns || isSafety(name))
   }
 
   /** The properties for which it may still try a wider bound. */
-  #wanted(hintsOn: (name: string) => readonly Hint[]): string[] {
-    if (this.#isOver || (this.#isCostly && !this.#isBelowBug)) return []
+  #propertiesToWiden(hintsOn: (name: string) => readonly Hint[]): string[] {
+    if (this.#isOver || (this.#isCostly && !this.#excludesKnownBug)) return []
     return this.#scope.filter((name) => {
-      const own = this.#reached.get(name)
-      const isOffer = (hint: Hint) =>
+      const own = this.#widestTrials.get(name)
+      const suggestsBound = (hint: Hint) =>
         hint.kind === 'tried' && !missesBug(hint) && !(own && hint.code.includes(own.bound.code))
-      return !own?.turns.report?.properties[name].trace && !(this.isFallback && hintsOn(name).some(isOffer))
+      return !own?.turns.report?.properties[name].trace && !(this.isFallback && hintsOn(name).some(suggestsBound))
     })
   }
 
   get #violations(): Map<string, CheckReport> {
-    const reports = [...this.#reached].map(([name, { turns }]) => [name, turns.report!] as const)
+    const reports = [...this.#widestTrials].map(([name, { turns }]) => [name, turns.report!] as const)
     const isViolated = ([name, { properties }]: (typeof reports)[number]) => properties[name].verdict === 'violated'
     return new Map(acceptsRuns(this.attempt) ? reports.filter(isViolated) : [])
   }
 
   /** Whether the bound excludes a violation or witness that the main check has found. */
-  #losesRun({ names, turns }: Trial): boolean {
+  #excludesFoundRun({ names, turns }: BoundedCheck): boolean {
     return names.some((name) => this.#hasRun(name) && !turns.report!.properties[name].trace)
   }
 
   /** Whether the trial's bound includes the earlier bug. @returns `undefined` if no comparable bug is known */
-  #neededBy({ bound, level }: Trial, name: string): Partial<TriedBound> | undefined {
+  #neededBy({ bound, level }: BoundedCheck, name: string): Partial<TriedBound> | undefined {
     return bound.neededBy ? bound.neededBy(name) : this.#oldBugs.factsAt(level, bound)
   }
 
   /** Whether a known violation lies outside all bounds so far. False for timed models: wider bounds seldom finish. */
-  get #isBelowBug(): boolean {
+  get #excludesKnownBug(): boolean {
     const { protocol, earlier } = this.attempt
-    const isBelow = (name: string): boolean => {
-      const trial = this.#reached.get(name)
-      if (!trial) return this.#reached.size === 0 && earlier?.versionOf(name) !== undefined
-      return this.#losesRun(trial) || this.#neededBy(trial, name)?.includesBug === false
+    const excludesBug = (name: string): boolean => {
+      const trial = this.#widestTrials.get(name)
+      if (!trial) return this.#widestTrials.size === 0 && earlier?.versionOf(name) !== undefined
+      return this.#excludesFoundRun(trial) || this.#neededBy(trial, name)?.includesBug === false
     }
-    return protocol.timing.kind === 'asynchronous' && this.#scope.some(isBelow)
+    return protocol.timing.kind === 'asynchronous' && this.#scope.some(excludesBug)
   }
 
-  #replaysOldBug(): boolean {
-    const bound = this.#oldBugs.sought && this.boundAt(this.#level)
+  #replayOldBug(): boolean {
+    const bound = this.#oldBugs.nextUncovered && this.boundAt(this.#level)
     return bound !== undefined && this.#oldBugs.replay(this.#level, bound)
   }
 
   /** Starts the next trial. An earlier version goes first: a bound that hides its bug says nothing about the fix. */
-  #begin(isOpen: KnownResults['isOpen']): Trial | undefined {
+  #startTrial(isOpen: KnownResults['isOpen']): BoundedCheck | undefined {
     const { declared, thresholds, options } = this.attempt
     const level = this.#level
     const bound = this.boundAt(level)
     if (!bound) return undefined
-    const sought = bound.neededBy ? undefined : this.#oldBugs.sought
+    const sought = bound.neededBy ? undefined : this.#oldBugs.nextUncovered
     const names = sought?.names ?? this.#scope.filter((name) => isOpen(name) || this.#hasRun(name))
     const version: Protocol = sought?.version ?? declared
     const bounded = unlessThrown(() => version.with(bound.fields), ProtocolError)
     if (!bounded || names.length === 0) return undefined
     // A bounded model is either small or hopeless, so lower the thresholds to start the stronger searches at once.
     const { few, some, idle } = thresholds
-    const hasty = {
+    const loweredThresholds = {
       ...thresholds,
       some: few,
       many: few,
       large: some,
-      idle: sought ? idle : [...idle, ...searchesForBugs],
+      idle: sought ? idle : [...idle, ...bugFindingStrategies],
     }
     const limits: SearchOptions = {
       memory: (options.memory ?? defaultMemory) / 4,
       ...(sought && { untilViolation: true }),
     }
-    this.turns.push(trialOf(this.attempt, bounded, names, limits, hasty))
-    return { level, bound, names, turns: this.turns.at(-1)!, isOfOldBug: sought !== undefined }
+    this.turns.push(trialOf(this.attempt, bounded, names, limits, loweredThresholds))
+    return { level, bound, names, turns: this.turns.at(-1)!, checksOldVersion: sought !== undefined }
   }
 
   /** Whether values keep rising in a trial whose bound does not limit them, so that it will never finish. */
   async #isEndless({ hasEnded, work, attempt: { evidence } }: Turns): Promise<boolean> {
     const { clock, thresholds } = this.attempt
     const { portion } = thresholds
-    const maySeemSo = work > portions.ofEndless * portion && doValuesRise(this.attempt.evidence.probe.rises)
-    if (this.cutsRuns || hasEnded || !maySeemSo) return false
-    if (evidence.probe.work < portions.ofProbe * portion) await evidence.probe.step(clock, portion)
+    const isSuspect = work > portions.beforeProbe * portion && doValuesRise(this.attempt.evidence.probe.rises)
+    if (this.truncatesRuns || hasEnded || !isSuspect) return false
+    if (evidence.probe.work < portions.probe * portion) await evidence.probe.step(clock, portion)
     return doValuesRise(evidence.probe.rises)
   }
 
-  async #give(trial: Trial): Promise<void> {
-    const { turns, names, bound, level, isOfOldBug } = trial
+  async #advance(trial: BoundedCheck): Promise<void> {
+    const { turns, names, bound, level, checksOldVersion } = trial
     await turns.runTurn()
     if (await this.#isEndless(turns)) {
       this.#isOver = true
@@ -234,16 +239,16 @@ export abstract class Deepening extends Strategy {
     if (!hasEnded) return
     // A short search never pauses, so its work has not been recorded yet.
     turns.work = Math.max(turns.work, report ? workOf(report.statistics) : 0)
-    if (report && isOfOldBug && this.#oldBugs.note(report, level, bound)) return
+    if (report && checksOldVersion && this.#oldBugs.recordReport(report, level, bound)) return
     this.#level++
     this.#isOver = !report || report.limits.length > 0
-    if (!report || isOfOldBug) return
+    if (!report || checksOldVersion) return
     const hasAnswer = (name: string) => {
       const { verdict, trace } = report.properties[name]
       // A goal that is unreachable within the bound may still be reachable outside it.
       return (verdict !== 'violated' || trace) && triedHint(report, name, bound.code)
     }
-    for (const name of names.filter(hasAnswer)) this.#reached.set(name, trial)
-    this.#isCostly = turns.work > portions.ofLast * this.attempt.thresholds.portion
+    for (const name of names.filter(hasAnswer)) this.#widestTrials.set(name, trial)
+    this.#isCostly = turns.work > portions.lastBound * this.attempt.thresholds.portion
   }
 }

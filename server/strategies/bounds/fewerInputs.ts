@@ -7,15 +7,15 @@ import { isPlain, sourceOf } from '../../common/wording/expressions.js'
 import type { BoundedVariant } from '../../engine/search/growth/valueBounds.js'
 
 /** Caps each input budget. @returns `undefined` if none exceeds the cap, or the change cannot be printed as code */
-export function withFewerInputs({ inputs: declared }: Protocol, most: number): BoundedVariant | undefined {
-  const isLarger = ({ max }: { readonly max: number | 'unbounded' }) => max === 'unbounded' || max > most
+export function withFewerInputs({ inputs: declared }: Protocol, maxBudget: number): BoundedVariant | undefined {
+  const isLarger = ({ max }: { readonly max: number | 'unbounded' }) => max === 'unbounded' || max > maxBudget
   const roles = Object.entries(declared).filter(([, list]) => list?.some(isLarger))
   const isWritable = roles.every(([, list]) =>
     list.every(({ event, when }) => !when && isPlain(event) && rangesIn(event).length === 0),
   )
   if (roles.length === 0 || !isWritable) return undefined
   const inputs = Object.fromEntries(
-    roles.map(([role, list]) => [role, list.map((input) => (isLarger(input) ? { ...input, max: most } : input))]),
+    roles.map(([role, list]) => [role, list.map((input) => (isLarger(input) ? { ...input, max: maxBudget } : input))]),
   )
   return { fields: { inputs }, code: `inputs: ${sourceOf(inputs)}` }
 }

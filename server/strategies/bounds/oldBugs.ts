@@ -8,14 +8,14 @@ import { pure } from '../../engine/confinement/index.js'
 import type { BoundedVariant } from '../../engine/search/growth/valueBounds.js'
 
 /** A faulty version, and the properties of which it violates at least one. */
-interface Bug {
+interface OldBug {
   readonly version: Protocol
   readonly names: readonly string[]
 }
 
 export class OldBugs {
   /** By property, the narrowest bound under which it is violated. */
-  readonly #shown = new Map<
+  readonly #narrowestBounds = new Map<
     string,
     { readonly level: number; readonly facts: TriedBound; readonly isOtherRun?: true }
   >()
@@ -26,34 +26,35 @@ export class OldBugs {
   constructor(readonly attempt: Attempt) {}
 
   /** A bug that no bound has included yet. */
-  get sought(): Bug | undefined {
-    return this.#all.find(({ names }) => !names.some((name) => this.#shown.has(name)))
+  get nextUncovered(): OldBug | undefined {
+    return this.#bugs.find(({ names }) => !names.some((name) => this.#narrowestBounds.has(name)))
   }
 
   /** Replays the known counterexamples under a bound, which is cheaper than a search. @returns whether one fits */
   replay(level: number, { fields, facts }: BoundedVariant & { readonly facts: TriedBound }): boolean {
     const earlier = this.attempt.earlier!
-    const fitting = this.#all.filter(({ version, names: [name] }) => {
+    const fitting = this.#bugs.filter(({ version, names: [name] }) => {
       const [run] = earlier.runsOf(name)
       // Replaying the steps alone cannot confirm these kinds of counterexample, and a replay may leave `within`.
       if (!run || run.trap || run.raised || run.deadLetters || 'within' in fields) return false
-      if (this.#shown.has(name) || this.#replayed.get(name) === level) return false
+      if (this.#narrowestBounds.has(name) || this.#replayed.get(name) === level) return false
       this.#replayed.set(name, level)
       const followed = unlessThrown(() => pure(() => earlier.following.followInEdited(version.with(fields), run)))
       if (followed?.same !== run.steps.length) return false
       if (run.loop === undefined) return followed.isViolation
       return followed.after.steps.slice(run.loop).every(({ action }) => !('isPremature' in action))
     })
-    for (const { names } of fitting) this.#shown.set(names[0], { level, facts })
+    for (const { names } of fitting) this.#narrowestBounds.set(names[0], { level, facts })
     return fitting.length > 0
   }
 
   /** Records the report of an earlier version under a bound. @returns whether it shows a bug */
-  note({ properties }: CheckReport, level: number, { facts }: { readonly facts: TriedBound }): boolean {
+  recordReport({ properties }: CheckReport, level: number, { facts }: { readonly facts: TriedBound }): boolean {
     const violated = Object.keys(properties).filter(
       (name) => properties[name].trace && this.attempt.earlier!.bugs.has(name),
     )
-    for (const name of violated) if (!this.#shown.has(name)) this.#shown.set(name, { level, facts, isOtherRun: true })
+    for (const name of violated)
+      if (!this.#narrowestBounds.has(name)) this.#narrowestBounds.set(name, { level, facts, isOtherRun: true })
     return violated.length > 0
   }
 
@@ -62,21 +63,24 @@ export class OldBugs {
     level: number,
     { facts }: { readonly facts: TriedBound },
   ): Pick<TriedBound, 'neededTimeouts' | 'isOtherRun' | 'includesBug'> | undefined {
-    const shown = this.#all.map(({ names }) =>
-      names.map((name) => this.#shown.get(name)).find((each) => each && each.level <= level),
+    const shown = this.#bugs.map(({ names }) =>
+      names.map((name) => this.#narrowestBounds.get(name)).find((each) => each && each.level <= level),
     )
     if (shown.length === 0) return undefined
     if (shown.includes(undefined)) return { includesBug: false }
-    const isOfTimeouts = facts.inputs === undefined && Object.keys(facts.limits).length === 0
+    const boundsOnlyTimeouts = facts.inputs === undefined && Object.keys(facts.limits).length === 0
     const neededTimeouts = Math.max(...shown.map((each) => each!.facts.prematureTimeouts ?? 0))
     return {
       includesBug: true,
-      ...(isOfTimeouts && { neededTimeouts, ...(shown.some((each) => each!.isOtherRun) && { isOtherRun: true }) }),
+      ...(boundsOnlyTimeouts && {
+        neededTimeouts,
+        ...(shown.some((each) => each!.isOtherRun) && { isOtherRun: true }),
+      }),
     }
   }
 
   /** The option `fixes` does not say which properties its version violates. Random runs may find that out. */
-  get #all(): Bug[] {
+  get #bugs(): OldBug[] {
     const { earlier } = this.attempt
     const names = [...(earlier?.bugs.keys() ?? [])].filter((name) => earlier!.versionOf(name))
     const known = names.filter((name) => !earlier!.isNamed || earlier!.runsOf(name).length > 0)

@@ -4,11 +4,11 @@ import type { CheckReport } from '../../common/report/report.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
 import { inTask } from '../../engine/confinement/index.js'
 import { ValueBounds, withinOf } from '../../engine/search/growth/valueBounds.js'
-import { type Bound, Deepening } from './deepening.js'
+import { BoundDeepening, type TrialBound } from './deepening.js'
 import { inputsNeededBy, withFewerInputs } from './fewerInputs.js'
 
 /** The bound at each level. It starts in steps of one, because each extra term or timeout multiplies the states. */
-const sizes = [0, 1, 2, 3, 4, 5, 7, 10, 20, 50, 100]
+const boundByLevel = [0, 1, 2, 3, 4, 5, 7, 10, 20, 50, 100]
 
 /** A timed model keeps its durations, since they may be what makes it safe. */
 const mayBoundTimeouts = ({ declared, evidence }: Attempt): boolean =>
@@ -17,8 +17,8 @@ const mayBoundTimeouts = ({ declared, evidence }: Attempt): boolean =>
   evidence.borders.model?.localStates.table.timerLists.hasTimeouts === true
 
 /** The bound on premature timeouts at a level. @param other a second bound to combine it with */
-function timeoutsAt(level: number, other?: Bound): Bound | undefined {
-  const prematureTimeouts = sizes[level]
+function timeoutsAt(level: number, other?: TrialBound): TrialBound | undefined {
+  const prematureTimeouts = boundByLevel[level]
   if (prematureTimeouts === undefined) return undefined
   return {
     fields: { prematureTimeouts, ...other?.fields },
@@ -27,19 +27,19 @@ function timeoutsAt(level: number, other?: Bound): Bound | undefined {
   }
 }
 
-export class TimeoutBounds extends Deepening {
+export class TimeoutBounds extends BoundDeepening {
   protected hasBounds(): boolean {
     return mayBoundTimeouts(this.attempt)
   }
 
-  protected boundAt(level: number): Bound | undefined {
+  protected boundAt(level: number): TrialBound | undefined {
     return timeoutsAt(level)
   }
 }
 
 /** Bounds values that keep rising, such as terms: allows one increase, then two, and so on. */
-export class RisingValueBounds extends Deepening {
-  protected override readonly cutsRuns = true
+export class RisingValueBounds extends BoundDeepening {
+  protected override readonly truncatesRuns = true
   #bounds: ValueBounds | undefined
   /** The values that the full search itself saw growing. */
   #grown: readonly Growing[] = []
@@ -49,10 +49,10 @@ export class RisingValueBounds extends Deepening {
     return report ? report.growing !== undefined : this.attempt.evidence.probe.rises.growing.length > 0
   }
 
-  protected boundAt(level: number): Bound | undefined {
+  protected boundAt(level: number): TrialBound | undefined {
     const { declared, earlier } = this.attempt
     const bounds = this.#bounds
-    const rises = sizes[bounds?.differAtStart ? level : level + 1]
+    const rises = boundByLevel[bounds?.differAtStart ? level : level + 1]
     const change = bounds?.size && rises !== undefined && withinOf(declared, bounds.conditions(rises))
     if (!change) return undefined
     const neededBy = (name: string) => bounds.neededBy(earlier?.runsOf(name) ?? [], rises)
@@ -80,21 +80,21 @@ export class TimeoutAndValueBounds extends RisingValueBounds {
     return super.hasBounds(report) && mayBoundTimeouts(this.attempt)
   }
 
-  protected override boundAt(level: number): Bound | undefined {
+  protected override boundAt(level: number): TrialBound | undefined {
     const values = super.boundAt(level)
     return values && timeoutsAt(level, values)
   }
 }
 
 /** Bounds the inputs of a model that is simply too large, starting with as many as an old counterexample needs. */
-export class InputBounds extends Deepening {
+export class InputBounds extends BoundDeepening {
   protected override readonly isFallback = true
 
   protected hasBounds(): boolean {
     return withFewerInputs(this.attempt.declared, 1) !== undefined
   }
 
-  protected boundAt(level: number): Bound | undefined {
+  protected boundAt(level: number): TrialBound | undefined {
     const { declared, earlier } = this.attempt
     const hasTimeouts = mayBoundTimeouts(this.attempt)
     const runs = [...(earlier?.bugs.keys() ?? [])].flatMap((name) => earlier!.runsOf(name))

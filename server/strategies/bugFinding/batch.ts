@@ -12,7 +12,7 @@ import { defaultMemory, type SearchOptions } from '../../engine/search/index.js'
 import { inheritedOptions } from './shared.js'
 
 /** Memory limits for a batch's tables. A random search seldom reuses its cached steps, so it needs less. */
-const maxMemory = { deviations: 2 ** 29, others: 2 ** 27 }
+const maxMemoryBytes = { deviations: 2 ** 29, others: 2 ** 27 }
 
 export interface BatchPlan {
   /** The check's protocol, prepared for all incidents so far. */
@@ -28,7 +28,7 @@ export interface BatchPlan {
 
 export class Batch extends Turns {
   /** Whether the batch ended only for lack of work or memory, or to show a warning. If so, another one follows. */
-  isSpent = false
+  hasUsedBudget = false
 
   constructor(
     attempt: Attempt,
@@ -38,7 +38,7 @@ export class Batch extends Turns {
     const { seed, member, firstRuns } = plan
     const protocol = withOnlyProperties(plan.protocol, plan.names)
     const memory = Math.min(
-      maxMemory[member === 'deviations' ? member : 'others'],
+      maxMemoryBytes[member === 'deviations' ? member : 'others'],
       (attempt.options.memory ?? defaultMemory) / 4,
     )
     // Only work limits a batch. The default time limit of a random search would also count the time between turns.
@@ -71,7 +71,7 @@ export class Batch extends Turns {
     // Each batch has to reach the milestones afresh, so it gets extra work for each.
     const maxWork = thresholds.batch * (1 + Object.keys(options.milestones ?? {}).length)
     const isDone = search && (work >= maxWork || hasWarning) && !this.isConcluding
-    this.isSpent = Boolean(isDone || (work > 0 && report?.limits.some(({ limit }) => limit === 'memory')))
+    this.hasUsedBudget = Boolean(isDone || (work > 0 && report?.limits.some(({ limit }) => limit === 'memory')))
     if (isDone) await this.stop()
   }
 }

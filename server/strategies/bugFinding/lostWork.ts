@@ -17,65 +17,66 @@ const maxRuns = { faulty: 200, fixed: 2000 }
 
 export class LostWork {
   /** By the JSON of a {@link Work}: in how many harmless runs the faulty version has done it. */
-  readonly #before = new Map<string, number>()
-  readonly #after = new Set<string>()
+  readonly #doneByFaulty = new Map<string, number>()
+  readonly #doneByFix = new Set<string>()
   /** The states and keys that exist in the fix. Those that it removed or renamed are not reported as lost. */
-  readonly #kept = new Set<string>()
+  readonly #presentInFix = new Set<string>()
   readonly #runs = { faulty: 0, fixed: 0 }
 
   constructor(fixed: Protocol) {
     for (const [role, { machine }] of Object.entries(fixed.nodes))
-      for (const { path } of stateNodes(machine.root)) this.#kept.add(JSON.stringify({ role, state: path.join('.') }))
+      for (const { path } of stateNodes(machine.root))
+        this.#presentInFix.add(JSON.stringify({ role, state: path.join('.') }))
   }
 
   /** Whether more runs of the fix could change the result. */
-  get isOpen(): boolean {
+  get needsMoreRuns(): boolean {
     const { fixed } = this.#runs
-    return this.#before.size > 0 && (fixed === 0 || (fixed < maxRuns.fixed && this.#missing.length > 0))
+    return this.#doneByFaulty.size > 0 && (fixed === 0 || (fixed < maxRuns.fixed && this.#missing.length > 0))
   }
 
   /** The work that runs of the fix should have done many times by now, but never did. */
   get lost(): Work[] {
     const { faulty, fixed } = this.#runs
-    const isDue = (work: string) => ((this.#before.get(work)! - 1) * fixed) / faulty >= enoughMeetings
+    const isDue = (work: string) => ((this.#doneByFaulty.get(work)! - 1) * fixed) / faulty >= enoughMeetings
     return this.#missing.filter(isDue).map((work) => JSON.parse(work))
   }
 
   /** Watches a run of the faulty version. @param take takes the run, and returns its violations */
-  *inFaulty<Claims extends readonly unknown[]>(
+  *watchFaultyRun<Claims extends readonly unknown[]>(
     runs: RunGenerator,
     take: Generator<void, Claims>,
   ): Generator<void, Claims> {
     if (this.#runs.faulty >= maxRuns.faulty) return yield* take
     const done = new Set<string>()
-    const claims = yield* watching(runs, take, done, new Set())
+    const claims = yield* recordingWork(runs, take, done, new Set())
     this.#runs.faulty++
-    if (claims.length === 0) for (const work of done) countIn(this.#before, work)
+    if (claims.length === 0) for (const work of done) countIn(this.#doneByFaulty, work)
     return claims
   }
 
   /** Takes one run of the fix. Yields often. */
-  *inFixed(runs: RunGenerator): Generator<void, void> {
-    yield* watching(runs, runs.next(), this.#after, this.#kept)
+  *watchFixedRun(runs: RunGenerator): Generator<void, void> {
+    yield* recordingWork(runs, runs.next(), this.#doneByFix, this.#presentInFix)
     this.#runs.fixed++
   }
 
   get #missing(): string[] {
-    return [...this.#before].flatMap(([work, runs]) =>
-      runs > 1 && this.#kept.has(work) && !this.#after.has(work) ? work : [],
+    return [...this.#doneByFaulty].flatMap(([work, runs]) =>
+      runs > 1 && this.#presentInFix.has(work) && !this.#doneByFix.has(work) ? work : [],
     )
   }
 }
 
 /** @param done collects the work that the run does @param seen collects all keys of its contexts */
-function* watching<T>(
+function* recordingWork<T>(
   { world, watch, model }: RunGenerator,
   run: Generator<void, T>,
   done: Set<string>,
   seen: Set<string>,
 ): Generator<void, T> {
   const values = model.nodes.map(() => new Map<string, string>())
-  function look(node: number): void {
+  function recordNode(node: number): void {
     const { role, kind } = model.nodes[node]
     const { context, chart } = world.localOf(node)
     for (const state of chart && !kind.isGenerated ? pathsIn(chart.value) : [])
@@ -93,11 +94,11 @@ function* watching<T>(
   }
   world.observer = {
     begin(setting) {
-      for (const node of model.nodes.keys()) look(node)
+      for (const node of model.nodes.keys()) recordNode(node)
       watch.begin(setting)
     },
     after(move, step) {
-      if (step && !step.silent) look(move.node)
+      if (step && !step.silent) recordNode(move.node)
       watch.after(move, step)
     },
   }

@@ -20,5 +20,5 @@ export const areRunsRuledOut = ({ options, turns }: Attempt): boolean => turns !
 export const shiftsStates = ({ growing }: Protocol): boolean => growing?.apart !== undefined
 
 /** Whether the limit on states is so low that the user evidently wants an immediate answer. */
-export const asksForBrevity = ({ options, thresholds }: Attempt): boolean =>
+export const hasTinyStateLimit = ({ options, thresholds }: Attempt): boolean =>
   options.order !== 'hunt' && options.states !== undefined && options.states <= thresholds.few

@@ -24,23 +24,23 @@ import { awaitedNames, propertiesOf } from '../../engine/properties/index.js'
 import { mayHaveLimit } from '../../engine/search/growth/limits.js'
 import { doValuesRise, incidentsOf, prepared, unprepared } from '../../engine/search/index.js'
 import { Batch, type BatchPlan } from './batch.js'
-import { areRunsRuledOut, asksForBrevity, shiftsStates } from './shared.js'
+import { areRunsRuledOut, hasTinyStateLimit, shiftsStates } from './shared.js'
 import { BatchesAhead } from './threads/batchesAhead.js'
 
-const notes = [
+const deviationNotes = [
   'A deviation is a declared fault, a late message, an isolated node, a premature timeout or an untimely input. A cut splits the network in two.',
   'Horizon: unless a time is given, each run was followed until it repeated itself or came to rest. A pending goal is awaited for three times the longest timer, and at least 200 timeouts.',
   'Not varied: the oldest message arrives first, random delays are spread over their range, and clocks do not drift. Of the inputs without a low `max`, only two are free. All bounds apply.',
 ]
 
 /** Total work, in portions, that a search may reach after the full search hits a limit; more when checking a fix. */
-const lastPortions = { usual: 5, ofFix: 200 }
+const portionsAfterLimit = { usual: 5, ofFix: 200 }
 
 /** The first random search may use up a low state limit by itself, so each other one gets this much work per state. */
 const workPerRandomState = 10
 
 /** A full search deeper than `levels` covers all runs of the usual length, so bug finding stops after `portions`. */
-const deep = { levels: 1000, portions: 32 }
+const deepSearch = { levels: 1000, portions: 32 }
 
 abstract class BugSearch extends Strategy {
   /** A batch ends at its first violation or witness, and the next one checks the remaining properties. */
@@ -49,8 +49,8 @@ abstract class BugSearch extends Strategy {
   #protocol: Protocol | undefined
   #hasFailed = false
   /** Old counterexamples that have been given to a batch. A restarted check replays them all again. */
-  readonly #given = new Set<object>()
-  #ahead: BatchesAhead | undefined
+  readonly #replayedCounterexamples = new Set<object>()
+  #batchesAhead: BatchesAhead | undefined
   abstract readonly member: BatchPlan['member']
 
   static override isRuledOut(attempt: Attempt): boolean {
@@ -59,7 +59,7 @@ abstract class BugSearch extends Strategy {
 
   /** Shrinking or confirming a run takes priority over all other strategies. */
   override get isUrgent(): boolean {
-    return this.turns.at(-1)?.isConcluding || this.#suspects.length > 0
+    return this.turns.at(-1)?.isConcluding || this.#pendingCounterexamples.length > 0
   }
 
   protected get runsCovered(): StrategyCoverage {
@@ -82,15 +82,15 @@ abstract class BugSearch extends Strategy {
     const { protocol, thresholds } = this.attempt
     // A search that hardly branches is itself one long run, but it cannot find a loop in which a counter rises.
     const isOneRun = states < 2 * levels && propertiesOf(protocol).every(([, { decidedBy }]) => decidedBy !== 'path')
-    const isSpent = levels > deep.levels && (isOneRun || this.work >= deep.portions * thresholds.portion)
+    const isSpent = levels > deepSearch.levels && (isOneRun || this.work >= deepSearch.portions * thresholds.portion)
     // Each search recomputes the initial states, so their cost alone is no reason to start another.
-    const isOfUse = (isSample || levels > 1) && !isSpent && !asksForBrevity(this.attempt)
-    return (isOfUse || this.isUrgent) && awaits(this.#scope)
+    const isUseful = (isSample || levels > 1) && !isSpent && !hasTinyStateLimit(this.attempt)
+    return (isUseful || this.isUrgent) && awaits(this.#scope)
   }
 
   /** The properties that a single run can decide. Only some searches look for loops. */
   get #scope(): readonly string[] {
-    const isOver = this.turns.some((hunt) => hunt.report && !hasRun(hunt.report) && !hunt.isSpent)
+    const isOver = this.turns.some((search) => search.report && !hasRun(search.report) && !search.hasUsedBudget)
     if (isOver || this.#hasFailed) return []
     return propertiesOf(this.attempt.protocol).flatMap(([name, { demand, decidedBy }]) =>
       demand === 'possible' || (decidedBy === 'path' && !this.coverage) ? [] : name,
@@ -98,47 +98,52 @@ abstract class BugSearch extends Strategy {
   }
 
   async step({ isOpen, profile }: KnownResults): Promise<void> {
-    const firstRuns = this.#suspects.filter(({ property }) => isOpen(property))
-    for (const run of this.#suspects) this.#given.add(run)
+    const firstRuns = this.#pendingCounterexamples.filter(({ property }) => isOpen(property))
+    for (const run of this.#pendingCounterexamples) this.#replayedCounterexamples.add(run)
     const last = this.turns.at(-1)
     if (firstRuns.length > 0 && last && !last.hasEnded) {
       await last.stop()
-      last.isSpent = true
+      last.hasUsedBudget = true
     }
     const begin = () => this.#begin({ ...this.#nextPlan(isOpen), ...(firstRuns.length > 0 && { firstRuns }) })
     const batch = currentOrNew(this.turns, begin)
     await batch.takeTurn()
     // A batch may end at a counterexample or an incident before it has replayed all the old counterexamples.
-    if (batch.hasEnded && !batch.isSpent) for (const run of batch.plan.firstRuns ?? []) this.#given.delete(run)
+    if (batch.hasEnded && !batch.hasUsedBudget)
+      for (const run of batch.plan.firstRuns ?? []) this.#replayedCounterexamples.delete(run)
     // In a finite model, the full search makes better use of the processors.
     const isEndless = profile && (profile.isSample || doValuesRise(profile) || profile.network === 'piling')
     // Work on other threads is wasted unless the first batch ends, and most checks finish before that.
     const isWorthThreads = isEndless && this.work > 0.75 * this.attempt.thresholds.batch
     const { pool } = this.attempt
     if (pool && isWorthThreads && this.member === 'randomRuns')
-      (this.#ahead ??= new BatchesAhead(this.attempt, pool as BatchesAhead['pool'])).prepare(this.#nextPlan(isOpen))
+      (this.#batchesAhead ??= new BatchesAhead(this.attempt, pool as BatchesAhead['pool'])).prepare(
+        this.#nextPlan(isOpen),
+      )
   }
 
   /** If the full search hit a state or memory limit, extra turns establish what each `unknown` was tested against. */
   override lastTurns({ properties, limits, statistics }: CheckReport): LastTurns | undefined {
     const { options, thresholds, evidence } = this.attempt
-    const isCut = limits.some(({ limit }) => limit === 'states' || limit === 'memory')
+    const hitSizeLimit = limits.some(({ limit }) => limit === 'states' || limit === 'memory')
     const { model } = evidence.borders
-    if (!model || !isCut || options.untilViolation) return undefined
+    if (!model || !hitSizeLimit || options.untilViolation) return undefined
     // If no deviation is possible, random runs look beyond the limit instead. They are also the evidence for a fix.
-    const isOfFix = this.member === 'randomRuns' && this.attempt.earlier !== undefined
+    const checksFix = this.member === 'randomRuns' && this.attempt.earlier !== undefined
     const givesScope = this.member === (isDistributed(model) ? 'deviations' : 'randomRuns')
     const isRandomOnly = options.order === 'hunt'
-    if (!isOfFix && !isRandomOnly && (!givesScope || statistics.distinct < thresholds.few)) return undefined
+    if (!checksFix && !isRandomOnly && (!givesScope || statistics.distinct < thresholds.few)) return undefined
     const isOpen = (name: string) => properties[name]?.verdict === 'unknown' && !this.verdicts[name]
     const isWanted = () =>
       this.#scope.some((name) => isOpen(name) && awaitedNames(this.attempt.protocol).includes(name))
-    const usualWork = isRandomOnly ? workPerRandomState * statistics.distinct : lastPortions.usual * thresholds.portion
-    return { maxWork: isOfFix ? lastPortions.ofFix * thresholds.portion : usualWork, isOpen, isWanted }
+    const usualWork = isRandomOnly
+      ? workPerRandomState * statistics.distinct
+      : portionsAfterLimit.usual * thresholds.portion
+    return { maxWork: checksFix ? portionsAfterLimit.ofFix * thresholds.portion : usualWork, isOpen, isWanted }
   }
 
   override merge(searched: CheckReport, isDecisive: boolean): CheckReport {
-    this.#ahead?.end()
+    this.#batchesAhead?.end()
     const report = searched.statistics.hunt ? this.#joinedTo(searched, isDecisive) : searched
     this.attempt.evidence.isRounded ||= this.turns.some(({ attempt }) => attempt.evidence.isRounded)
     // A loop with counters rests on extrapolation, so a complete search overrules it.
@@ -154,14 +159,14 @@ abstract class BugSearch extends Strategy {
 
   /** With `order: 'hunt'`, the report counts the runs of all searches. */
   #joinedTo(report: CheckReport, isDecisive: boolean): CheckReport {
-    const first = { ...report.statistics.hunt!, ...(this.#ahead && { threads: this.#ahead.threads }) }
-    const hunt = this.turns.flatMap(({ covered }) => covered ?? []).reduce(joinRandomSearches, first)
+    const first = { ...report.statistics.hunt!, ...(this.#batchesAhead && { threads: this.#batchesAhead.threads }) }
+    const search = this.turns.flatMap(({ covered }) => covered ?? []).reduce(joinRandomSearches, first)
     const properties = mapValues(report.properties, (found) => {
       const isGoal = traitsOf(found.kind).isGoal === true
-      return found.text === coveredText(isGoal, first) ? { ...found, text: coveredText(isGoal, hunt) } : found
+      return found.text === coveredText(isGoal, first) ? { ...found, text: coveredText(isGoal, search) } : found
     })
     const limits = isDecisive ? [] : report.limits
-    return this.#withCoverage({ ...report, properties, limits, statistics: { ...report.statistics, hunt } })
+    return this.#withCoverage({ ...report, properties, limits, statistics: { ...report.statistics, hunt: search } })
   }
 
   #withCoverage(report: CheckReport): CheckReport {
@@ -170,9 +175,9 @@ abstract class BugSearch extends Strategy {
   }
 
   /** The old counterexamples that no batch has replayed yet. */
-  get #suspects(): Trace[] {
+  get #pendingCounterexamples(): Trace[] {
     const all = (this.member === 'randomRuns' && this.attempt.earlier?.suspectRuns) || []
-    return all.filter((run) => !this.#given.has(run) && !this.verdicts[run.property])
+    return all.filter((run) => !this.#replayedCounterexamples.has(run) && !this.verdicts[run.property])
   }
 
   #nextPlan(isOpen: KnownResults['isOpen']): BatchPlan {
@@ -187,23 +192,23 @@ abstract class BugSearch extends Strategy {
   }
 
   #begin(plan: BatchPlan): Batch {
-    const isHarmless = (error: unknown) => this.#goOnAfter(error)
-    return this.#ahead?.take(plan, isHarmless) ?? new Batch(this.attempt, plan, isHarmless)
+    const isHarmless = (error: unknown) => this.#recoverFrom(error)
+    return this.#batchesAhead?.take(plan, isHarmless) ?? new Batch(this.attempt, plan, isHarmless)
   }
 
   /** Handles an error of a batch: long runs hit incidents that the full search misses. @returns `false` to rethrow */
-  #goOnAfter(error: unknown): boolean {
+  #recoverFrom(error: unknown): boolean {
     const { protocol, declared, options } = this.attempt
     // The author asked for these runs, so their errors are the check's own.
     if (options.order === 'hunt') return false
-    const met = restartFor(error, 'incident')?.incidents
-    if (!met) {
+    const hitIncidents = restartFor(error, 'incident')?.incidents
+    if (!hitIncidents) {
       this.#hasFailed = true
       return error instanceof ProtocolError
     }
-    const isNew = (incident: Incident) => met.includes(incident) && !incidentsOf(protocol).includes(incident)
+    const isNew = (incident: Incident) => hitIncidents.includes(incident) && !incidentsOf(protocol).includes(incident)
     // A random search needs no finite state space, so it can use fresh ids.
-    const incidents: readonly Incident[] = isNew('manyIds') ? [...met, 'freshIds'] : met
+    const incidents: readonly Incident[] = isNew('manyIds') ? [...hitIncidents, 'freshIds'] : hitIncidents
     this.#protocol = prepared(unprepared(protocol), declared, incidents)
     return !isNew('error')
   }
@@ -240,19 +245,21 @@ export class Deviations extends BugSearch {
 
   override coverage(): StrategyCoverage {
     const covered = this.runsCovered
-    return covered.established.some(({ mishaps }) => mishaps !== undefined) ? { ...covered, notes } : covered
+    return covered.established.some(({ mishaps }) => mishaps !== undefined)
+      ? { ...covered, notes: deviationNotes }
+      : covered
   }
 }
 
-export class Rounds extends BugSearch {
+export class QuorumRounds extends BugSearch {
   readonly member = 'rounds'
 }
 
-export class Novelty extends BugSearch {
+export class NoveltySearch extends BugSearch {
   readonly member = 'novelty'
 }
 
-export class Persuasion extends BugSearch {
+export class ByzantineSearch extends BugSearch {
   readonly member = 'persuasion'
 
   static override isRuledOut(attempt: Attempt): boolean {

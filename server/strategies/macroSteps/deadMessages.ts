@@ -4,11 +4,11 @@
  */
 import { getOrMake } from '../../common/util/collections.js'
 import { PairMemo } from '../../engine/interning/index.js'
-import { everything } from './localGraph.js'
+import { allRounds } from './localGraph.js'
 import { type hasEffect, isHandled, type LocalConfig, type LocalMoves } from './localMoves.js'
 
 /** Encodes the query "is this message dead?" as one number: the envelope, and whether its receiver may crash. */
-export const questionOf = (envelope: number, { mayCrash }: Pick<LocalConfig, 'mayCrash'>): number =>
+export const deadQueryOf = (envelope: number, { mayCrash }: Pick<LocalConfig, 'mayCrash'>): number =>
   2 * envelope + Number(mayCrash)
 
 export class DeadMessages {
@@ -25,7 +25,7 @@ export class DeadMessages {
    * local states that it would change, and the known steps mislead: an enabled transition is the safer sign. The
    * verification at the end of a round needs no such caution.
    */
-  readonly #counts: typeof hasEffect
+  readonly #keepsAlive: typeof hasEffect
 
   constructor(
     readonly moves: LocalMoves,
@@ -33,36 +33,36 @@ export class DeadMessages {
   ) {
     const { order, unhandled } = moves.model.protocol.network
     this.#mayBlock = order === 'fifo' && unhandled === 'keep'
-    this.#counts = order === 'fifo' && round !== everything ? isHandled : moves.matters
+    this.#keepsAlive = order === 'fifo' && round !== allRounds ? isHandled : moves.matters
   }
 
   /** Nothing is dead in a local state that is new in this round. */
-  isDead(local: number, question: number): boolean {
-    const known = this.#answers.get(local, question)
+  isDead(local: number, query: number): boolean {
+    const known = this.#answers.get(local, query)
     if (known >= 0) return known === 1
     if (this.#mayBlock || !this.moves.graph.isExpanded(local, this.round)) return false
     const predecessors = new Map([[local, -1]])
     for (const reached of predecessors.keys()) {
-      const answer = this.#answers.get(reached, question)
+      const answer = this.#answers.get(reached, query)
       if (answer === 1) continue
-      const isInFlight = reached === local && this.round !== everything
-      if (answer === 0 || this.moves.heeds(reached, question >> 1, isInFlight, this.#counts)) {
-        for (let at = reached; at >= 0; at = predecessors.get(at)!) this.#note(at, question, false)
+      const isInFlight = reached === local && this.round !== allRounds
+      if (answer === 0 || this.moves.reactsTo(reached, query >> 1, isInFlight, this.#keepsAlive)) {
+        for (let at = reached; at >= 0; at = predecessors.get(at)!) this.#recordAnswer(at, query, false)
         return false
       }
-      for (const next of this.#successorsOf(reached, question & 1))
+      for (const next of this.#successorsOf(reached, query & 1))
         if (!predecessors.has(next)) predecessors.set(next, reached)
     }
-    for (const reached of predecessors.keys()) this.#note(reached, question, true)
+    for (const reached of predecessors.keys()) this.#recordAnswer(reached, query, true)
     return true
   }
 
   /** The mailbox of a node without its dead messages. */
-  cleaned(config: LocalConfig, mailbox: number): number {
+  withoutDead(config: LocalConfig, mailbox: number): number {
     const { mailboxes } = this.moves.model
     let rest = mailbox
     for (let position = mailboxes.count(mailbox) - 1; position >= 0; position--) {
-      if (this.isDead(config.local, questionOf(mailboxes.at(mailbox, position), config)))
+      if (this.isDead(config.local, deadQueryOf(mailboxes.at(mailbox, position), config)))
         rest = mailboxes.without(rest, position)
     }
     return rest
@@ -70,13 +70,13 @@ export class DeadMessages {
 
   /** Whether this round found a step from a local state that dropped a message to one that reacts to it. */
   isRefuted(): boolean {
-    const now = new DeadMessages(this.moves, everything)
-    for (const [local, questions] of this.#assumed) {
+    const current = new DeadMessages(this.moves, allRounds)
+    for (const [local, queries] of this.#assumed) {
       for (const mayCrash of [0, 1]) {
         const known = new Set(this.#successorsOf(local, mayCrash))
-        for (const next of now.#successorsOf(local, mayCrash)) {
+        for (const next of current.#successorsOf(local, mayCrash)) {
           if (known.has(next)) continue
-          if (questions.some((question) => (question & 1) === mayCrash && !now.isDead(next, question))) return true
+          if (queries.some((query) => (query & 1) === mayCrash && !current.isDead(next, query))) return true
         }
       }
     }
@@ -88,11 +88,11 @@ export class DeadMessages {
     return getOrMake(this.#successors, 2 * local + mayCrash, find)
   }
 
-  #note(local: number, question: number, isDead: boolean): void {
-    if (this.#answers.get(local, question) >= 0) return
-    this.#answers.add(local, question, Number(isDead))
+  #recordAnswer(local: number, query: number, isDead: boolean): void {
+    if (this.#answers.get(local, query) >= 0) return
+    this.#answers.add(local, query, Number(isDead))
     if (!isDead) return
     this.size++
-    getOrMake(this.#assumed, local, () => []).push(question)
+    getOrMake(this.#assumed, local, () => []).push(query)
   }
 }

@@ -4,9 +4,9 @@
  */
 import { getOrMake } from '../../common/util/collections.js'
 import { envelopesIn } from '../../engine/search/vectorPairs.js'
-import { DeadMessages, questionOf } from './deadMessages.js'
+import { DeadMessages, deadQueryOf } from './deadMessages.js'
 import type { LazySteps, NodeSlice, SmallStep } from './lazySteps.js'
-import { everything } from './localGraph.js'
+import { allRounds } from './localGraph.js'
 import type { LocalConfig } from './localMoves.js'
 
 export class EagerSteps {
@@ -14,7 +14,7 @@ export class EagerSteps {
   /** The local states that had an eager step, each with the requests whose replies are assumed not to matter. */
   readonly #assumed = new Map<number, Set<number>>()
   readonly #unsolicited = new Map<number, readonly number[]>()
-  readonly #awaited = new Map<LocalConfig, readonly number[] | undefined>()
+  readonly #awaitedQueues = new Map<LocalConfig, readonly number[] | undefined>()
 
   constructor(readonly lazy: LazySteps) {
     this.#isFifo = lazy.moves.model.mailboxes.discipline === 'fifo'
@@ -22,13 +22,13 @@ export class EagerSteps {
 
   /** Whether the node can have an eager step with any mailbox. Most cannot, which saves querying their slices. */
   isPossibleIn(config: LocalConfig): boolean {
-    return this.#awaitedIn(config) !== undefined
+    return this.#awaitedQueuesIn(config) !== undefined
   }
 
   /** The slice's eager step, if any. It only counts if {@link mayBeAnswered} is false. */
   stepFrom(slice: NodeSlice): SmallStep | undefined {
     const { mailboxes } = this.lazy.moves.model
-    const awaited = this.#awaitedIn(slice.config)
+    const awaited = this.#awaitedQueuesIn(slice.config)
     if (!awaited) return undefined
     const held = Array.from({ length: mailboxes.count(slice.mailbox) }, (_, at) => mailboxes.at(slice.mailbox, at))
     if (!awaited.every((queue) => held.some((envelope) => this.#queueOf(envelope) === queue))) return undefined
@@ -55,15 +55,15 @@ export class EagerSteps {
   isRefuted(): boolean {
     const { moves } = this.lazy
     const { graph, model } = moves
-    const dead = new DeadMessages(moves, everything)
+    const dead = new DeadMessages(moves, allRounds)
     const unforeseen = model.nodes.map((_, node) => {
       const known = new Set(this.#unsolicited.get(node))
-      return graph.unsolicitedFor(node, everything).filter((envelope) => !known.has(envelope))
+      return graph.unsolicitedFor(node, allRounds).filter((envelope) => !known.has(envelope))
     })
     return [...this.#assumed].some(([local, requests]) =>
       [
         ...unforeseen[model.localStates.all[local].node],
-        ...[...requests].flatMap((request) => graph.repliesTo(request, everything)!),
+        ...[...requests].flatMap((request) => graph.repliesTo(request, allRounds)!),
       ].some((envelope) => this.#matters(local, envelope, dead)),
     )
   }
@@ -73,9 +73,9 @@ export class EagerSteps {
    * give the node a second step.
    * @returns `undefined` if the node would then have several steps anyway
    */
-  #awaitedIn(config: LocalConfig): readonly number[] | undefined {
-    if (!this.#awaited.has(config)) this.#awaited.set(config, this.#findAwaited(config))
-    return this.#awaited.get(config)
+  #awaitedQueuesIn(config: LocalConfig): readonly number[] | undefined {
+    if (!this.#awaitedQueues.has(config)) this.#awaitedQueues.set(config, this.#findAwaited(config))
+    return this.#awaitedQueues.get(config)
   }
 
   #findAwaited(config: LocalConfig): readonly number[] | undefined {
@@ -85,7 +85,7 @@ export class EagerSteps {
     if (!this.lazy.isInside(config) || (mayCrash && moves.model.nodes[node].mayCrash)) return undefined
     // After a crash of its sender, the message at the head of a queue may be lost instead.
     if (mayCrash && moves.model.losses.needSuffix) return undefined
-    const room = 1 - moves.own(config).length
+    const room = 1 - moves.ownMoves(config).length
     const queues = new Set<number>()
     for (const envelope of getOrMake(this.#unsolicited, node, () => moves.graph.unsolicitedFor(node, dead.round))) {
       if (queues.size > room) break
@@ -103,7 +103,7 @@ export class EagerSteps {
 
   /** Under FIFO even an ignored message matters, unless it is dead: removing it unblocks the next one. */
   #matters(local: number, envelope: number, dead = this.lazy.dead): boolean {
-    if (!this.#isFifo) return this.lazy.moves.heeds(local, envelope)
-    return !dead.isDead(local, questionOf(envelope, { mayCrash: false }))
+    if (!this.#isFifo) return this.lazy.moves.reactsTo(local, envelope)
+    return !dead.isDead(local, deadQueryOf(envelope, { mayCrash: false }))
   }
 }

@@ -6,7 +6,7 @@
 import { getOrMake } from '../../common/util/collections.js'
 import { PairMemo } from '../../engine/interning/index.js'
 import { ActionKind, type VectorPair } from '../../engine/semantics/index.js'
-import { type DeadMessages, questionOf } from './deadMessages.js'
+import { type DeadMessages, deadQueryOf } from './deadMessages.js'
 import type { LocalConfig, LocalMove, LocalMoves } from './localMoves.js'
 import type { Projections } from './projections.js'
 
@@ -34,7 +34,7 @@ export interface MacroStep {
 }
 
 /** A node may take lazy steps forever, so beyond this many slices they count as ordinary ones. Tests lower it. */
-export const laziness = { maxSlices: 256 }
+export const lazyStepLimits = { maxSlices: 256 }
 const maxCachedSlices = 1 << 14
 
 export class LazySteps {
@@ -55,7 +55,7 @@ export class LazySteps {
       this.#cached = []
       this.#ids = new PairMemo()
     }
-    return this.#of(this.moves.configOf(configuration[node], configuration[network.length]), network[node])
+    return this.#sliceOf(this.moves.configOf(configuration[node], configuration[network.length]), network[node])
   }
 
   /** Whether a local state is known to be inside the bound, so that its steps may be computed ahead of the search. */
@@ -68,7 +68,7 @@ export class LazySteps {
     const { moves } = this
     const { mailboxes } = moves.model
     const { config, mailbox } = slice
-    const steps = moves.own(config).map((move) => this.#step(config, move, mailbox))
+    const steps = moves.ownMoves(config).map((move) => this.#step(config, move, mailbox))
     for (let position = 0; position < mailboxes.count(mailbox); position++) {
       if (!mailboxes.losable(mailbox, position)) continue
       for (const move of moves.ofMessage(config, mailbox, position)) {
@@ -92,9 +92,9 @@ export class LazySteps {
    *
    * @param isDead answers a {@link deadQueryOf} for the receiver's current state
    */
-  macroStepsFrom(start: NodeSlice, isDead: (question: number) => boolean): MacroStep[] {
+  macroStepsFrom(start: NodeSlice, isDead: (query: number) => boolean): MacroStep[] {
     const isLazy = ({ isInvisible, move }: SmallStep) =>
-      isInvisible && move.sent.every((envelope) => isDead(questionOf(envelope, start.config)))
+      isInvisible && move.sent.every((envelope) => isDead(deadQueryOf(envelope, start.config)))
     if (!this.stepsFrom(start).some(isLazy)) return this.stepsFrom(start).map((last) => ({ last, before: undefined }))
     const found: MacroStep[] = []
     const reached = new Set([start])
@@ -102,7 +102,7 @@ export class LazySteps {
     const covered = new Map<number, Set<NodeSlice>>()
     const coveredFor = ({ effects }: LocalMove) => getOrMake(covered, effects, () => new Set<NodeSlice>())
     for (let level: readonly (MacroStep | undefined)[] = [undefined]; level.length > 0;) {
-      const mayWait = reached.size <= laziness.maxSlices
+      const mayWait = reached.size <= lazyStepLimits.maxSlices
       const waiting: MacroStep[] = []
       const ends: SmallStep[] = []
       for (const before of level) {
@@ -113,20 +113,20 @@ export class LazySteps {
           } else if (addNew(reached, last.to)) waiting.push({ last, before })
         }
       }
-      if (waiting.length > 0) for (const { move, to } of ends) this.#cover(to, isLazy, coveredFor(move))
+      if (waiting.length > 0) for (const { move, to } of ends) this.#addSubsumed(to, isLazy, coveredFor(move))
       level = waiting
     }
     return found
   }
 
   /** Adds the slices that this one subsumes: everything reachable from them is reachable from it. */
-  #cover(slice: NodeSlice, isLazy: (step: SmallStep) => boolean, covered: Set<NodeSlice>): void {
+  #addSubsumed(slice: NodeSlice, isLazy: (step: SmallStep) => boolean, covered: Set<NodeSlice>): void {
     if (!this.isInside(slice.config)) return
     for (const step of this.stepsFrom(slice)) if (isLazy(step)) covered.add(step.to)
     const { mailboxes } = this.moves.model
     if (mailboxes.discipline === 'fifo') return
     for (let position = 0; position < mailboxes.count(slice.mailbox); position++)
-      covered.add(this.#of(slice.config, mailboxes.without(slice.mailbox, position)))
+      covered.add(this.#sliceOf(slice.config, mailboxes.without(slice.mailbox, position)))
   }
 
   #step(from: LocalConfig, move: LocalMove, mailbox: number, copy = 0): SmallStep {
@@ -136,10 +136,10 @@ export class LazySteps {
       gate !== 0 || (move.kind === ActionKind.lose && this.moves.model.losses.arePossibleIn(from.environment))
     const isAlone = after.environment === from.environment && observations === 0 && !mayBeDisabled
     const isInvisible = isAlone && this.projections.of(after.local) === this.projections.of(from.local)
-    return { move, to: this.#of(after, this.dead.cleaned(after, mailbox)), isInvisible, copy }
+    return { move, to: this.#sliceOf(after, this.dead.withoutDead(after, mailbox)), isInvisible, copy }
   }
 
-  #of(config: LocalConfig, mailbox: number): NodeSlice {
+  #sliceOf(config: LocalConfig, mailbox: number): NodeSlice {
     const known = this.#ids.get(config.id, mailbox)
     if (known >= 0) return this.#cached[known]
     const slice = { config, mailbox, steps: undefined }

@@ -5,12 +5,12 @@ import type { Symmetry } from '../../engine/search/symmetry/symmetry.js'
 import type { Model } from '../../engine/semantics/index.js'
 
 /** Pass this as a round to get everything that is known so far. */
-export const everything = Number.POSITIVE_INFINITY
+export const allRounds = Number.POSITIVE_INFINITY
 
 type Rename = (value: number, to: Permutation) => number
 
 /** A set of number pairs, closed under the renamings of nodes. */
-class Relation {
+class RenamingClosedRelation {
   /** Number of pairs. */
   size = 0
   readonly #rounds = new PairMemo()
@@ -48,12 +48,12 @@ class Relation {
 export class LocalGraph {
   round = 0
   /** Steps other than crashes. A self-loop marks a local state as expanded. */
-  readonly #steps: Relation
-  readonly #crashes: Relation
+  readonly #steps: RenamingClosedRelation
+  readonly #crashes: RenamingClosedRelation
   /** From requests to replies. A self-loop marks a message as delivered. */
-  readonly #replies: Relation
+  readonly #replies: RenamingClosedRelation
   /** By node: the messages sent to it that are not replies to its own. */
-  readonly #unsolicited: Relation
+  readonly #unsolicited: RenamingClosedRelation
 
   constructor(
     readonly model: Model,
@@ -62,10 +62,10 @@ export class LocalGraph {
     const generators = symmetry?.nodes.minimalGenerators ?? []
     const local: Rename = (value, to) => symmetry!.renaming.local(value, to)
     const envelope: Rename = (value, to) => symmetry!.renaming.envelope(value, to)
-    this.#steps = new Relation(generators, local)
-    this.#crashes = new Relation(generators, local)
-    this.#replies = new Relation(generators, envelope)
-    this.#unsolicited = new Relation(generators, (node, to) => to[node], envelope)
+    this.#steps = new RenamingClosedRelation(generators, local)
+    this.#crashes = new RenamingClosedRelation(generators, local)
+    this.#replies = new RenamingClosedRelation(generators, envelope)
+    this.#unsolicited = new RenamingClosedRelation(generators, (node, to) => to[node], envelope)
   }
 
   /** Number of entries. */

@@ -28,7 +28,7 @@ export interface LocalConfig {
   readonly environment: number
   /** Whether the budget allows another crash. */
   readonly mayCrash: boolean
-  own: readonly LocalMove[] | undefined
+  ownMoves: readonly LocalMove[] | undefined
 }
 
 export interface LocalMove extends CodedAction {
@@ -42,21 +42,21 @@ export interface LocalMove extends CodedAction {
 }
 
 /** Computes the successors of one node, leaving the other nodes and the observers unchanged. */
-class OneNode extends Successors {
+class SingleNodeSuccessors extends Successors {
   override effects(): void {}
 }
 
 export class LocalMoves {
   /** Number of move lists computed. */
   size = 0
-  readonly #semantics: OneNode
+  readonly #semantics: SingleNodeSuccessors
   readonly #configs: LocalConfig[] = []
   readonly #configIds = new PairMemo()
   readonly #ofMessages: (readonly LocalMove[])[] = []
   readonly #messageIds = new PairMemo()
   readonly #effects = new NumberedTexts()
   readonly #isFifo: boolean
-  readonly #trials: Trials
+  readonly #trials: TrialDeliveries
 
   /** @param matters distinguishes a delivery that has an effect from one that ignores its message */
   constructor(
@@ -65,8 +65,8 @@ export class LocalMoves {
     readonly symmetry: Symmetry | undefined,
     readonly matters: typeof hasEffect,
   ) {
-    this.#semantics = new OneNode(model)
-    this.#trials = new Trials(model)
+    this.#semantics = new SingleNodeSuccessors(model)
+    this.#trials = new TrialDeliveries(model)
     this.#isFifo = model.mailboxes.discipline === 'fifo'
   }
 
@@ -77,25 +77,25 @@ export class LocalMoves {
     const { node } = this.model.localStates.all[local]
     const mayCrash = this.model.environment.at(environment, slot.crash) !== 0
     this.#configIds.add(local, environment, id)
-    this.#configs.push({ id, node, local, environment, mayCrash, own: undefined })
+    this.#configs.push({ id, node, local, environment, mayCrash, ownMoves: undefined })
     return this.#configs[id]
   }
 
   /** The moves that need no message. */
-  own(config: LocalConfig): readonly LocalMove[] {
-    if (config.own) return config.own
+  ownMoves(config: LocalConfig): readonly LocalMove[] {
+    if (config.ownMoves) return config.ownMoves
     const { node, local } = config
     const moves: LocalMove[] = []
     const gated: number[] = []
     this.graph.addExpanded(local)
     this.symmetry?.verifying(() => this.symmetry!.equivariance.verifyOwn(local))
     this.#load(config, emptyMailbox)
-    this.#semantics.expandOwn(node, { ...this.#into(moves, config), conditional: (input) => gated.push(input) })
+    this.#semantics.expandOwn(node, { ...this.#sinkInto(moves, config), conditional: (input) => gated.push(input) })
     for (const input of gated) {
       const gate = this.model.conditions.numberOf(input, node) + 1
-      this.#semantics.expandInput(node, input, this.#into(moves, config, undefined, gate))
+      this.#semantics.expandInput(node, input, this.#sinkInto(moves, config, undefined, gate))
     }
-    config.own = moves
+    config.ownMoves = moves
     return moves
   }
 
@@ -108,17 +108,17 @@ export class LocalMoves {
     const key = 4 * envelope + 2 * Number(isFollowed) + Number(isFirst)
     const known = this.#messageIds.get(config.id, key)
     if (known >= 0) return this.#ofMessages[known]
-    this.refuseOrder(envelope)
+    this.refuseBootOrRetire(envelope)
     const moves: LocalMove[] = []
     if (isFirst) this.#verifyDelivery(config.local, envelope)
     this.#load(config, mailbox)
-    this.#semantics.expandMessage(config.node, position, this.#into(moves, config, envelope))
+    this.#semantics.expandMessage(config.node, position, this.#sinkInto(moves, config, envelope))
     this.#messageIds.add(config.id, key, this.#ofMessages.push(moves) - 1)
     return moves
   }
 
   /** Refuses a `boot` or `retire` message under FIFO. Called for each message in flight. */
-  refuseOrder(envelope: number): void {
+  refuseBootOrRetire(envelope: number): void {
     if (this.#isFifo && this.model.envelopes.all[envelope].order)
       throw new MacroStepsRefused('in a `fifo` network, an ignored message may hold up a `boot` or a `retire`')
   }
@@ -130,14 +130,14 @@ export class LocalMoves {
    * @param isInFlight whether the message is known to be in flight while the node is in this local state
    * @param counts what counts as an effect; at least everything that {@link matters} accepts
    */
-  heeds(local: number, message: number, isInFlight = false, counts = this.matters): boolean {
+  reactsTo(local: number, message: number, isInFlight = false, counts = this.matters): boolean {
     const { localStates, envelopes } = this.model
     const { order, content: envelope } = envelopes.all[message]
     if (order) return true
     const { isReachable, isSending } = localStates.all[local]
     if (!isReachable || isSending) return false
-    const doMeet = (isInFlight && !this.#isFifo) || localStates.hasMet(local, envelope)
-    if (!doMeet && this.#trials.passes(local, envelope, counts)) return true
+    const isKnownPair = (isInFlight && !this.#isFifo) || localStates.hasMet(local, envelope)
+    if (!isKnownPair && this.#trials.passes(local, envelope, counts)) return true
     const steps = unlessFailing(() => outcomesOf(localStates.onMessage(local, envelope)))
     if (!steps || steps.some((step) => counts(step, local))) return true
     this.#verifyDelivery(local, envelope)
@@ -157,7 +157,7 @@ export class LocalMoves {
     network[node] = mailbox
   }
 
-  #into(moves: LocalMove[], { node, local }: LocalConfig, cause?: number, gate = 0) {
+  #sinkInto(moves: LocalMove[], { node, local }: LocalConfig, cause?: number, gate = 0) {
     const { configuration, network } = this.#semantics
     const successor = (kind: number, a: number, b: number, step: Step | undefined): boolean => {
       const sent = step?.sent.filter((envelope) => this.model.envelopes.entering(envelope) !== nowhere) ?? []
@@ -186,7 +186,7 @@ export const hasEffect = ({ next, sent, observations }: Step, local: number): bo
   next !== local || sent.length > 0 || observations !== 0
 
 /** For liveness, resetting a timer is an effect too: it ends the fairness obligation of the old timer. */
-export const mattersToPaths = (step: Step, local: number): boolean =>
+export const affectsLiveness = (step: Step, local: number): boolean =>
   hasEffect(step, local) || step.timers.put.length > 0
 
 export const isHandled = (step: Step, local: number): boolean => step.handled || hasEffect(step, local)
@@ -195,7 +195,7 @@ export const isHandled = (step: Step, local: number): boolean => step.handled ||
  * Delivers messages in local states that they may never reach. It uses separate tables, because a report derives its
  * list of untested transitions from the search's tables.
  */
-class Trials {
+class TrialDeliveries {
   #own: Model | undefined
   readonly #locals = new Map<number, number>()
   readonly #envelopes = new Map<number, number>()

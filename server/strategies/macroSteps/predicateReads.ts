@@ -21,7 +21,7 @@ import {
   wholeNode,
   withNodes,
 } from '../../engine/semantics/index.js'
-import type { Key, Projections } from './projections.js'
+import type { ContextKey, Projections } from './projections.js'
 import { MacroStepsRefused } from './task.js'
 
 interface Predicate {
@@ -34,24 +34,24 @@ interface Predicate {
 }
 
 /** The local states of all nodes. For a step, the `mover`'s next local state follows; -1 means no node moves. */
-interface Scene {
+interface LocalTuple {
   readonly locals: readonly number[]
   readonly mover?: number
 }
 
 /** Maximum number of ways to try in which the contexts of one abstract state may alias each other. */
-const maxSharings = 1000
+const maxAliasings = 1000
 
 export class PredicateReads {
   /** Number of predicate calls. */
   evaluations = 0
   readonly #refusals = new Map<string, MacroStepsRefused>()
   readonly #bounds: Predicate[] = []
-  readonly #ofStates: Predicate[] = []
-  readonly #ofSteps: Predicate[] = []
+  readonly #statePredicates: Predicate[] = []
+  readonly #stepPredicates: Predicate[] = []
   #numbers = new NumberedPairs()
   /** The abstract states in which the projections cover all reads, also after any renaming. */
-  #settled = new Set<number>()
+  #coveredStates = new Set<number>()
   readonly model: Model
 
   /** @param isDecided whether a property is decided, so that its reads no longer matter */
@@ -63,9 +63,9 @@ export class PredicateReads {
     this.model = projections.model
     const { protocol, conditions } = this.model
     if (protocol.within) this.#bounds.push({ subject: '`within`', run: protocol.within })
-    for (const { name, predicate } of conditions.all) this.#ofStates.push({ subject: name, run: predicate })
+    for (const { name, predicate } of conditions.all) this.#statePredicates.push({ subject: name, run: predicate })
     for (const [name, property] of propertiesOf(protocol)) {
-      const list = property.judges === 'steps' ? this.#ofSteps : this.#ofStates
+      const list = property.judges === 'steps' ? this.#stepPredicates : this.#statePredicates
       if ('predicate' in property) list.push({ subject: 'the property', property: name, run: property.predicate })
     }
   }
@@ -76,15 +76,15 @@ export class PredicateReads {
   }
 
   /** Extends the projections to cover all reads so far. */
-  renew(): void {
+  extendProjections(): void {
     if (!this.projections.isOutdated) return
-    this.projections.renew()
+    this.projections.extend()
     this.#numbers = new NumberedPairs()
-    this.#settled = new Set()
+    this.#coveredStates = new Set()
   }
 
   noteBound(configuration: Int32Array): void {
-    if (this.#bounds.length > 0) this.#note(0, configuration, (scene) => this.#runAll(this.#bounds, scene))
+    if (this.#bounds.length > 0) this.#note(0, configuration, (tuple) => this.#runAll(this.#bounds, tuple))
   }
 
   /**
@@ -93,45 +93,45 @@ export class PredicateReads {
    */
   noteState(configuration: Int32Array): boolean {
     return this.#note(1, configuration, ({ locals }) => {
-      this.#runAll(this.#ofStates, { locals })
+      this.#runAll(this.#statePredicates, { locals })
       // The search does not check invisible steps, so every `step` property must allow one at each node.
-      for (let mover = -1; mover < locals.length && this.#ofSteps.length > 0; mover++)
-        this.#runAll(this.#ofSteps, { locals: mover < 0 ? locals : [...locals, locals[mover]], mover }, true)
+      for (let mover = -1; mover < locals.length && this.#stepPredicates.length > 0; mover++)
+        this.#runAll(this.#stepPredicates, { locals: mover < 0 ? locals : [...locals, locals[mover]], mover }, true)
     })
   }
 
   noteStep(before: Int32Array, after: Int32Array): void {
     const mover = this.model.nodes.findIndex((_, node) => before[node] !== after[node])
     if (mover < 0) return
-    const scene = { locals: [...before.subarray(0, this.model.nodes.length), after[mover]], mover }
-    this.#noteOrbit(2, scene, (each) => this.#runAll(this.#ofSteps, each))
+    const tuple = { locals: [...before.subarray(0, this.model.nodes.length), after[mover]], mover }
+    this.#noteOrbit(2, tuple, (each) => this.#runAll(this.#stepPredicates, each))
   }
 
   /** @param kind separates the callers' abstract states */
-  #note(kind: number, configuration: Int32Array, run: (scene: Scene) => void): boolean {
+  #note(kind: number, configuration: Int32Array, run: (tuple: LocalTuple) => void): boolean {
     const { length } = this.model.nodes
-    if (this.#settled.has(this.#numberOf(kind, configuration, length))) return true
+    if (this.#coveredStates.has(this.#numberOf(kind, configuration, length))) return true
     return this.#noteOrbit(kind, { locals: [...configuration.subarray(0, length)] }, run)
   }
 
-  #noteOrbit(kind: number, first: Scene, run: (scene: Scene) => void): boolean {
-    const { uncovered } = this.projections
+  #noteOrbit(kind: number, first: LocalTuple, run: (tuple: LocalTuple) => void): boolean {
+    const { uncoveredReads } = this.projections
     const seen = new Set<number>()
-    const scenes = [first]
-    for (const scene of scenes) {
-      const abstractState = this.#numberOf(kind + (scene.mover ?? 0), scene.locals, scene.locals.length)
-      if (seen.has(abstractState) || this.#settled.has(abstractState)) continue
+    const tuples = [first]
+    for (const tuple of tuples) {
+      const abstractState = this.#numberOf(kind + (tuple.mover ?? 0), tuple.locals, tuple.locals.length)
+      if (seen.has(abstractState) || this.#coveredStates.has(abstractState)) continue
       seen.add(abstractState)
-      run(scene)
+      run(tuple)
       for (const to of this.symmetry?.nodes.minimalGenerators ?? []) {
-        const locals = scene.locals.slice()
-        for (const [at, local] of scene.locals.entries())
+        const locals = tuple.locals.slice()
+        for (const [at, local] of tuple.locals.entries())
           locals[to[at] ?? at] = this.symmetry!.renaming.local(local, to)
-        scenes.push({ locals, ...(scene.mover !== undefined && { mover: to[scene.mover] }) })
+        tuples.push({ locals, ...(tuple.mover !== undefined && { mover: to[tuple.mover] }) })
       }
     }
-    if (this.projections.uncovered > uncovered) return false
-    for (const abstractState of seen) this.#settled.add(abstractState)
+    if (this.projections.uncoveredReads > uncoveredReads) return false
+    for (const abstractState of seen) this.#coveredStates.add(abstractState)
     return true
   }
 
@@ -141,28 +141,29 @@ export class PredicateReads {
     return number
   }
 
-  #runAll(predicates: readonly Predicate[], scene: Scene, mustHold = false): void {
+  #runAll(predicates: readonly Predicate[], tuple: LocalTuple, mustHold = false): void {
     for (const predicate of predicates) {
       if (predicate.property !== undefined && this.isDecided(predicate.property)) continue
-      const { uncovered } = this.projections
-      const { value, taken } = this.#run(predicate, scene, new Map())
+      const { uncoveredReads } = this.projections
+      const { value, taken } = this.#run(predicate, tuple, new Map())
       if (mustHold && value !== true) this.#refuse(predicate, 'is false for a step that changes nothing that it reads')
-      else if (taken.length > 1 && this.#comparesContexts(predicate, scene, value, taken))
-        if (this.projections.uncovered === uncovered) this.#refuse(predicate, 'may compare whole contexts by identity')
+      else if (taken.length > 1 && this.#comparesContexts(predicate, tuple, value, taken))
+        if (this.projections.uncoveredReads === uncoveredReads)
+          this.#refuse(predicate, 'may compare whole contexts by identity')
     }
   }
 
   /** A proxy cannot observe `===`, so try every way in which contexts with equal projections may be aliased. */
-  #comparesContexts(predicate: Predicate, scene: Scene, value: unknown, taken: readonly number[]): boolean {
-    const projections = taken.map((at) => this.projections.ofContext(scene.locals[at]))
+  #comparesContexts(predicate: Predicate, tuple: LocalTuple, value: unknown, taken: readonly number[]): boolean {
+    const projections = taken.map((at) => this.projections.ofContext(tuple.locals[at]))
     if (new Set(projections).size === projections.length) return false
     predicate.mayCompareContexts ??= !readsOnlyByName(predicate.run)
     if (!predicate.mayCompareContexts) return false
     let count = 0
-    for (const firsts of sharingsOf(projections)) {
+    for (const firsts of aliasingsOf(projections)) {
       if (++count === 1) continue
-      const other = this.#run(predicate, scene, new Map(firsts.map((first, at) => [taken[at], taken[first]])))
-      if (count > maxSharings || other.value !== value || `${other.taken}` !== `${taken}`) return true
+      const other = this.#run(predicate, tuple, new Map(firsts.map((first, at) => [taken[at], taken[first]])))
+      if (count > maxAliasings || other.value !== value || `${other.taken}` !== `${taken}`) return true
     }
     return false
   }
@@ -172,7 +173,7 @@ export class PredicateReads {
    * @param owners by index in the tuple: the index whose context object it shares
    * @returns the value, and the indices whose contexts were read
    */
-  #run(predicate: Predicate, { locals, mover }: Scene, owners: ReadonlyMap<number, number>) {
+  #run(predicate: Predicate, { locals, mover }: LocalTuple, owners: ReadonlyMap<number, number>) {
     const { nodes, envelopes } = this.model
     const taken = new Set<number>()
     const watched = new Map<number, InnerNodeView>()
@@ -219,7 +220,7 @@ export class PredicateReads {
   #watchContext(local: number): object {
     const { projections } = this
     const { context } = projections.views.node(local)
-    return watchObject(context, (key: Key | undefined) => {
+    return watchObject(context, (key: ContextKey | undefined) => {
       if (key !== undefined) return projections.noteKey(context, key)
       projections.noteFact(this.#roleOf(local), wholeContext)
       projections.noteAllKeys(context)
@@ -244,7 +245,7 @@ const outcomeOf = (run: () => unknown): boolean | 'throws' => truthOf(() => runO
  *
  * @yields for each item, the first item of its group
  */
-function* sharingsOf(
+function* aliasingsOf(
   projections: readonly number[],
   firsts: readonly number[] = [],
 ): Generator<readonly number[], void> {
@@ -252,5 +253,5 @@ function* sharingsOf(
   if (at === projections.length) return yield firsts
   for (let first = at; first >= 0; first--)
     if (first === at || (firsts[first] === first && projections[first] === projections[at]))
-      yield* sharingsOf(projections, [...firsts, first])
+      yield* aliasingsOf(projections, [...firsts, first])
 }

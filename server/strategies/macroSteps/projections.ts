@@ -4,18 +4,18 @@ import { replaced } from '../../engine/confinement/index.js'
 import { NumberedTexts } from '../../engine/search/reductions/numbered.js'
 import { contextIdentity, type InnerNodeView, type Model, type NodeFact, Views } from '../../engine/semantics/index.js'
 
-export type Key = string | symbol
+export type ContextKey = string | symbol
 
 export class Projections {
   /** Number of reads, repeats included, that the projections do not cover. */
-  uncovered = 0
+  uncoveredReads = 0
   readonly views: Views
   /** The node facts that were read, by role and fact id. */
   readonly #facts = new Map<string, Map<string, NodeFact>>()
   /** The keys that were read, by the shape of the context. Not by role, because roles may share a context object. */
-  readonly #keys = new Map<string, Set<Key>>()
+  readonly #keys = new Map<string, Set<ContextKey>>()
   #newFacts = new Map<string, { readonly role: string; readonly fact: NodeFact }>()
-  #newKeys = new Map<string, Set<Key>>()
+  #newKeys = new Map<string, Set<ContextKey>>()
   #ofLocals: number[] = []
   #ofContexts: number[] = []
   #texts = new NumberedTexts()
@@ -36,7 +36,7 @@ export class Projections {
   }
 
   /** Extends the projections to cover all reads so far. */
-  renew(): void {
+  extend(): void {
     for (const { role, fact } of this.#newFacts.values()) this.#factsOf(role).set(fact.id, fact)
     for (const [shape, keys] of this.#newKeys)
       this.#keys.set(shape, new Set([...(this.#keys.get(shape) ?? []), ...keys]))
@@ -49,15 +49,15 @@ export class Projections {
 
   noteFact(role: string, fact: NodeFact): void {
     if (this.#factsOf(role).has(fact.id)) return
-    this.uncovered++
+    this.uncoveredReads++
     this.#newFacts.set(`${role} ${fact.id}`, { role, fact })
   }
 
-  noteKey(context: object, key: Key): void {
+  noteKey(context: object, key: ContextKey): void {
     const shape = this.#shapeOf(context)
     if (this.#keys.get(shape)?.has(key)) return
-    this.uncovered++
-    const keys = getOrMake(this.#newKeys, shape, () => new Set<Key>())
+    this.uncoveredReads++
+    const keys = getOrMake(this.#newKeys, shape, () => new Set<ContextKey>())
     // Renaming nodes may move a value to the key of another node.
     for (const each of this.#isId(key) ? this.model.envelopes.ids : [key]) keys.add(each)
   }
@@ -99,7 +99,7 @@ export class Projections {
     return this.#texts.of(JSON.stringify(entries))
   }
 
-  #isId(key: Key): boolean {
+  #isId(key: ContextKey): boolean {
     return this.model.envelopes.ids.includes(key as string)
   }
 
@@ -134,4 +134,5 @@ export class Projections {
   }
 }
 
-const keysOf = (object: object): Key[] => Reflect.ownKeys(object).sort((a, b) => (String(a) < String(b) ? -1 : 1))
+const keysOf = (object: object): ContextKey[] =>
+  Reflect.ownKeys(object).sort((a, b) => (String(a) < String(b) ? -1 : 1))

@@ -24,7 +24,7 @@ import {
 const maxLaps = 16
 
 /** A real run. Only its first state has no action. */
-type Run = (VectorPair & Partial<Successor>)[]
+type RealRun = (VectorPair & Partial<Successor>)[]
 
 export class RealPaths {
   readonly #successors: Successors
@@ -32,18 +32,18 @@ export class RealPaths {
   /** @param reactsTo whether a dropped message would have an effect in a local state */
   constructor(
     readonly search: Search,
-    readonly heeds: (local: number, envelope: number) => boolean,
+    readonly reactsTo: (local: number, envelope: number) => boolean,
   ) {
     this.#successors = new Successors(search.model)
   }
 
   /** @returns `undefined` if no real run follows the stored states */
-  statesAlong(stem: readonly number[]): Run | undefined {
+  statesAlong(stem: readonly number[]): RealRun | undefined {
     const successors = this.#successors
     const states = stem.map((state) => pairOf(this.search, state))
     const isLoaded = (state: VectorPair) => isSameState(this.search.representative(successors), state)
     successors.initialiseAt(() => isLoaded(states[0]))
-    const run: Run = [copyOf(successors)]
+    const run: RealRun = [copyOf(successors)]
     for (const [at, next] of states.slice(1).entries()) {
       const { action } = anyStep(successors, states[at], () => isLoaded(next))!
       if (!this.#deliverDropped(run, states[at]) || !this.#take(run, action, next)) return undefined
@@ -54,7 +54,7 @@ export class RealPaths {
   /** @returns `undefined` if no real path follows the stored one */
   along({ stem, loop }: StoredPath): RealPath | undefined {
     const run = this.statesAlong(stem)
-    if (!run || !loop) return run && this.#stored(run, run.length - 1)
+    if (!run || !loop) return run && this.#toRealPath(run, run.length - 1)
     if (!this.#deliverDropped(run, pairOf(this.search, stem.at(-1)!))) return undefined
     const lapStarts: number[] = []
     while (lapStarts.push(run.length - 1) <= maxLaps) {
@@ -63,14 +63,16 @@ export class RealPaths {
         if (!this.#take(run, action, next) || !this.#deliverDropped(run, next)) return undefined
       }
       const start = lapStarts.find((at) => isSameState(run[at], run.at(-1)!))
-      if (start !== undefined) return this.#stored(run, start)
+      if (start !== undefined) return this.#toRealPath(run, start)
     }
-    const lap = lapStarts.findIndex((at, lap) => lap < maxLaps && this.#closes(run.slice(at, lapStarts[lap + 1] + 1)))
-    return lap < 0 ? undefined : this.#stored(run.slice(0, lapStarts[lap + 1] + 1), lapStarts[lap])
+    const lap = lapStarts.findIndex(
+      (at, lap) => lap < maxLaps && this.#closesLoop(run.slice(at, lapStarts[lap + 1] + 1)),
+    )
+    return lap < 0 ? undefined : this.#toRealPath(run.slice(0, lapStarts[lap + 1] + 1), lapStarts[lap])
   }
 
   /** Whether the last state equals the first, ignoring messages to a node that is permanently down throughout. */
-  #closes(states: Run): boolean {
+  #closesLoop(states: RealRun): boolean {
     const [first, last] = [states[0], states.at(-1)!]
     const staysDown = (node: number) =>
       states.every(({ configuration }) => isDownForGood(this.search.model, configuration[node]))
@@ -81,7 +83,7 @@ export class RealPaths {
   }
 
   /** Extends a run by an action of the stored path. @returns `false` if that does not lead to `next` */
-  #take(run: Run, wanted: CodedAction, next: VectorPair): boolean {
+  #take(run: RealRun, wanted: CodedAction, next: VectorPair): boolean {
     const successors = this.#successors
     const { envelopes } = this.search.model
     const isNext = () => areEqual(successors.configuration, next.configuration) && this.#hasMessagesOf(next)
@@ -95,7 +97,7 @@ export class RealPaths {
   }
 
   /** Delivers all deliverable messages that the stored state lacks. @returns `false` if one has an effect */
-  #deliverDropped(run: Run, stored: VectorPair): boolean {
+  #deliverDropped(run: RealRun, stored: VectorPair): boolean {
     const successors = this.#successors
     const { envelopes } = this.search.model
     const isDropped = ({ kind, a }: CodedAction) =>
@@ -107,7 +109,7 @@ export class RealPaths {
       const step = anyStep(successors, run.at(-1)!, isDropped)
       if (!step) return true
       const envelope = step.action.a
-      if (this.heeds(stored.configuration[envelopes.all[envelope].to], envelope)) return false
+      if (this.reactsTo(stored.configuration[envelopes.all[envelope].to], envelope)) return false
       run.push(step)
     }
   }
@@ -124,7 +126,7 @@ export class RealPaths {
   }
 
   /** @param loopStart index of the state in which the stem ends */
-  #stored(states: Run, loopStart: number): RealPath {
+  #toRealPath(states: RealRun, loopStart: number): RealPath {
     const { run, store } = emptyRun(this.search)
     const numbers = states.map((state) => store.addPath([state]))
     const stepTo = (at: number) => ({ from: numbers[at - 1], action: states[at].action!, to: numbers[at] })

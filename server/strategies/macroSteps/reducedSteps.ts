@@ -1,8 +1,8 @@
 /** The successors of a state in macro steps, as the core computes them; see core/assembly/macroSteps.ts. */
 import { copyInto, copyOf, Successors, type VectorPair } from '../../engine/semantics/index.js'
-import { questionOf } from './deadMessages.js'
-import type { Assumed } from './knowledge.js'
+import { deadQueryOf } from './deadMessages.js'
 import type { MacroStep, SmallStep } from './lazySteps.js'
+import type { RoundAssumptions } from './localKnowledge.js'
 
 /** A node may take eager steps forever, so at most this many follow a macro step. The core has the same limit. */
 const maxForcedMoves = 32
@@ -11,7 +11,7 @@ export interface ReducedSuccessor extends VectorPair {
   readonly steps: readonly SmallStep[]
 }
 
-export function reducedSuccessors(assumed: Assumed, state: VectorPair): ReducedSuccessor[] {
+export function reducedSuccessors(assumed: RoundAssumptions, state: VectorPair): ReducedSuccessor[] {
   const { model } = assumed.lazy.moves
   const conditions = new Successors(model)
   copyInto(conditions, state)
@@ -31,21 +31,25 @@ export function reducedSuccessors(assumed: Assumed, state: VectorPair): ReducedS
 
 /** @param onAnswer called for each dead-message query on which the result depends */
 export function macroStepsIn(
-  { lazy, dead }: Assumed,
+  { lazy, dead }: RoundAssumptions,
   state: VectorPair,
   node: number,
-  onAnswer?: (question: number, isDead: boolean) => void,
+  onAnswer?: (query: number, isDead: boolean) => void,
 ): MacroStep[] {
   const { envelopes } = lazy.moves.model
-  return lazy.macroStepsFrom(lazy.sliceIn(state, node), (question) => {
-    const isDead = dead.isDead(state.configuration[envelopes.all[question >> 1].to], question)
-    onAnswer?.(question, isDead)
+  return lazy.macroStepsFrom(lazy.sliceIn(state, node), (query) => {
+    const isDead = dead.isDead(state.configuration[envelopes.all[query >> 1].to], query)
+    onAnswer?.(query, isDead)
     return isDead
   })
 }
 
 /** Applies a step to a state in place, except to its observers. */
-export function applyStep({ dead }: Assumed, { configuration, network }: VectorPair, { move, to }: SmallStep): void {
+export function applyStep(
+  { dead }: RoundAssumptions,
+  { configuration, network }: VectorPair,
+  { move, to }: SmallStep,
+): void {
   const { envelopes, mailboxes } = dead.moves.model
   const { config, mailbox } = to
   configuration[config.node] = config.local
@@ -53,13 +57,17 @@ export function applyStep({ dead }: Assumed, { configuration, network }: VectorP
   network[config.node] = mailbox
   for (const envelope of move.sent) {
     const receiver = envelopes.all[envelope].to
-    if (!dead.isDead(configuration[receiver], questionOf(envelope, config)))
+    if (!dead.isDead(configuration[receiver], deadQueryOf(envelope, config)))
       network[receiver] = mailboxes.with(network[receiver], envelope)
   }
 }
 
 /** Drops a changed node's dead messages, or takes its eager step. @returns `false` if no node has either */
-function applyForcedMove(assumed: Assumed, before: VectorPair, state: VectorPair & { steps: SmallStep[] }): boolean {
+function applyForcedMove(
+  assumed: RoundAssumptions,
+  before: VectorPair,
+  state: VectorPair & { steps: SmallStep[] },
+): boolean {
   const { lazy, dead, eager } = assumed
   const { configuration, network } = state
   const isSame = (at: number) => configuration[at] === before.configuration[at]
@@ -67,7 +75,7 @@ function applyForcedMove(assumed: Assumed, before: VectorPair, state: VectorPair
     if (isSame(network.length) && isSame(node) && network[node] === before.network[node]) continue
     const slice = lazy.sliceIn(state, node)
     if (isSame(network.length) && !eager.isPossibleIn(slice.config)) continue
-    network[node] = dead.cleaned(slice.config, slice.mailbox)
+    network[node] = dead.withoutDead(slice.config, slice.mailbox)
     if (network[node] !== slice.mailbox) return true
     const step = eagerStepIn(assumed, state, node)
     if (!step) continue
@@ -78,18 +86,18 @@ function applyForcedMove(assumed: Assumed, before: VectorPair, state: VectorPair
   return false
 }
 
-function eagerStepIn({ lazy, eager }: Assumed, state: VectorPair, node: number): SmallStep | undefined {
+function eagerStepIn({ lazy, eager }: RoundAssumptions, state: VectorPair, node: number): SmallStep | undefined {
   const step = eager.stepFrom(lazy.sliceIn(state, node))
   const mayAnswer = (mailbox: number, other: number) =>
     other !== node && eager.mayBeAnswered(state.configuration[node], mailbox)
   return step && !state.network.some(mayAnswer) ? step : undefined
 }
 
-export function hasDeadMessage({ lazy, dead }: Assumed, state: VectorPair, node: number): boolean {
+export function hasDeadMessage({ lazy, dead }: RoundAssumptions, state: VectorPair, node: number): boolean {
   const { config, mailbox } = lazy.sliceIn(state, node)
-  return dead.cleaned(config, mailbox) !== mailbox
+  return dead.withoutDead(config, mailbox) !== mailbox
 }
 
 /** Whether a node has a dead message or an eager step. */
-export const hasForcedMove = (assumed: Assumed, state: VectorPair, node: number): boolean =>
+export const hasForcedMove = (assumed: RoundAssumptions, state: VectorPair, node: number): boolean =>
   hasDeadMessage(assumed, state, node) || eagerStepIn(assumed, state, node) !== undefined

@@ -31,8 +31,8 @@ export const obstacleToDeadLetters = (_: Protocol, { judges }: KnownProperty): s
   judges === 'pairs' ? '`causally` follows every message' : undefined
 
 /** The number of states from which the options ask for a reduction like macro steps; `undefined` if they do not. */
-export function wishedFrom({ options: { reductions, askedFor }, thresholds }: Attempt): number | undefined {
+export function requestedFromStates({ options: { reductions, askedFor }, thresholds }: Attempt): number | undefined {
   if (reductions === 'auto') return thresholds.some
-  const isDropped = askedFor?.partialOrder && !(typeof reductions === 'object' && reductions.partialOrder)
-  return isDropped ? thresholds.few : undefined
+  const isPartialOrderDropped = askedFor?.partialOrder && !(typeof reductions === 'object' && reductions.partialOrder)
+  return isPartialOrderDropped ? thresholds.few : undefined
 }

@@ -19,12 +19,12 @@ import { TableStore } from '../../engine/search/storage/tableStore.js'
 import { CoreSymmetry } from '../../engine/search/symmetry/coreSymmetry.js'
 import { symmetryOf } from '../../engine/search/symmetry/symmetry.js'
 import { type Model, RoleViews, Successors } from '../../engine/semantics/index.js'
-import { Knowledge } from './knowledge.js'
-import { mattersToPaths } from './localMoves.js'
-import { MacroLists } from './macroLists.js'
-import { MacroSteps } from './macroSteps.js'
+import { DeadLetters, DeadMessageRound, MessageRefusingViews } from './deadMessageRound.js'
+import { LocalKnowledge } from './localKnowledge.js'
+import { affectsLiveness } from './localMoves.js'
+import { MacroStepRound } from './macroStepRound.js'
+import { MacroStepTables } from './macroStepTables.js'
 import { dropsOnlyDeadLetters } from './scope.js'
-import { DeadLetters, SingleSteps, WatchedViews } from './singleSteps.js'
 import { MacroStepsRefused, type MacroTask } from './task.js'
 
 export const macroSteps: SearchExtension = {
@@ -39,24 +39,24 @@ export const macroSteps: SearchExtension = {
 }
 
 /** Knowledge outlives a round: each round has a new store, but the same model. */
-const knowledgeByModel = new WeakMap<Model, Knowledge>()
+const knowledgeByModel = new WeakMap<Model, LocalKnowledge>()
 
 function macroSearch(model: Model, options: SearchOptions, plan: SearchPlan, task: MacroTask): CoreSearch {
   const knowledge = getOrMake(
     knowledgeByModel,
     model,
-    () => new Knowledge(model, symmetryOf(new Successors(model), plan)),
+    () => new LocalKnowledge(model, symmetryOf(new Successors(model), plan)),
   )
   const successors = new Successors(model)
   const store = new CoreStore(successors)
   const orbits = knowledge.symmetry && new CoreSymmetry(knowledge.symmetry, store.moves)
   const views = orbits?.views ?? new RoleViews(model)
-  const lists = new MacroLists(knowledge, knowledge.assume(), store)
+  const tables = new MacroStepTables(knowledge, knowledge.assume(), store)
   return new Search(successors, options, options.complete ?? false, {
     store,
     views,
-    expander: (search) => new CoreExpander(search, store, new CoreJudging(search, store, views, orbits, lists)),
-    reductions: (search) => [new MacroSteps(search, lists, task), ...(orbits ? [orbits] : [])],
+    expander: (search) => new CoreExpander(search, store, new CoreJudging(search, store, views, orbits, tables)),
+    reductions: (search) => [new MacroStepRound(search, tables, task), ...(orbits ? [orbits] : [])],
     schedule: (search) => new Levels(search),
     chooseRun: shorterRun,
   })
@@ -71,10 +71,10 @@ function singleStepSearch(
 ): DirectSearch {
   const reductionOf = (search: Search) => {
     if (dropsOnlyDeadLetters(model.protocol)) return new DeadLetters(search, task)
-    const knowledge = getOrMake(knowledgeByModel, model, () => new Knowledge(model, undefined, mattersToPaths))
-    return new SingleSteps(search, knowledge, knowledge.assume(), task)
+    const knowledge = getOrMake(knowledgeByModel, model, () => new LocalKnowledge(model, undefined, affectsLiveness))
+    return new DeadMessageRound(search, knowledge, knowledge.assume(), task)
   }
-  const views = new WatchedViews(model, task)
+  const views = new MessageRefusingViews(model, task)
   const successors = new Successors(model, views)
   // Machines that read clocks have finitely many states only up to a shift of all times.
   const { relative, reductions } = additionsTo(successors, plan, options)

@@ -39,7 +39,7 @@ import {
   fitsMacroSteps,
   obstacleToDeadLetters,
   obstacleToMacroSteps,
-  wishedFrom,
+  requestedFromStates,
 } from './scope.js'
 import { MacroStepsRefused, MacroTask } from './task.js'
 
@@ -50,8 +50,8 @@ function symmetriesOf({ protocol, options: { reductions }, thresholds }: Attempt
   if (inputsOf(protocol).some(({ when }) => when)) return [[]]
   if (asked !== undefined) return [...(asked ? [asked === true ? multiNodeRoles(protocol) : asked] : []), []]
   // Macro steps are slower anyway, so symmetry pays off with fewer renamings.
-  const pays = (roles: readonly string[]) => renamingsOf(protocol, roles) >= Math.max(2, thresholds.renamings / 4)
-  return [...symmetryCandidates(protocol).filter(pays), []]
+  const paysOff = (roles: readonly string[]) => renamingsOf(protocol, roles) >= Math.max(2, thresholds.renamings / 4)
+  return [...symmetryCandidates(protocol).filter(paysOff), []]
 }
 
 /** Only a complete search knows that a declared fault never happens. */
@@ -72,7 +72,7 @@ const obstacles = {
   deadLetters: obstacleToDeadLetters,
 }
 
-const inherited = [...executionOptions, 'states', 'only', 'expect', 'untilViolation'] as const
+const inheritedOptions = [...executionOptions, 'states', 'only', 'expect', 'untilViolation'] as const
 
 /** The run that it finds depends on thread timing, so it is repeated on one thread up to its last finding. */
 async function searchInMacroSteps(attempt: Attempt): Promise<CheckReport> {
@@ -96,7 +96,7 @@ export class MacroSteps extends Strategy {
   /** The properties that macro steps may still decide; `undefined` before the search has paused. */
   #scope: readonly string[] | undefined
   /** Whether the full search is known to be infinite, in which case any saving is worthwhile. */
-  #isOnlyHope = false
+  #isFullSearchInfinite = false
 
   static override isRuledOut({ protocol, options, evidence }: Attempt): boolean {
     const obstacle = obstacleInOptions(options) ?? obstacleToMacroSteps(protocol)
@@ -125,7 +125,7 @@ export class MacroSteps extends Strategy {
     )
     if (this.#report || !awaits(this.#scope)) return false
     const hasPaths = this.concern === 'liveness' && this.#scope.some((name) => isOfPathsIn(model, name))
-    this.#isOnlyHope ||= hasPaths && profile.hasDeadLetters
+    this.#isFullSearchInfinite ||= hasPaths && profile.hasDeadLetters
     return this.isNeededFor(profile)
   }
 
@@ -136,8 +136,10 @@ export class MacroSteps extends Strategy {
       profile.states > thresholds.large || (profile.states > from && growsExponentially(profile, thresholds))
     const { pendingInMessageSets = [], pendingInLinks = [] } = this.attempt.evidence
     const isLeftToOthers = doMessagesGrow(profile) && pendingInMessageSets.length + pendingInLinks.length > 0
-    const isWished = profile.states > (wishedFrom(this.attempt) ?? Number.POSITIVE_INFINITY)
-    return isWished || ((isLarge || this.turns.length > 0) && !isLeftToOthers && areNodesFinite(profile, this.attempt))
+    const isRequested = profile.states > (requestedFromStates(this.attempt) ?? Number.POSITIVE_INFINITY)
+    return (
+      isRequested || ((isLarge || this.turns.length > 0) && !isLeftToOthers && areNodesFinite(profile, this.attempt))
+    )
   }
 
   async step({ isOpen }: KnownResults): Promise<void> {
@@ -145,7 +147,7 @@ export class MacroSteps extends Strategy {
   }
 
   override merge(full: CheckReport, isReplaced: boolean): CheckReport {
-    if (this.#report?.limits.length) this.#note(unfinished, this.#scope)
+    if (this.#report?.limits.length) this.#noteObstacle(unfinished, this.#scope)
     const isOpen = (name: string) => full.properties[name].verdict === 'unknown'
     const found = Object.fromEntries(Object.entries(this.verdicts).filter(([name]) => isOpen(name)))
     const { evidence } = this.attempt
@@ -179,14 +181,14 @@ export class MacroSteps extends Strategy {
     const concern = isOfPathsIn(model, name) ? 'liveness' : 'safety'
     if (this.concern !== concern && this.concern !== 'deadLetters') return false
     const obstacle = obstacles[this.concern](model.protocol, property)
-    if (obstacle) this.#note(obstacle, [name])
+    if (obstacle) this.#noteObstacle(obstacle, [name])
     return !obstacle
   }
 
   #begin(names: readonly string[]): Turns {
     const [symmetry] = this.#symmetries
     const options = {
-      task: new MacroTask(this.#isOnlyHope || !this.attempt.thresholds.weighsSavings),
+      task: new MacroTask(this.#isFullSearchInfinite || !this.attempt.thresholds.weighsSavings),
       memory: (this.attempt.options.memory ?? defaultMemory) / 2,
       ...(symmetry.length > 0 && { reductions: { symmetry } }),
       ...(this.concern !== 'safety' && { threads: 1 }),
@@ -196,13 +198,13 @@ export class MacroSteps extends Strategy {
     const own = deriveAttempt(
       this.attempt,
       { protocol, options, evidence, isSpeculative: true, shownAs: 'macroSteps' },
-      inherited,
+      inheritedOptions,
     )
-    return new Turns(own, (error) => this.#goOnAfter(error), searchInMacroSteps)
+    return new Turns(own, (error) => this.#recoverFrom(error), searchInMacroSteps)
   }
 
   /** Retries without the offending symmetry or property. @returns `false` if the error ends the check */
-  #goOnAfter(error: unknown): boolean {
+  #recoverFrom(error: unknown): boolean {
     if (!(error instanceof MacroStepsRefused || isStrategyLocalError(error))) return false
     if (error instanceof ReductionRefused && this.#symmetries.length > 1) {
       this.attempt.evidence.obstacles.note('symmetry', error.why)
@@ -211,22 +213,22 @@ export class MacroSteps extends Strategy {
     }
     const property = error instanceof MacroStepsRefused ? error.property : undefined
     // Reports omit an unknown implied property, so dropping it would let `holds` hide that a node may fail.
-    const isAlone = property !== undefined && !isImplied(this.attempt.protocol.properties[property])
-    this.#note(
+    const affectsOneProperty = property !== undefined && !isImplied(this.attempt.protocol.properties[property])
+    this.#noteObstacle(
       error instanceof MacroStepsRefused ? error.why : (error as Error).message,
-      isAlone ? [property] : this.#scope,
+      affectsOneProperty ? [property] : this.#scope,
     )
-    this.#scope = isAlone ? this.#scope!.filter((name) => name !== property) : []
+    this.#scope = affectsOneProperty ? this.#scope!.filter((name) => name !== property) : []
     return true
   }
 
-  #note(reason: string, names?: readonly string[]): void {
+  #noteObstacle(reason: string, names?: readonly string[]): void {
     this.attempt.evidence.obstacles.note('macroSteps', reason, names)
   }
 }
 
 /** Only drops dead messages: for liveness, and for all properties where macro steps are ruled out. */
-export class DeadMessages extends MacroSteps {
+export class DropDeadMessages extends MacroSteps {
   static override isRuledOut(attempt: Attempt): boolean {
     const { protocol, options } = attempt
     return dropsOnlyDeadLetters(protocol) ? obstacleInOptions(options) !== undefined : MacroSteps.isRuledOut(attempt)

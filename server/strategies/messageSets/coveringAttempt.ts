@@ -10,13 +10,13 @@ import { alsoHoldsText, moreMessagesText } from '../../engine/checker/sentences.
 import { TimedOut } from '../../engine/confinement/index.js'
 import { isImplied } from '../../engine/properties/index.js'
 import { MessageBound, type SearchOptions, workOf } from '../../engine/search/index.js'
-import { noteForBoth } from './scope.js'
+import { noteForSetsAndProofs } from './scope.js'
 import type { CoveringTask } from './task.js'
 
 export class CoveringAttempt {
   readonly turns: Turns
   /** The bound whose limit on messages this search ignores; `undefined` if its runs stay inside `within`. */
-  readonly #lifted: MessageBound | undefined
+  readonly #liftedBound: MessageBound | undefined
 
   constructor(
     readonly attempt: Attempt,
@@ -27,7 +27,7 @@ export class CoveringAttempt {
   ) {
     const { within } = attempt.protocol
     const bound = within && attempt.evidence.borders.read === 'count' ? new MessageBound(within) : undefined
-    this.#lifted = bound
+    this.#liftedBound = bound
     const protocol: Protocol = {
       ...withOnlyProperties(attempt.protocol, names),
       ...(bound && { within: (state) => bound.admitsAnyNumber(state) }),
@@ -40,14 +40,14 @@ export class CoveringAttempt {
   }
 
   get verdicts(): CheckReport['properties'] {
-    const { abandoned, hasDoubtfulCuts } = this.options.task
+    const { abandoned, mayHaveMissedStates } = this.options.task
     const { report } = this.turns
     // Reports omit an unknown implied property, so `holds` would pass the check although a node may fail.
     const mayFail = [...abandoned].some((name) => isImplied(this.attempt.protocol.properties[name]))
-    const coversAll = report?.statistics.complete && !mayFail && !hasDoubtfulCuts
+    const coversAll = report?.statistics.complete && !mayFail && !mayHaveMissedStates
     // `within` may first read a message's contents only after its bound was lifted.
     const areRunsValid =
-      !this.#lifted || !(this.#lifted.hasReadContents || this.attempt.evidence.borders.read === 'contents')
+      !this.#liftedBound || !(this.#liftedBound.hasReadContents || this.attempt.evidence.borders.read === 'contents')
     return Object.fromEntries(
       Object.entries(report?.properties ?? {}).filter(([name, { trace, proof }]) =>
         trace ? areRunsValid : proof || (coversAll && !abandoned.has(name)),
@@ -67,9 +67,10 @@ export class CoveringAttempt {
     const properties = { ...report.properties }
     for (const [name, found] of verdicts) {
       const known = properties[name]
-      const isNews = found.verdict !== 'unknown' || (known.verdict === 'unknown' && !report.statistics.complete)
-      if (known.trace || !isNews) continue
-      const isBeyond = found.trace && this.#lifted
+      const addsInformation =
+        found.verdict !== 'unknown' || (known.verdict === 'unknown' && !report.statistics.complete)
+      if (known.trace || !addsInformation) continue
+      const isBeyond = found.trace && this.#liftedBound
       const text = isBeyond
         ? `${found.text} ${moreMessagesText}`
         : known.verdict === 'holds'
@@ -103,5 +104,5 @@ export function turnsWithoutBound(
 /** Records a failure as an obstacle: a machine may fail on a duplicate that the declared network never makes. */
 export function noteFailure(attempt: Attempt, error: unknown): void {
   const failure = error instanceof TimedOut ? error.message : 'the check fails'
-  noteForBoth(attempt, `${failure} if messages may arrive any number of times`)
+  noteForSetsAndProofs(attempt, `${failure} if messages may arrive any number of times`)
 }

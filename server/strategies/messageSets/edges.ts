@@ -3,11 +3,11 @@ import { PairMemo } from '../../engine/interning/index.js'
 import type { Permutation } from '../../engine/search/symmetry/symmetricNodes.js'
 import type { Symmetry } from '../../engine/search/symmetry/symmetry.js'
 import type { VectorPair, Vectors } from '../../engine/semantics/index.js'
-import { active, type MessageBits } from './messageBits.js'
-import { has, include, lowest, Rows } from './rows.js'
+import { activeReaction, type MessageBits } from './messageBits.js'
+import { hasBit, IntRows, lowestBit, setBit } from './rows.js'
 
 /** A step from one configuration to another. */
-interface Edge {
+interface SetEdge {
   readonly target: number
   /** Bit of the message that is delivered; -1 if there is none. */
   readonly cause: number
@@ -24,22 +24,22 @@ interface Edge {
 }
 
 /** The known steps between configurations, and their effect on a set of messages. Edges are numbered from 1. */
-export class Edges {
+export class SetEdges {
   size = 0
   /** Number of sets that {@link apply} has computed. */
   applied = 0
   /** Vector of the target, after {@link apply}. */
   readonly locals: Int32Array
-  readonly #edges = new Rows(6)
+  readonly #edges = new IntRows(6)
   /** Numbers each pair of local states that a step connects. `#before` holds the first of each pair. */
   readonly #changes = new PairMemo()
   readonly #before: number[] = []
   /** By change: the messages that are known to get no new replies after it. */
-  readonly #settled = new Rows()
+  readonly #settled = new IntRows()
   /** By configuration: its latest edge, and its {@link repeated} messages. */
-  readonly #sources = new Rows(2)
+  readonly #sources = new IntRows(2)
   /** Messages whose replies are not in the set yet. */
-  readonly #open: number[] = []
+  readonly #awaitingReplies: number[] = []
 
   constructor(
     readonly configurations: Vectors,
@@ -53,7 +53,7 @@ export class Edges {
     return this.#edges.bytes + this.#sources.bytes + this.#changes.bytes + this.#settled.bytes
   }
 
-  add(source: number, { target, cause, consumes, node, before, after, sent, renaming }: Edge): void {
+  add(source: number, { target, cause, consumes, node, before, after, sent, renaming }: SetEdge): void {
     if (this.#changes.get(before, after) < 0) this.#changes.add(before, after, this.#before.push(before) - 1)
     const at = this.#edges.at(++this.size)
     const { words } = this.#edges
@@ -116,15 +116,15 @@ export class Edges {
     for (let i = 0; i < bits.width; i++) into[i] = renaming ? 0 : set[i]
     if (renaming) {
       for (let i = 0; i < bits.width; i++)
-        for (let word = set[i]; word; word &= word - 1) include(into, symmetry!.bit(lowest(word, i), renaming))
+        for (let word = set[i]; word; word &= word - 1) setBit(into, symmetry!.bit(lowestBit(word, i), renaming))
       if (cause >= 0) cause = symmetry!.bit(cause, renaming)
     }
-    if (this.#edges.words[6 * edge + 2] & 1 && !has(into, cause + 1)) into[cause >> 5] &= ~(1 << cause)
+    if (this.#edges.words[6 * edge + 2] & 1 && !hasBit(into, cause + 1)) into[cause >> 5] &= ~(1 << cause)
     this.configurations.read(this.target(edge), this.locals)
     this.#send(this.sent(edge), into, false)
     for (let i = 0; i < bits.width; i++)
       for (let word = set[i] && set[i] & this.unsettled(edge, i); word; word &= word - 1)
-        this.#answer(edge, lowest(word, i), into)
+        this.#addNewReplies(edge, lowestBit(word, i), into)
     this.#saturate(this.target(edge), into)
   }
 
@@ -136,23 +136,24 @@ export class Edges {
   }
 
   /** Adds the replies that a message in the set gets after a step, unless it got the same ones before. */
-  #answer(edge: number, bit: number, set: Int32Array): void {
+  #addNewReplies(edge: number, bit: number, set: Int32Array): void {
     const { bits, symmetry } = this
     const renaming = this.renaming(edge)
     const change = this.#edges.words[6 * edge + 5]
     const after = bits.reaction(this.locals, renaming ? symmetry!.bit(bit, renaming) : bit)
     const before = bits.knownReaction(this.#before[change], bit)
-    if (after > active && after !== (renaming ? symmetry!.list(before, renaming) : before)) this.#send(after, set, true)
-    else include(this.#settled.words, bit, change * this.#settled.width)
+    if (after > activeReaction && after !== (renaming ? symmetry!.list(before, renaming) : before))
+      this.#send(after, set, true)
+    else setBit(this.#settled.words, bit, change * this.#settled.width)
   }
 
   /** Adds all messages that can be sent without leaving a configuration. */
   #saturate(configuration: number, set: Int32Array): void {
     const { bits, locals } = this
     this.#send(this.repeated(configuration), set, true)
-    while (this.#open.length > 0) {
-      const reaction = bits.reaction(locals, this.#open.pop()!)
-      if (reaction > active) this.#send(reaction, set, true)
+    while (this.#awaitingReplies.length > 0) {
+      const reaction = bits.reaction(locals, this.#awaitingReplies.pop()!)
+      if (reaction > activeReaction) this.#send(reaction, set, true)
     }
   }
 
@@ -161,11 +162,11 @@ export class Edges {
     const sent = lists[list]
     for (let i = 0; i < sent.length; i++) {
       const bit = sent[i]
-      const isThere = has(set, bit)
-      if (isCounted[bit] && (isThere || isRepeated)) include(set, bit + 1)
+      const isThere = hasBit(set, bit)
+      if (isCounted[bit] && (isThere || isRepeated)) setBit(set, bit + 1)
       if (isThere) continue
-      include(set, bit)
-      this.#open.push(bit)
+      setBit(set, bit)
+      this.#awaitingReplies.push(bit)
     }
   }
 }

@@ -24,14 +24,14 @@ const maxStates = { withProofs: 5_000_000, withoutProofs: 100_000 }
 
 export const ignoreMessageBound: FollowUp = async (report, attempt) => {
   const judged = Object.values(report.properties)
-  const bound = (judged.length > 0 ? judged : [report]).map(tooTight).find(Boolean)
+  const bound = (judged.length > 0 ? judged : [report]).map(tooTightBound).find(Boolean)
   if (!bound || (attempt.options.untilViolation && report.verdict === 'violated')) return report
   const cuts = alwaysCutsText(bound)
   const wider = await searchWithout(attempt, report)
-  if (!wider) return undecided(report, `${cuts}, so the check has left out a part of the protocol. Raise that bound.`)
+  if (!wider) return markUnknown(report, `${cuts}, so the check has left out a part of the protocol. Raise that bound.`)
   const verdicts = Object.entries(wider.properties).flatMap(([name, found]) => {
     const known: PropertyReport | undefined = report.properties[name]
-    const isKept = known && (known.trace || (found.verdict === 'unknown' && !tooTight(known)))
+    const isKept = known && (known.trace || (found.verdict === 'unknown' && !tooTightBound(known)))
     return isKept ? [] : [[name, withAnyMessages(name, found, wider, cuts)] as const]
   })
   const shown = withAssumptions({ ...wider, properties: report.properties }, foundAssumptions(report))
@@ -39,7 +39,7 @@ export const ignoreMessageBound: FollowUp = async (report, attempt) => {
   return withWarnings(mergeVerdicts(shown, Object.fromEntries(verdicts)), new Set([warning]))
 }
 
-const tooTight = ({ bounds }: { readonly bounds?: readonly BoundReport[] }): BoundReport | undefined =>
+const tooTightBound = ({ bounds }: { readonly bounds?: readonly BoundReport[] }): BoundReport | undefined =>
   bounds?.find(({ kind, alwaysCuts }) => kind === 'messages' && alwaysCuts)
 
 /** @returns `undefined` if `within` reads message contents, because then no counterexample may leave it */
@@ -67,8 +67,8 @@ function withAnyMessages(name: string, found: PropertyReport, wider: CheckReport
   return isBounded ? found : { ...found, anyMessages: true }
 }
 
-function undecided(report: CheckReport, text: string): CheckReport {
-  const open = Object.entries(report.properties).filter(([, each]) => tooTight(each) && each.verdict !== 'unknown')
+function markUnknown(report: CheckReport, text: string): CheckReport {
+  const open = Object.entries(report.properties).filter(([, each]) => tooTightBound(each) && each.verdict !== 'unknown')
   const verdicts = open.map(([name, each]) => [name, { ...each, verdict: 'unknown', text }] as const)
   const assumed = report.assumed?.filter(({ kind }) => kind !== 'messageBound')
   const merged = mergeVerdicts(withAssumptions({ ...report, assumed }, []), Object.fromEntries(verdicts))

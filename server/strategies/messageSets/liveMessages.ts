@@ -2,30 +2,30 @@
  * Finds the messages that can still have an effect in each configuration, as a compiler finds live variables. Sets are
  * compared by live messages alone. The result is correct for the known edges, and grows with them.
  */
-import type { Edges } from './edges.js'
-import { active, emptySet } from './messageBits.js'
-import { has, include, lowest, Rows } from './rows.js'
+import type { SetEdges } from './edges.js'
+import { activeReaction, emptySet } from './messageBits.js'
+import { hasBit, IntRows, lowestBit, setBit } from './rows.js'
 
 /** Columns of {@link LiveMessages.#marks}. The first is a flag, the others are logical timestamps. */
 const mark = { mustSpread: 0, gathered: 1, grown: 2, revived: 3 } as const
 /** Number of configurations between two yields. */
-const stride = 64
+const configurationsPerYield = 64
 /** A chain of replies longer than this is assumed to have an effect. */
-const longestChain = 4
+const maxReplyChain = 4
 
 export class LiveMessages {
   /** By configuration: the messages that may be in flight, and those of them that are live. */
-  readonly #possible = new Rows()
-  readonly live = new Rows()
-  readonly #marks = new Rows(4)
+  readonly #possible = new IntRows()
+  readonly live = new IntRows()
+  readonly #marks = new IntRows(4)
   /** Number of configuration visits in all updates. */
-  swept = 0
-  #moment = 1
+  visits = 0
+  #timestamp = 1
   #updateBegan = 0
   readonly #set = emptySet()
   readonly #other = emptySet()
 
-  constructor(readonly edges: Edges) {}
+  constructor(readonly edges: SetEdges) {}
 
   get bytes(): number {
     return this.#possible.bytes + this.live.bytes + this.#marks.bytes
@@ -43,7 +43,8 @@ export class LiveMessages {
       words[at + i] |= fresh
       this.noteChange(configuration)
       for (; fresh; fresh &= fresh - 1)
-        if (bits.reaction(locals, lowest(fresh, i)) === active) this.#setLive(configuration, lowest(fresh, i))
+        if (bits.reaction(locals, lowestBit(fresh, i)) === activeReaction)
+          this.#setLive(configuration, lowestBit(fresh, i))
     }
   }
 
@@ -61,19 +62,19 @@ export class LiveMessages {
   /** Spreads the possible messages forwards along the edges, and then the live ones backwards. Yields often. */
   *update(): Generator<void, void> {
     const { size } = this.edges.configurations
-    this.#updateBegan = this.#moment++
+    this.#updateBegan = this.#timestamp++
     for (const isForwards of [true, false]) {
       for (let hasChanged = true; hasChanged;) {
         hasChanged = false
-        for (let at = 0; at < size; at++, this.swept++) {
-          if (isForwards ? this.#spread(at) : this.#gather(size - 1 - at)) hasChanged = true
-          if (at % stride === 0) yield
+        for (let at = 0; at < size; at++, this.visits++) {
+          if (isForwards ? this.#propagatePossible(at) : this.#propagateLive(size - 1 - at)) hasChanged = true
+          if (at % configurationsPerYield === 0) yield
         }
       }
     }
   }
 
-  #spread(configuration: number): boolean {
+  #propagatePossible(configuration: number): boolean {
     if (!this.#marks.get(configuration, mark.mustSpread)) return false
     const { edges } = this
     this.#marks.set(configuration, mark.mustSpread, 0)
@@ -86,18 +87,18 @@ export class LiveMessages {
   }
 
   /** Pulls live messages back from the configuration's successors. @returns `true` if it gained any */
-  #gather(configuration: number): boolean {
+  #propagateLive(configuration: number): boolean {
     const { edges } = this
     const since = this.#marks.get(configuration, mark.gathered)
     for (let edge = edges.first(configuration); edge; edge = edges.next(edge))
-      if (this.#marks.get(edges.target(edge), mark.grown) >= since) this.#gatherAlong(configuration, edge)
-    this.#marks.set(configuration, mark.gathered, this.#moment)
-    const hasGrown = this.#marks.get(configuration, mark.revived) === this.#moment
-    if (hasGrown) this.#moment++
+      if (this.#marks.get(edges.target(edge), mark.grown) >= since) this.#propagateLiveAlong(configuration, edge)
+    this.#marks.set(configuration, mark.gathered, this.#timestamp)
+    const hasGrown = this.#marks.get(configuration, mark.revived) === this.#timestamp
+    if (hasGrown) this.#timestamp++
     return hasGrown
   }
 
-  #gatherAlong(configuration: number, edge: number): void {
+  #propagateLiveAlong(configuration: number, edge: number): void {
     const { edges } = this
     const { bits, symmetry } = edges
     const { width } = bits
@@ -116,14 +117,14 @@ export class LiveMessages {
       const unsettled = edges.unsettled(edge, i)
       if (!renaming) dead &= needed[i] | unsettled
       for (; dead; dead &= dead - 1) {
-        const bit = lowest(dead, i)
+        const bit = lowestBit(dead, i)
         const image = renaming ? symmetry!.bit(bit, renaming) : bit
         const isLive =
-          has(needed, image) ||
-          (unsettled & (1 << bit) && this.#leadsToNeeded(bits.reaction(edges.locals, image), longestChain))
+          hasBit(needed, image) ||
+          (unsettled & (1 << bit) && this.#leadsToNeeded(bits.reaction(edges.locals, image), maxReplyChain))
         if (!isLive) continue
         this.#setLive(configuration, bit)
-        this.#marks.set(configuration, mark.revived, this.#moment)
+        this.#marks.set(configuration, mark.revived, this.#timestamp)
       }
     }
   }
@@ -137,14 +138,14 @@ export class LiveMessages {
   #leadsToNeeded(list: number, steps: number): boolean {
     const { bits, locals } = this.edges
     for (const bit of bits.lists[list])
-      if (steps === 0 || has(this.#other, bit) || this.#leadsToNeeded(bits.reaction(locals, bit), steps - 1))
+      if (steps === 0 || hasBit(this.#other, bit) || this.#leadsToNeeded(bits.reaction(locals, bit), steps - 1))
         return true
     return false
   }
 
   #setLive(configuration: number, bit: number): void {
     const at = this.live.at(configuration, this.edges.bits.width)
-    include(this.live.words, bit, at)
-    this.#marks.set(configuration, mark.grown, this.#moment)
+    setBit(this.live.words, bit, at)
+    this.#marks.set(configuration, mark.grown, this.#timestamp)
   }
 }

@@ -4,7 +4,7 @@ import { grown, PairMemo } from '../../engine/interning/index.js'
 import type { Symmetry } from '../../engine/search/symmetry/symmetry.js'
 import { type Model, nowhere } from '../../engine/semantics/index.js'
 import type { NodeMoves } from './nodeMoves.js'
-import { lowest } from './rows.js'
+import { lowestBit } from './rows.js'
 
 /** Maximum size of a set, in words. Also ends an exchange of ever new messages that changes no node. */
 const maxWords = 256
@@ -12,9 +12,9 @@ const maxWords = 256
 export const emptySet = (): Int32Array => new Int32Array(maxWords)
 
 /** The reaction to a message whose delivery may change the configuration, or consumes it. */
-export const active = 1
+export const activeReaction = 1
 /** The id of the empty list, which is also the reaction to a message that has no effect. */
-export const nothing = 0
+export const noReaction = 0
 const noReactions = new Int32Array(0)
 
 /**
@@ -34,12 +34,12 @@ export class MessageBits {
   readonly lists: (readonly number[])[] = [[], []]
   readonly model: Model
   readonly #bits = new Map<number, number>()
-  readonly #byText = new Map([['', nothing]])
+  readonly #byText = new Map([['', noReaction]])
   readonly #bySent = new WeakMap<readonly number[], number>()
   readonly #joined = new PairMemo()
   /** By local state, and by a bit's index among the bits addressed to that node: the reaction plus 1. */
   readonly #reactions: Int32Array[] = []
-  readonly #places: number[] = []
+  readonly #indexInNode: number[] = []
   /** For each node, the number of bits addressed to it. */
   readonly #counts: Int32Array
   #reactionBytes = 0
@@ -68,7 +68,7 @@ export class MessageBits {
     for (const bit of isCounted ? [first, first + 1] : [first]) {
       this.envelopes.push(envelope)
       this.receivers.push(to)
-      this.#places.push(this.#counts[to]++)
+      this.#indexInNode.push(this.#counts[to]++)
       this.isCounted.push(isCounted)
       this.addressedTo[to][bit >> 5] |= 1 << bit
       this.width = (bit >> 5) + 1
@@ -80,13 +80,13 @@ export class MessageBits {
   /** The bits of a set. */
   in(set: Int32Array): number[] {
     const bits: number[] = []
-    for (let i = 0; i < this.width; i++) for (let word = set[i]; word; word &= word - 1) bits.push(lowest(word, i))
+    for (let i = 0; i < this.width; i++) for (let word = set[i]; word; word &= word - 1) bits.push(lowestBit(word, i))
     return bits
   }
 
   /** The id of the list of those envelopes that enter the network. */
   listOf(sent: readonly number[] | undefined): number {
-    if (!sent?.length) return nothing
+    if (!sent?.length) return noReaction
     return getOrMake(this.#bySent, sent, () =>
       this.intern(sent.flatMap((each) => (this.model.envelopes.entering(each) === nowhere ? [] : this.of(each)))),
     )
@@ -97,7 +97,7 @@ export class MessageBits {
   }
 
   joined(one: number, other: number): number {
-    if (one === nothing) return other
+    if (one === noReaction) return other
     if (this.#joined.get(one, other) < 0)
       this.#joined.add(one, other, this.intern([...this.lists[one], ...this.lists[other]]))
     return this.#joined.get(one, other)
@@ -111,7 +111,7 @@ export class MessageBits {
 
   /** @returns -1 if {@link reaction} has not computed it */
   knownReaction(local: number, bit: number): number {
-    const place = this.#places[bit]
+    const place = this.#indexInNode[bit]
     return local < this.#reactions.length && place < this.#reactions[local].length
       ? this.#reactions[local][place] - 1
       : -1
@@ -120,11 +120,11 @@ export class MessageBits {
   #remember(local: number, bit: number, reaction: number): number {
     while (this.#reactions.length <= local) this.#reactions.push(noReactions)
     const known = this.#reactions[local]
-    if (this.#places[bit] >= known.length) {
+    if (this.#indexInNode[bit] >= known.length) {
       this.#reactions[local] = grown(known, known.length, this.#counts[this.receivers[bit]])
       this.#reactionBytes += this.#reactions[local].byteLength - known.byteLength
     }
-    this.#reactions[local][this.#places[bit]] = reaction + 1
+    this.#reactions[local][this.#indexInNode[bit]] = reaction + 1
     return reaction
   }
 
@@ -132,10 +132,10 @@ export class MessageBits {
     const local = configuration[this.receivers[bit]]
     this.symmetry?.equivariance.verifyDelivery(local, this.envelopes[bit])
     const steps = this.moves.deliveries(configuration, this.envelopes[bit]).map(({ step }) => step!)
-    const replies = steps.reduce((list, { sent }) => this.joined(list, this.listOf(sent)), nothing)
+    const replies = steps.reduce((list, { sent }) => this.joined(list, this.listOf(sent)), noReaction)
     const isActive =
       steps.some(({ next, observations }) => next !== local || observations !== 0) ||
-      (this.isCounted[bit] && replies !== nothing)
-    return this.#remember(local, bit, isActive ? active : replies)
+      (this.isCounted[bit] && replies !== noReaction)
+    return this.#remember(local, bit, isActive ? activeReaction : replies)
   }
 }

@@ -16,10 +16,10 @@ export interface NodeMove extends CodedAction {
 }
 
 /** Heals any partition that the steps of `from` leave behind. A partition only prevents steps, so this is sound. */
-export function healed({ nodes, environment }: Model, configuration: Int32Array): Int32Array {
+export function withoutPartition({ nodes, environment }: Model, configuration: Int32Array): Int32Array {
   const now = configuration[nodes.length]
-  const isParted = environment.at(now, slot.partition) !== 0
-  return isParted ? configuration.with(nodes.length, environment.part(now, 0)) : configuration
+  const isPartitioned = environment.at(now, slot.partition) !== 0
+  return isPartitioned ? configuration.with(nodes.length, environment.part(now, 0)) : configuration
 }
 
 /** Computes what nodes can do in a configuration. Losses and partitions only prevent steps, so they are omitted. */
@@ -33,7 +33,7 @@ export class NodeMoves extends Successors {
   own(configuration: Int32Array): NodeMove[] {
     const moves = this.#load(configuration)
     for (let node = 0; node < this.nodeCount; node++) {
-      const sink = this.#into(moves, node)
+      const sink = this.#sinkInto(moves, node)
       this.expandOwn(node, sink)
       if (this.model.lies.length > 0) this.expandLies(node, sink)
     }
@@ -45,7 +45,7 @@ export class NodeMoves extends Successors {
     const moves = this.#load(configuration)
     const { to } = this.model.envelopes.all[envelope]
     this.network[to] = this.model.mailboxes.with(emptyMailbox, envelope)
-    this.expandMessage(to, 0, this.#into(moves, to, withDuplicates))
+    this.expandMessage(to, 0, this.#sinkInto(moves, to, withDuplicates))
     return moves
   }
 
@@ -55,7 +55,7 @@ export class NodeMoves extends Successors {
     return []
   }
 
-  #into(moves: NodeMove[], node: number, withDuplicates = false) {
+  #sinkInto(moves: NodeMove[], node: number, withDuplicates = false) {
     return {
       successor: (kind: number, a: number, b: number, step: Step | undefined) => {
         if (kind !== ActionKind.lose && (withDuplicates || kind !== ActionKind.duplicate))

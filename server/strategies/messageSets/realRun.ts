@@ -7,21 +7,21 @@ import type { ShownRun } from '../../engine/search/parts.js'
 import type { Search } from '../../engine/search/search.js'
 import { envelopesIn, pathTo } from '../../engine/search/vectorPairs.js'
 import { ActionKind, anyStep, type CodedAction, type Successor, type VectorPair } from '../../engine/semantics/index.js'
-import type { Edges } from './edges.js'
+import type { SetEdges } from './edges.js'
 import { emptySet } from './messageBits.js'
-import { healed, type NodeMove, type NodeMoves } from './nodeMoves.js'
+import { type NodeMove, type NodeMoves, withoutPartition } from './nodeMoves.js'
 import type { SetStore } from './setStore.js'
 
-interface Copy {
+interface MessageCopy {
   readonly envelope: number
   /** The first stage of the path in which this copy is in flight. */
   readonly since: number
   deliveries: number
 }
 
-interface Planned {
+interface PlannedMove {
   readonly move: CodedAction
-  readonly delivered: Copy | undefined
+  readonly delivered: MessageCopy | undefined
 }
 
 /** @returns the run, if it decides the property, and the message types of which the path needs duplicates */
@@ -32,7 +32,7 @@ export function realRun(
   path: StagedPath,
 ): { run?: ShownRun; overused: string[] } {
   const { model, limits } = search
-  const { steps, copies } = new Supply(moves, path)
+  const { steps, copies } = new DeliveryPlanner(moves, path)
   const isSet = model.mailboxes.discipline === 'set'
   const overused = copies.flatMap(({ envelope, deliveries }) =>
     deliveries > 1 && !isSet ? model.envelopes.all[envelope].event.type : [],
@@ -54,7 +54,7 @@ export function realRun(
 export function statesAlong(search: Search, moves: NodeMoves, path: StagedPath): VectorPair[] {
   const bound = new Judge(search.model)
   const configurations = new TupleTree(search.model.width)
-  return follow(search, path.start, new Supply(moves, path).steps, (_, { configuration, network }) =>
+  return follow(search, path.start, new DeliveryPlanner(moves, path).steps, (_, { configuration, network }) =>
     bound.inside(configurations.intern(configuration), configuration, network) ? 'harmless' : undefined,
   )
 }
@@ -63,14 +63,14 @@ export function statesAlong(search: Search, moves: NodeMoves, path: StagedPath):
 function follow(
   { model, successors }: Search,
   start: VectorPair,
-  steps: readonly Planned[][],
+  steps: readonly PlannedMove[][],
   judge: (before: VectorPair, next: Successor) => ReturnType<RunEndings['judge']>,
 ): VectorPair[] {
   const isSet = model.mailboxes.discipline === 'set'
   const states = [start]
-  const isParted = !areEqual(healed(model, start.configuration), start.configuration)
-  const heal: Planned = { move: { kind: ActionKind.heal, a: 0, b: 0 }, delivered: undefined }
-  for (const { move, delivered } of [...(isParted ? [heal] : []), ...steps.flat()]) {
+  const isPartitioned = !areEqual(withoutPartition(model, start.configuration), start.configuration)
+  const heal: PlannedMove = { move: { kind: ActionKind.heal, a: 0, b: 0 }, delivered: undefined }
+  for (const { move, delivered } of [...(isPartitioned ? [heal] : []), ...steps.flat()]) {
     const mustStay = delivered && --delivered.deliveries > 0 && !isSet
     const kinds = delivered ? [...(mustStay ? [ActionKind.duplicate] : []), ActionKind.deliver] : [move.kind]
     const before = states.at(-1)!
@@ -86,10 +86,10 @@ function follow(
 }
 
 /** Plans the steps of a path, inserting send-only steps where a later delivery needs their messages. */
-class Supply {
+class DeliveryPlanner {
   /** The planned steps of each stage. */
-  readonly steps: Planned[][] = []
-  readonly copies: Copy[] = []
+  readonly steps: PlannedMove[][] = []
+  readonly copies: MessageCopy[] = []
   /** By stage: the moves that leave its configuration as it is. */
   readonly #senders: NodeMove[][] = []
 
@@ -102,7 +102,7 @@ class Supply {
     for (const [at, planned] of main.entries()) this.steps[at].push(planned)
   }
 
-  #plan({ configuration, messages, cause, sent, after }: Stage, at: number): Planned {
+  #plan({ configuration, messages, cause, sent, after }: PathStage, at: number): PlannedMove {
     const own = this.moves.own(configuration)
     const all = [...own, ...messages.flatMap((envelope) => this.moves.deliveries(configuration, envelope))]
     this.#senders.push(all.filter((move) => areEqual(move.after, configuration)))
@@ -124,7 +124,7 @@ class Supply {
    * @param mayReuse whether a copy may be delivered again, as a last resort
    * @param sought the latest stage for which each message was sought, to stop cyclic chains of replies
    */
-  #take(envelope: number, stage: number, mayReuse: boolean, sought: Map<number, number>): Copy | undefined {
+  #take(envelope: number, stage: number, mayReuse: boolean, sought: Map<number, number>): MessageCopy | undefined {
     if ((sought.get(envelope) ?? -1) >= stage) return undefined
     sought.set(envelope, stage)
     const find = () =>
@@ -151,7 +151,7 @@ class Supply {
 }
 
 /** A state on a path through message sets, and the step out of it. Messages are envelopes. */
-export interface Stage {
+export interface PathStage {
   readonly configuration: Int32Array
   readonly messages: readonly number[]
   readonly cause: number | undefined
@@ -161,11 +161,11 @@ export interface Stage {
 
 export interface StagedPath {
   readonly start: VectorPair
-  readonly stages: readonly Stage[]
+  readonly stages: readonly PathStage[]
 }
 
 /** The path to a state, followed by the edge `last` unless that is 0. Nodes keep their initial names. */
-export function stagesTo(store: SetStore, edges: Edges, state: number, last: number): StagedPath {
+export function stagesTo(store: SetStore, edges: SetEdges, state: number, last: number): StagedPath {
   const { bits, symmetry } = edges
   const path = pathTo(store, state)
   const start = store.starts[path[0]]
@@ -174,9 +174,9 @@ export function stagesTo(store: SetStore, edges: Edges, state: number, last: num
   let names = bits.model.nodes.map((_, node) => node)
   const envelopeOf = (bit: number) =>
     symmetry?.proofs.renaming.envelope(bits.envelopes[bit], names) ?? bits.envelopes[bit]
-  const stages: Stage[] = []
+  const stages: PathStage[] = []
   for (const [at, edge] of taken.entries()) {
-    const configuration = stages.at(-1)?.after ?? healed(bits.model, start.configuration)
+    const configuration = stages.at(-1)?.after ?? withoutPartition(bits.model, start.configuration)
     store.sets.read(path[at], set, bits.width)
     const messages = bits.in(set).map(envelopeOf)
     const cause = edges.cause(edge) < 0 ? undefined : envelopeOf(edges.cause(edge))

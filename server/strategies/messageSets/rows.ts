@@ -3,17 +3,17 @@
 /** Cached, because look-ups in `Math` are slow while `pure()` replaces `Math.random`. */
 const { clz32 } = Math
 
-export const has = (words: Int32Array, bit: number): boolean => (words[bit >> 5] & (1 << bit)) !== 0
+export const hasBit = (words: Int32Array, bit: number): boolean => (words[bit >> 5] & (1 << bit)) !== 0
 
-export function include(words: Int32Array, bit: number, at = 0): void {
+export function setBit(words: Int32Array, bit: number, at = 0): void {
   words[at + (bit >> 5)] |= 1 << bit
 }
 
 /** The position in a set of the lowest bit of `word`, which is the set's word at `index`. */
-export const lowest = (word: number, index: number): number => 32 * index + 31 - clz32(word & -word)
+export const lowestBit = (word: number, index: number): number => 32 * index + 31 - clz32(word & -word)
 
 /** Rows of equal width in one array, which grows in both directions. New cells are 0. */
-export class Rows {
+export class IntRows {
   words = new Int32Array(0)
   #capacity = 0
 

@@ -23,7 +23,7 @@ export const obstacleToSets = (protocol: Protocol, options: CheckOptions): AnyMe
   protocol.network.order === 'fifo' ? 'fifo' : obstacleToLinks(protocol, options)
 
 /** The properties that a finite run decides, whatever is still in flight. */
-export function scopeOf(protocol: Protocol): string[] {
+export function scopeOfSets(protocol: Protocol): string[] {
   const model = new Model(protocol)
   return propertiesOf(protocol).flatMap(([name, { decidedBy, judges }]) =>
     decidedBy === 'path' || decidedBy === 'deadlock' || judges === 'pairs' || mayPend(model, name) ? [] : [name],
@@ -44,8 +44,8 @@ export function scopeOfLinks(protocol: Protocol): string[] {
 }
 
 /** The properties that sets or links may decide. */
-export const scopeOfBoth = (protocol: Protocol): string[] => [
-  ...new Set([...(protocol.network.order === 'fifo' ? [] : scopeOf(protocol)), ...scopeOfLinks(protocol)]),
+export const scopeOfSetsOrLinks = (protocol: Protocol): string[] => [
+  ...new Set([...(protocol.network.order === 'fifo' ? [] : scopeOfSets(protocol)), ...scopeOfLinks(protocol)]),
 ]
 
 /**
@@ -67,6 +67,6 @@ export const needsSets = (attempt: Attempt, profile: ModelProfile): boolean =>
     !optionForAllStates(attempt.options))
 
 /** Records an obstacle for both message sets and proofs: what rules out the former rules out the latter. */
-export function noteForBoth({ evidence }: Attempt, reason: string, names?: readonly string[]): void {
+export function noteForSetsAndProofs({ evidence }: Attempt, reason: string, names?: readonly string[]): void {
   for (const search of ['messageSets', 'proofs'] as const) evidence.obstacles.note(search, reason, names)
 }

@@ -28,20 +28,20 @@ export const messageSets: SearchExtension = {
           },
         },
       ],
-      schedule: (_, expander) => new Passes(expander),
+      schedule: (_, expander) => new SetSchedule(expander),
       chooseRun: shorterRun,
     })
   },
 }
 
 /** Number of states to expand between two checks of the time. */
-const stride = 16
+const statesPerYield = 16
 
 /**
  * Expands message sets breadth-first, assuming that messages are dead until a step shows otherwise. When no state is
  * left, it updates the live messages and repeats the affected comparisons. It is done when that adds no state.
  */
-class Passes implements Schedule {
+class SetSchedule implements Schedule {
   readonly kind = 'other'
   depth = 0
   #isDone = false
@@ -55,7 +55,7 @@ class Passes implements Schedule {
 
   get work(): number {
     const { search, store, edges, messages, task } = this.expander
-    const generated = 2 * edges.applied + 10 * edges.size + (store.compared + messages.swept) / 16
+    const generated = 2 * edges.applied + 10 * edges.size + (store.comparisons + messages.visits) / 16
     return task.earlierWork + workOf({ generated, localSteps: search.model.localStates.computed })
   }
 
@@ -70,12 +70,12 @@ class Passes implements Schedule {
       for (let level = 1; expander.cursor < store.size; level++) {
         this.depth = Math.max(this.depth, level)
         for (const end = store.size; expander.cursor < end; yield)
-          expander.advance(Math.min(end, expander.cursor + stride))
+          expander.advance(Math.min(end, expander.cursor + statesPerYield))
       }
       yield* expander.messages.update()
       for (let state = 0; state < expander.cursor; state++) {
         expander.expand(state, true)
-        if (state % stride === 0) yield
+        if (state % statesPerYield === 0) yield
       }
     }
     this.#isDone = !search.stopped

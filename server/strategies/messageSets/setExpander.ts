@@ -14,12 +14,12 @@ import {
   type StateVectors,
   type VectorPair,
 } from '../../engine/semantics/index.js'
-import { Edges, SetSymmetry } from './edges.js'
+import { SetEdges, SetSymmetry } from './edges.js'
 import { LiveMessages } from './liveMessages.js'
-import { active, emptySet, MessageBits, nothing } from './messageBits.js'
-import { healed, type NodeMove, NodeMoves } from './nodeMoves.js'
+import { activeReaction, emptySet, MessageBits, noReaction } from './messageBits.js'
+import { type NodeMove, NodeMoves, withoutPartition } from './nodeMoves.js'
 import { realRun, stagesTo } from './realRun.js'
-import { has, lowest, Rows } from './rows.js'
+import { hasBit, IntRows, lowestBit } from './rows.js'
 import { SetJudge } from './setJudge.js'
 import type { SetStore } from './setStore.js'
 import type { SetTask } from './task.js'
@@ -32,17 +32,17 @@ const outside = -1
 export class SetExpander implements Expander {
   readonly isConsistent = true
   cursor = 0
-  readonly edges: Edges
+  readonly edges: SetEdges
   readonly messages: LiveMessages
   readonly #moves: NodeMoves
   readonly #bits: MessageBits
   readonly #judge: SetJudge
   /** The configurations after steps. For each, `#targets` has its representative plus 1 or `outside`, and the renaming. */
   readonly #reached: TupleTree
-  readonly #targets = new Rows(2)
-  readonly #phases = new Rows()
+  readonly #targets = new IntRows(2)
+  readonly #phases = new IntRows()
   /** By configuration: the messages whose edges are known. */
-  readonly #tried = new Rows()
+  readonly #tried = new IntRows()
   readonly #runs = new Map<string, ShownRun>()
   readonly #set = emptySet()
   readonly #successor = emptySet()
@@ -58,7 +58,7 @@ export class SetExpander implements Expander {
     const { model } = search
     this.#moves = new NodeMoves(model)
     this.#bits = new MessageBits(this.#moves, task.counted, symmetry)
-    this.edges = new Edges(store.configurations, this.#bits, symmetry && new SetSymmetry(symmetry, this.#bits))
+    this.edges = new SetEdges(store.configurations, this.#bits, symmetry && new SetSymmetry(symmetry, this.#bits))
     this.messages = new LiveMessages(this.edges)
     this.#judge = new SetJudge(search, task)
     this.#reached = new TupleTree(model.width)
@@ -77,7 +77,7 @@ export class SetExpander implements Expander {
     search.border.forget()
     for (const { property } of search.findings) this.#judge.skip(property)
     for (const [state, { configuration: given, network }] of store.starts.entries()) {
-      const locals = healed(search.model, given)
+      const locals = withoutPartition(search.model, given)
       const configuration = store.configuration(state)
       const sent = [...network].flatMap((mailbox) => envelopesIn(search.model, mailbox))
       this.#enter({ configuration, locals, network: this.#empty }, state, 0)
@@ -94,18 +94,18 @@ export class SetExpander implements Expander {
     }
   }
 
-  /** @param isAgain `true` to follow only the edges to configurations in which more messages have become live */
-  expand(state: number, isAgain: boolean): void {
+  /** @param isRevisit `true` to follow only the edges to configurations in which more messages have become live */
+  expand(state: number, isRevisit: boolean): void {
     const { search, store, edges, messages } = this
     if (!store.isKept(state)) return
     const configuration = store.configuration(state)
     const [set, successor] = [this.#set, this.#successor]
     store.sets.read(state, set, this.#bits.width)
-    if (!isAgain) this.#addEdges(state, configuration)
+    if (!isRevisit) this.#addEdges(state, configuration)
     for (let edge = edges.first(configuration); edge && !search.stopped; edge = edges.next(edge)) {
       const cause = edges.cause(edge)
       const target = edges.target(edge)
-      if ((cause >= 0 && !has(set, cause)) || (isAgain && !messages.isRevived(target))) continue
+      if ((cause >= 0 && !hasBit(set, cause)) || (isRevisit && !messages.isRevived(target))) continue
       search.generated++
       edges.apply(edge, set, successor)
       messages.note(target, successor)
@@ -134,9 +134,9 @@ export class SetExpander implements Expander {
     const { words } = this.#tried
     for (let i = 0; i < width; i++) {
       for (let fresh = this.#set[i] & ~words[at + i]; fresh; fresh &= fresh - 1) {
-        const bit = lowest(fresh, i)
+        const bit = lowestBit(fresh, i)
         const envelope = bits.envelopes[bit]
-        if (bits.reaction(locals, bit) !== active || bits.of(envelope) !== bit) continue
+        if (bits.reaction(locals, bit) !== activeReaction || bits.of(envelope) !== bit) continue
         for (const move of this.#moves.deliveries(locals, envelope, bits.isCounted[bit])) {
           if (move.step?.observations) this.symmetry?.observers.verify(locals, move.step.observations)
           this.#addEdge(state, move, bit)
@@ -150,7 +150,7 @@ export class SetExpander implements Expander {
     const { search, store, edges } = this
     if (search.stopped) return
     const reached = this.#reached.intern(move.after)
-    if (this.#targets.get(reached) === 0) this.#locate(reached, move)
+    if (this.#targets.get(reached) === 0) this.#checkBound(reached, move)
     if (this.#targets.get(reached) === outside) {
       search.outside++
       if (search.judge.judgesSteps)
@@ -180,7 +180,7 @@ export class SetExpander implements Expander {
     this.#enter({ configuration: target, locals: move.after, network }, state, edges.size)
   }
 
-  #locate(reached: number, { after }: NodeMove): void {
+  #checkBound(reached: number, { after }: NodeMove): void {
     const { model, border } = this.search
     if (this.#judge.isInside(after, this.#empty)) {
       const represented = this.edges.symmetry?.represent(this.#pair(after))
@@ -205,7 +205,7 @@ export class SetExpander implements Expander {
     if (search.judge.judgesSteps) this.#judgeStep(entered, entered, state, edge)
     if (search.stopped) return
     symmetry?.equivariance.verify(locals, this.#empty)
-    let repeated = nothing
+    let repeated = noReaction
     for (const { after, step } of this.#moves.own(locals))
       if (areEqual(after, locals)) repeated = this.#bits.joined(repeated, this.#bits.listOf(step?.sent))
     this.edges.setRepeated(configuration, repeated)

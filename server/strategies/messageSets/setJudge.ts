@@ -8,14 +8,14 @@ import type { Search } from '../../engine/search/search.js'
 import { type Model, StateFunction, type StateVectors, Views, watchObject } from '../../engine/semantics/index.js'
 import type { CoveringTask } from './task.js'
 
-interface Test {
+interface PropertyTest {
   readonly name: string
   readonly of: 'state' | 'step' | 'deadlock'
   decides(before: StateVectors, after: StateVectors): boolean
 }
 
 /** Hides the messages that a node holds back in the middle of a step, so that `within` cannot bound their number. */
-class WithoutHeld extends Views {
+class ViewsWithoutHeldMessages extends Views {
   override messagesWithHeld(network: Int32Array): EnvelopeView[] {
     return this.messages(network)
   }
@@ -26,7 +26,7 @@ class WithoutHeld extends Views {
  * action of a step, because the search knows neither the real network nor all actions.
  */
 export class SetJudge {
-  #tests: readonly Test[]
+  #tests: readonly PropertyTest[]
   readonly #closed = new Set<string>()
   readonly #views: Views
   readonly #within: StateFunction<boolean> | undefined
@@ -37,7 +37,7 @@ export class SetJudge {
     readonly task: CoveringTask,
   ) {
     const { model } = search
-    this.#views = new WithoutHeld(model)
+    this.#views = new ViewsWithoutHeldMessages(model)
     this.#within = task.within && new StateFunction(this.#views, task.within, truthOf)
     const declared = unprepared(model.protocol).within
     this.#isCertainCut = declared && excludesWithAnyMessages(declared)
@@ -55,7 +55,7 @@ export class SetJudge {
     this.#views.forget()
     if (!within || evaluate('within', () => within.at(locals, empty))) return true
     if (this.#views.networkRead && !this.#isCertainCut?.(this.#views.of(locals, empty)))
-      this.task.hasDoubtfulCuts = true
+      this.task.mayHaveMissedStates = true
     return false
   }
 
@@ -64,7 +64,7 @@ export class SetJudge {
   }
 
   /** Names of the open properties that are decided by a step, by the state after it, or by a deadlock there. */
-  decided(by: Test['of'], before: StateVectors, after: StateVectors): string[] {
+  decided(by: PropertyTest['of'], before: StateVectors, after: StateVectors): string[] {
     const found: string[] = []
     for (const { name, of, decides } of this.#tests) {
       if (of !== by) continue
@@ -93,7 +93,7 @@ export class SetJudge {
   }
 }
 
-function testOf(model: Model, views: Views, name: string, property: KnownProperty): Test['decides'] {
+function testOf(model: Model, views: Views, name: string, property: KnownProperty): PropertyTest['decides'] {
   if (property.kind === 'noDeadlock') return () => true
   if (property.decidedBy === 'state' || property.kind === 'quiescent') {
     const predicate = new StateFunction(views, property.predicate, truthOf)

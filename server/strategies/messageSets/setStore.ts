@@ -2,8 +2,8 @@ import { TupleTree } from '../../engine/interning/index.js'
 import type { StateStore } from '../../engine/search/parts.js'
 import { RecordFiles } from '../../engine/search/storage/recordFiles.js'
 import { copyOf, emptyMailbox, type Model, type VectorPair } from '../../engine/semantics/index.js'
-import { healed } from './nodeMoves.js'
-import { Rows } from './rows.js'
+import { withoutPartition } from './nodeMoves.js'
+import { IntRows } from './rows.js'
 
 /** `next`: the next kept state of the same configuration plus 1, or {@link covered}. */
 const column = { configuration: 0, predecessor: 1, edge: 2, next: 3 } as const
@@ -22,13 +22,13 @@ export class SetStore implements StateStore {
   readonly configurations: TupleTree
   /** The real initial states, which have the first numbers. */
   readonly starts: VectorPair[] = []
-  readonly sets = new Rows()
+  readonly sets = new IntRows()
   size = 0
   /** Number of comparisons of two sets. */
-  compared = 0
-  readonly #states = new Rows(4)
+  comparisons = 0
+  readonly #states = new IntRows(4)
   /** By configuration: the first state of its list, plus 1. */
-  readonly #heads = new Rows()
+  readonly #heads = new IntRows()
 
   constructor(readonly model: Model) {
     this.configurations = new TupleTree(model.width)
@@ -66,7 +66,7 @@ export class SetStore implements StateStore {
 
   add(state: VectorPair): void {
     this.starts.push(copyOf(state))
-    this.append(this.configurations.intern(healed(this.model, state.configuration)), -1, 0)
+    this.append(this.configurations.intern(withoutPartition(this.model, state.configuration)), -1, 0)
   }
 
   /** Adds a state, whose set the caller writes. @returns its number */
@@ -81,7 +81,7 @@ export class SetStore implements StateStore {
   }
 
   /** Whether a stored state has all live messages of a set. Drops states whose live messages are a strict subset. */
-  covers(configuration: number, set: Int32Array, live: Rows, width: number): boolean {
+  covers(configuration: number, set: Int32Array, live: IntRows, width: number): boolean {
     const mask = live.at(configuration, width)
     let previous = -1
     for (let state = this.#heads.get(configuration) - 1; state >= 0;) {
@@ -94,7 +94,7 @@ export class SetStore implements StateStore {
         lacked |= different & set[i]
         extra |= different & ~set[i]
       }
-      this.compared++
+      this.comparisons++
       if (!lacked) return true
       const next = this.#states.get(state, column.next)
       // An initial state stays, because no step would bring it back if one of its messages turns out to be live.

@@ -15,7 +15,7 @@ import { awaitedNames } from '../../engine/properties/index.js'
 import { defaultMemory, doValuesRise, optionForAllStates } from '../../engine/search/index.js'
 import { CoveringAttempt, noteFailure, turnsWithoutBound } from './coveringAttempt.js'
 import { noteBeyondProofs } from './proofs/scope.js'
-import { needsSets, noteForBoth, obstacleToSets, scopeOf, scopeOfBoth } from './scope.js'
+import { needsSets, noteForSetsAndProofs, obstacleToSets, scopeOfSets, scopeOfSetsOrLinks } from './scope.js'
 import { SetTask } from './task.js'
 
 /** Decides safety for any number of messages. It may be finite where the full search is not, and vice versa. */
@@ -27,7 +27,7 @@ export class MessageSets extends Strategy {
   static override isRuledOut(attempt: Attempt): boolean {
     const obstacle = obstacleToSets(attempt.protocol, attempt.options)
     if (obstacle === 'fifo') attempt.evidence.obstacles.note('proofs', obstacleText(obstacle))
-    else if (obstacle) noteForBoth(attempt, obstacleText(obstacle))
+    else if (obstacle) noteForSetsAndProofs(attempt, obstacleText(obstacle))
     return obstacle !== undefined
   }
 
@@ -72,21 +72,23 @@ export class MessageSets extends Strategy {
     const { protocol, options } = attempt
     const { obstacles } = attempt.evidence
     const option = optionForAllStates(options)
-    if (option) noteForBoth(attempt, `\`${option}\` asks for all states`)
+    if (option) noteForSetsAndProofs(attempt, `\`${option}\` asks for all states`)
     const beyond = (scope: readonly string[]) =>
       Object.keys(protocol.properties).filter((name) => !scope.includes(name))
-    obstacles.note('messageSets', obstacleText('property'), beyond(pure(() => scopeOfBoth(protocol))))
+    obstacles.note('messageSets', obstacleText('property'), beyond(pure(() => scopeOfSetsOrLinks(protocol))))
     obstacles.note('proofs', obstacleText('property'), beyond(this.#scope))
     noteBeyondProofs(protocol, obstacles)
     if (!this.#sets) return
-    const { abandoned, hasDoubtfulCuts } = this.#sets.options.task
-    noteForBoth(attempt, 'the property depends on the messages in flight, or on the action of a step', [...abandoned])
-    if (hasDoubtfulCuts) obstacles.note('messageSets', '`within` reads the messages in flight')
+    const { abandoned, mayHaveMissedStates } = this.#sets.options.task
+    noteForSetsAndProofs(attempt, 'the property depends on the messages in flight, or on the action of a step', [
+      ...abandoned,
+    ])
+    if (mayHaveMissedStates) obstacles.note('messageSets', '`within` reads the messages in flight')
     obstacles.note('messageSets', unfinished, this.#scope)
   }
 
   get #scope(): readonly string[] {
-    this.#knownScope ??= pure(() => scopeOf(this.attempt.protocol))
+    this.#knownScope ??= pure(() => scopeOfSets(this.attempt.protocol))
     return this.#knownScope
   }
 

@@ -7,7 +7,7 @@ export interface CoveringTask extends SearchTask {
   readonly within: Protocol['within']
   readonly abandoned: Set<string>
   /** Whether `within` has excluded a configuration that it might admit with other messages in flight. */
-  hasDoubtfulCuts: boolean
+  mayHaveMissedStates: boolean
 }
 
 /** Models the network as a set of messages. That is fast, but decides only safety, and only without `fifo`. */
@@ -17,7 +17,7 @@ export class SetTask implements CoveringTask {
   /** The message types that a delivery consumes. All others may arrive any number of times. */
   readonly counted = new Set<string>()
   readonly abandoned = new Set<string>()
-  hasDoubtfulCuts = false
+  mayHaveMissedStates = false
   /** Work of the searches before the last restart; see `workOf`. */
   earlierWork = 0
 
@@ -25,7 +25,7 @@ export class SetTask implements CoveringTask {
 }
 
 /** Decides when a link widens a repeated message into a star. Any choice is sound. */
-export interface Precision {
+export interface LinkPrecision {
   /** A message is tracked exactly until some link has held more copies than this. */
   readonly certainCopies: number
   /** Whether, after that, a link without a certain copy still tracks the first one exactly. */
@@ -33,7 +33,7 @@ export interface Precision {
 }
 
 /** Tried in order. The first has the fewest states; the second knows that a rarely resent message arrives. */
-export const precisions: readonly Precision[] = [
+export const precisions: readonly LinkPrecision[] = [
   { certainCopies: 1, keepsFirstCopy: false },
   { certainCopies: 3, keepsFirstCopy: true },
 ]
@@ -42,10 +42,10 @@ export const precisions: readonly Precision[] = [
 export class LinkTask implements CoveringTask {
   readonly overapproximates = true
   readonly abandoned = new Set<string>()
-  hasDoubtfulCuts = false
+  mayHaveMissedStates = false
 
   constructor(
     readonly within: Protocol['within'],
-    readonly precision: Precision,
+    readonly precision: LinkPrecision,
   ) {}
 }

@@ -27,7 +27,7 @@ abstract class ReducedSearch extends Strategy {
   }
 
   /** Whether a candidate is worth a search. @param factor the shrinkage needed, if the states do not fit */
-  protected pays(_candidate: Reductions, _factor?: number): boolean {
+  protected paysOff(_candidate: Reductions, _factor?: number): boolean {
     return true
   }
 
@@ -54,8 +54,10 @@ abstract class ReducedSearch extends Strategy {
   }
 
   override lastTurns({ statistics, limits, estimate }: CheckReport): LastTurns | undefined {
-    const lacksRoom = limits.some(({ limit }) => limit === 'memory' || limit === 'states' || limit === 'fingerprints')
-    if (!lacksRoom || statistics.distinct < this.attempt.thresholds.some) return undefined
+    const hitSizeLimit = limits.some(
+      ({ limit }) => limit === 'memory' || limit === 'states' || limit === 'fingerprints',
+    )
+    if (!hitSizeLimit || statistics.distinct < this.attempt.thresholds.some) return undefined
     const factor = estimate?.states && 1 + estimate.states[0] / statistics.distinct
     const isWanted = () => this.#isWanted(this.attempt.options.reductions === 'auto' ? 1 : factor)
     return { maxWork: 2.2 * workOf(statistics), isWanted, isOpen: () => true }
@@ -78,7 +80,7 @@ abstract class ReducedSearch extends Strategy {
   }
 
   #isWanted(factor?: number): boolean {
-    return !this.#report && this.candidates.length > 0 && this.pays(this.candidates[0], factor)
+    return !this.#report && this.candidates.length > 0 && this.paysOff(this.candidates[0], factor)
   }
 
   #begin(): Turns {
@@ -115,7 +117,7 @@ export class Symmetry extends ReducedSearch {
   }
 
   /** A few renamings save no time, but they may save enough memory. */
-  protected override pays({ symmetry }: Reductions, factor = this.attempt.thresholds.renamings): boolean {
+  protected override paysOff({ symmetry }: Reductions, factor = this.attempt.thresholds.renamings): boolean {
     return renamingsOf(this.attempt.protocol, symmetry as string[]) >= factor
   }
 }

@@ -16,9 +16,9 @@ import { midStepOf, withMidStep } from '../../engine/semantics/index.js'
 import { whyNoReduction } from './refusals.js'
 import { verify } from './verify.js'
 
-type Search = (attempt: Attempt) => Promise<CheckReport>
+type SearchFunction = (attempt: Attempt) => Promise<CheckReport>
 
-export async function withNamedReductions(attempt: Attempt, search: Search): Promise<CheckReport> {
+export async function withNamedReductions(attempt: Attempt, search: SearchFunction): Promise<CheckReport> {
   const { protocol, options } = attempt
   const { reductions, cluster } = options
   if (typeof reductions === 'object')
@@ -39,7 +39,7 @@ export async function withNamedReductions(attempt: Attempt, search: Search): Pro
  * The core refuses a reduction for a whole level, although part of the level may decide all properties. So retry with
  * the direct expander, which stops at its last finding. Its runs are real even if the nodes are not symmetric.
  */
-async function withFallbacks(attempt: Attempt, search: Search): Promise<CheckReport> {
+async function withFallbacks(attempt: Attempt, search: SearchFunction): Promise<CheckReport> {
   const { reductions, complete, depth = Number.POSITIVE_INFINITY } = attempt.options
   const { symmetry, partialOrder } = (reductions ?? {}) as Reductions
   const withOptions = (options: SearchOptions) => ({ ...attempt, options: { ...attempt.options, ...options } })

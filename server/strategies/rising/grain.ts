@@ -34,9 +34,9 @@ import {
   type VectorPair,
   Views,
 } from '../../engine/semantics/index.js'
-import { inBatches, Occasions } from './occasions.js'
+import { LinearPiece } from './linearPiece.js'
+import { inBatches, ProbeSites } from './probeSites.js'
 import { statesOnGrain } from './relativeReduction.js'
-import { Piece } from './thresholds.js'
 
 /** Maximum runs of the author's code for steps, and again for properties, in one pass over the states. */
 const maxTries = 100_000
@@ -44,26 +44,26 @@ const maxTries = 100_000
  * How many offsets are tried within the common divisor of the time constants (the grain): this many evenly spaced ones,
  * and this many that numbers in the code suggest.
  */
-const maxMoments = 12
+const maxOffsets = 12
 /** States are visited in strides of this prime, so that the tries reach all depths. */
-const stride = 1_000_003
+const scatterStride = 1_000_003
 
 /** Numbers that depend on time: times themselves, or the durations that machines keep under one key. */
-interface Quantity {
+interface TimeQuantity {
   readonly parts: MovedParts
   readonly steps: DisplacedSteps
   /** Change of the quantity per millisecond. */
   readonly rate: number
 }
 
-export class Grain {
+export class TimeGrain {
   /** Whether a machine or monitor takes a transition on a strict time comparison, such as `readClock() > until`. */
   isStrict = false
   readonly #model: Model
   readonly #views: Views
   /** Quantities by the key that holds the duration; the empty key stands for times themselves. */
-  readonly #quantities = new Map<string, Quantity>()
-  readonly #moments = new Map<number, readonly number[]>()
+  readonly #quantities = new Map<string, TimeQuantity>()
+  readonly #offsets = new Map<number, readonly number[]>()
   #numbersInCode: readonly number[] | undefined
   #tries = 0
 
@@ -84,20 +84,20 @@ export class Grain {
   /** Probes the states until it learns nothing new. Yields often. */
   *probe(): Generator<void, void> {
     // Stop once the common divisor of the time constants is 2 ms or less: that needs the finest tick anyway.
-    for (let known = ''; known !== this.#knowledge && this.ms > 2;) {
-      known = this.#knowledge
+    for (let known = ''; known !== this.#progressKey && this.ms > 2;) {
+      known = this.#progressKey
       const starts = pure(() => this.#probeStarts())
       const states = yield* statesOnGrain(this.search, starts, this.ms)
-      const occasions = new Occasions(this.#model, this.properties)
+      const sites = new ProbeSites(this.#model, this.properties)
       const settled = new Set<string>()
       yield* this.#visit(states, (state) =>
-        occasions.newSteps(state, (local, cause) => this.#probeStep(occasions, local, cause)),
+        sites.newSteps(state, (local, cause) => this.#probeStep(sites, local, cause)),
       )
-      if (occasions.functions.length > 0) {
-        yield* this.#visit(states, (state) => this.#probeFunctions(occasions, state, settled))
+      if (sites.functions.length > 0) {
+        yield* this.#visit(states, (state) => this.#probeFunctions(sites, state, settled))
       }
-      if (occasions.transitions.length > 0 || this.#observersSeeTime) {
-        yield* this.#visit(states, (state) => this.#probeTransitions(occasions, state))
+      if (sites.transitions.length > 0 || this.#observersSeeTime) {
+        yield* this.#visit(states, (state) => this.#probeTransitions(sites, state))
       }
     }
   }
@@ -107,7 +107,7 @@ export class Grain {
     this.#tries = 0
     return inBatches(states.keys(), (index) => {
       if (this.#tries >= maxTries || this.ms <= 2) return false
-      probe(this.#stateAt(states[(index * stride) % states.length]))
+      probe(this.#stateAt(states[(index * scatterStride) % states.length]))
       return true
     })
   }
@@ -140,7 +140,7 @@ export class Grain {
     return new Set(pure(() => [...locals].map(outlineOf)))
   }
 
-  get #knowledge(): string {
+  get #progressKey(): string {
     return `${this.ms} ${this.#quantities.size}`
   }
 
@@ -158,15 +158,15 @@ export class Grain {
     return normal.loaded
   }
 
-  #areWhole(times: readonly number[]): boolean {
+  #areOnGrain(times: readonly number[]): boolean {
     return times.every((time) => time % this.ms === 0)
   }
 
-  #isWhole(state: VectorPair): boolean {
-    return this.#areWhole(this.#model.times!.parts.ofState(state))
+  #isOnGrain(state: VectorPair): boolean {
+    return this.#areOnGrain(this.#model.times!.parts.ofState(state))
   }
 
-  #divide(constants: readonly number[]): void {
+  #refineBy(constants: readonly number[]): void {
     for (const constant of constants) {
       this.ms = Number.isInteger(constant) ? greatestCommonDivisor(this.ms, Math.abs(constant)) : 1
     }
@@ -180,50 +180,51 @@ export class Grain {
     for (let number = 0; number < states.size && states.predecessor(number) < 0; number++) {
       const state = this.#stateAt(number)
       const lists = nodes.map((_, node) => localStates.all[state.configuration[node]].timerList)
-      if (number > 0 && !this.#areWhole(lists.map((list) => list.clock / 1000))) continue
+      if (number > 0 && !this.#areOnGrain(lists.map((list) => list.clock / 1000))) continue
       const exact = lists.flatMap(({ timers }) => timers).filter(({ left }) => left!.turn !== undefined)
-      this.#divide([...times!.parts.ofState(state), ...exact.map(({ left }) => left!.latest * clock!.tick)])
+      this.#refineBy([...times!.parts.ofState(state), ...exact.map(({ left }) => left!.latest * clock!.tick)])
       starts.push(number)
     }
     return starts
   }
 
-  #probeStep(occasions: Occasions, local: number, cause: Cause): void {
-    const event = occasions.eventOf(local, cause)
-    const seen = ({ parts }: Quantity) => [...parts.ofLocal(local), ...parts.numbers.in(event)]
+  #probeStep(sites: ProbeSites, local: number, cause: Cause): void {
+    const event = sites.eventOf(local, cause)
+    const seen = ({ parts }: TimeQuantity) => [...parts.ofLocal(local), ...parts.numbers.in(event)]
     const times = this.#quantities.get('')!
-    if (!this.#areWhole(seen(times))) return
+    if (!this.#areOnGrain(seen(times))) return
     const outcomes = times.steps.take(local, cause)
-    if (outcomes) this.#divide(times.parts.numbers.in(times.steps.run(local, cause)))
+    if (outcomes) this.#refineBy(times.parts.numbers.in(times.steps.run(local, cause)))
     for (const { turned, timersSet } of outcomes ?? []) {
-      this.#divide([turned / 1000, ...timersSet.flatMap(({ delay }) => endsOf(delay))])
+      this.#refineBy([turned / 1000, ...timersSet.flatMap(({ delay }) => endsOf(delay))])
     }
-    for (const { piece, steps, by } of this.#move(seen, ({ steps }, by) => steps.run(local, cause, by))) {
-      this.isStrict ||= this.#isOpen(piece) && steps.take(local, cause, by(1))?.some(({ handled }) => handled) === true
+    for (const { piece, steps, by } of this.#probeShifts(seen, ({ steps }, by) => steps.run(local, cause, by))) {
+      this.isStrict ||=
+        this.#isStrictAtEnds(piece) && steps.take(local, cause, by(1))?.some(({ handled }) => handled) === true
     }
   }
 
   /** @param settled configurations in which no function has read the network */
-  #probeFunctions(occasions: Occasions, state: VectorPair, settled: Set<string>): void {
+  #probeFunctions(sites: ProbeSites, state: VectorPair, settled: Set<string>): void {
     const configuration = state.configuration.join()
     if (settled.has(configuration)) return
-    if (!this.#isWhole(state)) return
+    if (!this.#isOnGrain(state)) return
     this.#views.forget()
     const view = this.#views.of(state.configuration, state.network)
-    this.#move(
+    this.#probeShifts(
       ({ parts }) => parts.ofState(state),
       ({ parts }, by) => {
         const moved = displacedView(view, parts.numbers, by) as never
-        return occasions.functions.map(([name, of]) => occasions.outcomeOf(name, () => of(moved)))
+        return sites.functions.map(([name, of]) => sites.outcomeOf(name, () => of(moved)))
       },
     )
     if (!this.#views.networkRead) settled.add(configuration)
   }
 
   /** Probes how `step` properties and observers treat the steps out of a state. */
-  #probeTransitions(occasions: Occasions, before: VectorPair): void {
+  #probeTransitions(sites: ProbeSites, before: VectorPair): void {
     const model = this.#model
-    if (!this.#isWhole(before)) return
+    if (!this.#isOnGrain(before)) return
     const { successors } = this.search
     copyInto(successors, before)
     const found = mapSteps(successors, (coded, step) => ({
@@ -233,14 +234,14 @@ export class Grain {
     }))
     for (const { after, action, observations } of found) {
       if (observations) this.#probeObservers(before, observations)
-      if (occasions.transitions.length === 0 || !this.#isWhole(after)) continue
+      if (sites.transitions.length === 0 || !this.#isOnGrain(after)) continue
       const views = [before, after].map(({ configuration, network }) => this.#views.of(configuration, network))
-      this.#move(
+      this.#probeShifts(
         ({ parts }) => [...parts.ofState(before), ...parts.ofState(after)],
         ({ parts: { numbers } }, by) => {
           const [from, to] = views.map((view) => displacedView(view, numbers, by) as never)
           const moved = numbers.moved(action, by)
-          return occasions.transitions.map(([name, of]) => occasions.outcomeOf(name, () => of(from, to, moved)))
+          return sites.transitions.map(([name, of]) => sites.outcomeOf(name, () => of(from, to, moved)))
         },
       )
     }
@@ -251,8 +252,8 @@ export class Grain {
     for (const [index, observer] of observers.all.entries()) {
       const state = configuration[observers.first + index]
       if (!this.properties.includes(observer.property)) continue
-      this.#divide(times!.parts.ofObserver(index, observers.after(index, state, observations)))
-      const moves = this.#move(
+      this.#refineBy(times!.parts.ofObserver(index, observers.after(index, state, observations)))
+      const moves = this.#probeShifts(
         ({ parts }) => [...parts.ofObserver(index, state), ...parts.ofObserved(observations)],
         ({ parts }, by) => {
           const after = observers.after(index, parts.observer(index, state, by), parts.observed(observations, by))
@@ -261,7 +262,9 @@ export class Grain {
       )
       this.isStrict ||= moves.some(({ piece, parts, by }) => {
         const before = parts.observer(index, state, by(1))
-        return this.#isOpen(piece) && observers.after(index, before, parts.observed(observations, by(1))) !== before
+        return (
+          this.#isStrictAtEnds(piece) && observers.after(index, before, parts.observed(observations, by(1))) !== before
+        )
       })
     }
   }
@@ -273,17 +276,17 @@ export class Grain {
    * @param run result of the code with moved numbers
    * @returns the moves without a threshold
    */
-  #move(seen: (of: Quantity) => readonly number[], run: (of: Quantity, by: Displacement) => unknown) {
+  #probeShifts(seen: (of: TimeQuantity) => readonly number[], run: (of: TimeQuantity, by: Displacement) => unknown) {
     const whole = []
     for (const quantity of [...this.#quantities.values()]) {
       for (const number of new Set(seen(quantity))) {
         if (this.ms <= 2) return []
         const by = (later: number) => (other: number) => (other === number ? later * quantity.rate : 0)
-        const piece = new Piece((later) => {
+        const piece = new LinearPiece((later) => {
           this.#tries++
           return run(quantity, by(later))
         })
-        const end = piece.endAmong(this.#momentsInGrain())
+        const end = piece.endAmong(this.#offsetsInGrain())
         // Clocks show whole milliseconds, so `<= 24` equals `< 25`. Take the constant that gives the larger common
         // divisor.
         if (end) this.ms = Math.max(greatestCommonDivisor(this.ms, end), greatestCommonDivisor(this.ms, end + 1))
@@ -297,12 +300,12 @@ export class Grain {
   }
 
   /** Whether the code behaves differently at offset 0 or `this.ms` than in between, as a strict comparison does. */
-  #isOpen(piece: Piece): boolean {
+  #isStrictAtEnds(piece: LinearPiece): boolean {
     return !piece.has(0) || !piece.has(this.ms)
   }
 
   /** Tracks as a duration each number that varies with a time but is not one, because later code may compare it. */
-  #noteDurations(piece: Piece): void {
+  #noteDurations(piece: LinearPiece): void {
     for (const { key, value, slope } of piece.changing()) {
       if (isTime(value) || this.#quantities.has(key)) continue
       const numbers = new MovableNumbers((number) => !isTime(number), 0, new Set([key]))
@@ -311,21 +314,21 @@ export class Grain {
   }
 
   /** The time offsets at which code is tried: at least 3 ms, and less than `this.ms`. */
-  #momentsInGrain(): readonly number[] {
+  #offsetsInGrain(): readonly number[] {
     const { ms } = this
-    return getOrMake(this.#moments, ms, () => {
-      const even = Array.from({ length: maxMoments }, (_, index) => Math.ceil(((index + 1) * (ms - 1)) / maxMoments))
-      const all = new Set([...even, ...(ms > maxMoments ? this.#suggested() : [])])
-      return [...all].filter((moment) => moment > 2 && moment < ms).sort((a, b) => a - b)
+    return getOrMake(this.#offsets, ms, () => {
+      const even = Array.from({ length: maxOffsets }, (_, index) => Math.ceil(((index + 1) * (ms - 1)) / maxOffsets))
+      const all = new Set([...even, ...(ms > maxOffsets ? this.#offsetsFromCode() : [])])
+      return [...all].filter((offset) => offset > 2 && offset < ms).sort((a, b) => a - b)
     })
   }
 
   /** Offsets (modulo `this.ms`) at and just after the numbers in the code, where a narrow condition may hold. */
-  #suggested(): number[] {
+  #offsetsFromCode(): number[] {
     const { nodes, properties, within, inputs } = this.#model.protocol
     this.#numbersInCode ??= numbersIn([nodes, properties, within, inputs]).filter(Number.isInteger)
     const rests = new Set(this.#numbersInCode.map((number) => Math.abs(number) % this.ms).filter((rest) => rest > 2))
-    return [...rests].slice(0, maxMoments).flatMap((rest) => [rest, rest + 1])
+    return [...rests].slice(0, maxOffsets).flatMap((rest) => [rest, rest + 1])
   }
 }
 
@@ -346,8 +349,8 @@ export function readsOnTicksOnly(search: Search, properties: readonly string[]):
   const { model, successors } = search
   const { timing, drifts } = model.clock!
   if (timing.kind !== 'synchronous' || timing.skew || drifts) return false
-  const occasions = new Occasions(model, properties)
-  if (model.localStates.table.timerLists.ties.hasInexact || occasions.transitions.length > 0) return false
+  const sites = new ProbeSites(model, properties)
+  if (model.localStates.table.timerLists.ties.hasInexact || sites.transitions.length > 0) return false
   const { numbers } = model.times!.parts
   const steps = new DisplacedSteps(model, numbers)
   const views = new Views(model)
@@ -355,7 +358,7 @@ export function readsOnTicksOnly(search: Search, properties: readonly string[]):
   for (let state = 0; state < search.states.size && !isBetween; state++) {
     search.load(state)
     pure(() => {
-      occasions.newSteps(successors, (local, cause) => {
+      sites.newSteps(successors, (local, cause) => {
         if (typeof cause === 'number') return
         const before = clockLooks()
         const outcomes = steps.take(local, cause)
@@ -368,7 +371,7 @@ export function readsOnTicksOnly(search: Search, properties: readonly string[]):
         return 0
       })
       const ofContexts = moves
-      for (const [name, of] of occasions.functions) occasions.outcomeOf(name, () => of(view as never))
+      for (const [name, of] of sites.functions) sites.outcomeOf(name, () => of(view as never))
       isBetween ||= moves > ofContexts
     })
   }

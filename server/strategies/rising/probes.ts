@@ -1,14 +1,14 @@
 import { inTask, type SliceRunner, TimedOut } from '../../engine/confinement/index.js'
 import type { Search } from '../../engine/search/search.js'
 import { type Counters, coarsestTick } from '../../engine/semantics/index.js'
-import { Grain, readsOnTicksOnly } from './grain.js'
+import { readsOnTicksOnly, TimeGrain } from './grain.js'
 import { untakenBranchIn } from './untakenBranch.js'
 
 /** What a probe needs of the `SearchRunner`. */
-interface Runner {
+interface ProbeRunner {
   readonly search: Search
   complete(
-    work: ReturnType<Grain['probe']>,
+    work: ReturnType<TimeGrain['probe']>,
     stage: () => undefined,
     isOver: undefined,
     run: SliceRunner,
@@ -17,7 +17,7 @@ interface Runner {
 
 /** Probes how the code uses counters and clocks, after a search. @returns the `SearchEvidence` about clocks */
 export async function probeNumbers(
-  runner: Runner,
+  runner: ProbeRunner,
   open: readonly string[],
   knownGrain: number | undefined,
   speculate: SliceRunner,
@@ -30,13 +30,13 @@ export async function probeNumbers(
     return undefined
   const { tick, timing } = model.clock!
   const declared = coarsestTick(model.protocol, timing)
-  const grain = new Grain(search, open, knownGrain ?? (declared > 0 && declared % tick === 0 ? declared : tick))
+  const grain = new TimeGrain(search, open, knownGrain ?? (declared > 0 && declared % tick === 0 ? declared : tick))
   const cut = tick > 1 && (await probeGrain(runner, grain, speculate))
   return { grain: cut ? 1 : grain.ms, isStrict: grain.isStrict, outlines: tick > 1 ? grain.outlines() : undefined }
 }
 
 /** @returns whether the probe was cut short, by a limit or because the user's code hangs with other times */
-async function probeGrain(runner: Runner, grain: Grain, speculate: SliceRunner): Promise<boolean> {
+async function probeGrain(runner: ProbeRunner, grain: TimeGrain, speculate: SliceRunner): Promise<boolean> {
   try {
     return (await runner.complete(grain.probe(), () => undefined, undefined, speculate)) !== undefined
   } catch (error) {

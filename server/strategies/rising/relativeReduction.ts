@@ -13,9 +13,9 @@ import {
   type SuccessorSink,
   type VectorPair,
 } from '../../engine/semantics/index.js'
-import { GrowingRefused, Invariance } from './invariance.js'
-import { inBatches } from './occasions.js'
+import { inBatches } from './probeSites.js'
 import { lastRoundOf } from './realLoop.js'
+import { GrowingRefused, ShiftInvariance } from './shiftInvariance.js'
 
 export const relativeNumbers: SearchExtension = {
   extend: ({ model }) => ({
@@ -34,7 +34,7 @@ class RelativeReduction implements Reduction, SuccessorSink {
   /** The expanded state, for comparing observers. */
   readonly #before: VectorPair
   #sink: SuccessorSink | undefined
-  #known: Invariance | undefined
+  #known: ShiftInvariance | undefined
 
   constructor(
     readonly search: Search,
@@ -46,8 +46,8 @@ class RelativeReduction implements Reduction, SuccessorSink {
   }
 
   /** Created on demand: if the initial states decide all properties, nothing is assumed. */
-  get #invariance(): Invariance {
-    this.#known ??= new Invariance(this.search.model, this.search.states)
+  get #invariance(): ShiftInvariance {
+    this.#known ??= new ShiftInvariance(this.search.model, this.search.states)
     return this.#known
   }
 

@@ -4,7 +4,7 @@ import type { ShortHorizon } from '../../engine/confinement/index.js'
 import { type Displacement, type Model, MovableNumbers } from '../../engine/semantics/index.js'
 
 /** A piece of the author's code in one situation, which can be rerun with other times. */
-export interface Trial {
+export interface RerunnableCode {
   /** The times that it can see, a node's own clock first. */
   readonly own: readonly number[]
   /** Whether it behaves differently after a displacement. */
@@ -22,7 +22,7 @@ const maxStacks = 8
  */
 export function dependenceOnAge(
   model: Model,
-  trial: Trial,
+  trial: RerunnableCode,
   by: Displacement,
 ): Pick<ShortHorizon, 'age' | 'isCompared' | 'stacks'> | undefined {
   const old = trial.own.filter((time) => by(time) !== 0).sort((a, b) => b - a)
@@ -36,7 +36,7 @@ export function dependenceOnAge(
   if (trial.differs(olderBy(1)) && trial.differs(olderBy(-1))) return { age: ages[0], isCompared: false, stacks }
   const ends = flipWithin(-by(latest), (distance) => trial.differs(olderBy(distance)))
   const candidates = ages.flatMap((age) => ends.map((end) => age + end))
-  return { age: likeliest(model, candidates), isCompared: true, stacks }
+  return { age: likeliestAge(model, candidates), isCompared: true, stacks }
 }
 
 /** Bisects for two adjacent distances between 0 and `far`, lower first, of which only one changes the behaviour. */
@@ -51,12 +51,15 @@ function flipWithin(far: number, differs: (distance: number) => boolean): number
 }
 
 /** Clocks show whole ms, so `> 50` equals `>= 51`. Prefers a number in the code, then a whole number of ticks. */
-function likeliest({ protocol: { nodes, properties, within, inputs }, clock }: Model, ages: readonly number[]): number {
+function likeliestAge(
+  { protocol: { nodes, properties, within, inputs }, clock }: Model,
+  ages: readonly number[],
+): number {
   const inCode = numbersIn([nodes, properties, within, inputs])
   return ages.find((age) => inCode.includes(age)) ?? ages.find((age) => age % clock!.tick === 0) ?? ages[0]
 }
 
-function stacksOfUses({ times }: Model, trial: Trial, by: Displacement): string[] {
+function stacksOfUses({ times }: Model, trial: RerunnableCode, by: Displacement): string[] {
   const { isOne, zero } = times!.parts.numbers
   const watched = new WatchedTimes(isOne, zero)
   try {

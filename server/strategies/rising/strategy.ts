@@ -42,27 +42,27 @@ import {
   workOf,
 } from '../../engine/search/index.js'
 import type { Counters } from '../../engine/semantics/index.js'
-import { Guesses } from './guesses.js'
-import { GrowingRefused } from './invariance.js'
+import { CounterGuesses } from './counterGuesses.js'
+import { GrowingRefused } from './shiftInvariance.js'
 
 /** With `growing` declared, a gap is taken to widen forever once two counters are this far apart. */
-const farApart = 8
+const endlessGap = 8
 
 /** A search that will be large within this many more levels is taken to be far from finishing. */
-const nearLevels = 4
+const lookaheadLevels = 4
 
 /** Work that the probe may spend looking for counters after the full search has ended. */
 const lastProbeWork = 100_000
 
-export class Rising extends Strategy {
+export class RelativeCounters extends Strategy {
   override readonly proves = true
   override readonly shiftsCounters = true
   /** The check's own growth probe, replaced when this strategy drops the bound. */
   #probe = this.attempt.evidence.probe
-  #guesses: Guesses | undefined
+  #guesses: CounterGuesses | undefined
   #hasEnded = false
   /** Whether the search has shown a sign of rising counters. */
-  #hasSign = false
+  #suspectsCounters = false
   /** Whether it searches without the declared `within`, which truncated an otherwise complete search. */
   #isBeyondBound = false
   /** Properties that depend on the size of the counters. */
@@ -76,7 +76,7 @@ export class Rising extends Strategy {
     return readsClocks
   }
 
-  get #counters(): Guesses['counters'] | undefined {
+  get #counters(): CounterGuesses['counters'] | undefined {
     const { growing } = this.attempt.protocol
     return this.#guesses?.counters ?? (growing ? { keys: growing.keys, hasZero: false } : this.#probe.rises.counters)
   }
@@ -86,7 +86,7 @@ export class Rising extends Strategy {
     const { few, large } = this.attempt.thresholds
     const search = this.turns.at(-1)?.search
     const size = search && { states: search.states.size, growth: growthOf(search) }
-    return super.mayFinish && !(size && size.states > few && statesAfter(size, nearLevels) > large)
+    return super.mayFinish && !(size && size.states > few && statesAfter(size, lookaheadLevels) > large)
   }
 
   get verdicts(): CheckReport['properties'] {
@@ -102,18 +102,18 @@ export class Rising extends Strategy {
     const awaitsPaths = (name: string) => isOfPathsIn(search.model, name) && !isFound(search, name)
     const names = this.#scope
     if (!names.some(awaitsPaths)) return false
-    this.#hasSign ||= search.store.isIndexed && pure(() => hasSign(search))
-    return this.#hasSign && this.#counters !== undefined && awaits(names)
+    this.#suspectsCounters ||= search.store.isIndexed && pure(() => showsRisingCounters(search))
+    return this.#suspectsCounters && this.#counters !== undefined && awaits(names)
   }
 
   async step({ isOpen }: KnownResults): Promise<void> {
     const counters = this.#counters
     if (!counters) return await this.#probe.step(this.attempt.clock, this.attempt.thresholds.portion)
-    this.#guesses ??= new Guesses(this.attempt.protocol, counters)
+    this.#guesses ??= new CounterGuesses(this.attempt.protocol, counters)
     const turns = currentOrNew(this.turns, () => this.#begin(this.#scope.filter(isOpen)))
     await turns.runTurn()
     if (!turns.report) return
-    this.#take(turns)
+    this.#keepVerdicts(turns)
     const mayWiden = turns.report.statistics.complete && countersOf(turns).gaps!.hasCut
     this.#hasEnded = !(mayWiden && this.#guesses.widen())
   }
@@ -129,19 +129,19 @@ export class Rising extends Strategy {
       const isCutBy = (kind: string) => bounds.some((bound) => bound.kind === kind)
       // A violation found without `within` could not be reported, so that is useless with `untilViolation`.
       const mayLeave = this.turns.length === 0 && !protocol.growing && !options.untilViolation
-      if (mayLeave && isCutBy('within') && pure(() => hasCounters(model))) this.#leaveBound()
+      if (mayLeave && isCutBy('within') && pure(() => hasCounters(model))) this.#dropBound()
       else if (!isCutBy('apart')) return undefined
-    } else if (!this.#hasSign) return undefined
+    } else if (!this.#suspectsCounters) return undefined
     const maxWork = this.work + 25 * thresholds.portion + 2 * workOf(statistics)
     const maxProbed = this.#probe.work + lastProbeWork
-    const isGettingOn = () => this.#counters !== undefined || (!this.#probe.isDone && this.#probe.work < maxProbed)
-    return { maxWork, isOpen, isWanted: () => isWanted() && isGettingOn() }
+    const isProgressing = () => this.#counters !== undefined || (!this.#probe.isDone && this.#probe.work < maxProbed)
+    return { maxWork, isOpen, isWanted: () => isWanted() && isProgressing() }
   }
 
   override merge(report: CheckReport): CheckReport {
     const last = this.turns.at(-1)
     // A search that was stopped may have found runs.
-    if (last?.isStopped && last.report) this.#take(last)
+    if (last?.isStopped && last.report) this.#keepVerdicts(last)
     if (last) this.attempt.evidence.obstacles.note('growing', unfinished)
     const isUnknown = (name: string) => isUnknownIn(report, name)
     if (this.#isBeyondBound) return withVerdictsBeyondBound(report, this.#checked, isUnknown)
@@ -154,7 +154,7 @@ export class Rising extends Strategy {
     return this.#hasEnded ? [] : awaitedNames(this.attempt.protocol).filter((name) => !this.#refused.has(name))
   }
 
-  #leaveBound(): void {
+  #dropBound(): void {
     const { protocol, declared } = this.attempt
     this.#hasEnded = false
     this.#isBeyondBound = true
@@ -172,13 +172,13 @@ export class Rising extends Strategy {
     const { memory = defaultMemory } = attempt.options
     const options = { memory: memory / 2, storage: 'exact', reductions: undefined } as const
     const isHarmless = (error: unknown) => {
-      if (error instanceof ProtocolError) this.#hasEnded = !this.#goesOnAfter(error, protocol)
+      if (error instanceof ProtocolError) this.#hasEnded = !this.#recoverFrom(error, protocol)
       return error instanceof ProtocolError
     }
     return new Turns(variantOf(attempt, protocol, { options }), isHarmless, attempt.checker.check)
   }
 
-  #goesOnAfter(error: ProtocolError, { growing }: Protocol): boolean {
+  #recoverFrom(error: ProtocolError, { growing }: Protocol): boolean {
     const { obstacles } = this.attempt.evidence
     const keys = listed(growing!.keys.map((key) => `\`${key}\``))
     if (!(error instanceof GrowingRefused)) {
@@ -187,7 +187,7 @@ export class Rising extends Strategy {
       obstacles.note('growing', `with ${keys} as counters, ${error.message.split('\n')[0]}`)
       return false
     }
-    if (this.#guesses!.mend(error.facts)) return true
+    if (this.#guesses!.adjustTo(error.facts)) return true
     const { what, property } = error.facts
     const isOfProperty = property !== undefined && this.#scope.includes(property)
     obstacles.note('growing', `with ${keys} as counters, ${what}`, isOfProperty ? [property] : undefined)
@@ -197,7 +197,7 @@ export class Rising extends Strategy {
   }
 
   /** Keeps those verdicts of a search that are valid for the declared protocol. */
-  #take(turns: Turns): void {
+  #keepVerdicts(turns: Turns): void {
     const { report, attempt } = turns
     const { gaps, guess } = countersOf(turns)
     if (guess?.untaken)
@@ -205,7 +205,9 @@ export class Rising extends Strategy {
     const isProof = !gaps!.hasCut && !guess?.untaken
     const isTrue = ({ verdict, trace }: PropertyReport) => verdict !== 'unknown' && (trace !== undefined || isProof)
     const verdicts = Object.entries(report!.properties).filter(([, found]) => isTrue(found))
-    const properties = Object.fromEntries(verdicts.map(([name, found]) => [name, qualified(found, attempt.protocol)]))
+    const properties = Object.fromEntries(
+      verdicts.map(([name, found]) => [name, withProbeCaveat(found, attempt.protocol)]),
+    )
     const names = Object.keys(attempt.protocol.properties).filter((name) => name in properties)
     this.#checked.push({ without: [], names, report: { ...report!, properties } })
   }
@@ -214,19 +216,19 @@ export class Rising extends Strategy {
 const countersOf = ({ attempt }: Turns): Counters => attempt.protocol.growing!
 
 /** Adds a caveat to a loop or a trap: that it never ends rests on the probes as much as a `holds` does. */
-function qualified(found: PropertyReport, protocol: Protocol): PropertyReport {
+function withProbeCaveat(found: PropertyReport, protocol: Protocol): PropertyReport {
   const { trace, text } = found
   if (!trace || (trace.loop === undefined && !trace.trap)) return found
   const again = trace.raised ? ` Each round raises ${listed(trace.raised.map((key) => `\`${key}\``))}.` : ''
   return { ...found, text: `${text}${again} ${probedText(protocol)}` }
 }
 
-function hasSign(search: Search): boolean {
+function showsRisingCounters(search: Search): boolean {
   const { relative } = search.model
   if (!relative) return hasCounters(search.model)
   if (nodeWithDeadLetters(search)) return true
   const { least, most } = relative.shifts.measure(pairOf(search, search.states.size - 1))
-  return search.model.protocol.growing!.apart === undefined && most - least >= farApart
+  return search.model.protocol.growing!.apart === undefined && most - least >= endlessGap
 }
 
 /** Merges verdicts found without `within`. A `holds` carries over, but a counterexample would have to stay inside. */
@@ -239,12 +241,12 @@ function withVerdictsBeyondBound(
   const isHolding = (name: string) =>
     found.some(([other, { verdict, trace }]) => other === name && verdict === 'holds' && !trace)
   const merged = withVerdictsOf(report, all, (name) => isUnknown(name) && isHolding(name))
-  const told = found.flatMap(([name, { verdict, trace }]): [string, PropertyReport][] => {
+  const reworded = found.flatMap(([name, { verdict, trace }]): [string, PropertyReport][] => {
     const known = merged.properties[name]
     if (!isUnknown(name)) return []
     if (isHolding(name)) return [[name, { ...known, text: `${known.text} ${withoutBoundText}` }]]
     if (verdict !== 'violated' || !trace) return []
     return [[name, { ...known, text: violatedWithoutBoundText, hints: [{ kind: 'violatedWithoutBound' }] }]]
   })
-  return mergeVerdicts(merged, Object.fromEntries(told))
+  return mergeVerdicts(merged, Object.fromEntries(reworded))
 }

@@ -13,7 +13,7 @@ import { conditionsIn, functionsIn } from '../../engine/search/growth/limits.js'
 import type { Search } from '../../engine/search/search.js'
 import { pairOf } from '../../engine/search/vectorPairs.js'
 import { DisplacedSteps, Views } from '../../engine/semantics/index.js'
-import { Occasions } from './occasions.js'
+import { ProbeSites } from './probeSites.js'
 
 /** @param search a complete search with `growing` @returns a clause such as "`token === limit` was never true" */
 export async function untakenBranchIn(search: Search): Promise<string | undefined> {
@@ -44,13 +44,13 @@ export async function untakenBranchIn(search: Search): Promise<string | undefine
 
 function* repeat(search: Search, breakpoints: Breakpoints): Generator<void, void> {
   const { model, states } = search
-  const [occasions, views] = [new Occasions(model), new Views(model)]
+  const [sites, views] = [new ProbeSites(model), new Views(model)]
   const steps = new DisplacedSteps(model, model.relative!.parts.numbers)
   for (let state = 0; state < states.size && breakpoints.waiting.size > 0; state++) {
     const pair = pairOf(search, state)
-    occasions.newSteps(pair, (local, cause) => steps.take(local, cause))
+    sites.newSteps(pair, (local, cause) => steps.take(local, cause))
     const view = views.of(pair.configuration, pair.network) as never
-    for (const [, read] of occasions.functions) unlessThrown(() => read(view))
+    for (const [, read] of sites.functions) unlessThrown(() => read(view))
     yield breakpoints.removeHit()
   }
 }

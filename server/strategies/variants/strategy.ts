@@ -43,7 +43,7 @@ import { loosened, mayHaveVariants, variantsOf } from './variants.js'
 const shortSearchPortions = 100
 
 /** A variant whose check has started. */
-interface Begun extends ProtocolVariant {
+interface StartedVariant extends ProtocolVariant {
   readonly turns: Turns
 }
 
@@ -52,7 +52,7 @@ export class Variants extends Strategy {
   override readonly rulesOutErrors = true
   /** Variants that have not started; `undefined` until the search first pauses. */
   #planned: ProtocolVariant[] | undefined
-  readonly #begun: Begun[] = []
+  readonly #started: StartedVariant[] = []
 
   static override isRuledOut({ protocol, options, turns }: Attempt): boolean {
     const wantsThisSearch = obstacleInOptions(options) || options.untilViolation
@@ -99,7 +99,7 @@ export class Variants extends Strategy {
   override merge(report: CheckReport): CheckReport {
     const all = this.#checked
     for (const checked of all)
-      for (const name of checked.names) this.#note(checked, whyUndecided(checked, name), [name])
+      for (const name of checked.names) this.#noteObstacle(checked, whyUndecided(checked, name), [name])
     const merged = withVerdictsOf(report, all, (name) => this.#isUnknown(report, name))
     const isDecided = awaitedNames(this.attempt.protocol).every((name) => merged.properties[name].verdict !== 'unknown')
     return merged !== report && isDecided ? withVariantStatistics(merged, all) : merged
@@ -112,11 +112,11 @@ export class Variants extends Strategy {
   }
 
   get #checked(): CheckedVariant[] {
-    return this.#begun.flatMap(({ without, names, turns: { report } }) => (report ? { without, names, report } : []))
+    return this.#started.flatMap(({ without, names, turns: { report } }) => (report ? { without, names, report } : []))
   }
 
-  get #running(): Begun[] {
-    return this.#begun.filter(({ turns }) => !turns.hasEnded)
+  get #running(): StartedVariant[] {
+    return this.#started.filter(({ turns }) => !turns.hasEnded)
   }
 
   #scopeOf(model: Model): string[] {
@@ -124,7 +124,7 @@ export class Variants extends Strategy {
     return [...this.#planned, ...this.#running].flatMap(({ names }) => names)
   }
 
-  #begin(isOpen: (name: string) => boolean): Begun | undefined {
+  #begin(isOpen: (name: string) => boolean): StartedVariant | undefined {
     const { attempt } = this
     const count = this.#planned!.length + this.#running.length
     const planned = this.#planned!.shift()
@@ -141,31 +141,31 @@ export class Variants extends Strategy {
     const options = { memory: memory / 2 / count, storage: 'exact' } as const
     const isHarmless = (error: unknown) => {
       // The variant may throw in a state that the real check never reaches, or does not need.
-      if (error instanceof ProtocolError) this.#goOnAfter(error, { without, names })
+      if (error instanceof ProtocolError) this.#recoverFrom(error, { without, names })
       return error instanceof ProtocolError
     }
     const turns = new Turns(variantOf(attempt, protocol, { options }), isHarmless, attempt.checker.check)
     this.turns.push(turns)
-    this.#begun.push({ without, names, turns })
-    return this.#begun.at(-1)
+    this.#started.push({ without, names, turns })
+    return this.#started.at(-1)
   }
 
   /** Handles a variant's error. If one property caused it, the others are checked again without that one. */
-  #goOnAfter(error: ProtocolError, variant: ProtocolVariant): void {
+  #recoverFrom(error: ProtocolError, variant: ProtocolVariant): void {
     const { property } = subjectOf(error)
     const { without, names } = variant
     const others = names.filter((name) => name !== property)
-    const isOwn = others.length < names.length
+    const affectsOneProperty = others.length < names.length
     const { cause } = error
     const reason =
       cause instanceof ViewDiffers
-        ? `${isOwn ? 'it' : 'a condition'} reads \`${cause.part}\``
+        ? `${affectsOneProperty ? 'it' : 'a condition'} reads \`${cause.part}\``
         : `${withoutText(without)}, ${error instanceof TimedOut ? '' : 'the check fails: '}${error.message.split('\n')[0]}`
-    this.#note(variant, reason, isOwn ? [property!] : names)
-    if (isOwn) this.#planned!.push({ without, names: others })
+    this.#noteObstacle(variant, reason, affectsOneProperty ? [property!] : names)
+    if (affectsOneProperty) this.#planned!.push({ without, names: others })
   }
 
-  #note({ without }: ProtocolVariant, reason: string, names: readonly string[]): void {
+  #noteObstacle({ without }: ProtocolVariant, reason: string, names: readonly string[]): void {
     if (without.length > 0) this.attempt.evidence.obstacles.note('looserModel', reason, names)
   }
 }

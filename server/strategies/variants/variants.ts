@@ -13,16 +13,16 @@ const isPlain = ({ decidedBy, judges }: KnownProperty): boolean => decidedBy ===
 export function variantsOf(model: Model): ProtocolVariant[] {
   const protocol = unprepared(model.protocol)
   const all = propertiesOf(protocol)
-  const ofSafety = all.filter(
+  const safetyProperties = all.filter(
     ([name, { decidedBy, isGoal }]) => decidedBy !== 'path' && !isGoal && !mayPend(model, name),
   )
-  const groups = Map.groupBy(ofSafety, ([, property]) =>
+  const groups = Map.groupBy(safetyProperties, ([, property]) =>
     isPlain(property) ? 'plain' : property.decidedBy === 'deadlock' ? 'deadlock' : property,
   )
   return [...groups.values()].flatMap((group) => {
-    const isHindered = all.some((each) => !group.includes(each) && !isPlain(each[1]))
-    return [...looseningsOf(protocol), ...(isHindered ? [[]] : [])].flatMap((without) => {
-      const names = group.flatMap(([name, property]) => (isKept(property, protocol, without) ? name : []))
+    const hasOtherCostlyProperties = all.some((each) => !group.includes(each) && !isPlain(each[1]))
+    return [...looseningsOf(protocol), ...(hasOtherCostlyProperties ? [[]] : [])].flatMap((without) => {
+      const names = group.flatMap(([name, property]) => (carriesOver(property, protocol, without) ? name : []))
       return names.length > 0 ? { without, names } : []
     })
   })
@@ -34,7 +34,7 @@ export const mayHaveVariants = (protocol: Protocol): boolean =>
   (propertiesOf(protocol).length > 1 && !propertiesOf(protocol).every(([, property]) => isPlain(property)))
 
 /** Why the timing or the order of a protocol cannot be dropped; `undefined` if it can, or if there is none. */
-export const whyNeeded = {
+export const whyNotDroppable = {
   timing: ({ timing }: Protocol): string | undefined =>
     timing.kind !== 'asynchronous' && timing.skew !== undefined ? 'machines may read clocks (`skew`)' : undefined,
   fifo({ network, capacity }: Protocol): string | undefined {
@@ -50,8 +50,8 @@ function looseningsOf(protocol: Protocol): Restriction[][] {
 }
 
 function looserModelsOf(protocol: Protocol): Restriction[][] {
-  const fifo: Restriction[] = protocol.network.order === 'fifo' && !whyNeeded.fifo(protocol) ? ['fifo'] : []
-  const isTimed = protocol.timing.kind !== 'asynchronous' && !whyNeeded.timing(protocol)
+  const fifo: Restriction[] = protocol.network.order === 'fifo' && !whyNotDroppable.fifo(protocol) ? ['fifo'] : []
+  const isTimed = protocol.timing.kind !== 'asynchronous' && !whyNotDroppable.timing(protocol)
   // Dropping `fifo` changes which timeouts are premature, so their bound has to go too.
   if (protocol.prematureTimeouts !== undefined)
     return fifo.length > 0 ? [['fifo', 'prematureTimeouts'], ['prematureTimeouts']] : [['prematureTimeouts']]
@@ -61,7 +61,11 @@ function looserModelsOf(protocol: Protocol): Restriction[][] {
 }
 
 /** Whether a run that violates the property in the protocol also violates it in the variant. */
-function isKept({ decidedBy, judges }: KnownProperty, protocol: Protocol, without: readonly Restriction[]): boolean {
+function carriesOver(
+  { decidedBy, judges }: KnownProperty,
+  protocol: Protocol,
+  without: readonly Restriction[],
+): boolean {
   if (without.every((each) => each === 'from')) return true
   // More steps may lead out of a deadlock, and the order of the network decides which copy of a message has arrived.
   if (decidedBy === 'deadlock' || judges === 'pairs') return false

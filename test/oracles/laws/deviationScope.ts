@@ -31,7 +31,7 @@ function compare(model: Model, counted: keyof DeviationCounts): number {
     search.judge.inside(search.configurations.intern(state.configuration), state.configuration, state.network) &&
     (model.protocol.growing?.apart === undefined || model.relative!.isInside(state))
   const sizes: number[] = []
-  const steps = new IterativeDeepening(search.schedule.stuck as StuckRuns, counted).climb((count) => {
+  const steps = new IterativeDeepening(search.schedule.stuck as StuckRuns, counted).deepen((count) => {
     sizes[count] = search.states.size
   })
   const runs = new CountedRuns(model, isInside)

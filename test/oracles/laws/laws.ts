@@ -1,7 +1,7 @@
 /** The laws of verdicts, and their trial on the random protocols of a seed. */
 
 import * as fc from 'fast-check'
-import { maxTries } from '../../../server/strategies/rising/invariance.js'
+import { maxTries } from '../../../server/strategies/rising/shiftInvariance.js'
 import { Counts, type Minimums } from '../../seeded.js'
 import { literal } from '../fuzz/source.js'
 import { shrinksFailures } from '../shrinking.js'

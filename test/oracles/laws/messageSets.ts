@@ -7,7 +7,7 @@ import { directSearch } from '../../../server/engine/search/assemble.js'
 import type { Search } from '../../../server/engine/search/index.js'
 import { pairOf } from '../../../server/engine/search/vectorPairs.js'
 import type { VectorPair } from '../../../server/engine/semantics/index.js'
-import { scopeOf } from '../../../server/strategies/messageSets/scope.js'
+import { scopeOfSets } from '../../../server/strategies/messageSets/scope.js'
 import { compareProofs } from '../../server/strategies/messageSets/proofs/compareProofs.js'
 import { searchedSets } from '../../server/strategies/messageSets/searchedSets.js'
 import { protocolSpec } from './random/drawProtocols.js'
@@ -25,7 +25,7 @@ function compareConfigurations(declared: Protocol, spec: ProtocolSpec, choice: n
   const counted = isSet ? [] : ['a', 'b'].filter((_, index) => (choice >> index) & 1)
   const symmetry = spec.symmetric && spec.roles[0]!.count > 1
   const sets = searchedSets(
-    withOnlyProperties(declared, scopeOf(declared)),
+    withOnlyProperties(declared, scopeOfSets(declared)),
     { states, reductions: { symmetry } },
     counted,
   )

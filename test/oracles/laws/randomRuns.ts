@@ -8,8 +8,8 @@ import { startingFrom } from '../../../server/engine/following/index.js'
 import { pairOf, Random } from '../../../server/engine/search/index.js'
 import { type ProposedRun, RunGenerator } from '../../../server/engine/search/runs/runs.js'
 import { Model, Views } from '../../../server/engine/semantics/index.js'
-import { Follower } from '../../../server/strategies/bugFinding/random/confirm.js'
 import type { RandomSearch } from '../../../server/strategies/bugFinding/random/randomSearch.js'
+import { ScriptReplayer } from '../../../server/strategies/bugFinding/random/scriptReplayer.js'
 import { withIncidents } from '../../server/strategies/bugFinding/deviations/alone.js'
 import { directSearch } from '../../server/strategies/searches.js'
 import type { AnyView } from '../reference/view.js'
@@ -41,7 +41,7 @@ function assertFollowed(protocol: Protocol, spec: ProtocolSpec, seed: number): n
   const { world } = runs
   const { isSet } = world.network
   const search = directSearch(new Model(protocol), { complete: true, member: 'randomRuns' }, { order: 'hunt' })
-  const follower = new Follower((search.schedule as RandomSearch).stuck!.moments)
+  const replayer = new ScriptReplayer((search.schedule as RandomSearch).stuck!.stepper)
   let compared = 0
   for (let count = 0; count < runsPerTrial; count++) {
     const found = resultOf(runs.next())
@@ -50,10 +50,10 @@ function assertFollowed(protocol: Protocol, spec: ProtocolSpec, seed: number): n
     const { setting, moves } = world
     if (count % 2) resultOf(runs.replay({ setting, moves: moves.filter((_, at) => (at + seed) % 5 > 0) }, 2 * depth))
     if (world.isEnded) continue
-    const { moment, isWhole } = resultOf(follower.follow(world))
+    const { point, isComplete } = resultOf(replayer.follow(world))
     const story = world.moves.map(({ kind, node, operand }) => `${kind}:${node}:${operand}`).join(' ')
-    assert.ok(isWhole, `The semantics stops after ${moment?.trail.length} steps of ${story}.`)
-    const { configuration, network } = pairOf(search, moment!.trail.state)
+    assert.ok(isComplete, `The semantics stops after ${point?.trail.length} steps of ${story}.`)
+    const { configuration, network } = pairOf(search, point!.trail.state)
     const view = new Views(search.model).of(configuration, network)
     assert.equal(summaryOf(world.view as AnyView), summaryOf(view as AnyView), story)
     assert.deepEqual(messagesIn(world.view as AnyView, isSet), messagesIn(view as AnyView, isSet), story)

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
 import type { CheckReport } from '../../../server/common/report/report.js'
 import { type Thresholds, thresholds } from '../../../server/engine/checker/attempts/thresholds.js'
-import { scouting } from '../../../server/strategies/macroSteps/scout.js'
+import { warmUpLimits } from '../../../server/strategies/macroSteps/warmUpWalks.js'
 import { checkAt, randomSearches } from '../../server/engine/checker/withThresholds.js'
 import { assertRepeats } from '../reference/judging/risingLoops.js'
 import { withTickOf } from './counterexamples.js'
@@ -39,12 +39,12 @@ const usual = fc.oneof(
 )
 
 async function checkScheduled(spec: ProtocolSpec, choice: number): Promise<CheckReport | undefined> {
-  const { patience } = scouting
-  scouting.patience = 2
+  const { maxIdleWalks } = warmUpLimits
+  warmUpLimits.maxIdleWalks = 2
   try {
     return await unlessRefused(() => checkAt(thresholdsOf(choice), protocolOf(spec), limits))
   } finally {
-    scouting.patience = patience
+    warmUpLimits.maxIdleWalks = maxIdleWalks
   }
 }
 

@@ -24,7 +24,7 @@ export function withoutStranded(model: Model, state: VectorPair): VectorPair {
 
 export class Backlogs {
   readonly blockers: readonly number[]
-  readonly #isOneOutage: boolean
+  readonly #hasConstantOutage: boolean
 
   constructor(
     readonly model: Model,
@@ -35,10 +35,10 @@ export class Backlogs {
     const outageIn = ({ configuration }: VectorPair) =>
       nodes.map((_, node) => localStates.all[configuration[node]].isReachable).join() +
       environment.at(configuration[nodes.length], slot.partition)
-    this.#isOneOutage = new Set(states.map(outageIn)).size === 1
-    const moving = new Set(steps.flatMap(({ kind, a }) => (isAboutMessage(kind) ? this.#linkOf(a) : [])))
+    this.#hasConstantOutage = new Set(states.map(outageIn)).size === 1
+    const activeLinks = new Set(steps.flatMap(({ kind, a }) => (isAboutMessage(kind) ? this.#linkOf(a) : [])))
     this.blockers = headsIn(model, this.#withoutStranded(states[0])).filter(
-      (head) => !moving.has(this.#linkOf(head)) && states.every((state) => headsIn(model, state).includes(head)),
+      (head) => !activeLinks.has(this.#linkOf(head)) && states.every((state) => headsIn(model, state).includes(head)),
     )
   }
 
@@ -57,7 +57,7 @@ export class Backlogs {
   }
 
   #withoutStranded(state: VectorPair): VectorPair {
-    return this.#isOneOutage ? withoutStranded(this.model, state) : state
+    return this.#hasConstantOutage ? withoutStranded(this.model, state) : state
   }
 
   #linkOf(envelope: number): number {

@@ -17,25 +17,25 @@ import { doubleRunSteps, maxValuesPerStep, newStepWork, workPerSlice } from '../
 import type { Search } from '../../../engine/search/search.js'
 import { IterativeDeepening } from './iterativeDeepening.js'
 import { LongRuns } from './longRuns.js'
-import { Moments } from './moments.js'
+import { RunStepper } from './runStepper.js'
 import { StuckRuns } from './stuckRuns.js'
 
 /** Work that the fault-free run may do before the other subsearches get a turn. */
-const headStart = 4000 * newStepWork
+const headStartWork = 4000 * newStepWork
 
 /** Run duration, in multiples of the longest timer. It doubles whenever all runs with one deviation are explored. */
-const timesLongestTimer = { first: 2, most: 8 }
+const durationInLongestTimers = { first: 2, most: 8 }
 
 /**
  * Scheduling weights; the default is 1. A fixed-duration search is `urgent` until it has covered one deviation, and
  * `later` afterwards, when it would only delay those that find bugs. The `faults` search is the first to cover two.
  */
-const shares = { urgent: 3, later: 1 / 6, faults: 2 }
+const weights = { urgent: 3, later: 1 / 6, faults: 2 }
 
 /** One of the searches that share the turns of a {@link DeviationSearch}. */
-interface Part {
+interface Subsearch {
   readonly steps: Iterator<void>
-  readonly ladder?: IterativeDeepening
+  readonly deepening?: IterativeDeepening
   work: number
 }
 
@@ -45,14 +45,14 @@ export class DeviationSearch implements Schedule {
   readonly queue = 0
   readonly depth = 1
   readonly stuck: StuckRuns
-  #open: Part[] = []
+  #subsearches: Subsearch[] = []
   readonly #longRuns: LongRuns
-  #latest: Part
+  #current: Subsearch
   #scope: DeviationScope = {}
   /** The fixed-duration searches, whose runs outlast the timers, by the kind of deviation that they count. */
-  readonly #timed: Partial<Record<keyof DeviationCounts, Part>> = {}
+  readonly #fixedDuration: Partial<Record<keyof DeviationCounts, Subsearch>> = {}
   /** Whether all runs without a deviation have been explored, so that their timers are known. */
-  #hasGoodWeather = false
+  #hasCoveredFaultFree = false
   #loads = 0
   /** The work count when the current turn began; `undefined` between turns. */
   #turnStart: number | undefined
@@ -62,7 +62,7 @@ export class DeviationSearch implements Schedule {
     expander: DirectExpander,
   ) {
     search.model.localStates.runs.twice = doubleRunSteps
-    const moments = new Moments({
+    const stepper = new RunStepper({
       expander,
       load: (state) => {
         this.#loads++
@@ -73,11 +73,11 @@ export class DeviationSearch implements Schedule {
         return expander.admit(kind, a, b)
       },
     })
-    this.stuck = new StuckRuns(moments)
+    this.stuck = new StuckRuns(stepper)
     for (const counted of deviationCounts) this.#begin(new IterativeDeepening(this.stuck, counted))
     this.#longRuns = new LongRuns(this.stuck)
-    this.#latest = { steps: this.#takeLongRuns(), work: -headStart }
-    this.#open.push(this.#latest)
+    this.#current = { steps: this.#takeLongRuns(), work: -headStartWork }
+    this.#subsearches.push(this.#current)
   }
 
   get work(): number {
@@ -90,7 +90,7 @@ export class DeviationSearch implements Schedule {
   }
 
   get ownBytes(): number {
-    return this.#open.reduce((sum, { ladder }) => sum + (ladder?.bytes ?? 0), this.stuck.bytes)
+    return this.#subsearches.reduce((sum, { deepening }) => sum + (deepening?.bytes ?? 0), this.stuck.bytes)
   }
 
   get scope(): Schedule['scope'] {
@@ -113,11 +113,11 @@ export class DeviationSearch implements Schedule {
   advance(isDue: () => boolean): void {
     const { search, stuck } = this
     // A recovery phase serves all subsearches, so none may complete a level until it has ended.
-    if (!stuck.isInCalm && !this.isMidway)
-      this.#latest = this.#open.reduce((least, each) => (each.work < least.work ? each : least))
-    const [next, work] = [this.#latest, (this.#turnStart ??= this.#work)]
+    if (!stuck.isRecovering && !this.isMidway)
+      this.#current = this.#subsearches.reduce((least, each) => (each.work < least.work ? each : least))
+    const [next, work] = [this.#current, (this.#turnStart ??= this.#work)]
     let isDone: boolean | undefined
-    while (!isDone && (stuck.moments.isMidway || (!search.stopped && this.#work < work + workPerSlice(search)))) {
+    while (!isDone && (stuck.stepper.isMidway || (!search.stopped && this.#work < work + workPerSlice(search)))) {
       const { visits } = search.model.values
       isDone = next.steps.next().done
       if (search.model.values.visits > visits + maxValuesPerStep && !stuck.isConcluding) {
@@ -127,35 +127,35 @@ export class DeviationSearch implements Schedule {
       if (!isDone && isDue()) return
     }
     this.#turnStart = undefined
-    const { ladder } = next
-    next.work += (this.#work - work) / this.#shareOf(ladder)
+    const { deepening } = next
+    next.work += (this.#work - work) / this.#weightOf(deepening)
     if (
-      !this.#timed.mishaps &&
-      this.#hasGoodWeather &&
-      ladder?.counted === 'mishaps' &&
-      ladder.hasCutOffRuns &&
-      ladder.longestTimer > 0
+      !this.#fixedDuration.mishaps &&
+      this.#hasCoveredFaultFree &&
+      deepening?.counted === 'mishaps' &&
+      deepening.hasTruncatedRuns &&
+      deepening.longestTimerMs > 0
     )
-      this.#beginTimed('mishaps', timesLongestTimer.first * ladder.longestTimer)
-    if (isDone) this.#open = this.#open.filter((each) => each !== next)
-    search.stopped ||= this.#open.length === 0 || this.#hasViolation
+      this.#beginFixedDuration('mishaps', durationInLongestTimers.first * deepening.longestTimerMs)
+    if (isDone) this.#subsearches = this.#subsearches.filter((each) => each !== next)
+    search.stopped ||= this.#subsearches.length === 0 || this.#hasViolation
   }
 
-  #shareOf(ladder: IterativeDeepening | undefined): number {
-    if (!ladder?.duration) return ladder?.counted === 'faults' ? shares.faults : 1
-    if ((this.#scope[ladder.counted] ?? 0) >= 1) return shares.later
-    return ladder.counted === 'mishaps' ? shares.urgent : 1
+  #weightOf(deepening: IterativeDeepening | undefined): number {
+    if (!deepening?.durationMs) return deepening?.counted === 'faults' ? weights.faults : 1
+    if ((this.#scope[deepening.counted] ?? 0) >= 1) return weights.later
+    return deepening.counted === 'mishaps' ? weights.urgent : 1
   }
 
   *#takeLongRuns(): Generator<void, void> {
-    yield* this.#longRuns.inGoodWeather()
-    this.#open.push({ steps: this.#longRuns.afterFaults(), work: Math.max(0, this.#latest.work) })
+    yield* this.#longRuns.faultFree()
+    this.#subsearches.push({ steps: this.#longRuns.afterFaults(), work: Math.max(0, this.#current.work) })
   }
 
-  #begin(ladder: IterativeDeepening, work = 0): Part {
-    const steps = ladder.climb((count, horizon) => this.#complete(ladder, count, horizon))
-    const part = { ladder, steps, work }
-    this.#open.push(part)
+  #begin(deepening: IterativeDeepening, work = 0): Subsearch {
+    const steps = deepening.deepen((count, horizon) => this.#onLevelComplete(deepening, count, horizon))
+    const part = { deepening, steps, work }
+    this.#subsearches.push(part)
     return part
   }
 
@@ -163,25 +163,29 @@ export class DeviationSearch implements Schedule {
    * Runs that end a few waits after their last disturbance find most bugs, but may end before a timer expires, and each
    * free event multiplies them. So the reported scope comes from a search whose runs have a fixed duration.
    */
-  #beginTimed(counted: keyof DeviationCounts, duration: number): void {
-    this.#open = this.#open.filter((each) => each !== this.#timed[counted])
-    this.#timed[counted] = this.#begin(new IterativeDeepening(this.stuck, counted, duration), this.#latest.work)
+  #beginFixedDuration(counted: keyof DeviationCounts, durationMs: number): void {
+    this.#subsearches = this.#subsearches.filter((each) => each !== this.#fixedDuration[counted])
+    this.#fixedDuration[counted] = this.#begin(
+      new IterativeDeepening(this.stuck, counted, durationMs),
+      this.#current.work,
+    )
   }
 
-  #complete(ladder: IterativeDeepening, count: number, horizon: Horizon | undefined): void {
+  #onLevelComplete(deepening: IterativeDeepening, count: number, horizon: Horizon | undefined): void {
     const { stuck } = this
-    const { counted, duration, longestTimer, longestDeadline } = ladder
-    if (duration > 0 && horizon && horizon.milliseconds >= duration) {
-      const missesTimer = (longestTimer > duration && horizon.timers.length > 0) || longestDeadline > duration
-      const mayGrow = count > 0 && duration < timesLongestTimer.most * longestTimer
-      if (missesTimer || mayGrow) this.#beginTimed(counted, 2 * Math.max(duration, longestTimer))
+    const { counted, durationMs, longestTimerMs, longestDeadlineMs } = deepening
+    if (durationMs > 0 && horizon && horizon.milliseconds >= durationMs) {
+      const missesTimer = (longestTimerMs > durationMs && horizon.timers.length > 0) || longestDeadlineMs > durationMs
+      const mayGrow = count > 0 && durationMs < durationInLongestTimers.most * longestTimerMs
+      if (missesTimer || mayGrow) this.#beginFixedDuration(counted, 2 * Math.max(durationMs, longestTimerMs))
     }
-    if (counted === 'mishaps') this.#hasGoodWeather = true
+    if (counted === 'mishaps') this.#hasCoveredFaultFree = true
     const isClean = !this.#hasViolation && stuck.violations.size + stuck.inDoubt.size === 0
-    const isTooShort = horizon && horizon.milliseconds < Math.max(1, duration > 0 ? longestDeadline : longestTimer)
+    const isTooShort =
+      horizon && horizon.milliseconds < Math.max(1, durationMs > 0 ? longestDeadlineMs : longestTimerMs)
     // A search that has not yet covered one deviation would never finish with longer runs.
-    if (isTooShort && count > 0 && longestTimer > 0 && !this.#timed[counted])
-      this.#beginTimed(counted, timesLongestTimer.first * longestTimer)
+    if (isTooShort && count > 0 && longestTimerMs > 0 && !this.#fixedDuration[counted])
+      this.#beginFixedDuration(counted, durationInLongestTimers.first * longestTimerMs)
     // Runs without a deviation are the same for every kind, so they are reported only once.
     if (isClean && !isTooShort && (count > 0 || counted === 'mishaps'))
       this.#scope = joinScopes([

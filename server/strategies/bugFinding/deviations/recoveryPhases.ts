@@ -14,14 +14,14 @@ import type { Recurrence } from '../../../engine/search/parts.js'
 import { pairOf } from '../../../engine/search/vectorPairs.js'
 import { ActionKind, isSameState, type VectorPair } from '../../../engine/semantics/index.js'
 import { Backlogs, withoutStranded } from './backlogs.js'
-import { Loops } from './loops.js'
-import { type Moment, type Moments, type Trail, withoutDelays } from './moments.js'
-import { Stretch } from './stretch.js'
+import { FaultFreeInterval } from './faultFreeInterval.js'
+import { LoopProver } from './loopProver.js'
+import { type RunPath, type RunState, type RunStepper, withoutDelays } from './runStepper.js'
 
 /** A run that never reaches a goal. The steps after `stem` repeat; if there are none, the run has come to rest. */
 export interface StuckRun {
-  readonly stem: Trail
-  readonly end: Trail
+  readonly stem: RunPath
+  readonly end: RunPath
   readonly recurrence: Recurrence
 }
 
@@ -29,43 +29,43 @@ export interface StuckRun {
 export interface Stall {
   /** How long it was pending; `undefined` if the phase did not outlast its timers, so the goal may just be late. */
   readonly milliseconds: number | undefined
-  readonly end: Trail | undefined
+  readonly end: RunPath | undefined
 }
 
-type Outcome = StuckRun | Stall | 'harmless'
+type RecoveryOutcome = StuckRun | Stall | 'harmless'
 
-export const isStuck = (outcome: Outcome): outcome is StuckRun => outcome !== 'harmless' && 'stem' in outcome
-export const isStall = (outcome: Outcome): outcome is Stall => outcome !== 'harmless' && !isStuck(outcome)
+export const isStuck = (outcome: RecoveryOutcome): outcome is StuckRun => outcome !== 'harmless' && 'stem' in outcome
+export const isStall = (outcome: RecoveryOutcome): outcome is Stall => outcome !== 'harmless' && !isStuck(outcome)
 
-interface Limits {
+interface RecoveryLimits {
   /** Ends the phase after this many waits, whatever timers are pending. */
   readonly waits?: number | undefined
   /** Maximum steps of the whole run. Only for shrinking, which calls {@link RecoveryPhases.confirm} at its end. */
   readonly length?: number
   /** The quiet states that earlier phases with the same goal and `Luck` have visited. This phase adds its own. */
   readonly known?: Set<number>
-  readonly isStubborn?: boolean
+  readonly isStarving?: boolean
 }
 
-interface Weather {
+interface RecoveryPolicy {
   readonly luck: Luck
   /** In a starving phase: the contents of the messages that it never delivers. */
   readonly starved?: ReadonlySet<number>
 }
 
 /** A loop may span this many quiet states that differ only in their numbers, as with a rotating leader. */
-const maxPeriod = 7
+const maxLoopQuietStates = 7
 
 /** The size of the contexts is measured at every nth quiet point. */
-const measuredEvery = 2
+const sizeCheckInterval = 2
 
 export class RecoveryPhases {
-  readonly loops: Loops
+  readonly loops: LoopProver
   readonly #keys = new ListInterner()
-  readonly #owed = new Map<object, readonly ActionPattern[]>()
+  readonly #fairActions = new Map<object, readonly ActionPattern[]>()
 
-  constructor(readonly moments: Moments) {
-    this.loops = new Loops(moments)
+  constructor(readonly stepper: RunStepper) {
+    this.loops = new LoopProver(stepper)
   }
 
   get bytes(): number {
@@ -73,75 +73,75 @@ export class RecoveryPhases {
   }
 
   /** Runs a recovery phase until the goal is reached or the run proves stuck. Yields often. @param index of the goal */
-  *run(index: number, from: Moment, luck: Luck, limits: Limits): Generator<void, Outcome> {
-    const { waits, length, known, isStubborn } = limits
-    const { moments, loops } = this
-    const goal = moments.goals.all[index]
-    const [passed, alike] = [new Set<number>(), new Map<number, Trail[]>()]
-    let moment = yield* this.#settle(withoutDelays(from), { luck })
-    const weather: Weather = isStubborn ? { luck, starved: new Set(moment?.queue.map(contentOf)) } : { luck }
+  *run(index: number, from: RunState, luck: Luck, limits: RecoveryLimits): Generator<void, RecoveryOutcome> {
+    const { waits, length, known, isStarving } = limits
+    const { stepper, loops } = this
+    const goal = stepper.goals.all[index]
+    const [passed, alike] = [new Set<number>(), new Map<number, RunPath[]>()]
+    let point = yield* this.#runUntilQuiet(withoutDelays(from), { luck })
+    const policy: RecoveryPolicy = isStarving ? { luck, starved: new Set(point?.queue.map(contentOf)) } : { luck }
     let [failedProofs, nextProof] = [0, 0]
-    const whole = new Stretch(moments.agenda)
+    const whole = new FaultFreeInterval(stepper.agenda)
     /** The interval in which the goal has held without a break. */
-    let right: Stretch | undefined
+    let holding: FaultFreeInterval | undefined
     let firstSize: number | undefined
     try {
       for (let count = 0; count < (waits ?? waitLimits.most) && !whole.isLong(waitLimits.many); count++) {
-        if (!moment || moment.trail.length >= (length ?? Number.POSITIVE_INFINITY)) return 'harmless'
-        const { trail, dues, pending } = moment
-        whole.pass(moment)
+        if (!point || point.trail.length >= (length ?? Number.POSITIVE_INFINITY)) return 'harmless'
+        const { trail, dues, pending } = point
+        whole.record(point)
         const isPending = pending.includes(index)
         if (!isPending && !mustHoldForever(goal)) return 'harmless'
-        const live = withoutStranded(moments.model, pairOf(moments.search, trail.state))
+        const live = withoutStranded(stepper.model, pairOf(stepper.search, trail.state))
         // Once the goal holds, the outcome depends on how long it has held, so only the first such state is cached.
-        if (isPending || !right) {
+        if (isPending || !holding) {
           const key = this.#keys.idOf([Number(isPending)], live.configuration, live.network, dues)
           if (known?.has(key)) return 'harmless'
           passed.add(key)
         }
-        right = isPending ? undefined : (right ?? new Stretch(moments.agenda))
-        right?.pass(moment)
-        if (right?.isOver(waitLimits.few, 1)) return 'harmless'
-        const size = count % measuredEvery === 0 ? this.#largestIn(live) : 0
+        holding = isPending ? undefined : (holding ?? new FaultFreeInterval(stepper.agenda))
+        holding?.record(point)
+        if (holding?.isOver(waitLimits.few, 1)) return 'harmless'
+        const size = count % sizeCheckInterval === 0 ? this.#largestContextSize(live) : 0
         if (isOvergrown(size, (firstSize ??= size))) {
           const isSuspect = isPending && whole.isLong(waitLimits.few)
           return { milliseconds: isSuspect ? whole.milliseconds : undefined, end: trail }
         }
         if (isPending) {
           const { configuration, network } = loops.withoutNumbers(
-            new Backlogs(moments.model, [live], []).removedFrom(live),
+            new Backlogs(stepper.model, [live], []).removedFrom(live),
           )
-          const earlier = getOrMake(alike, this.#keys.idOf(configuration, network, dues), (): Trail[] => [])
+          const earlier = getOrMake(alike, this.#keys.idOf(configuration, network, dues), (): RunPath[] => [])
           if (earlier.length > 0 && count >= nextProof) {
-            for (const stem of earlier.slice(-maxPeriod).reverse()) {
+            for (const stem of earlier.slice(-maxLoopQuietStates).reverse()) {
               const stuck = yield* this.#prove(goal, stem, trail)
-              if (stuck && (length !== undefined || (yield* this.lasts(goal, stuck)))) return stuck
+              if (stuck && (length !== undefined || (yield* this.confirm(goal, stuck)))) return stuck
             }
-            if (++failedProofs > maxPeriod) nextProof = 2 * count
+            if (++failedProofs > maxLoopQuietStates) nextProof = 2 * count
           }
           earlier.push(trail)
         }
-        const next = yield* this.#nextQuiet(goal, moment, weather)
-        if (next === moment) return (yield* this.#prove(goal, trail, trail)) ?? 'harmless'
-        if (next && !mustHoldForever(goal) && !moments.goals.isMissedIn(goal, this.#statesOf(trail, next.trail)))
+        const next = yield* this.#nextQuiet(goal, point, policy)
+        if (next === point) return (yield* this.#prove(goal, trail, trail)) ?? 'harmless'
+        if (next && !mustHoldForever(goal) && !stepper.goals.isMissedIn(goal, this.#statesOf(trail, next.trail)))
           return 'harmless'
-        moment = next
+        point = next
         yield
       }
-      return { milliseconds: whole.isLong(waitLimits.many) ? whole.milliseconds : undefined, end: moment?.trail }
+      return { milliseconds: whole.isLong(waitLimits.many) ? whole.milliseconds : undefined, end: point?.trail }
     } finally {
       for (const key of passed) known?.add(key)
     }
   }
 
   /** Whether the run is still stuck after many executed rounds. Yields often. */
-  *lasts(goal: LivenessGoal, { stem, end, recurrence: { rising } }: StuckRun): Generator<void, boolean> {
-    return !rising || (yield* this.loops.lasts(goal, this.#roundOf(stem, end), rising.keys))
+  *confirm(goal: LivenessGoal, { stem, end, recurrence: { rising } }: StuckRun): Generator<void, boolean> {
+    return !rising || (yield* this.loops.confirm(goal, this.#roundOf(stem, end), rising.keys))
   }
 
   /** Moves the start of the loop as early as possible, since a recovery phase only tries quiet points. Yields often. */
-  *earliest(goal: LivenessGoal, stuck: StuckRun): Generator<void, StuckRun> {
-    const shapeAt = ({ state }: Trail) => this.loops.withoutNumbers(pairOf(this.moments.search, state))
+  *withEarliestLoop(goal: LivenessGoal, stuck: StuckRun): Generator<void, StuckRun> {
+    const shapeAt = ({ state }: RunPath) => this.loops.withoutNumbers(pairOf(this.stepper.search, state))
     let { stem, end } = stuck
     while (stem.before && end !== stuck.stem && isSameState(shapeAt(stem.before), shapeAt(end.before!)))
       [stem, end] = [stem.before, end.before!]
@@ -149,20 +149,20 @@ export class RecoveryPhases {
   }
 
   /** The number of values in the largest context. */
-  #largestIn({ configuration }: VectorPair): number {
-    const { nodes, localStates } = this.moments.model
+  #largestContextSize({ configuration }: VectorPair): number {
+    const { nodes, localStates } = this.stepper.model
     return Math.max(...nodes.map((_, node) => sizeOf(localStates.all[configuration[node]].context)))
   }
 
-  *#prove(goal: LivenessGoal, stem: Trail, end: Trail): Generator<void, StuckRun | undefined> {
+  *#prove(goal: LivenessGoal, stem: RunPath, end: RunPath): Generator<void, StuckRun | undefined> {
     const recurrence = yield* this.loops.prove(goal, this.#roundOf(stem, end))
     return recurrence && { stem, end, recurrence }
   }
 
-  #roundOf(stem: Trail, end: Trail) {
+  #roundOf(stem: RunPath, end: RunPath) {
     const steps = chainTo(end).slice(stem.length)
     return steps.map(({ state, kind, a, b, step }) => ({
-      ...pairOf(this.moments.search, state),
+      ...pairOf(this.stepper.search, state),
       kind,
       a,
       b,
@@ -170,46 +170,46 @@ export class RecoveryPhases {
     }))
   }
 
-  #statesOf(after: Trail, end: Trail) {
+  #statesOf(after: RunPath, end: RunPath) {
     const states = []
-    for (let trail = end; trail !== after; trail = trail.before!) states.push(pairOf(this.moments.search, trail.state))
+    for (let trail = end; trail !== after; trail = trail.before!) states.push(pairOf(this.stepper.search, trail.state))
     return states
   }
 
   /** @returns `quiet` itself if nothing has to happen; `undefined` if the run leaves the bound */
-  *#nextQuiet(goal: LivenessGoal, quiet: Moment, weather: Weather): Generator<void, Moment | undefined> {
-    const { moments } = this
-    const waited = moments.wait(quiet)
-    const pending = moments.goals.afterWaiting(quiet.pending, pairOf(moments.search, quiet.trail.state))
-    let moment = waited ? yield* this.#settle(waited, weather) : { ...quiet, pending }
-    for (const wanted of getOrMake(this.#owed, goal.labels, () => fairActionsOf(moments.model, goal))) {
-      if (!moment) return undefined
-      const taken = this.#take(moment, wanted, weather)
+  *#nextQuiet(goal: LivenessGoal, quiet: RunState, policy: RecoveryPolicy): Generator<void, RunState | undefined> {
+    const { stepper } = this
+    const waited = stepper.wait(quiet)
+    const pending = stepper.goals.afterWaiting(quiet.pending, pairOf(stepper.search, quiet.trail.state))
+    let point = waited ? yield* this.#runUntilQuiet(waited, policy) : { ...quiet, pending }
+    for (const wanted of getOrMake(this.#fairActions, goal.labels, () => fairActionsOf(stepper.model, goal))) {
+      if (!point) return undefined
+      const taken = this.#take(point, wanted, policy)
       if (!taken) continue
-      const relapses = weather.starved && wanted.kind === ActionKind.restart && taken[0]
-      const [next] = (relapses && this.#take(taken[0], { ...wanted, kind: ActionKind.crash }, weather)) || taken
-      moment = next && (yield* this.#settle(next, weather))
+      const crashesAgain = policy.starved && wanted.kind === ActionKind.restart && taken[0]
+      const [next] = (crashesAgain && this.#take(taken[0], { ...wanted, kind: ActionKind.crash }, policy)) || taken
+      point = next && (yield* this.#runUntilQuiet(next, policy))
     }
-    return !waited && moment?.trail === quiet.trail ? quiet : moment
+    return !waited && point?.trail === quiet.trail ? quiet : point
   }
 
   /** Like `RunStepper.take`, but picks at most one outcome. */
-  #take(from: Moment, wanted: ActionPattern, { luck }: Weather): Moment[] | undefined {
-    const { moments } = this
-    moments.load(from)
-    const all = moments.withLuck(luck, () => moments.take({ ...from, burst: 0 }, wanted))
+  #take(from: RunState, wanted: ActionPattern, { luck }: RecoveryPolicy): RunState[] | undefined {
+    const { stepper } = this
+    stepper.load(from)
+    const all = stepper.withLuck(luck, () => stepper.take({ ...from, burst: 0 }, wanted))
     return all?.length ? [all[luck.pick(all.length)]] : all
   }
 
   /** Follows the fault-free schedule up to the next quiet point. */
-  *#settle(from: Moment, { luck, starved }: Weather): Generator<void, Moment | undefined> {
-    const { moments } = this
-    for (let moment = from; ; yield* moments.breakOff()) {
+  *#runUntilQuiet(from: RunState, { luck, starved }: RecoveryPolicy): Generator<void, RunState | undefined> {
+    const { stepper } = this
+    for (let point = from; ; yield* stepper.breakOff()) {
       if (starved)
-        moment = { ...moment, queue: moment.queue.map((each) => (starved.has(contentOf(each)) ? held(each) : each)) }
-      const next = moments.withLuck(luck, () => faultFreeStep(moments, moment))?.next
-      if (!next || next.length === 0) return next ? undefined : moment
-      moment = next[luck.pick(next.length)]
+        point = { ...point, queue: point.queue.map((each) => (starved.has(contentOf(each)) ? held(each) : each)) }
+      const next = stepper.withLuck(luck, () => faultFreeStep(stepper, point))?.next
+      if (!next || next.length === 0) return next ? undefined : point
+      point = next[luck.pick(next.length)]
     }
   }
 }

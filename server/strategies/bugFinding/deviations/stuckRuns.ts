@@ -9,17 +9,17 @@ import { Random } from '../../../engine/search/random.js'
 import { shorterLists } from '../../../engine/search/shorterLists.js'
 import { envelopesIn, pairOf } from '../../../engine/search/vectorPairs.js'
 import { ActionKind, type CodedAction, indexIn, isAboutMessage, isLike } from '../../../engine/semantics/index.js'
-import type { Moment, Moments, Trail } from './moments.js'
 import { isStall, isStuck, RecoveryPhases, type StuckRun } from './recoveryPhases.js'
+import type { RunPath, RunState, RunStepper } from './runStepper.js'
 
 /** A stall is reported only if this many more recovery phases, with other random choices, stall too. */
-const otherCalms = 6
+const confirmingPhases = 6
 /** Number of steps of a stall that are kept, to find what repeats in it. */
-const shownSteps = 300
+const keptStallSteps = 300
 /** Once a property is in doubt, later recovery phases only look for a short loop, within this many waits. */
-const waitsInDoubt = 40
+const maxWaitsInDoubt = 40
 /** A starving phase also looks only for a short loop. Most such phases are unfair, and would never end. */
-const stubbornWaits = 16
+const maxStarvingWaits = 16
 /** Shrinking stops after this many steps, or once its uncached steps have visited this many values. */
 const shrinkingLimits = { steps: 300_000, values: 100_000 }
 
@@ -28,86 +28,90 @@ export class StuckRuns implements StallFindings {
   readonly suspicions = new Map<string, Suspicion>()
   /** The properties that have stalled, or whose goal waits for a timer that no recovery phase can outlast. */
   readonly inDoubt = new Set<string>()
-  isInCalm = false
-  readonly #calms: RecoveryPhases
+  isRecovering = false
+  readonly #recovery: RecoveryPhases
   readonly #known = new Map<Luck, Set<number>[]>()
-  readonly #knownStubborn: Set<number>[] = []
+  readonly #knownStarving: Set<number>[] = []
   readonly #otherLuck = randomLuck(new Random(1, 'calms'))
 
-  constructor(readonly moments: Moments) {
-    this.#calms = new RecoveryPhases(moments)
+  constructor(readonly stepper: RunStepper) {
+    this.#recovery = new RecoveryPhases(stepper)
   }
 
   get hasGoals(): boolean {
-    return this.moments.goals.all.length > 0
+    return this.stepper.goals.all.length > 0
   }
 
   /** Whether it is confirming or shrinking a violation. */
   get isConcluding(): boolean {
-    return this.#calms.loops.isTaking || this.violations.size > this.moments.search.violatedOnPaths.size
+    return this.#recovery.loops.isConfirming || this.violations.size > this.stepper.search.violatedOnPaths.size
   }
 
   get work(): number {
-    return this.#calms.loops.work
+    return this.#recovery.loops.work
   }
 
   get excusedWork(): number {
-    return this.#calms.loops.excusedWork
+    return this.#recovery.loops.excusedWork
   }
 
   get bytes(): number {
-    return this.#calms.bytes
+    return this.#recovery.bytes
   }
 
   /** Checks for a deadlock. @param quiet a quiet run state, which must be loaded */
-  judgeDeadlock(quiet: Moment): void {
-    const { search } = this.moments
+  judgeDeadlock(quiet: RunState): void {
+    const { search } = this.stepper
     if (search.judge.judgesStuck && search.successors.isStuck()) search.judgeStuck(quiet.trail.state)
   }
 
   /** Runs a recovery phase from this point for each pending goal. Yields often. */
-  *seekAfter(moment: Moment, luck = this.moments.luck): Generator<void, void> {
-    const { goals, search } = this.moments
-    this.isInCalm = true
-    for (const index of moment.pending) {
+  *checkRecoveryFrom(point: RunState, luck = this.stepper.luck): Generator<void, void> {
+    const { goals, search } = this.stepper
+    this.isRecovering = true
+    for (const index of point.pending) {
       const { property } = goals.all[index]
       if (this.violations.has(property)) continue
-      const waits = this.inDoubt.has(property) ? waitsInDoubt : undefined
+      const waits = this.inDoubt.has(property) ? maxWaitsInDoubt : undefined
       const known = (getOrMake(this.#known, luck, (): Set<number>[] => [])[index] ??= new Set())
-      let outcome = yield* this.#calms.run(index, moment, luck, { waits, known })
+      let outcome = yield* this.#recovery.run(index, point, luck, { waits, known })
       for (
         let count = 0;
-        !waits && isStall(outcome) && outcome.milliseconds !== undefined && count < otherCalms;
+        !waits && isStall(outcome) && outcome.milliseconds !== undefined && count < confirmingPhases;
         count++
       )
-        outcome = yield* this.#calms.run(index, moment, this.#otherLuck, {})
+        outcome = yield* this.#recovery.run(index, point, this.#otherLuck, {})
       if (!waits && isStall(outcome)) {
-        const { milliseconds, end = moment.trail } = outcome
+        const { milliseconds, end = point.trail } = outcome
         this.inDoubt.add(property)
-        const { length } = moment.trail
-        const states = statesOf(end).slice(0, length + shownSteps)
+        const { length } = point.trail
+        const states = statesOf(end).slice(0, length + keptStallSteps)
         if (milliseconds !== undefined)
-          this.suspicions.set(property, { states, length, runs: 1 + otherCalms, milliseconds })
+          this.suspicions.set(property, { states, length, runs: 1 + confirmingPhases, milliseconds })
       }
-      const isStubborn = !isStuck(outcome) && this.#mayStarve(goals.all[index], moment)
-      if (isStubborn) {
-        const limits = { waits: stubbornWaits, known: (this.#knownStubborn[index] ??= new Set()), isStubborn }
-        outcome = yield* this.#calms.run(index, moment, luck, limits)
+      const isStarving = !isStuck(outcome) && this.#mayStarve(goals.all[index], point)
+      if (isStarving) {
+        const limits = {
+          waits: maxStarvingWaits,
+          known: (this.#knownStarving[index] ??= new Set()),
+          isStarving,
+        }
+        outcome = yield* this.#recovery.run(index, point, luck, limits)
       }
       if (!isStuck(outcome)) continue
-      yield* this.#shrink(index, outcome, luck, isStubborn)
+      yield* this.#shrink(index, outcome, luck, isStarving)
       search.decideOnPaths(property)
       search.stopped ||= !search.complete
     }
-    this.isInCalm = false
+    this.isRecovering = false
   }
 
   /** Takes an action that another scheduler has chosen. @returns `undefined` if it is not enabled */
-  follow(from: Moment, action: CodedAction): Moment | undefined {
-    const { moments } = this
-    const { model, agenda, search } = moments
+  follow(from: RunState, action: CodedAction): RunState | undefined {
+    const { stepper } = this
+    const { model, agenda, search } = stepper
     const { kind, a } = action
-    moments.load(from)
+    stepper.load(from)
     let b = indexIn(action.b)
     if (isAboutMessage(kind)) {
       const { to } = model.envelopes.all[a]
@@ -118,20 +122,20 @@ export class StuckRuns implements StallFindings {
     const left = kind === ActionKind.timer && !model.clock ? agenda.timesLeft(from.dues, a)[b] : 0
     const due = left > 0 && left < never ? agenda.advanced(from, left) : from
     const isStart = kind === ActionKind.restart || kind === ActionKind.join
-    const taken = moments.take({ ...due, burst: 0 }, isStart ? { kind, a } : { kind, a, b })
+    const taken = stepper.take({ ...due, burst: 0 }, isStart ? { kind, a } : { kind, a, b })
     return taken?.find(({ trail }) => isLike(trail, action))
   }
 
   /** Whether a waiting message could be enabled infinitely often but never continuously, which weak fairness allows. */
-  #mayStarve({ fairness, labels }: LivenessGoal, { queue }: Moment): boolean {
-    const { network, faults } = this.moments.model.protocol
-    const mayRelapse = faults.crash?.max === Number.POSITIVE_INFINITY && labels.declaredFor('restarts') !== 'none'
-    return queue.length > 0 && fairness.deliveries !== 'strong' && (network.unhandled === 'keep' || mayRelapse)
+  #mayStarve({ fairness, labels }: LivenessGoal, { queue }: RunState): boolean {
+    const { network, faults } = this.stepper.model.protocol
+    const mayCrashForever = faults.crash?.max === Number.POSITIVE_INFINITY && labels.declaredFor('restarts') !== 'none'
+    return queue.length > 0 && fairness.deliveries !== 'strong' && (network.unhandled === 'keep' || mayCrashForever)
   }
 
   /** Shrinks a stuck run: drops steps as long as a recovery phase after the remaining ones gets stuck sooner. */
-  *#shrink(index: number, found: StuckRun, luck: Luck, isStubborn: boolean): Generator<void, void> {
-    const { goals, search, model } = this.moments
+  *#shrink(index: number, found: StuckRun, luck: Luck, isStarving: boolean): Generator<void, void> {
+    const { goals, search, model } = this.stepper
     const goal = goals.all[index]
     const [visits, generated] = [model.values.visits, search.generated]
     let best = found
@@ -141,38 +145,38 @@ export class StuckRuns implements StallFindings {
       if (model.values.visits > visits + shrinkingLimits.values) break
       if (search.generated > generated + shrinkingLimits.steps) break
       const end = yield* this.#replay(first, rest, luck)
-      const outcome = yield* this.#calms.run(index, end, luck, { length: best.end.length, isStubborn })
+      const outcome = yield* this.#recovery.run(index, end, luck, { length: best.end.length, isStarving })
       yield
       if (!isStuck(outcome)) continue
       best = outcome
       steps = chainTo(best.stem).slice(1)
       if (!best.recurrence.rising) this.violations.set(goal.property, violationOf(goal, best))
     }
-    if (best !== found && !(yield* this.#calms.lasts(goal, best))) best = found
+    if (best !== found && !(yield* this.#recovery.confirm(goal, best))) best = found
     // A shorter run without counters may already be recorded.
     const shown = this.violations.get(goal.property)!
-    const earliest = yield* this.#calms.earliest(goal, best)
+    const earliest = yield* this.#recovery.withEarliestLoop(goal, best)
     if (earliest.end.length < shown.stem.length + shown.loop.length)
       this.violations.set(goal.property, violationOf(goal, earliest))
   }
 
   /** Replays steps from an initial state, skipping those that are not enabled. */
-  *#replay(first: Trail, steps: readonly Trail[], luck: Luck): Generator<void, Moment> {
-    const { moments } = this
-    const counterparts = new ActionTranslator(moments.model)
-    let moment = moments.withLuck(luck, () => moments.first(first.a)!)
+  *#replay(first: RunPath, steps: readonly RunPath[], luck: Luck): Generator<void, RunState> {
+    const { stepper } = this
+    const counterparts = new ActionTranslator(stepper.model)
+    let point = stepper.withLuck(luck, () => stepper.first(first.a)!)
     for (const step of steps) {
-      const [then, now] = [step.before!, moment.trail].map(({ state }) => pairOf(moments.search, state))
-      const next = moments.withLuck(luck, () => this.follow(moment, counterparts.of(step, then, now)))
+      const [then, now] = [step.before!, point.trail].map(({ state }) => pairOf(stepper.search, state))
+      const next = stepper.withLuck(luck, () => this.follow(point, counterparts.of(step, then, now)))
       if (next) counterparts.matchSent(step.step?.sent, next.trail.step?.sent)
-      moment = next ?? moment
-      yield* moments.breakOff()
+      point = next ?? point
+      yield* stepper.breakOff()
     }
-    return moment
+    return point
   }
 }
 
-const statesOf = (trail: Trail): number[] => chainTo(trail).map(({ state }) => state)
+const statesOf = (trail: RunPath): number[] => chainTo(trail).map(({ state }) => state)
 
 function violationOf({ property, instance }: LivenessGoal, { stem, end, recurrence }: StuckRun): StuckPath {
   const loop = chainTo(end)

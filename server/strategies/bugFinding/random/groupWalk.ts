@@ -1,6 +1,6 @@
 import { uniformly } from '../../../engine/search/schedules/walks.js'
 import { ActionKind, actorOf, indexIn, type Step, type SuccessorSink } from '../../../engine/semantics/index.js'
-import { type Enabled, isCause, isTimeout, type MemberContext, type Next } from './member.js'
+import { type EnabledAction, isCause, isTimeout, type StoredSuccessor, type WalkerContext } from './walker.js'
 
 /** A run gets this many steps per node and per allowed timeout. */
 const stepsPerNode = 8
@@ -14,7 +14,7 @@ export const majorityOf = (nodes: readonly number[]): number => (nodes.length >>
 export class GroupWalk {
   /** The nodes of each role. */
   readonly #roles: readonly (readonly number[])[]
-  readonly #steps: SingleSteps
+  readonly #steps: ActionLister
   #group = new Set<number>()
   /** Envelopes that the group has received from a `set` network. They are not redelivered until they are sent again. */
   readonly #received = new Set<number>()
@@ -22,32 +22,32 @@ export class GroupWalk {
   #timeoutsLeft = 0
   #stepsLeft = 0
 
-  constructor(readonly hunt: MemberContext) {
-    this.#steps = new SingleSteps(hunt)
-    const roles = hunt.model.nodes.map(({ role }) => role)
+  constructor(readonly context: WalkerContext) {
+    this.#steps = new ActionLister(context)
+    const roles = context.model.nodes.map(({ role }) => role)
     this.#roles = [...new Set(roles)].map((role) => [...roles.keys()].filter((node) => roles[node] === role))
   }
 
   /** All enabled actions of the loaded state, also those outside the group. */
-  get enabled(): readonly Enabled[] {
+  get enabled(): readonly EnabledAction[] {
     return this.#steps.all()
   }
 
   /** @returns the state in which the run begins */
   begin(minTimeouts: number): number {
-    const { model, random, length } = this.hunt
+    const { model, random, maxSteps } = this.context
     this.#timeoutsLeft = minTimeouts - 1 + luby(++this.#runs) + random.below(2)
-    this.#stepsLeft = Math.min(length, stepsPerNode * model.nodes.length * this.#timeoutsLeft)
-    return this.hunt.start()
+    this.#stepsLeft = Math.min(maxSteps, stepsPerNode * model.nodes.length * this.#timeoutsLeft)
+    return this.context.start()
   }
 
   load(state: number): void {
     this.#steps.load(state)
   }
 
-  next([taken]: readonly Next[]): number {
+  next([taken]: readonly StoredSuccessor[]): number {
     if (!taken || this.#stepsLeft-- === 0) return -1
-    const { model } = this.hunt
+    const { model } = this.context
     if (isTimeout(model, taken.kind, taken.step)) this.#timeoutsLeft--
     if (model.mailboxes.discipline === 'set') {
       if (taken.kind === ActionKind.deliver) this.#received.add(model.envelopes.all[taken.a].content)
@@ -64,7 +64,7 @@ export class GroupWalk {
    */
   regroup(sizeOf: (nodes: readonly number[]) => number, avoidsLast = false): void {
     const group = this.#roles.flatMap((nodes) => {
-      const order = this.hunt.random.shuffled(nodes.length).map((index) => nodes[index])
+      const order = this.context.random.shuffled(nodes.length).map((index) => nodes[index])
       if (avoidsLast) order.sort((one, other) => Number(this.#group.has(one)) - Number(this.#group.has(other)))
       return order.slice(0, sizeOf(nodes))
     })
@@ -73,8 +73,8 @@ export class GroupWalk {
   }
 
   /** Delivers a random message within the group. @returns `false` if there is none */
-  deliver(admits: (delivery: Enabled) => boolean = () => true): boolean {
-    const { model, random, expander } = this.hunt
+  deliver(admits: (delivery: EnabledAction) => boolean = () => true): boolean {
+    const { model, random, expander } = this.context
     const { mailboxes, envelopes } = model
     const due: [node: number, position: number][] = []
     for (const node of this.#group) {
@@ -94,8 +94,8 @@ export class GroupWalk {
   }
 
   /** Takes an action other than a delivery within the group. @returns `false` if there is none */
-  beginRound(admits: (action: Enabled) => boolean = () => true): boolean {
-    const { model, random } = this.hunt
+  beginRound(admits: (action: EnabledAction) => boolean = () => true): boolean {
+    const { model, random } = this.context
     const actions = this.enabled.filter((action) => this.#mayBeginRound(action) && admits(action))
     while (actions.length > 0) {
       // Prefer restarts and other consequences to the next spontaneous event.
@@ -111,9 +111,9 @@ export class GroupWalk {
     return false
   }
 
-  #mayBeginRound({ kind, node, step }: Enabled): boolean {
+  #mayBeginRound({ kind, node, step }: EnabledAction): boolean {
     if (kind === ActionKind.deliver || (node >= 0 && !this.#group.has(node))) return false
-    return this.#timeoutsLeft > 0 || !isTimeout(this.hunt.model, kind, step)
+    return this.#timeoutsLeft > 0 || !isTimeout(this.context.model, kind, step)
   }
 }
 
@@ -121,43 +121,43 @@ export class GroupWalk {
  * Lists actions without storing their successors, and takes one of them. Running machines dominates the cost of a
  * random search, so a walker that asks only for the deliveries it wants gets much further in the same time.
  */
-class SingleSteps implements SuccessorSink {
-  #listed: Enabled[] = []
-  #all: readonly Enabled[] | undefined
+class ActionLister implements SuccessorSink {
+  #listed: EnabledAction[] = []
+  #all: readonly EnabledAction[] | undefined
 
-  constructor(readonly hunt: MemberContext) {}
+  constructor(readonly context: WalkerContext) {}
 
   load(state: number): void {
     this.#all = undefined
-    this.hunt.expander.load(state)
+    this.context.expander.load(state)
     // A reduction verifies its conditions while a whole state is expanded.
-    if (this.hunt.expander.search.reducers.length > 0) this.all()
+    if (this.context.expander.search.reducers.length > 0) this.all()
   }
 
   /** All enabled actions. As a side effect, checks the state for a deadlock. */
-  all(): readonly Enabled[] {
+  all(): readonly EnabledAction[] {
     if (this.#all) return this.#all
     this.#all = this.#listed = []
-    this.hunt.expander.expandLoaded(this)
+    this.context.expander.expandLoaded(this)
     return this.#all
   }
 
   /** The deliveries of one message: one for each outcome of its step, or none if it cannot arrive. */
-  deliveries(node: number, position: number): readonly Enabled[] {
+  deliveries(node: number, position: number): readonly EnabledAction[] {
     this.#listed = []
-    this.hunt.expander.search.successors.expandMessage(node, position, this)
+    this.context.expander.search.successors.expandMessage(node, position, this)
     return this.#listed.filter(({ kind }) => kind === ActionKind.deliver)
   }
 
   /** @returns `false` if a bound excludes the successor */
-  take(action: Enabled): boolean {
-    const { successors } = this.hunt.expander.search
+  take(action: EnabledAction): boolean {
+    const { successors } = this.context.expander.search
     let isAdmitted = false
     const sink: SuccessorSink = {
       successor: (kind, a, b) => {
-        this.hunt.charge()
+        this.context.chargeWork()
         if (kind !== action.kind || a !== action.a || b !== action.b) return true
-        isAdmitted = this.hunt.admit(kind, a, b, action.step)
+        isAdmitted = this.context.admit(kind, a, b, action.step)
         return false
       },
     }
@@ -167,8 +167,8 @@ class SingleSteps implements SuccessorSink {
   }
 
   successor(kind: number, a: number, b: number, step: Step | undefined): boolean {
-    this.hunt.charge()
-    this.#listed.push({ kind, a, b, step, node: actorOf(this.hunt.model, kind, a) })
+    this.context.chargeWork()
+    this.#listed.push({ kind, a, b, step, node: actorOf(this.context.model, kind, a) })
     return true
   }
 }

@@ -10,9 +10,9 @@ import { copyOf, type VectorPair } from '../../../engine/semantics/index.js'
 export class Milestones {
   readonly #predicates: readonly StatePredicate[]
   /** The initial states, followed by one list per milestone of the states in which a run passed it. */
-  readonly #stages: number[][] = [[]]
+  readonly #startStates: number[][] = [[]]
   /** By state: 1 + the most milestones that a known run to it has passed; 0 if the state is new. */
-  #marks = new Int32Array(1024)
+  #progressByState = new Int32Array(1024)
   readonly #vectors: VectorPair
 
   /** @param search a search at its initial states */
@@ -23,22 +23,22 @@ export class Milestones {
     this.#predicates = Object.entries(milestones).map(([name, predicate]) => search.judge.predicate(name, predicate))
     this.#vectors = copyOf(search.successors)
     for (let state = 0; state < search.states.size; state++) {
-      this.#stages[0].push(state)
-      this.#arrive(state, 0)
+      this.#startStates[0].push(state)
+      this.#recordProgress(state, 0)
     }
   }
 
   /** Number of milestones that the furthest run has passed. */
   get passed(): number {
-    return this.#stages.length - 1
+    return this.#startStates.length - 1
   }
 
   get report(): PassedMilestone[] {
-    return this.#predicates.map(({ name }, index) => ({ name, states: this.#stages[index + 1]?.length ?? 0 }))
+    return this.#predicates.map(({ name }, index) => ({ name, states: this.#startStates[index + 1]?.length ?? 0 }))
   }
 
   noteStep(from: number, to: number): void {
-    if (this.#predicates.length > 0) this.#arrive(to, this.#marks[from] - 1)
+    if (this.#predicates.length > 0) this.#recordProgress(to, this.#progressByState[from] - 1)
   }
 
   /**
@@ -49,23 +49,24 @@ export class Milestones {
    */
   start(random: Random, depths: Int32Array): number {
     const stage = this.passed > 0 && random.below(2) === 0 ? random.below(this.passed + 1) : this.passed
-    const states = this.#stages[stage]
+    const states = this.#startStates[stage]
     if (states.length === 1) return states[0]
     const drawn = Array.from({ length: 1 << random.below(6) }, () => states[random.below(states.length)])
     return drawn.reduce((best, each) => (depths[each] < depths[best] ? each : best))
   }
 
   /** @param before number of milestones that the run has passed before the state */
-  #arrive(state: number, before: number): void {
-    if (state >= this.#marks.length) this.#marks = grown(this.#marks, this.#marks.length, state + 1)
-    if (this.#marks[state] > before) return
+  #recordProgress(state: number, before: number): void {
+    if (state >= this.#progressByState.length)
+      this.#progressByState = grown(this.#progressByState, this.#progressByState.length, state + 1)
+    if (this.#progressByState[state] > before) return
     const { configuration, network } = this.#vectors
     this.search.readState(state, configuration, network)
     let passed = before
     while (this.#predicates[passed]?.at(this.search.states.configuration(state), configuration, network)) {
-      this.#stages[++passed] ??= []
-      this.#stages[passed].push(state)
+      this.#startStates[++passed] ??= []
+      this.#startStates[passed].push(state)
     }
-    this.#marks[state] = passed + 1
+    this.#progressByState[state] = passed + 1
   }
 }

@@ -10,14 +10,14 @@ import { doubleRunSteps, maxValuesPerStep, newStepWork, workPerSlice } from '../
 import { maxStepsWithoutNew, walkLength } from '../../../engine/search/schedules/walks.js'
 import type { Search } from '../../../engine/search/search.js'
 import { ActionKind, actorOf, type Step } from '../../../engine/semantics/index.js'
-import { Moments } from '../deviations/moments.js'
+import { RunStepper } from '../deviations/runStepper.js'
 import { StuckRuns } from '../deviations/stuckRuns.js'
-import { look, type Member, type MemberContext, type Next } from './member.js'
+import { ByzantineWalker } from './byzantineWalker.js'
 import { Milestones } from './milestones.js'
-import { Novelty } from './novelty.js'
-import { Persuasion } from './persuasion.js'
-import { RandomRuns } from './randomRuns.js'
-import { Rounds } from './rounds.js'
+import { NoveltyWalker } from './noveltyWalker.js'
+import { QuorumRoundWalker } from './quorumRoundWalker.js'
+import { StatelessWalker } from './statelessWalker.js'
+import { peekWork, type StoredSuccessor, type Walker, type WalkerContext } from './walker.js'
 
 /** New states may become ever rarer, and random runs store none, so a limit on states also has to limit the work. */
 const maxWorkFor = (states = Number.POSITIVE_INFINITY): number => Math.max(1_000_000, 20 * states)
@@ -28,19 +28,19 @@ export class RandomSearch implements Schedule {
   readonly queue = 0
   /** Looks for liveness violations. Only the `randomRuns` walker has it. */
   readonly stuck: StuckRuns | undefined
-  readonly #member: Member
-  readonly #runs: RandomRuns | undefined
+  readonly #walker: Walker
+  readonly #runs: StatelessWalker | undefined
   readonly #milestones: Milestones
   readonly #counts = { runs: 0, steps: 0, crashes: 0, timeouts: 0 }
   /** The state being expanded; -1 between runs. */
   #state = -1
   /** The state whose successors are admitted. */
   #from = 0
-  #next: Next[] = []
+  #successors: StoredSuccessor[] = []
   /** Depth at which each state was first found, in steps. */
   #depths: Int32Array<ArrayBuffer>
   #deepest = 0
-  #looks = 0
+  #peeks = 0
   #stepsWithoutNew = 0
   /** Numbers of states and of passed milestones before the current step. */
   #statesBefore = 0
@@ -57,7 +57,7 @@ export class RandomSearch implements Schedule {
     this.#milestones = new Milestones(search, milestones)
     this.#depths = new Int32Array(search.states.size + 1024)
     const random = new Random(seed)
-    const hunt: MemberContext = {
+    const context: WalkerContext = {
       model,
       random,
       expander,
@@ -67,16 +67,18 @@ export class RandomSearch implements Schedule {
         expander.load(state)
       },
       admit: (kind, a, b, step) => this.#admit(kind, a, b, step),
-      charge: (looks = 1) => {
-        this.#looks += looks
+      chargeWork: (peeks = 1) => {
+        this.#peeks += peeks
       },
-      length: walkLength(limits),
+      maxSteps: walkLength(limits),
     }
     if (member === 'randomRuns') {
-      this.stuck = new StuckRuns(new Moments(hunt))
-      this.#runs = new RandomRuns(hunt, this.stuck, seed, milestones, firstRuns)
+      this.stuck = new StuckRuns(new RunStepper(context))
+      this.#runs = new StatelessWalker(context, this.stuck, seed, milestones, firstRuns)
     }
-    this.#member = this.#runs ?? new (member === 'rounds' ? Rounds : member === 'novelty' ? Novelty : Persuasion)(hunt)
+    this.#walker =
+      this.#runs ??
+      new (member === 'rounds' ? QuorumRoundWalker : member === 'novelty' ? NoveltyWalker : ByzantineWalker)(context)
   }
 
   get depth(): number {
@@ -94,12 +96,12 @@ export class RandomSearch implements Schedule {
   /** One unit is about the time that it takes to compute one successor. */
   get #work(): number {
     const { generated, model } = this.search
-    return generated + this.#counts.steps + look * this.#looks + newStepWork * model.localStates.computed
+    return generated + this.#counts.steps + peekWork * this.#peeks + newStepWork * model.localStates.computed
   }
 
   get statistics(): { readonly hunt: RandomSearchReport } {
     const { seed = 1 } = this.options
-    const { name } = this.#member
+    const { name } = this.#walker
     const { runs } = this.#counts
     const { steps, crashes, timeouts } = this.#runs?.events ?? this.#counts
     const milestones = this.#milestones.report
@@ -135,7 +137,7 @@ export class RandomSearch implements Schedule {
   }
 
   get isMidway(): boolean {
-    return this.stuck?.moments.isMidway ?? false
+    return this.stuck?.stepper.isMidway ?? false
   }
 
   /** When taking turns with other searches, it also stops at a witness, which only counts once it is in a report. */
@@ -152,7 +154,7 @@ export class RandomSearch implements Schedule {
     do {
       if (!this.isMidway) this.#beginStep()
       const { visits } = values
-      this.#member.expand(this.#state)
+      this.#walker.expand(this.#state)
       if (!this.isMidway) this.#endStep()
       // Random runs have a limit of their own.
       if (!this.#runs && values.visits > visits + maxValuesPerStep) this.#state = -1
@@ -161,23 +163,23 @@ export class RandomSearch implements Schedule {
 
   #beginStep(): void {
     if (this.#state < 0) {
-      this.#state = this.#member.begin()
+      this.#state = this.#walker.begin()
       this.#counts.runs++
     }
     this.#counts.steps++
     this.#statesBefore = this.search.states.size
     this.#passedBefore = this.#milestones.passed
     this.#from = this.#state
-    this.#next = []
+    this.#successors = []
   }
 
   #endStep(): void {
     const { search } = this
     if (!search.complete && this.#hasFound) search.stopped = true
-    this.#state = this.#member.next(this.#next)
+    this.#state = this.#walker.next(this.#successors)
     // Random runs store few of their states, so they cannot detect that the state space is exhausted.
     if (this.#runs) return
-    const taken = this.#next.find(({ state }) => state === this.#state)
+    const taken = this.#successors.find(({ state }) => state === this.#state)
     if (taken?.kind === ActionKind.crash) this.#counts.crashes++
     if (taken?.kind === ActionKind.timer && taken.step?.transitions.length) this.#counts.timeouts++
     // End the run, so that the next one can start from the new milestone.
@@ -203,7 +205,7 @@ export class RandomSearch implements Schedule {
       this.#depths[state] = depth
       this.#deepest = Math.max(this.#deepest, depth)
     }
-    this.#next.push({ kind, a, b, step, state, node: actorOf(search.model, kind, a) })
+    this.#successors.push({ kind, a, b, step, state, node: actorOf(search.model, kind, a) })
     this.#milestones.noteStep(this.#from, state)
     return true
   }

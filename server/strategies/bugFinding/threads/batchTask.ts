@@ -34,7 +34,7 @@ export interface BatchState {
 /** The state of a batch after its last turn. */
 export interface BatchEnd extends BatchState {
   readonly report: CheckReport
-  readonly isSpent: boolean
+  readonly hasUsedBudget: boolean
   readonly isRounded: boolean
 }
 

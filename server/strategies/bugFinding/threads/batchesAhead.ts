@@ -21,7 +21,7 @@ export class BatchesAhead {
   readonly #maxThreads: number
   readonly #workers: BatchWorker[] = []
   /** By the JSON of the task. */
-  readonly #recordings = new Map<string, Recording>()
+  readonly #recordings = new Map<string, BatchRecording>()
   #hasStarted = false
 
   constructor(
@@ -62,7 +62,7 @@ export class BatchesAhead {
     }
     for (const [key, task] of tasks) {
       const worker = this.#workers.find(({ isIdle, isClosed }) => isIdle && !isClosed)
-      if (worker && !this.#recordings.has(key)) this.#recordings.set(key, new Recording(worker, task))
+      if (worker && !this.#recordings.has(key)) this.#recordings.set(key, new BatchRecording(worker, task))
     }
   }
 
@@ -84,7 +84,7 @@ export class BatchesAhead {
 }
 
 /** The turns of a batch, as they arrive from another thread. */
-class Recording {
+class BatchRecording {
   readonly states: BatchState[] = []
   /** Resolves to `undefined` if the batch or its thread fails. */
   readonly end: Promise<BatchEnd | undefined>
@@ -116,11 +116,11 @@ class Recording {
 
 class RecordedBatch extends Batch {
   /** `undefined` once the check's own thread has had to take over. */
-  #recording: Recording | undefined
+  #recording: BatchRecording | undefined
   #state: BatchState | undefined
   #turns = 0
 
-  constructor(attempt: Attempt, plan: BatchPlan, isHarmless: Batch['isHarmless'], recording: Recording) {
+  constructor(attempt: Attempt, plan: BatchPlan, isHarmless: Batch['isHarmless'], recording: BatchRecording) {
     super(attempt, plan, isHarmless)
     this.#recording = recording
   }
@@ -163,9 +163,9 @@ class RecordedBatch extends Batch {
     this.#adopt({ ...end, report: { ...report, suspicions } })
   }
 
-  #adopt({ report, isSpent, isRounded }: BatchEnd): void {
+  #adopt({ report, hasUsedBudget, isRounded }: BatchEnd): void {
     this.report = report
-    this.isSpent = isSpent
+    this.hasUsedBudget = hasUsedBudget
     this.hasEnded = true
     this.attempt.evidence.isRounded = isRounded
   }

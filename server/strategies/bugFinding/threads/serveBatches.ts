@@ -16,8 +16,8 @@ export function serveBatches(declared: Protocol, { milestones }: CheckOptions = 
       const protocol = prepared(withOnlyProperties(declared, checked), declared, incidents)
       const batch = new Batch(first, { protocol, names, suspected, seed, member: 'randomRuns' }, () => false)
       for (await batch.takeTurn(); !batch.hasEnded; await batch.takeTurn()) progress(stateOf(batch))
-      const { report, isSpent, attempt } = batch
-      end = { ...stateOf(batch), report: report!, isSpent, isRounded: attempt.evidence.isRounded === true }
+      const { report, hasUsedBudget, attempt } = batch
+      end = { ...stateOf(batch), report: report!, hasUsedBudget, isRounded: attempt.evidence.isRounded === true }
       return report!
     }
     const { untilViolation, ...own } = options

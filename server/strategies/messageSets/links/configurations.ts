@@ -13,16 +13,16 @@ import {
   Views,
 } from '../../../engine/semantics/index.js'
 
-export interface Move extends CodedAction {
+export interface LinkMove extends CodedAction {
   /** The message that it delivers or loses, or {@link noMessage}. */
   readonly message: number
   readonly step: Step | undefined
   /** The messages that enter the network. */
   readonly sent: readonly number[]
-  readonly target: Configuration
+  readonly target: LinkConfiguration
 }
 
-export interface Configuration {
+export interface LinkConfiguration {
   readonly id: number
   readonly vector: Int32Array
   /** Whether it satisfies `within`; `undefined` until that is checked. */
@@ -30,14 +30,14 @@ export interface Configuration {
   /** Whether anything but a fault can happen without a message. Set when those moves are computed. */
   hasProgress?: boolean
   /** Cached moves, by the message that they need, or by {@link noMessage}. */
-  readonly moves: Map<number, readonly Move[]>
-  readonly losses: Map<number, readonly Move[]>
+  readonly moves: Map<number, readonly LinkMove[]>
+  readonly losses: Map<number, readonly LinkMove[]>
 }
 
 export const noMessage = -1
 
-export class Configurations {
-  readonly all: Configuration[] = []
+export class ConfigurationGraph {
+  readonly all: LinkConfiguration[] = []
   readonly vectors: TupleTree
   readonly successors: Successors
   /** Number of moves computed. */
@@ -50,14 +50,14 @@ export class Configurations {
     this.successors = new Successors(model, this.#views)
   }
 
-  of(vector: Int32Array): Configuration {
+  of(vector: Int32Array): LinkConfiguration {
     const id = this.vectors.intern(vector)
     this.all[id] ??= { id, vector: vector.slice(), moves: new Map(), losses: new Map() }
     return this.all[id]
   }
 
   /** Puts a configuration into the vectors of {@link successors}, with one message in flight or none. */
-  load({ vector }: Configuration, message: number): void {
+  load({ vector }: LinkConfiguration, message: number): void {
     const { configuration, network } = this.successors
     const { envelopes, mailboxes } = this.model
     configuration.set(vector)
@@ -66,24 +66,24 @@ export class Configurations {
   }
 
   /** The moves that deliver a message, or those that need none. */
-  movesOf(from: Configuration, message: number): readonly Move[] {
+  movesOf(from: LinkConfiguration, message: number): readonly LinkMove[] {
     return from.moves.get(message) ?? this.#compute(from, message, false)
   }
 
   /** The move that loses a message. Runs no machine: the message may be undeliverable in this configuration. */
-  lossOf(from: Configuration, message: number): Move | undefined {
+  lossOf(from: LinkConfiguration, message: number): LinkMove | undefined {
     return (from.losses.get(message) ?? this.#compute(from, message, true))[0]
   }
 
   /** Whether the message could be delivered if it were at the head of its link. */
-  accepts(from: Configuration, message: number): boolean {
+  accepts(from: LinkConfiguration, message: number): boolean {
     return this.movesOf(from, message).some(({ kind }) => kind === ActionKind.deliver)
   }
 
-  #compute(from: Configuration, message: number, isLoss: boolean): Move[] {
+  #compute(from: LinkConfiguration, message: number, isLoss: boolean): LinkMove[] {
     const { successors } = this
     const { envelopes } = this.model
-    const moves: Move[] = []
+    const moves: LinkMove[] = []
     const sink: SuccessorSink = {
       wants: message === noMessage ? undefined : (kind) => (kind === ActionKind.lose) === isLoss,
       successor: (kind, a, b, step) => {

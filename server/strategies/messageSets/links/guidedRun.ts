@@ -6,19 +6,19 @@ import type { ShownRun } from '../../../engine/search/parts.js'
 import type { Search } from '../../../engine/search/search.js'
 import { envelopesIn } from '../../../engine/search/vectorPairs.js'
 import { stepsFrom, type VectorPair } from '../../../engine/semantics/index.js'
-import type { Configuration } from './configurations.js'
+import type { LinkConfiguration } from './configurations.js'
 import type { LinkStore } from './linkStore.js'
 
 const maxExpansions = 1000
 /** More copies of a message in flight seldom help, and retries would add them forever. */
 const maxCopies = 4
 /** The weight of the A* heuristic: a move towards the goal may take this many steps, such as a retry and delivery. */
-const weight = 4
+const heuristicWeight = 4
 
-interface Path {
+interface SearchPath {
   readonly state: VectorPair
   readonly steps: number
-  readonly before?: Path
+  readonly before?: SearchPath
 }
 
 /**
@@ -30,25 +30,25 @@ export function guidedRun(
   search: Search,
   store: LinkStore,
   property: string,
-  goal: Configuration,
+  goal: LinkConfiguration,
 ): ShownRun | undefined {
   const distances = distancesTo(goal, store.graph.all)
   const endings = new RunEndings(search.model, search.limits, property)
   const { isAboutDeadlocks, property: known } = endings.test
   const seen = new Set<string>()
   /** The open list, bucketed by estimated cost. */
-  const open: Path[][] = []
-  const add = (path: Path): void => {
+  const open: SearchPath[][] = []
+  const add = (path: SearchPath): void => {
     const { configuration, network } = path.state
     const distance = distances.get(String(configuration))
     const key = `${configuration} ${network}`
     if (distance === undefined || seen.has(key)) return
     seen.add(key)
     if (network.some((mailbox) => hasTooManyCopies(envelopesIn(search.model, mailbox)))) return
-    open[path.steps + weight * distance] ??= []
-    open[path.steps + weight * distance].push(path)
+    open[path.steps + heuristicWeight * distance] ??= []
+    open[path.steps + heuristicWeight * distance].push(path)
   }
-  const statesOf = (path: Path) => chainTo(path).map(({ state }) => state)
+  const statesOf = (path: SearchPath) => chainTo(path).map(({ state }) => state)
   for (const state of store.starts) add({ state, steps: 0 })
   for (let count = 0; count < maxExpansions; count++) {
     const path = open.find((paths) => paths?.length > 0)?.pop()
@@ -74,8 +74,8 @@ function hasTooManyCopies(messages: readonly number[]): boolean {
 }
 
 /** The number of moves from each configuration to the goal, keyed by its vector as a string. */
-function distancesTo(goal: Configuration, all: readonly Configuration[]): Map<string, number> {
-  const sources = new Map<Configuration, Configuration[]>()
+function distancesTo(goal: LinkConfiguration, all: readonly LinkConfiguration[]): Map<string, number> {
+  const sources = new Map<LinkConfiguration, LinkConfiguration[]>()
   for (const source of all.filter(Boolean))
     for (const moves of [...source.moves.values(), ...source.losses.values()])
       for (const { target } of moves) appendTo(sources, target, source)

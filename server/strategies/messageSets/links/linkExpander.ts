@@ -5,19 +5,19 @@ import type { Search } from '../../../engine/search/search.js'
 import { ActionKind, actionOf, continuesStep, type StateVectors } from '../../../engine/semantics/index.js'
 import { SetJudge } from '../setJudge.js'
 import type { LinkTask } from '../task.js'
-import { type Configuration, type Move, noMessage } from './configurations.js'
+import { type LinkConfiguration, type LinkMove, noMessage } from './configurations.js'
 import { guidedRun } from './guidedRun.js'
-import type { Edge, LinkState, LinkStore } from './linkStore.js'
+import type { LinkEdge, LinkState, LinkStore } from './linkStore.js'
 import type { Link } from './links.js'
 
 /** A move, and what is left of the link from which it took its message. */
-interface Choice {
-  readonly move: Move
+interface EnabledMove {
+  readonly move: LinkMove
   readonly left?: Link
   readonly flushes?: boolean
 }
 
-const bytesOfEdge = 72
+const bytesPerEdge = 72
 
 /** Expands and checks states whose network consists of links. A finding counts only once it has a real run. */
 export class LinkExpander implements Expander {
@@ -28,7 +28,7 @@ export class LinkExpander implements Expander {
   /** Whether to record edges, which only an undecided liveness property needs. */
   keepsEdges = false
   readonly #runs = new Map<string, ShownRun>()
-  readonly #judgedMoves = new WeakSet<Move>()
+  readonly #judgedMoves = new WeakSet<LinkMove>()
   readonly #empty: Int32Array
 
   constructor(
@@ -62,7 +62,7 @@ export class LinkExpander implements Expander {
     const { configuration } = state
     const choices = this.#choicesIn(state)
     if (this.search.judge.judgesStuck && this.#mayBeStuck(state)) this.#judge('deadlock', configuration, configuration)
-    const edges: Edge[] = []
+    const edges: LinkEdge[] = []
     // Steps that keep the configuration come first, because their result often covers this state.
     for (const stays of [true, false]) {
       for (const choice of choices) {
@@ -74,12 +74,12 @@ export class LinkExpander implements Expander {
     }
     if (!this.keepsEdges) return
     state.edges = edges
-    this.store.edgeBytes += bytesOfEdge * edges.length
+    this.store.edgeBytes += bytesPerEdge * edges.length
   }
 
-  #choicesIn({ configuration, network }: LinkState): Choice[] {
+  #choicesIn({ configuration, network }: LinkState): EnabledMove[] {
     const { graph } = this.store
-    const choices: Choice[] = graph.movesOf(configuration, noMessage).map((move) => ({ move }))
+    const choices: EnabledMove[] = graph.movesOf(configuration, noMessage).map((move) => ({ move }))
     for (const link of network) {
       for (const { message, rest, same, flushes } of link.heads) {
         for (const move of graph.movesOf(configuration, message))
@@ -102,15 +102,15 @@ export class LinkExpander implements Expander {
     return !configuration.hasProgress && network.every(mayIdle)
   }
 
-  #take({ configuration, network, depth }: LinkState, { move, left, flushes }: Choice): Edge | undefined {
+  #take({ configuration, network, depth }: LinkState, { move, left, flushes }: EnabledMove): LinkEdge | undefined {
     const { search, store } = this
     const { target } = move
-    const next = store.draft.after(network, move, left)
+    const next = store.builder.after(network, move, left)
     if (!next) return undefined
-    const { sent } = store.draft
-    const flushed = flushes ? [...store.draft.flushed, left!.channel] : store.draft.flushed
+    const { sent } = store.builder
+    const flushed = flushes ? [...store.builder.flushed, left!.channel] : store.builder.flushed
     search.generated++
-    if (target.isInside === undefined) this.#locate(target)
+    if (target.isInside === undefined) this.#checkBound(target)
     if (!target.isInside) {
       search.outside++
       if (search.judge.judgesSteps) this.#judgeMoveOut(configuration, move)
@@ -121,28 +121,28 @@ export class LinkExpander implements Expander {
     return { move, to, left, sent, flushed }
   }
 
-  #locate(configuration: Configuration): void {
+  #checkBound(configuration: LinkConfiguration): void {
     const { id, vector } = configuration
     configuration.isInside = false
     if (this.judge.isInside(vector, this.#empty)) this.#enter(configuration)
     else this.search.border.judge({ configuration: vector, network: this.#empty }, id)
   }
 
-  #enter(configuration: Configuration): void {
+  #enter(configuration: LinkConfiguration): void {
     configuration.isInside = true
     this.#judge('state', configuration, configuration)
     // This stuttering step stands for all steps that change no node, such as the omitted losses.
     if (this.search.judge.judgesSteps) this.#judge('step', configuration, configuration)
   }
 
-  #judgeMoveOut(from: Configuration, move: Move): void {
+  #judgeMoveOut(from: LinkConfiguration, move: LinkMove): void {
     if (this.#judgedMoves.has(move)) return
     this.#judgedMoves.add(move)
     const [before, after] = [from, move.target].map(({ vector }) => ({ configuration: vector, network: this.#empty }))
     this.search.border.judgeStep(before, move, after, false)
   }
 
-  #judgeMove(from: Configuration, move: Move): void {
+  #judgeMove(from: LinkConfiguration, move: LinkMove): void {
     if (this.#judgedMoves.has(move)) return
     this.#judgedMoves.add(move)
     const isRest =
@@ -150,7 +150,7 @@ export class LinkExpander implements Expander {
     if (!isRest) this.#judge('step', from, move.target)
   }
 
-  #judge(what: Parameters<SetJudge['decided']>[0], before: Configuration, after: Configuration): void {
+  #judge(what: Parameters<SetJudge['decided']>[0], before: LinkConfiguration, after: LinkConfiguration): void {
     const { search, store, judge } = this
     for (const property of judge.decided(what, this.vectorsOf(before), this.vectorsOf(after))) {
       const run = guidedRun(search, store, property, before)
@@ -164,7 +164,7 @@ export class LinkExpander implements Expander {
     }
   }
 
-  vectorsOf({ id, vector }: Configuration): StateVectors {
+  vectorsOf({ id, vector }: LinkConfiguration): StateVectors {
     return { configuration: id, locals: vector, network: this.#empty }
   }
 }

@@ -1,4 +1,4 @@
-/** Presents the uncovered states as a graph for fair paths. Deliveries have no labels here; see `recurrence.ts`. */
+/** Presents the uncovered states as a graph for fair paths. Deliveries have no labels here; see `fairLoopAnalysis.ts`. */
 import type { Fairness } from '../../../../protocols/model/index.js'
 import { getOrMake } from '../../../common/util/collections.js'
 import type { OutcomeTree, RandomChoices } from '../../../engine/search/liveness/endComponents.js'
@@ -7,43 +7,43 @@ import { FairLabels } from '../../../engine/search/liveness/fairLabels.js'
 import { FairnessObligations } from '../../../engine/search/liveness/obligations.js'
 import { outcomeTreeOf } from '../../../engine/search/liveness/stateRandomChoices.js'
 import { ActionKind, indexIn } from '../../../engine/semantics/index.js'
-import { type Configuration, type Configurations, type Move, noMessage } from './configurations.js'
-import { type Edge, kept, type LinkState } from './linkStore.js'
+import { type ConfigurationGraph, type LinkConfiguration, type LinkMove, noMessage } from './configurations.js'
+import { type LinkEdge, type LinkState, representativeOf } from './linkStore.js'
 
 /** The fairness obligations of configurations, and those that each move discharges, under one fairness setting. */
 export class MoveLabels {
   readonly labels: FairLabels
   readonly #obligations: FairnessObligations
-  readonly #owed = new Map<Configuration, readonly number[]>()
-  readonly #settled = new Map<Move, readonly number[]>()
+  readonly #obligationsByConfiguration = new Map<LinkConfiguration, readonly number[]>()
+  readonly #discharged = new Map<LinkMove, readonly number[]>()
 
   constructor(
-    readonly graph: Configurations,
+    readonly graph: ConfigurationGraph,
     fairness: Fairness,
   ) {
     this.labels = new FairLabels(graph.model, { ...fairness, deliveries: 'none' })
     this.#obligations = new FairnessObligations(graph.successors, this.labels)
   }
 
-  owedBy(configuration: Configuration): readonly number[] {
-    return getOrMake(this.#owed, configuration, () => {
+  obligationsOf(configuration: LinkConfiguration): readonly number[] {
+    return getOrMake(this.#obligationsByConfiguration, configuration, () => {
       this.#label(configuration, noMessage)
       return this.#obligations.enabled
     })
   }
 
-  settledBy(move: Move, from: Configuration): readonly number[] {
+  dischargedBy(move: LinkMove, from: LinkConfiguration): readonly number[] {
     if (move.kind === ActionKind.lose) return []
-    if (!this.#settled.has(move)) this.#label(from, move.message)
-    return this.#settled.get(move)!
+    if (!this.#discharged.has(move)) this.#label(from, move.message)
+    return this.#discharged.get(move)!
   }
 
-  #label(configuration: Configuration, message: number): void {
+  #label(configuration: LinkConfiguration, message: number): void {
     const moves = this.graph.movesOf(configuration, message)
     const settled: (readonly number[])[] = []
     this.graph.load(configuration, message)
     this.#obligations.label(Int32Array.from(moves.flatMap(({ kind, a, b }) => [kind, a, b])), moves.length, settled)
-    for (const [at, move] of moves.entries()) this.#settled.set(move, settled[at])
+    for (const [at, move] of moves.entries()) this.#discharged.set(move, settled[at])
   }
 }
 
@@ -54,7 +54,7 @@ export class LinkGraph implements FairGraph, Pick<RandomChoices, 'openIn' | 'at'
   discharged: readonly (readonly number[])[] = []
   enabled: readonly number[] = []
   /** The edges that no fair run takes infinitely often. They still count as enabled. */
-  readonly removed = new Set<Edge>()
+  readonly removed = new Set<LinkEdge>()
   /** Number of edges that {@link expand} has returned. */
   work = 0
 
@@ -71,11 +71,11 @@ export class LinkGraph implements FairGraph, Pick<RandomChoices, 'openIn' | 'at'
     const { moveLabels } = this
     const { configuration, edges = [] } = this.states[state]
     this.work += edges.length
-    this.enabled = moveLabels.owedBy(configuration)
-    this.discharged = edges.map(({ move }) => moveLabels.settledBy(move, configuration))
+    this.enabled = moveLabels.obligationsOf(configuration)
+    this.discharged = edges.map(({ move }) => moveLabels.dischargedBy(move, configuration))
     if (this.targets.length < edges.length) this.targets = new Int32Array(2 * edges.length)
     for (const [at, edge] of edges.entries())
-      this.targets[at] = edge.to && !this.removed.has(edge) ? kept(edge.to).id : -1
+      this.targets[at] = edge.to && !this.removed.has(edge) ? representativeOf(edge.to).id : -1
     return edges.length
   }
 

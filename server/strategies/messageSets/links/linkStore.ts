@@ -2,35 +2,35 @@ import { SequenceTable } from '../../../engine/interning/index.js'
 import type { StateStore } from '../../../engine/search/parts.js'
 import { RecordFiles } from '../../../engine/search/storage/recordFiles.js'
 import { copyOf, emptyMailbox, type Model, type VectorPair, type Vectors } from '../../../engine/semantics/index.js'
-import type { Precision } from '../task.js'
-import { type Configuration, Configurations, type Move } from './configurations.js'
+import type { LinkPrecision } from '../task.js'
+import { ConfigurationGraph, type LinkConfiguration, type LinkMove } from './configurations.js'
 import type { Channel, Link } from './links.js'
-import { covers, type Network, NetworkDraft } from './network.js'
+import { covers, type LinkNetwork, NetworkBuilder } from './network.js'
 
-export interface Edge {
-  readonly move: Move
+export interface LinkEdge {
+  readonly move: LinkMove
   /** `undefined` if `within` excludes the step. It may have been covered since; see {@link representativeOf}. */
   readonly to: LinkState | undefined
   /** What is left of the link from which the move took its message. */
   readonly left: Link | undefined
-  /** See {@link NetworkDraft}. */
+  /** See {@link NetworkBuilder}. */
   readonly sent: readonly number[]
   readonly flushed: readonly Channel[]
 }
 
 export interface LinkState {
   readonly id: number
-  readonly configuration: Configuration
-  readonly network: Network
+  readonly configuration: LinkConfiguration
+  readonly network: LinkNetwork
   /** Number of states on the path by which it was found. */
   readonly depth: number
   coveredBy: LinkState | undefined
   /** Only set for an expanded state, and only while a liveness property is open. */
-  edges: readonly Edge[] | undefined
+  edges: readonly LinkEdge[] | undefined
 }
 
 /** The uncovered state that currently subsumes this one. Compresses the path, as in union-find. */
-export function kept(state: LinkState): LinkState {
+export function representativeOf(state: LinkState): LinkState {
   let top = state
   while (top.coveredBy) top = top.coveredBy
   if (top !== state) state.coveredBy = top
@@ -38,7 +38,7 @@ export function kept(state: LinkState): LinkState {
 }
 
 /** The uncovered states of one configuration. Only a state with a star can cover another. */
-interface Kept {
+interface UncoveredStates {
   plain: LinkState[]
   starred: LinkState[]
   readonly waiting: LinkState[]
@@ -54,28 +54,28 @@ export class LinkStore implements StateStore {
   readonly isIndexed = false
   readonly mayMiss = false
   readonly fingerprintBytes = 0
-  readonly graph: Configurations
-  readonly draft: NetworkDraft
+  readonly graph: ConfigurationGraph
+  readonly builder: NetworkBuilder
   /** The real initial states. They have the first numbers. */
   readonly starts: VectorPair[] = []
   readonly all: LinkState[] = []
   depth = 0
   /** Number of comparisons of two networks. */
-  compared = 0
+  comparisons = 0
   /** Number of states that {@link next} has yet to return. */
   waiting = 0
   /** Memory that the edges hold. */
   edgeBytes = 0
-  readonly #kept: Kept[] = []
+  readonly #uncoveredByConfiguration: UncoveredStates[] = []
   readonly #keys = new SequenceTable()
   readonly #byKey: LinkState[] = []
   #key = new Int32Array(64)
   /** No configuration before this one has a waiting state. */
-  #lowest = 0
+  #firstWaiting = 0
 
-  constructor(model: Model, precision: Precision) {
-    this.graph = new Configurations(model)
-    this.draft = new NetworkDraft(model, precision)
+  constructor(model: Model, precision: LinkPrecision) {
+    this.graph = new ConfigurationGraph(model)
+    this.builder = new NetworkBuilder(model, precision)
   }
 
   get configurations(): Vectors {
@@ -88,7 +88,7 @@ export class LinkStore implements StateStore {
 
   get bytes(): number {
     const objects =
-      bytesOf.state * this.size + bytesOf.move * this.graph.computed + bytesOf.link * this.draft.table.size
+      bytesOf.state * this.size + bytesOf.move * this.graph.computed + bytesOf.link * this.builder.table.size
     return objects + this.edgeBytes + this.#keys.bytes + this.graph.vectors.bytes
   }
 
@@ -113,31 +113,31 @@ export class LinkStore implements StateStore {
   add(state: VectorPair): void {
     const configuration = this.graph.of(state.configuration)
     this.starts.push(copyOf(state))
-    this.append(configuration, this.draft.ofReal(configuration.vector, state.network), 1)
+    this.append(configuration, this.builder.ofReal(configuration.vector, state.network), 1)
   }
 
   /** The kept state that covers a network, if there is one. */
-  covering(configuration: Configuration, network: Network): LinkState | undefined {
+  covering(configuration: LinkConfiguration, network: LinkNetwork): LinkState | undefined {
     const key = this.#keyOf(configuration, network)
-    const { starred = [] } = this.#kept[configuration.id] ?? {}
-    if (!this.#byKey[key]) this.compared += starred.length
+    const { starred = [] } = this.#uncoveredByConfiguration[configuration.id] ?? {}
+    if (!this.#byKey[key]) this.comparisons += starred.length
     const known = this.#byKey[key] ?? starred.findLast((other) => covers(other.network, network))
-    if (known) this.#byKey[key] = kept(known)
+    if (known) this.#byKey[key] = representativeOf(known)
     return this.#byKey[key]
   }
 
   /** Adds a state, and drops those that it covers. */
-  append(configuration: Configuration, network: Network, depth: number): LinkState {
+  append(configuration: LinkConfiguration, network: LinkNetwork, depth: number): LinkState {
     const state: LinkState = { id: this.size, configuration, network, depth, coveredBy: undefined, edges: undefined }
-    const own = (this.#kept[configuration.id] ??= { plain: [], starred: [], waiting: [] })
+    const own = (this.#uncoveredByConfiguration[configuration.id] ??= { plain: [], starred: [], waiting: [] })
     if (network.some(({ hasStar }) => hasStar)) {
-      own.plain = this.#uncovered(own.plain, state)
-      own.starred = [...this.#uncovered(own.starred, state), state]
+      own.plain = this.#dropCovered(own.plain, state)
+      own.starred = [...this.#dropCovered(own.starred, state), state]
     } else own.plain.push(state)
     own.waiting.push(state)
     this.waiting++
     this.depth = Math.max(this.depth, depth)
-    this.#lowest = Math.min(this.#lowest, configuration.id)
+    this.#firstWaiting = Math.min(this.#firstWaiting, configuration.id)
     this.#byKey[this.#keyOf(configuration, network)] = state
     this.all.push(state)
     return state
@@ -145,9 +145,9 @@ export class LinkStore implements StateStore {
 
   /** The newest waiting state of the oldest configuration, so that links are saturated before they propagate. */
   next(): LinkState {
-    while (!this.#kept[this.#lowest]?.waiting.length) this.#lowest++
+    while (!this.#uncoveredByConfiguration[this.#firstWaiting]?.waiting.length) this.#firstWaiting++
     this.waiting--
-    return this.#kept[this.#lowest].waiting.pop()!
+    return this.#uncoveredByConfiguration[this.#firstWaiting].waiting.pop()!
   }
 
   /** Links are compared as objects, so they stay in memory. */
@@ -155,8 +155,8 @@ export class LinkStore implements StateStore {
 
   spill(): void {}
 
-  #uncovered(others: readonly LinkState[], state: LinkState): LinkState[] {
-    this.compared += others.length
+  #dropCovered(others: readonly LinkState[], state: LinkState): LinkState[] {
+    this.comparisons += others.length
     return others.filter((other) => {
       if (!covers(state.network, other.network)) return true
       other.coveredBy = state
@@ -165,7 +165,7 @@ export class LinkStore implements StateStore {
     })
   }
 
-  #keyOf({ id }: Configuration, network: Network): number {
+  #keyOf({ id }: LinkConfiguration, network: LinkNetwork): number {
     if (this.#key.length <= network.length) this.#key = new Int32Array(2 * network.length)
     this.#key[0] = id
     for (let at = 0; at < network.length; at++) this.#key[at + 1] = network[at].id

@@ -7,10 +7,10 @@ import { getOrMake } from '../../../common/util/collections.js'
 import { changeByDelivery, currentStart, type Model } from '../../../engine/semantics/index.js'
 
 /** A certain message is an envelope. A star is a sorted list of them. */
-export type Item = number | readonly number[]
+export type LinkItem = number | readonly number[]
 
 /** A message that may be delivered next. */
-export interface Head {
+export interface LinkHead {
   readonly message: number
   /** The link after its delivery, and after the delivery of a duplicate. */
   readonly rest: Link
@@ -19,16 +19,16 @@ export interface Head {
   readonly flushes: boolean
 }
 
-export interface Loss {
+export interface LinkLoss {
   readonly message: number
   readonly rest: Link
 }
 
-const isStar = (item: Item | undefined): item is readonly number[] => typeof item === 'object'
-const isCertain = (item: Item): item is number => typeof item === 'number'
+const isStar = (item: LinkItem | undefined): item is readonly number[] => typeof item === 'object'
+const isCertain = (item: LinkItem): item is number => typeof item === 'number'
 const sorted = (messages: Iterable<number>): number[] => [...new Set(messages)].sort((a, b) => a - b)
 
-const fits = (item: Item, star: Item | undefined): boolean =>
+const isAbsorbedBy = (item: LinkItem, star: LinkItem | undefined): boolean =>
   isStar(star) && (isStar(item) ? item.every((message) => star.includes(message)) : star.includes(item))
 
 /** Interns the links between two nodes, or those of one message: equal lists of items are the same `Link`. */
@@ -45,22 +45,22 @@ export class Channel {
     this.empty = this.linkOf([])
   }
 
-  linkOf(items: readonly Item[]): Link {
+  linkOf(items: readonly LinkItem[]): Link {
     const normal = widened(items)
     return getOrMake(this.#links, JSON.stringify(normal), () => new Link(this, this.table.size++, normal))
   }
 }
 
 /** Widens adjacent stars until each message spans one interval and no star includes its neighbour, to bound links. */
-function widened(items: readonly Item[]): readonly Item[] {
+function widened(items: readonly LinkItem[]): readonly LinkItem[] {
   for (const [at, here] of items.entries()) {
     if (!isStar(here)) continue
     const next = items[at + 1]
-    if (fits(here, next) || fits(here, items[at - 1])) return widened(items.toSpliced(at, 1))
+    if (isAbsorbedBy(here, next) || isAbsorbedBy(here, items[at - 1])) return widened(items.toSpliced(at, 1))
     // `{a}* a` is `a {a}*`.
     if (here.length === 1 && here[0] === next) return widened(items.toSpliced(at, 2, next, here))
     for (let later = at + 2; isStar(next) && isStar(items[later]); later++) {
-      const gaps = here.filter((message) => !fits(message, next) && fits(message, items[later]))
+      const gaps = here.filter((message) => !isAbsorbedBy(message, next) && isAbsorbedBy(message, items[later]))
       if (gaps.length > 0) return widened(items.with(at + 1, sorted([...next, ...gaps])))
     }
   }
@@ -71,8 +71,8 @@ export class Link {
   readonly certain: readonly number[]
   readonly messages: readonly number[]
   readonly hasStar: boolean
-  #heads: readonly Head[] | undefined
-  #losses: readonly Loss[] | undefined
+  #heads: readonly LinkHead[] | undefined
+  #losses: readonly LinkLoss[] | undefined
   #asStar: Link | undefined
   /** Cache for {@link with}, keyed by 2 * message + 1 for a star. */
   readonly #appended = new Map<number, Link>()
@@ -81,7 +81,7 @@ export class Link {
   constructor(
     readonly channel: Channel,
     readonly id: number,
-    readonly items: readonly Item[],
+    readonly items: readonly LinkItem[],
   ) {
     this.certain = items.filter(isCertain)
     this.messages = sorted(items.flat())
@@ -114,15 +114,15 @@ export class Link {
   /** Whether it represents every queue that the other link represents. */
   covers(other: Link): boolean {
     if (other === this || !this.hasStar) return other === this
-    return getOrMake(this.#covered, other, () => isWithin(other.items, 0, this.items, 0))
+    return getOrMake(this.#covered, other, () => isIncluded(other.items, 0, this.items, 0))
   }
 
-  get heads(): readonly Head[] {
+  get heads(): readonly LinkHead[] {
     this.#heads ??= this.items.flatMap((_, at) => this.#headsAt(at))
     return this.#heads
   }
 
-  get losses(): readonly Loss[] {
+  get losses(): readonly LinkLoss[] {
     this.#losses ??= [
       ...sorted(this.items.filter(isStar).flat()).map((message) => ({ message, rest: this })),
       ...this.items.flatMap((item, at) =>
@@ -137,7 +137,7 @@ export class Link {
   }
 
   /** The stars before a head must have been empty, so they go. A notice may overtake, as may the message behind it. */
-  #headsAt(at: number): Head[] {
+  #headsAt(at: number): LinkHead[] {
     const { channel, items } = this
     const { envelopes } = channel.table.model
     const queue = this.#envelopes
@@ -152,17 +152,17 @@ export class Link {
     if (replaced !== undefined) rest[replaced] = envelopes.replaced(rest[replaced] as number)
     const links = { rest: channel.linkOf(rest.slice(lost)), same: channel.linkOf(kept) }
     // Taking a message from an earlier star leaves a larger link.
-    const messages = isStar(item) ? item.filter((message) => !fits(message, items[at - 1])) : [item]
+    const messages = isStar(item) ? item.filter((message) => !isAbsorbedBy(message, items[at - 1])) : [item]
     return messages.map((message) => ({ message, ...links, flushes: lost > 0 || replaced !== undefined }))
   }
 }
 
 /** Whether `outer` from index `o` includes all queues of `inner` from index `i`. Sound, but incomplete. */
-function isWithin(inner: readonly Item[], i: number, outer: readonly Item[], o: number): boolean {
+function isIncluded(inner: readonly LinkItem[], i: number, outer: readonly LinkItem[], o: number): boolean {
   if (o === outer.length) return i === inner.length
-  if (!isStar(outer[o])) return inner[i] === outer[o] && isWithin(inner, i + 1, outer, o + 1)
-  const isAbsorbed = i < inner.length && fits(inner[i], outer[o]) && isWithin(inner, i + 1, outer, o)
-  return isAbsorbed || isWithin(inner, i, outer, o + 1)
+  if (!isStar(outer[o])) return inner[i] === outer[o] && isIncluded(inner, i + 1, outer, o + 1)
+  const isAbsorbed = i < inner.length && isAbsorbedBy(inner[i], outer[o]) && isIncluded(inner, i + 1, outer, o)
+  return isAbsorbed || isIncluded(inner, i, outer, o + 1)
 }
 
 export class LinkTable {

@@ -1,15 +1,15 @@
 /** A network of links, and what a step does to it. */
 import { envelopesIn } from '../../../engine/search/vectorPairs.js'
 import { ActionKind, isDownForGood, type LinkQueues, type Model } from '../../../engine/semantics/index.js'
-import type { Precision } from '../task.js'
-import type { Move } from './configurations.js'
+import type { LinkPrecision } from '../task.js'
+import type { LinkMove } from './configurations.js'
 import { type Channel, type Link, LinkTable } from './links.js'
 
 /** The links that are not empty, in the order of their channels. */
-export type Network = readonly Link[]
+export type LinkNetwork = readonly Link[]
 
 /** Whether one network represents every real network that the other represents. */
-export function covers(larger: Network, smaller: Network): boolean {
+export function covers(larger: LinkNetwork, smaller: LinkNetwork): boolean {
   let at = 0
   for (const link of larger) {
     if (smaller[at]?.channel === link.channel ? !link.covers(smaller[at++]) : link.certain.length > 0) return false
@@ -18,7 +18,7 @@ export function covers(larger: Network, smaller: Network): boolean {
 }
 
 /** Builds the network after each move. Connections change its links just as they change real queues. */
-export class NetworkDraft implements LinkQueues {
+export class NetworkBuilder implements LinkQueues {
   readonly table: LinkTable
   /** The messages of the last step that entered a link. A broken connection accepts none. */
   sent: readonly number[] = []
@@ -32,12 +32,12 @@ export class NetworkDraft implements LinkQueues {
 
   constructor(
     readonly model: Model,
-    readonly precision: Precision,
+    readonly precision: LinkPrecision,
   ) {
     this.table = new LinkTable(model)
   }
 
-  ofReal(configuration: Int32Array, mailboxes: Int32Array): Network {
+  ofReal(configuration: Int32Array, mailboxes: Int32Array): LinkNetwork {
     this.#begin([], configuration)
     for (const mailbox of mailboxes) for (const message of envelopesIn(this.model, mailbox)) this.put(message)
     return this.#end()
@@ -47,7 +47,7 @@ export class NetworkDraft implements LinkQueues {
    * @param left what is left of the link from which the move takes its message
    * @returns `undefined` if the move would break a connection that is already broken
    */
-  after(network: Network, { kind, a, b, sent, target }: Move, left?: Link): Network | undefined {
+  after(network: LinkNetwork, { kind, a, b, sent, target }: LinkMove, left?: Link): LinkNetwork | undefined {
     const { connections } = this.model
     this.#begin(network, target.vector)
     this.sent = sent
@@ -95,33 +95,33 @@ export class NetworkDraft implements LinkQueues {
     }
   }
 
-  #begin(network: Network, configuration: Int32Array): void {
+  #begin(network: LinkNetwork, configuration: Int32Array): void {
     this.#links = [...network]
     this.#configuration = configuration
     if (this.flushed.length > 0) this.flushed = []
   }
 
   /** Widens links to permanently crashed nodes into stars: the number and order of dead letters only add states. */
-  #end(): Network {
+  #end(): LinkNetwork {
     const { model } = this
     if (model.connections || model.protocol.faults.crash?.restart !== false) return this.#links
     return this.#links.map((link) => (isDownForGood(model, this.#configuration[link.channel.to]) ? link.asStar : link))
   }
 
   #get(channel: Channel): Link {
-    const link = this.#links[this.#placeOf(channel)]
+    const link = this.#links[this.#indexOf(channel)]
     return link?.channel === channel ? link : channel.empty
   }
 
   #set(link: Link): void {
-    const at = this.#placeOf(link.channel)
+    const at = this.#indexOf(link.channel)
     const isThere = this.#links[at]?.channel === link.channel
     if (link === link.channel.empty) this.#links.splice(at, Number(isThere))
     else if (isThere) this.#links[at] = link
     else this.#links.splice(at, 0, link)
   }
 
-  #placeOf({ index }: Channel): number {
+  #indexOf({ index }: Channel): number {
     let at = 0
     while (at < this.#links.length && this.#links[at].channel.index < index) at++
     return at

@@ -5,7 +5,7 @@ import { Search } from '../../../engine/search/search.js'
 import { Successors } from '../../../engine/semantics/index.js'
 import type { LinkTask } from '../task.js'
 import { LinkExpander } from './linkExpander.js'
-import { LinkPaths } from './linkPaths.js'
+import { LinkLiveness } from './linkLiveness.js'
 import { LinkStore } from './linkStore.js'
 
 export const links: SearchExtension = {
@@ -23,18 +23,18 @@ export const links: SearchExtension = {
 }
 
 /** Number of states to expand between two checks of the time. */
-const stride = 8
+const statesPerYield = 8
 /** Liveness is checked after `first` states, then at each `factor`, to hand a suspect property over early. */
 const earlyPasses = { first: 2000, factor: 4 }
 
 class LinkSchedule implements Schedule {
   readonly kind = 'other'
-  readonly #paths: LinkPaths
+  readonly #paths: LinkLiveness
   #isDone = false
   readonly #steps = this.#run()
 
   constructor(readonly expander: LinkExpander) {
-    this.#paths = new LinkPaths(expander)
+    this.#paths = new LinkLiveness(expander)
   }
 
   get depth(): number {
@@ -45,13 +45,13 @@ class LinkSchedule implements Schedule {
     return this.#isDone ? 0 : Math.max(1, this.expander.store.waiting)
   }
 
-  get debts(): LinkPaths['debts'] {
+  get debts(): LinkLiveness['debts'] {
     return this.#paths.debts
   }
 
   get work(): number {
     const { search, store } = this.expander
-    const generated = 4 * search.generated + 10 * store.graph.computed + store.compared / 8 + this.#paths.work
+    const generated = 4 * search.generated + 10 * store.graph.computed + store.comparisons / 8 + this.#paths.work
     return workOf({ generated, localSteps: search.model.localStates.computed })
   }
 
@@ -63,7 +63,8 @@ class LinkSchedule implements Schedule {
     const { expander } = this
     for (let due = earlyPasses.first; expander.store.waiting > 0; due *= earlyPasses.factor) {
       expander.keepsEdges = this.#paths.open.length > 0
-      for (; expander.store.waiting > 0 && expander.cursor < due; yield) expander.advance(expander.cursor + stride)
+      for (; expander.store.waiting > 0 && expander.cursor < due; yield)
+        expander.advance(expander.cursor + statesPerYield)
       yield* this.#paths.run()
     }
     this.#isDone = !expander.search.stopped

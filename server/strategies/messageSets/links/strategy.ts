@@ -27,11 +27,11 @@ const maxBytes = 500_000_000
 /** Like message sets, but with order and fairness. Decides `fifo`, deadlocks and liveness, with many more states. */
 export class Links extends Strategy {
   override readonly proves = true
-  readonly #all: CoveringAttempt[] = []
+  readonly #attempts: CoveringAttempt[] = []
   /** Detects growth: a node that counts deliveries has infinitely many states here, even if no random run shows it. */
   #growth: GrowthDetector | undefined
   /** Whether no other search can say more about a liveness property whose runs a bound has truncated. */
-  #hasLastWord = false
+  #isLastResort = false
 
   static override isRuledOut({ protocol, options, evidence }: Attempt): boolean {
     const obstacle = obstacleToLinks(protocol, options)
@@ -40,7 +40,7 @@ export class Links extends Strategy {
   }
 
   get verdicts(): CheckReport['properties'] {
-    return Object.assign({}, ...this.#all.map((each) => this.#verdictsOf(each)))
+    return Object.assign({}, ...this.#attempts.map((each) => this.#verdictsOf(each)))
   }
 
   /** Leaves to plain message sets the properties that those can decide. */
@@ -53,16 +53,16 @@ export class Links extends Strategy {
   }
 
   async step({ isOpen, hasRun, profile }: KnownResults): Promise<void> {
-    const isOnlyHope = profile !== undefined && doMessagesGrow(profile)
-    this.#hasLastWord = isOnlyHope && !profile.hasDeadLetters
-    if (this.#all.every(({ turns }) => turns.hasEnded)) this.#begin(this.#scope.filter(isOpen), hasRun!)
-    const { turns, options } = this.#all.at(-1)!
+    const isFullSearchInfinite = profile !== undefined && doMessagesGrow(profile)
+    this.#isLastResort = isFullSearchInfinite && !profile.hasDeadLetters
+    if (this.#attempts.every(({ turns }) => turns.hasEnded)) this.#begin(this.#scope.filter(isOpen), hasRun!)
+    const { turns, options } = this.#attempts.at(-1)!
     await turns.runTurn()
     if (turns.search && this.#growth?.model !== turns.search.model)
       this.#growth = new GrowthDetector(turns.search.model)
     if (turns.search) await inTask(() => this.#growth!.measure())
     turns.mayFinish = this.#growth?.found === undefined
-    if (isOnlyHope && options.task.abandoned.size > 0) this.attempt.evidence.hasSuspectedViolation = true
+    if (isFullSearchInfinite && options.task.abandoned.size > 0) this.attempt.evidence.hasSuspectedViolation = true
   }
 
   override lastTurns(report: CheckReport): LastTurns | undefined {
@@ -71,8 +71,8 @@ export class Links extends Strategy {
 
   override merge(report: CheckReport, isDecisive: boolean): CheckReport {
     if (report.limits.length > 0 && !isDecisive) this.#noteObstacles()
-    const shown = this.#all.findLast((each) => Object.keys(this.#verdictsOf(each)).length > 0)
-    return this.#all.reduce(
+    const shown = this.#attempts.findLast((each) => Object.keys(this.#verdictsOf(each)).length > 0)
+    return this.#attempts.reduce(
       (all, each) => each.merge(all, isDecisive && each === shown, this.#verdictsOf(each)),
       report,
     )
@@ -80,16 +80,16 @@ export class Links extends Strategy {
 
   #verdictsOf({ verdicts }: CoveringAttempt): CheckReport['properties'] {
     const isFinal = ({ kind, verdict }: CheckReport['properties'][string]) =>
-      verdict !== 'unknown' || this.#hasLastWord || !traitsOf(kind).demand
+      verdict !== 'unknown' || this.#isLastResort || !traitsOf(kind).demand
     return Object.fromEntries(Object.entries(verdicts).filter(([, verdict]) => isFinal(verdict)))
   }
 
   get #scope(): readonly string[] {
-    const last = this.#all.at(-1)
+    const last = this.#attempts.at(-1)
     if (!last) return scopeOfLinks(this.attempt.protocol)
     const { abandoned } = last.options.task
     if (!last.turns.hasEnded) return last.names.filter((name) => !abandoned.has(name))
-    const mayRefine = last.turns.report !== undefined && this.#all.length < precisions.length
+    const mayRefine = last.turns.report !== undefined && this.#attempts.length < precisions.length
     // If a node may fail, no verdict counts.
     const mayFail = [...abandoned].some((name) => isImplied(this.attempt.protocol.properties[name]))
     return mayRefine ? last.names.filter((name) => mayFail || abandoned.has(name)) : []
@@ -102,13 +102,13 @@ export class Links extends Strategy {
       (name) => open.includes(name) || (isImplied(properties[name]) && !hasRun(name)),
     )
     const memory = Math.min(maxBytes, (attempt.options.memory ?? defaultMemory) / 4)
-    const task = new LinkTask(within, precisions[this.#all.length])
+    const task = new LinkTask(within, precisions[this.#attempts.length])
     const begun = new CoveringAttempt(attempt, names, { memory, task }, (error) => {
       noteFailure(attempt, error)
       return isStrategyLocalError(error)
     })
     this.turns.push(begun.turns)
-    this.#all.push(begun)
+    this.#attempts.push(begun)
   }
 
   #noteObstacles(): void {
@@ -116,12 +116,12 @@ export class Links extends Strategy {
     const note = (reason: string, names?: readonly string[]) => evidence.obstacles.note('messageSets', reason, names)
     const option = optionForAllStates(options)
     if (option) note(`\`${option}\` asks for all states`)
-    for (const { task } of this.#all.map((each) => each.options)) {
-      if (task.hasDoubtfulCuts) note('`within` reads the messages in flight')
+    for (const { task } of this.#attempts.map((each) => each.options)) {
+      if (task.mayHaveMissedStates) note('`within` reads the messages in flight')
       note('it may fail if a message that is sent twice can arrive any number of times', [...task.abandoned])
     }
     const scope = scopeOfLinks(protocol)
-    if (this.#all.length > 0) note(unfinished, scope)
+    if (this.#attempts.length > 0) note(unfinished, scope)
     note(
       obstacleText('property'),
       Object.keys(protocol.properties).filter((name) => !scope.includes(name)),

@@ -1,36 +1,36 @@
 /** Checks a proof. It shares no code with the solver, the search for paths, or the renamings of lemmas. */
-import { type Clause, type Lemma, no, type Proof, yes } from './proof.js'
+import { type Clause, type Lemma, negative, type Proof, positive } from './proof.js'
 import { none } from './tables/localSteps.js'
 import type { RecordedState, RecordedStep, Recording } from './tables/recorder.js'
-import { areApart, isMessage } from './tables/tables.js'
-import { type Meter, NoProof, type Work } from './work.js'
+import { areMutuallyExclusive, isMessage } from './tables/tables.js'
+import { ProofAbandoned, type Resumable, type WorkMeter } from './work.js'
 
 /** Signals a bug in our own code. The other searches can still decide the property. */
-export class WrongProof extends NoProof {}
+export class WrongProof extends ProofAbandoned {}
 
-function demand(isTrue: boolean, fault: string): asserts isTrue {
+function assertValid(isTrue: boolean, fault: string): asserts isTrue {
   if (!isTrue) throw new WrongProof(`The proof is wrong: ${fault}.`)
 }
 
 /** Verifies each clause of a refutation. @throws WrongProof */
-export function* checkProof(proof: Proof, meter: Meter): Work {
+export function* checkProof(proof: Proof, meter: WorkMeter): Resumable {
   const accepted = new Set<Clause>()
   for (const clause of proof.clauses) {
     const { literals, reason } = clause
-    demand(reason.kind !== 'excluded', 'a run is excluded without a reason')
+    assertValid(reason.kind !== 'excluded', 'a run is excluded without a reason')
     if (reason.kind === 'derived') {
-      demand(
+      assertValid(
         reason.from.every((each) => accepted.has(each)),
         'a clause is used before it is shown',
       )
-      demand(isImplied(literals, reason.from), 'a clause does not follow')
+      assertValid(isImplied(literals, reason.from), 'a clause does not follow')
       meter.count('tuple', 4 * reason.from.length)
     } else if (reason.kind === 'lemma') yield* checkLemma(proof, literals, reason.lemma, [], meter)
     else if (reason.kind === 'circle') {
       const { message, circle, lemmas } = reason
-      demand(circle.includes(message) && literals.includes(no(message)), 'a clause is not about its circle')
+      assertValid(circle.includes(message) && literals.includes(negative(message)), 'a clause is not about its circle')
       for (const signal of circle.map((each) => proof.goal.tables.signals[each]))
-        demand(
+        assertValid(
           isMessage(signal) && lemmas.some(({ node }) => node === signal.from),
           'a sender in a circle has no lemma',
         )
@@ -39,7 +39,7 @@ export function* checkProof(proof: Proof, meter: Meter): Work {
     accepted.add(clause)
     if (meter.isPauseDue()) yield
   }
-  demand(proof.clauses.at(-1)?.literals.length === 0, 'it ends without a contradiction')
+  assertValid(proof.clauses.at(-1)?.literals.length === 0, 'it ends without a contradiction')
 }
 
 /** Whether assuming all the literals false makes unit propagation falsify one of the premises. */
@@ -62,19 +62,23 @@ function* checkLemma(
   clause: readonly number[],
   lemma: Lemma,
   circle: readonly number[],
-  meter: Meter,
-): Work {
+  meter: WorkMeter,
+): Resumable {
   const { node, sends, needs, ends } = lemma
   const { tables, classOf } = proof.goal
   const { locals, firstEdges, targets, causes, sent, lists } = tables.nodes[node]
-  const stated = [...sends.map(no), ...needs.map(yes), ...ends.map((end) => yes(proof.endsIn[node][end]))]
-  demand(
+  const stated = [
+    ...sends.map(negative),
+    ...needs.map(positive),
+    ...ends.map((end) => positive(proof.endsIn[node][end])),
+  ]
+  assertValid(
     stated.every((literal) => clause.includes(literal)),
     'a clause says more than its lemma',
   )
-  demand(sends.length < 30, 'a lemma is too long')
+  assertValid(sends.length < 30, 'a lemma is too long')
   for (const signal of sends.map((each) => tables.signals[each]))
-    demand(isMessage(signal) && signal.from === node, 'a lemma is about the message of another node')
+    assertValid(isMessage(signal) && signal.from === node, 'a lemma is about the message of another node')
 
   const opened = circle.length > 0 ? 1 << sends.length : 0
   const all = ((1 << sends.length) - 1) | opened
@@ -83,14 +87,14 @@ function* checkLemma(
     (sends.includes(message) ? 1 << sends.indexOf(message) : 0) | (circle.includes(message) ? opened : 0)
   const gained = Int32Array.from(lists, (list) => list.reduce((bits, message) => bits | bitsOf(message), 0))
   const required = Int32Array.from(tables.signals, (_, signal) => {
-    if (needs.includes(signal) || sends.some((message) => areApart(tables, message, signal))) return never
+    if (needs.includes(signal) || sends.some((message) => areMutuallyExclusive(tables, message, signal))) return never
     return circle.includes(signal) ? opened : 0
   })
 
   const visited = locals.map((): number[] => [])
   const queue = [{ vertex: 0, bits: 0 }]
   function expand(vertex: number, bits: number): void {
-    demand(vertex === 0 || bits !== all || ends.includes(classOf[node][vertex]), 'a lemma is false')
+    assertValid(vertex === 0 || bits !== all || ends.includes(classOf[node][vertex]), 'a lemma is false')
     for (let edge = firstEdges[vertex]; edge < firstEdges[vertex + 1]; edge++) {
       if (causes[edge] !== none && required[causes[edge]] & ~bits) continue
       const after = bits | gained[sent[edge]]
@@ -119,24 +123,25 @@ function isCovered(bits: number, others: readonly number[]): boolean {
  *
  * @throws WrongProof
  */
-export function* checkClosure(recording: Recording): Work {
+export function* checkClosure(recording: Recording): Resumable {
   const { pairs, nodes, budgetAtoms, messages } = recording
   const initial = [...nodes.map(({ states }) => states.get(none)!.atom), ...budgetAtoms.map(([unused]) => unused)]
-  demand(
+  assertValid(
     initial.every((one) => initial.every((other) => pairs.has(one, other))),
     'the start is missing',
   )
   for (const atom of pairs.rows.keys()) {
-    demand(isSymmetricAt(recording, atom), 'a pair is known in only one order')
+    assertValid(isSymmetricAt(recording, atom), 'a pair is known in only one order')
     yield
   }
-  for (const message of messages.values()) demand(nodes[message.to].inbox.includes(message), 'a message is in no inbox')
+  for (const message of messages.values())
+    assertValid(nodes[message.to].inbox.includes(message), 'a message is in no inbox')
   const after = pairs.rows[0].slice()
   for (const [node, { states, inbox, outside }] of nodes.entries()) {
     for (const state of states.values()) {
       if (outside.has(state.local)) continue
-      const isComplete = inbox.every(({ atom }, place) => state.isAsked[place] || !pairs.has(state.atom, atom))
-      demand(state.visitedAt !== none && (isComplete || state.local === none), 'a step was not recorded')
+      const isComplete = inbox.every(({ atom }, place) => state.isDelivered[place] || !pairs.has(state.atom, atom))
+      assertValid(state.visitedAt !== none && (isComplete || state.local === none), 'a step was not recorded')
       for (const step of state.steps) checkStep(recording, node, state, step, after)
       yield
     }
@@ -162,7 +167,7 @@ function checkStep(
   for (const [used, cause] of causes.entries()) {
     if (uses && !pairs.has(state.atom, cause)) continue
     const reached = [nodes[node].states.get(step.next), ...step.sent.map((envelope) => messages.get(envelope))]
-    demand(step.begun !== undefined && reached.every((each) => each !== undefined), 'a step was not taken')
+    assertValid(step.begun !== undefined && reached.every((each) => each !== undefined), 'a step was not taken')
     const begun = reached.map(({ atom }) => atom)
     if (uses) begun.push(uses[used + 1])
     const one = pairs.rows[state.atom]
@@ -170,7 +175,7 @@ function checkStep(
     for (let word = 0; word < after.length; word++) after[word] = one[word] & other[word]
     for (const atom of uses ? [state.atom, cause] : [state.atom]) after[atom >> 5] &= ~(1 << atom)
     for (const atom of begun) after[atom >> 5] |= 1 << atom
-    for (const atom of begun) demand(isSubset(after, pairs.rows[atom]), 'a step leads to a pair that is missing')
+    for (const atom of begun) assertValid(isSubset(after, pairs.rows[atom]), 'a step leads to a pair that is missing')
   }
 }
 

@@ -1,13 +1,13 @@
 /** The initial clauses about a run to a goal: everything that is known before any lemma is learnt. */
 import { getOrMake } from '../../../common/util/collections.js'
-import type { Diagram, Goal, Pair } from './goals/classes.js'
-import { type Lemma, no, type Reason, yes } from './proof.js'
-import type { Solver } from './solver/solver.js'
+import type { DecisionDiagram, EndPair, ProofGoal } from './goals/classes.js'
+import { type ClauseReason, type Lemma, negative, positive } from './proof.js'
+import type { SatSolver } from './solver/solver.js'
 import { hasBit } from './tables/pairs.js'
-import { areApart, isMessage } from './tables/tables.js'
-import type { Work } from './work.js'
+import { areMutuallyExclusive, isMessage } from './tables/tables.js'
+import type { Resumable } from './work.js'
 
-const given: Reason = { kind: 'given' }
+const given: ClauseReason = { kind: 'given' }
 
 export class Formula {
   /** See `Proof.endsIn`. */
@@ -15,28 +15,29 @@ export class Formula {
 
   /** @param solver must have no variables yet */
   constructor(
-    readonly solver: Solver,
-    readonly goal: Goal,
+    readonly solver: SatSolver,
+    readonly goal: ProofGoal,
   ) {
     for (const _ of goal.tables.signals) solver.addVariable()
     this.endsIn = goal.ends.map((own) => own.map(() => solver.addVariable()))
   }
 
   /** Adds the initial clauses to the solver. @param pairs the goal's pairs, up to renamings */
-  *state(pairs: readonly Pair[]): Work {
+  *encode(pairs: readonly EndPair[]): Resumable {
     const { tables, diagram } = this.goal
     if (pairs.length === 0 && diagram === false) return this.#add([])
     for (const one of tables.signals.keys()) {
-      for (let other = 0; other < one; other++) if (areApart(tables, one, other)) this.#add([no(one), no(other)])
+      for (let other = 0; other < one; other++)
+        if (areMutuallyExclusive(tables, one, other)) this.#add([negative(one), negative(other)])
       yield
     }
-    for (const [budget, { max }] of tables.recording.budgets.entries()) this.#stateBudget(budget, max)
-    for (const node of tables.nodes.keys()) yield* this.#stateEnds(node)
-    this.#add([yield* this.#stateDiagram(diagram), ...this.#statePairs(pairs)].map(yes))
+    for (const [budget, { max }] of tables.recording.budgets.entries()) this.#encodeBudget(budget, max)
+    for (const node of tables.nodes.keys()) yield* this.#encodeEnds(node)
+    this.#add([yield* this.#encodeDiagram(diagram), ...this.#encodePairs(pairs)].map(positive))
   }
 
   clauseOf({ node, sends, needs, ends }: Lemma): number[] {
-    return [...sends.map(no), ...needs.map(yes), ...ends.map((end) => yes(this.endsIn[node][end]))]
+    return [...sends.map(negative), ...needs.map(positive), ...ends.map((end) => positive(this.endsIn[node][end]))]
   }
 
   #add(literals: readonly number[]): void {
@@ -44,63 +45,64 @@ export class Formula {
   }
 
   /** Encodes a budget as a sequential counter (Sinz 2005): `sums[n]` says that the nodes so far use more than `n`. */
-  #stateBudget(budget: number, max: number): void {
+  #encodeBudget(budget: number, max: number): void {
     const { signals, nodes } = this.goal.tables
     let earlier: number[] = []
     for (const node of nodes.keys()) {
       const sums = Array.from({ length: max }, () => this.solver.addVariable())
-      const atLeast = (uses: number) => (uses > max ? [] : [yes(sums[uses - 1])])
-      for (const [index, sum] of earlier.entries()) this.#add([no(sum), yes(sums[index])])
+      const atLeast = (uses: number) => (uses > max ? [] : [positive(sums[uses - 1])])
+      for (const [index, sum] of earlier.entries()) this.#add([negative(sum), positive(sums[index])])
       let previous: number | undefined
       for (const [token, signal] of signals.entries()) {
         if (isMessage(signal) || signal.to !== node || signal.budget !== budget) continue
-        if (previous !== undefined) this.#add([no(token), yes(previous)])
+        if (previous !== undefined) this.#add([negative(token), positive(previous)])
         previous = token
-        this.#add([no(token), ...atLeast(signal.use)])
+        this.#add([negative(token), ...atLeast(signal.use)])
         for (const [index, sum] of earlier.entries())
-          this.#add([no(token), no(sum), ...atLeast(signal.use + index + 1)])
+          this.#add([negative(token), negative(sum), ...atLeast(signal.use + index + 1)])
       }
       earlier = sums
     }
   }
 
   /** Encodes that a node ends in exactly one class, which is compatible with all sent messages. */
-  *#stateEnds(node: number): Work {
+  *#encodeEnds(node: number): Resumable {
     const variables = this.endsIn[node]
-    this.#add(variables.map(yes))
-    for (const [end, { fitting }] of this.goal.ends[node].entries()) {
-      for (const other of variables.slice(0, end)) this.#add([no(variables[end]), no(other)])
+    this.#add(variables.map(positive))
+    for (const [end, { compatible }] of this.goal.ends[node].entries()) {
+      for (const other of variables.slice(0, end)) this.#add([negative(variables[end]), negative(other)])
       for (const [message, signal] of this.goal.tables.signals.entries())
-        if (isMessage(signal) && !hasBit(fitting, signal.atom)) this.#add([no(variables[end]), no(message)])
+        if (isMessage(signal) && !hasBit(compatible, signal.atom))
+          this.#add([negative(variables[end]), negative(message)])
       yield
     }
   }
 
   /** @returns a variable which implies that the nodes end in a tuple of the diagram */
-  *#stateDiagram(root: Diagram): Work<number> {
-    const variables = new Map<Diagram, number>()
-    const variableOf = (part: Diagram) => getOrMake(variables, part, () => this.solver.addVariable())
+  *#encodeDiagram(root: DecisionDiagram): Resumable<number> {
+    const variables = new Map<DecisionDiagram, number>()
+    const variableOf = (part: DecisionDiagram) => getOrMake(variables, part, () => this.solver.addVariable())
     variableOf(root)
     for (const [part, variable] of variables) {
-      if (part === false) this.#add([no(variable)])
+      if (part === false) this.#add([negative(variable)])
       if (typeof part === 'boolean') continue
       const ends = this.endsIn[part.node]
-      this.#add([no(variable), ...ends.filter((_, end) => part.children[end]).map(yes)])
+      this.#add([negative(variable), ...ends.filter((_, end) => part.children[end]).map(positive)])
       for (const [end, child] of part.children.entries())
-        if (typeof child === 'object') this.#add([no(variable), no(ends[end]), yes(variableOf(child))])
+        if (typeof child === 'object') this.#add([negative(variable), negative(ends[end]), positive(variableOf(child))])
       yield
     }
     return variableOf(root)
   }
 
   /** @returns variables, each of which implies one of the pairs that differ only in their second class */
-  #statePairs(pairs: readonly Pair[]): number[] {
+  #encodePairs(pairs: readonly EndPair[]): number[] {
     const groups = Map.groupBy(pairs, (pair) => pair.slice(0, 3).join())
     return [...groups.values()].map((group) => {
       const variable = this.solver.addVariable()
       const [[node, end]] = group
-      this.#add([no(variable), yes(this.endsIn[node][end])])
-      this.#add([no(variable), ...group.map(([, , other, otherEnd]) => yes(this.endsIn[other][otherEnd]))])
+      this.#add([negative(variable), positive(this.endsIn[node][end])])
+      this.#add([negative(variable), ...group.map(([, , other, otherEnd]) => positive(this.endsIn[other][otherEnd]))])
       return variable
     })
   }

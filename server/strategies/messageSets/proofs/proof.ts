@@ -1,9 +1,9 @@
 /** A proof as data: what the search hands to the checker. */
-import type { Goal } from './goals/classes.js'
+import type { ProofGoal } from './goals/classes.js'
 
 /** The literals of a variable. Variable `n` says that signal `n` occurs in the run; the classes' variables follow. */
-export const yes = (variable: number): number => 2 * variable
-export const no = (variable: number): number => 2 * variable + 1
+export const positive = (variable: number): number => 2 * variable
+export const negative = (variable: number): number => 2 * variable + 1
 
 /**
  * A fact about one node: if it sends all of `sends`, it receives one of `needs` or ends in one of the classes `ends`.
@@ -19,7 +19,7 @@ export interface Lemma {
 }
 
 /** Why a clause is true of every run to the goal. */
-export type Reason =
+export type ClauseReason =
   /** The clause states the goal, a budget, or a pair that never occurs; see `formula.ts`. */
   | { readonly kind: 'given' }
   | { readonly kind: 'lemma'; readonly lemma: Lemma }
@@ -42,12 +42,12 @@ export type Reason =
 
 export interface Clause {
   readonly literals: readonly number[]
-  readonly reason: Reason
+  readonly reason: ClauseReason
 }
 
 /** Shows that no run reaches a goal. */
 export interface Proof {
-  readonly goal: Goal
+  readonly goal: ProofGoal
   /** By node and class: the variable which says that the node ends there. */
   readonly endsIn: readonly (readonly number[])[]
   /** Only the clauses that the refutation uses, each after those from which it is derived. The last one is empty. */

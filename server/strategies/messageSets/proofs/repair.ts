@@ -19,7 +19,7 @@ import {
   type VectorPair,
 } from '../../../engine/semantics/index.js'
 import type { PlannedStep } from './replay.js'
-import type { Meter, Work } from './work.js'
+import type { Resumable, WorkMeter } from './work.js'
 
 const maxExpandedStates = 1000
 
@@ -32,7 +32,7 @@ interface Visit extends VectorPair {
 }
 
 /** A best-first search of the declared model that follows each node's part of a table run as closely as it can. */
-export class Repair {
+export class RunRepair {
   /** True if the search has run out of states, so that no other plan would help. */
   isExhausted = false
   readonly #plans: readonly PlannedStep[][]
@@ -47,7 +47,7 @@ export class Repair {
     readonly search: Search,
     readonly property: string,
     plan: readonly PlannedStep[],
-    readonly meter: Meter,
+    readonly meter: WorkMeter,
   ) {
     const { model, limits } = search
     // Any step that decides the property will do as the last one.
@@ -57,7 +57,7 @@ export class Repair {
   }
 
   /** @returns a run that decides the property; `undefined` if none is close to the plan */
-  *run(): Work<ShownRun | undefined> {
+  *run(): Resumable<ShownRun | undefined> {
     this.#addStarts()
     for (let expanded = 0; expanded < maxExpandedStates; expanded++) {
       const visit = this.#open.find((visits) => visits?.length > 0)?.pop()
@@ -96,7 +96,7 @@ export class Repair {
       const judged = this.#endings.judge(before, action, after)
       if (judged === 'decides') return this.#runTo(visit, action, after)
       if (!judged) continue
-      const taken = takenOf(this.#plans[node], visit.done[node], after.configuration[node], step)
+      const taken = plannedStepsCompleted(this.#plans[node], visit.done[node], after.configuration[node], step)
       const done = visit.done.with(node, visit.done[node] + taken)
       this.#add({ ...after, before: visit, done, cost: taken > 0 ? visit.cost - taken : visit.cost + 1 })
     }
@@ -124,7 +124,12 @@ const isLike = ({ next, sent }: PlannedStep, local: number, step: Step | undefin
   next === local && sent.every((envelope) => step?.sent.includes(envelope))
 
 /** How many planned steps a step completes. It may skip planned steps that only send. */
-function takenOf(plan: readonly PlannedStep[], done: number, local: number, step: Step | undefined): number {
+function plannedStepsCompleted(
+  plan: readonly PlannedStep[],
+  done: number,
+  local: number,
+  step: Step | undefined,
+): number {
   for (let at = done; at < plan.length; at++) {
     if (isLike(plan[at], local, step)) return at + 1 - done
     if (plan[at].kind !== 'onlySends') break

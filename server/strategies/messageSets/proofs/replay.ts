@@ -3,10 +3,10 @@ import type { ShownRun } from '../../../engine/search/parts.js'
 import type { Search } from '../../../engine/search/search.js'
 import { copyOf, type VectorPair } from '../../../engine/semantics/index.js'
 import { NodeMoves } from '../nodeMoves.js'
-import { realRun, type Stage, type StagedPath, statesAlong } from '../realRun.js'
+import { type PathStage, realRun, type StagedPath, statesAlong } from '../realRun.js'
 import type { TableRun } from './circles.js'
 import { originalOf } from './goals/goalOf.js'
-import { isMessage, type Signal, type Tables } from './tables/tables.js'
+import { isMessage, type NodeTables, type Signal } from './tables/tables.js'
 import { BoundFailure } from './work.js'
 
 /** A table edge, translated back into local states and envelopes. */
@@ -23,21 +23,21 @@ export interface PlannedStep {
  *
  * @returns `undefined` if that does not decide the property
  */
-export function replay(search: Search, tables: Tables, run: TableRun, property: string): ShownRun | undefined {
+export function replay(search: Search, tables: NodeTables, run: TableRun, property: string): ShownRun | undefined {
   const moves = new NodeMoves(search.model)
   const path = pathOf(search, moves, tables, run)
   return path && realRun(search, moves, property, path).run
 }
 
 /** The states of the longest part of a table run that the declared model can take. */
-export function realStates(search: Search, tables: Tables, run: TableRun): VectorPair[] {
+export function realStates(search: Search, tables: NodeTables, run: TableRun): VectorPair[] {
   const moves = new NodeMoves(search.model)
   const path = pathOf(search, moves, tables, run)
   return path ? statesAlong(search, moves, path) : []
 }
 
 /** @throws BoundFailure if the declared model takes the run, and `within` throws in it */
-export function replayFailure(search: Search, tables: Tables, run: TableRun): void {
+export function replayFailure(search: Search, tables: NodeTables, run: TableRun): void {
   try {
     realStates(search, tables, run)
   } catch (cause) {
@@ -45,14 +45,14 @@ export function replayFailure(search: Search, tables: Tables, run: TableRun): vo
   }
 }
 
-function pathOf(search: Search, moves: NodeMoves, tables: Tables, run: TableRun): StagedPath | undefined {
+function pathOf(search: Search, moves: NodeMoves, tables: NodeTables, run: TableRun): StagedPath | undefined {
   const steps = planOf(tables, run)
   const ofKind = (...kinds: PlannedStep['kind'][]) => steps.filter(({ kind }) => kinds.includes(kind))
   const start = startOf(search, ofKind('start'))
   if (!start) return undefined
   const { environment, nodes } = search.model
   const messages = new Set(ofKind('start').flatMap(({ sent }) => sent))
-  const stages: Stage[] = []
+  const stages: PathStage[] = []
   for (const { node, next, cause, sent, kind } of [...ofKind('onlySends', 'moves'), ...ofKind('last')]) {
     // `realRun` adds the steps that only send, as often as their messages are needed.
     if (kind !== 'onlySends') {
@@ -83,10 +83,10 @@ function pathOf(search: Search, moves: NodeMoves, tables: Tables, run: TableRun)
   return { start, stages }
 }
 
-export const planOf = (tables: Tables, run: TableRun): PlannedStep[] =>
+export const planOf = (tables: NodeTables, run: TableRun): PlannedStep[] =>
   run.map(({ node, edge }) => stepOf(tables, node, edge))
 
-function stepOf({ nodes, signals }: Tables, node: number, taken: number): PlannedStep {
+function stepOf({ nodes, signals }: NodeTables, node: number, taken: number): PlannedStep {
   const { sources, targets, causes, sent, lists, locals } = nodes[node]
   const edge = originalOf(nodes[node], taken) ?? taken
   const kind = sources[edge] === 0 ? 'start' : sources[edge] === targets[edge] ? 'onlySends' : 'moves'

@@ -14,19 +14,19 @@ import { pairOf } from '../../../engine/search/vectorPairs.js'
 import { type Model, Successors } from '../../../engine/semantics/index.js'
 import { checkClosure, checkProof } from './checker.js'
 import { explain } from './explanation/explain.js'
-import type { Goal } from './goals/classes.js'
+import { GoalSolver } from './goalSolver.js'
+import type { ProofGoal } from './goals/classes.js'
 import { failureOf, goalOf } from './goals/goalOf.js'
-import { Guesses } from './guesses.js'
 import type { Lemma, Proof } from './proof.js'
 import { findGenerators, renamingsOf, type TableRenaming } from './renamings.js'
-import { Repair } from './repair.js'
+import { RunRepair } from './repair.js'
 import { planOf, replay, replayFailure } from './replay.js'
 import { LocalBound } from './tables/localBound.js'
 import { LocalSteps } from './tables/localSteps.js'
 import { Recorder } from './tables/recorder.js'
-import { isMessage, type Tables, unfold } from './tables/tables.js'
+import { isMessage, type NodeTables, unfold } from './tables/tables.js'
 import type { ProofTask } from './task.js'
-import { NoProof, type Work } from './work.js'
+import { ProofAbandoned, type Resumable } from './work.js'
 
 export const proofs: SearchExtension = {
   replace: (model, options) => proofSearch(model, options, options.task as ProofTask),
@@ -53,7 +53,7 @@ export function proofSearch(model: Model, options: SearchOptions, task: ProofTas
 }
 
 /** A property is abandoned after this many table runs that the declared model cannot take. */
-const maxRuns = 16
+const maxSpuriousRuns = 16
 
 /**
  * Records the tables, then decides the properties one by one. It acts as both expander and schedule of a search that
@@ -67,11 +67,11 @@ export class Prover implements Expander, Schedule {
   queue = 1
   readonly proved = new Map<string, ProofReport>()
   readonly unspent = new Set<number>()
-  tables: Tables | undefined
+  tables: NodeTables | undefined
   #recorder: Recorder | undefined
-  #guesses: Guesses | undefined
+  #goalSolver: GoalSolver | undefined
   readonly #generalLemmas: Lemma[] = []
-  readonly #generators = new WeakMap<Tables, TableRenaming[]>()
+  readonly #generators = new WeakMap<NodeTables, TableRenaming[]>()
   readonly #runs = new Map<string, ShownRun>()
   readonly #steps = this.#run()
 
@@ -80,7 +80,7 @@ export class Prover implements Expander, Schedule {
     readonly task: ProofTask,
   ) {
     task.proofs.clear()
-    task.left.clear()
+    task.abandonReasons.clear()
   }
 
   get work(): number {
@@ -89,7 +89,7 @@ export class Prover implements Expander, Schedule {
 
   get bytes(): number {
     const edges = sumOf(this.tables?.nodes ?? [], ({ causes }) => causes.length)
-    return 50 * edges + (this.#recorder?.bytes ?? 0) + (this.#guesses?.solver.bytes ?? 0)
+    return 50 * edges + (this.#recorder?.bytes ?? 0) + (this.#goalSolver?.solver.bytes ?? 0)
   }
 
   get report(): ReductionReport {
@@ -105,7 +105,7 @@ export class Prover implements Expander, Schedule {
     return this.#runs.get(finding.property) ?? runOf(this.search, [pairOf(this.search, finding.state)], finding)
   }
 
-  *#run(): Work {
+  *#run(): Resumable {
     const { search, task } = this
     const properties = propertiesOf(search.model.protocol)
     const names = properties.map(([name]) => name)
@@ -114,20 +114,20 @@ export class Prover implements Expander, Schedule {
     // A report omits the implied property if it is unknown, so decide it before any other property can hold.
     if (implied !== undefined) yield* this.#tryProving(names, this.#decide(implied))
     for (const name of names) if (name !== implied) yield* this.#tryProving([name], this.#decide(name))
-    if (task.left.size === 0) this.queue = 0
+    if (task.abandonReasons.size === 0) this.queue = 0
     else search.stopped = true
   }
 
-  *#tryProving(names: readonly string[], work: Work): Work {
+  *#tryProving(names: readonly string[], work: Resumable): Resumable {
     try {
       yield* work
     } catch (error) {
-      if (!(error instanceof NoProof)) throw error
-      for (const name of names) this.task.left.set(name, error)
+      if (!(error instanceof ProofAbandoned)) throw error
+      for (const name of names) this.task.abandonReasons.set(name, error)
     }
   }
 
-  *#record(): Work {
+  *#record(): Resumable {
     const { search } = this
     const { within, meter } = this.task
     const bound = within && new LocalBound(search.model, within, pairOf(search, 0).configuration, meter)
@@ -144,61 +144,65 @@ export class Prover implements Expander, Schedule {
   }
 
   /** Proves that `within` never throws. The recorder calls it on only some tuples, but an error must fail the check. */
-  *#excludeFailure(within: (state: never) => boolean): Work {
+  *#excludeFailure(within: (state: never) => boolean): Resumable {
     const { meter } = this.task
     const goal = yield* failureOf(this.search.model, this.tables!, within, meter)
     if (goal.diagram === false && goal.pairs.length === 0) return
-    const guesses = yield* this.#prepareGuesses(goal)
-    const run = yield* guesses.findRun()
-    if (!run) return yield* checkProof(guesses.proof(), meter)
+    const goalSolver = yield* this.#prepareSolver(goal)
+    const run = yield* goalSolver.findRun()
+    if (!run) return yield* checkProof(goalSolver.proof(), meter)
     // Under a lifted bound on messages, the run may have left the declared one earlier.
     if (within === this.search.model.protocol.within) replayFailure(this.search, goal.tables, run)
-    throw new NoProof('`within` may fail.')
+    throw new ProofAbandoned('`within` may fail.')
   }
 
-  *#prepareGuesses(goal: Goal): Work<Guesses> {
+  *#prepareSolver(goal: ProofGoal): Resumable<GoalSolver> {
     const generators = this.#generators.get(goal.tables) ?? (yield* findGenerators(this.search.model, goal.tables))
     this.#generators.set(goal.tables, generators)
-    this.#guesses = new Guesses(goal, renamingsOf(goal, generators), this.#generalLemmas, this.task.meter)
-    yield* this.#guesses.prepare()
-    return this.#guesses
+    this.#goalSolver = new GoalSolver(goal, renamingsOf(goal, generators), this.#generalLemmas, this.task.meter)
+    yield* this.#goalSolver.prepare()
+    return this.#goalSolver
   }
 
-  *#decide(name: string): Work {
+  *#decide(name: string): Resumable {
     const { search, task } = this
-    if (task.left.has(name) || task.skipped.has(name) || search.findings.some(({ property }) => property === name))
+    if (
+      task.abandonReasons.has(name) ||
+      task.skipped.has(name) ||
+      search.findings.some(({ property }) => property === name)
+    )
       return
     // Counting crashed nodes makes a goal harder to refute, so only do it after a first run has proved spurious.
     const { maxDown } = search.model.protocol.faults.crash ?? {}
-    if (maxDown && (yield* this.#pursue(name, 1))) return
-    if (!(yield* this.#pursue(name, maxRuns, maxDown)))
-      throw new NoProof('The declared model cannot take the runs that were found.')
+    if (maxDown && (yield* this.#tryDeciding(name, 1))) return
+    if (!(yield* this.#tryDeciding(name, maxSpuriousRuns, maxDown)))
+      throw new ProofAbandoned('The declared model cannot take the runs that were found.')
   }
 
   /** Tries to decide a property with at most `runs` table runs. @returns whether it did */
-  *#pursue(name: string, runs: number, maxDown?: number): Work<boolean> {
+  *#tryDeciding(name: string, runs: number, maxDown?: number): Resumable<boolean> {
     const { search } = this
     const { meter } = this.task
     const goal = yield* goalOf(search.model, this.tables!, name, meter, maxDown)
-    const guesses = yield* this.#prepareGuesses(goal)
-    let run = yield* guesses.findRun()
+    const goalSolver = yield* this.#prepareSolver(goal)
+    let run = yield* goalSolver.findRun()
     if (!run) {
-      const proof = guesses.proof()
+      const proof = goalSolver.proof()
       invariant(proof.goal === goal, `the proof that is checked is about "${name}"`)
       yield* this.#addProof(name, proof)
       return true
     }
     for (let tried = 1; run; tried++) {
-      const repair = new Repair(search, name, planOf(goal.tables, run), meter)
+      const repair = new RunRepair(search, name, planOf(goal.tables, run), meter)
       const shown = replay(search, goal.tables, run, name) ?? (yield* repair.run())
       if (shown) this.#addFinding(name, shown)
       if (shown || repair.isExhausted || tried === runs) return shown !== undefined
-      run = yield* guesses.findOtherRun(run)
+      run = yield* goalSolver.findOtherRun(run)
     }
     return false
   }
 
-  *#addProof(name: string, proof: Proof): Work {
+  *#addProof(name: string, proof: Proof): Resumable {
     const { search, task } = this
     yield* checkProof(proof, task.meter)
     task.proofs.set(name, proof)

@@ -13,13 +13,13 @@ import {
 import { pure, TimedOut } from '../../../engine/confinement/index.js'
 import { defaultMemory, doValuesRise } from '../../../engine/search/index.js'
 import { CoveringAttempt, turnsWithoutBound } from '../coveringAttempt.js'
-import { needsSets, obstacleToSets, scopeOf } from '../scope.js'
+import { needsSets, obstacleToSets, scopeOfSets } from '../scope.js'
 import { obstacleToProofs } from './scope.js'
 import { ProofTask } from './task.js'
 import { BoundFailure } from './work.js'
 
 /** Head start of the other searches, in portions. They usually beat a proof, unless a role has many nodes. */
-const portionsBefore = { manyNodes: 15, fewNodes: 500 }
+const delayPortions = { manyNodes: 15, fewNodes: 500 }
 
 /** Looks for inductive invariants, where message sets apply but do not end soon. */
 export class Proofs extends Strategy {
@@ -39,7 +39,7 @@ export class Proofs extends Strategy {
 
   appliesTo({ profile, totalWork, awaits }: CheckStatus): boolean {
     const isNeeded =
-      (this.#proofs && !doValuesRise(profile)) || (totalWork > this.#workBefore && needsSets(this.attempt, profile))
+      (this.#proofs && !doValuesRise(profile)) || (totalWork > this.#delayWork && needsSets(this.attempt, profile))
     return Boolean(isNeeded) && awaits(this.#scope)
   }
 
@@ -51,13 +51,14 @@ export class Proofs extends Strategy {
 
   override lastTurns(report: CheckReport): LastTurns | undefined {
     const last = turnsWithoutBound(this.attempt, report, () => this.#scope)
-    return last && last.maxWork >= this.#workBefore ? last : undefined
+    return last && last.maxWork >= this.#delayWork ? last : undefined
   }
 
   override merge(report: CheckReport, isDecisive: boolean): CheckReport {
     if (!this.#proofs) return report
     const { obstacles } = this.attempt.evidence
-    for (const [name, { message }] of this.#task.left) obstacles.note('proofs', decapitalised(message), [name])
+    for (const [name, { message }] of this.#task.abandonReasons)
+      obstacles.note('proofs', decapitalised(message), [name])
     obstacles.note('proofs', unfinished, this.#proofs.names)
     const merged = this.#proofs.merge(report, isDecisive, this.verdicts)
     if (merged === report || !isDecisive) return merged
@@ -67,14 +68,14 @@ export class Proofs extends Strategy {
     return withAssumptions({ ...merged, statistics }, foundAssumptions(report))
   }
 
-  get #workBefore(): number {
+  get #delayWork(): number {
     const { protocol, thresholds } = this.attempt
-    return thresholds.portion * portionsBefore[hasManyNodes(protocol) ? 'manyNodes' : 'fewNodes']
+    return thresholds.portion * delayPortions[hasManyNodes(protocol) ? 'manyNodes' : 'fewNodes']
   }
 
   get #scope(): readonly string[] {
     const { protocol } = this.attempt
-    this.#knownScope ??= pure(() => scopeOf(protocol)).filter(
+    this.#knownScope ??= pure(() => scopeOfSets(protocol)).filter(
       (name) => !obstacleToProofs(withOnlyProperties(protocol, [name])),
     )
     return this.#proofs?.turns.hasEnded ? [] : this.#knownScope

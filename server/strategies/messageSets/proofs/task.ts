@@ -1,7 +1,7 @@
 import type { Protocol } from '../../../../protocols/model/index.js'
 import type { CoveringTask } from '../task.js'
 import type { Proof } from './proof.js'
-import { Meter, type NoProof } from './work.js'
+import { type ProofAbandoned, WorkMeter } from './work.js'
 
 /** Asks for a search that decides properties from the tables of single nodes, without visiting global states. */
 export class ProofTask implements CoveringTask {
@@ -9,12 +9,12 @@ export class ProofTask implements CoveringTask {
   readonly overapproximates = true
   readonly stage = { doing: 'proving' } as const
   readonly abandoned = new Set<string>()
-  hasDoubtfulCuts = false
-  readonly meter = new Meter()
+  mayHaveMissedStates = false
+  readonly meter = new WorkMeter()
   /** The checked proofs, by property. */
   readonly proofs = new Map<string, Proof>()
   /** Why a property was left to the other searches. */
-  readonly left = new Map<string, NoProof>()
+  readonly abandonReasons = new Map<string, ProofAbandoned>()
   /** Properties for which another search has found a run, or which it has given up. */
   skipped: ReadonlySet<string> = new Set()
 

@@ -101,7 +101,7 @@ export const liveness = {
     test: 'a narrow gap that a node can use up does not stand for wider ones',
   },
   leapOverGapIsKept: {
-    file: 'server/strategies/rising/invariance.ts',
+    file: 'server/strategies/rising/shiftInvariance.ts',
     replace: 'this.#verifyRises(own, this.#numbers.in(expected))',
     by: '',
     trap: 'test/server/engine/checker/risingCounters.slow.test.ts',
@@ -150,7 +150,7 @@ export const liveness = {
     test: 'a message to a node that may still join',
   },
   gapIsNotProbed: {
-    file: 'server/strategies/rising/otherNumbers.ts',
+    file: 'server/strategies/rising/shiftValues.ts',
     replace: 'ages: [...ages, ...wider]',
     by: 'ages',
     trap: 'test/server/engine/checker/risingCounters.slow.test.ts',

@@ -14,14 +14,14 @@ export const retries = {
   wideningDropsAStar: fault('links', 'items.with(at + 1, sorted([...next, ...gaps]))', 'items.toSpliced(at + 1, 1)'),
   wideningKeepsTheSmallerStar: fault(
     'links',
-    'if (fits(here, next) || fits(here, items[at - 1]))',
-    'if (fits(here, next) || (isStar(next) && fits(next, here)))',
+    'if (isAbsorbedBy(here, next) || isAbsorbedBy(here, items[at - 1]))',
+    'if (isAbsorbedBy(here, next) || (isStar(next) && isAbsorbedBy(next, here)))',
   ),
   starIsUsedUp: fault('links', 'isStar(item) ? [...kept] : kept.toSpliced(first, 1)', 'kept.toSpliced(first, 1)'),
   coveringIgnoresOrder: fault(
     'links',
-    'isWithin(other.items, 0, this.items, 0))',
-    'String(this.certain) === String(other.certain) && fits(other.messages, this.messages))',
+    'isIncluded(other.items, 0, this.items, 0))',
+    'String(this.certain) === String(other.certain) && isAbsorbedBy(other.messages, this.messages))',
   ),
   certainCoversEmpty: fault('network', ': link.certain.length > 0) return false', ': false) return false'),
   coveringIgnoresLastLinks: fault('network', 'return at === smaller.length', 'return true'),
@@ -42,8 +42,8 @@ export const retries = {
   unfairMessageFlows: fault('recurrence', "this.#labels.levelOfMessage(message) !== 'none' && ", ''),
   oneFairHeadIsEnough: fault(
     'recurrence',
-    '!waiting.has(message) && !this.#owes(configuration, message)',
-    'current.heads.every((head) => !this.#owes(configuration, head.message))',
+    '!waiting.has(message) && !this.#mustDeliver(configuration, message)',
+    'current.heads.every((head) => !this.#mustDeliver(configuration, head.message))',
   ),
   linkToCrashedNodeFlows: fault('recurrence', isAccepted, `(${isAccepted} || !${receiver}.up)`),
   cutLinkFlows: fault(
@@ -70,7 +70,7 @@ export const retries = {
   ),
   unsentMessageIsAlwaysOwed: fault(
     'recurrence',
-    'this.#owesStrongly(state.configuration, head) && ',
+    'this.#stronglyMustDeliver(state.configuration, head) && ',
     '',
     starves('it is only weakly fair before a crash loses it'),
   ),

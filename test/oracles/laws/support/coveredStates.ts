@@ -29,7 +29,7 @@ export function assertCoversRealStates(links: Search, states: number): void {
   for (let state = 0; state < real.states.size; state++) {
     const { configuration, network } = pairOf(real, state)
     const messages = [...network].flatMap((mailbox) => envelopesIn(model, mailbox))
-    const queues = Map.groupBy(messages, (message) => store.draft.table.channelOf(message))
+    const queues = Map.groupBy(messages, (message) => store.builder.table.channelOf(message))
     const standsFor = ({ network: own }: LinkState) =>
       [...queues.keys()].every((channel) => own.some((link) => link.channel === channel)) &&
       own.every((link) => patternOf(link).test(textOf(queues.get(link.channel) ?? [])))

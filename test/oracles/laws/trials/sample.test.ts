@@ -1,6 +1,6 @@
 /** One small trial of every law. */
 import { after } from 'node:test'
-import { maxTries } from '../../../../server/strategies/rising/invariance.js'
+import { maxTries } from '../../../../server/strategies/rising/shiftInvariance.js'
 import { usualTries } from '../laws.js'
 import { testSamples } from './shortTrials.js'
 

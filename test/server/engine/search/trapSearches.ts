@@ -11,7 +11,7 @@ import { MacroStepsRefused } from '../../../../server/strategies/macroSteps/task
 import { obstacleToProofs } from '../../../../server/strategies/messageSets/proofs/scope.js'
 import { proofSearch } from '../../../../server/strategies/messageSets/proofs/search.js'
 import { ProofTask } from '../../../../server/strategies/messageSets/proofs/task.js'
-import { obstacleToSets, scopeOf } from '../../../../server/strategies/messageSets/scope.js'
+import { obstacleToSets, scopeOfSets } from '../../../../server/strategies/messageSets/scope.js'
 import { searchedSets } from '../../strategies/messageSets/searchedSets.js'
 import { searchedInMacroSteps } from '../../strategies/reductions/macroSearches.js'
 import { inAnyOrder } from '../../strategies/reductions/reducedSearches.js'
@@ -70,15 +70,15 @@ export const inMacroSteps = (symmetry: readonly string[] = []): Decide =>
     return verdictOf(searchedInMacroSteps(model, { symmetry, patience: 0 }, states))
   })
 
-const fitsSets = (protocol: Protocol): boolean => !obstacleToSets(protocol, {}) && scopeOf(protocol).length > 0
+const fitsSets = (protocol: Protocol): boolean => !obstacleToSets(protocol, {}) && scopeOfSets(protocol).length > 0
 
 /** @param counted types of the messages that a delivery uses up from the start */
 export const bySets = (reductions: Reductions = {}, counted: readonly string[] = []): Decide =>
   unlessRefused((protocol) => {
     if (!fitsSets(protocol)) return 'unknown'
     const search = searchedSets(protocol, { states, reductions }, counted)
-    const { abandoned, hasDoubtfulCuts } = search.expander.task
-    const isInDoubt = search.findings.length === 0 && (abandoned.size > 0 || hasDoubtfulCuts)
+    const { abandoned, mayHaveMissedStates } = search.expander.task
+    const isInDoubt = search.findings.length === 0 && (abandoned.size > 0 || mayHaveMissedStates)
     return isInDoubt ? 'unknown' : verdictOf(search)
   })
 

@@ -4,7 +4,7 @@ import { atOnce } from '../../../../server/engine/confinement/index.js'
 import { propertiesOf } from '../../../../server/engine/properties/index.js'
 import { isOfPathsIn, Liveness, planOf } from '../../../../server/engine/search/index.js'
 import { Model } from '../../../../server/engine/semantics/index.js'
-import { LinkTask, type Precision, precisions } from '../../../../server/strategies/messageSets/task.js'
+import { type LinkPrecision, LinkTask, precisions } from '../../../../server/strategies/messageSets/task.js'
 import { searchOf } from '../searches.js'
 
 /**
@@ -12,7 +12,7 @@ import { searchOf } from '../searches.js'
  *
  * @returns the properties of which it has ruled out every run, and those of which it has found one
  */
-export function searchedLinks(protocol: Protocol, states: number, precision: Precision = precisions[0]) {
+export function searchedLinks(protocol: Protocol, states: number, precision: LinkPrecision = precisions[0]) {
   const task = new LinkTask(protocol.within, precision)
   const model = new Model(protocol)
   const options = { states, complete: true, task }
@@ -24,7 +24,7 @@ export function searchedLinks(protocol: Protocol, states: number, precision: Pre
   const { violated, unjudged } = search.border.facts
   const open = [...found, ...violated, ...unjudged]
   const ruledOut = propertiesOf(protocol).flatMap(([name, { demand }]) => {
-    if (!search.done || task.hasDoubtfulCuts || task.abandoned.has(name) || open.includes(name)) return []
+    if (!search.done || task.mayHaveMissedStates || task.abandoned.has(name) || open.includes(name)) return []
     return !isOfPathsIn(model, name) || atOnce(pathVerdict(liveness, name, demand!, undefined)).verdict === 'holds'
       ? name
       : []

@@ -6,15 +6,15 @@ import { ForgottenOrders, restartFor } from '../../../../server/engine/confineme
 import { planOf, ReductionRefused, type Search } from '../../../../server/engine/search/index.js'
 import { pairOf, type StateTest } from '../../../../server/engine/search/vectorPairs.js'
 import { Model, Views } from '../../../../server/engine/semantics/index.js'
-import { laziness } from '../../../../server/strategies/macroSteps/lazySteps.js'
-import { scouting } from '../../../../server/strategies/macroSteps/scout.js'
+import { lazyStepLimits } from '../../../../server/strategies/macroSteps/lazySteps.js'
 import { MacroStepsRefused, MacroTask } from '../../../../server/strategies/macroSteps/task.js'
+import { warmUpLimits } from '../../../../server/strategies/macroSteps/warmUpWalks.js'
 import { directSearch, searchOf } from '../searches.js'
 
 export interface Comparison {
   readonly protocol: Protocol
   readonly symmetry: readonly string[]
-  /** See `scouting`. With 2, lazy steps also meet their limit at once. */
+  /** See `warmUpLimits`. With 2, lazy steps also meet their limit at once. */
   readonly patience: number
   /** What must be reached with the same values, besides the states of the observers. */
   readonly valuesIn: (view: never) => string
@@ -27,9 +27,9 @@ export function searchedInMacroSteps(
   states: number,
 ): Search {
   const options = { task: new MacroTask(true), complete: true, states, reductions: { symmetry } }
-  const usual = [scouting.patience, laziness.maxSlices]
-  scouting.patience = patience
-  if (patience === 2) laziness.maxSlices = 1
+  const usual = [warmUpLimits.maxIdleWalks, lazyStepLimits.maxSlices]
+  warmUpLimits.maxIdleWalks = patience
+  if (patience === 2) lazyStepLimits.maxSlices = 1
   try {
     for (;;) {
       try {
@@ -45,7 +45,7 @@ export function searchedInMacroSteps(
       }
     }
   } finally {
-    ;[scouting.patience, laziness.maxSlices] = usual
+    ;[warmUpLimits.maxIdleWalks, lazyStepLimits.maxSlices] = usual
   }
 }
 

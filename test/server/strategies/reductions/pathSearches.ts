@@ -12,12 +12,12 @@ import { isOfPathsIn, livenessIn } from '../../../../server/engine/search/plan.j
 import { obstacleToPaths } from '../../../../server/engine/search/reductions/dropping.js'
 import { Model } from '../../../../server/engine/semantics/index.js'
 import { loadTraceWriter } from '../../../../server/engine/traces/index.js'
+import type { DeadMessageRound } from '../../../../server/strategies/macroSteps/deadMessageRound.js'
 import {
   dropsOnlyDeadLetters,
   obstacleToDeadLetters,
   obstacleToMacroSteps,
 } from '../../../../server/strategies/macroSteps/scope.js'
-import type { SingleSteps } from '../../../../server/strategies/macroSteps/singleSteps.js'
 import { MacroStepsRefused } from '../../../../server/strategies/macroSteps/task.js'
 import { withoutDeadLetters } from '../../../oracles/reference/deadLetters.js'
 import { replay } from '../../../oracles/reference/replay.js'
@@ -49,7 +49,7 @@ function judgedWithoutDead(search: Search): Liveness {
   const liveness = judged(search)
   // This throws unless a real run leads there.
   if (dropsOnlyDeadLetters(search.model.protocol)) for (const finding of search.findings) search.runTo(finding)
-  const { refusal } = (liveness.search.reducers[0] as SingleSteps).task
+  const { refusal } = (liveness.search.reducers[0] as DeadMessageRound).task
   if (refusal) throw refusal
   return liveness
 }

@@ -4,7 +4,7 @@ import { assign } from 'xstate'
 import { type Protocol, reply, synchronous } from '../../../../protocols/model/index.js'
 import type { CheckReport } from '../../../../server/common/report/report.js'
 import { check } from '../../../../server/engine/checker/index.js'
-import { scouting } from '../../../../server/strategies/macroSteps/scout.js'
+import { warmUpLimits } from '../../../../server/strategies/macroSteps/warmUpWalks.js'
 import { test } from '../../../effort.js'
 import { replay } from '../../../oracles/reference/replay.js'
 import { checkAt, randomSearches } from '../../engine/checker/withThresholds.js'
@@ -25,13 +25,13 @@ import { compareDeadLetters, compareDrawnPaths, comparePaths } from './pathSearc
 /** Macro steps begin at once, after a single walk, and have the last word. */
 async function checkWithoutDead(protocol: Protocol, states = 1000): Promise<CheckReport> {
   const idle = ['messageSets', 'links', 'symmetry', ...randomSearches, 'variants']
-  const { patience } = scouting
-  scouting.patience = 0
+  const { maxIdleWalks } = warmUpLimits
+  warmUpLimits.maxIdleWalks = 0
   try {
     const sizes = { first: 0, some: 0, many: 0, large: 0, waitsForProvers: 4, weighsSavings: false, idle }
     return await checkAt(sizes, protocol, { threads: 1, states })
   } finally {
-    scouting.patience = patience
+    warmUpLimits.maxIdleWalks = maxIdleWalks
   }
 }
 

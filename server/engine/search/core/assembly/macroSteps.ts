@@ -1,5 +1,5 @@
 /**
- * Expands a state in macro steps, which `strategies/macroSteps/macroLists.ts` records.
+ * Expands a state in macro steps, which `strategies/macroSteps/macroStepTables.ts` records.
  * There is one memo per kind of request. A *slice* is a node's local state and mailbox, plus the environment's state. A
  * *question* is an envelope and a bit; see `questionOf`.
  * A slice's macro steps depend on which of their messages are dead on arrival, so they form a decision tree. A branch
@@ -15,7 +15,7 @@ import { memoGet } from './tables/memo'
 import { move_local, move_mailbox, move_observations, moveBytes, nodesBits } from './tables/moveLists'
 import { stateKey } from './thread'
 
-/** Kinds of requests; must match `macroLists.ts`. */
+/** Kinds of requests; must match `macroStepTables.ts`. */
 const asked_macroSteps: u32 = 0
 const asked_isDead: u32 = 1
 const asked_forcedMove: u32 = 2

@@ -1,19 +1,19 @@
 import type { ProofFact, Situation } from '../../../../common/report/proof.js'
-import type { Work } from '../work.js'
+import type { Resumable } from '../work.js'
 
 /** A candidate fact. Finishing it takes a search, so that is done only for the few facts that are shown. */
-export interface Draft {
+export interface FactDraft {
   /** Equal for facts that differ only in the names of nodes. */
   readonly key: string
   /** Equal for facts that also differ in values. */
   readonly form: string
-  readonly topic: keyof typeof topics
+  readonly topic: keyof typeof topicWeights
   /** Finds the most general wording that the tables confirm, if there is one. */
-  finish(): Work<ProofFact | undefined>
+  finish(): Resumable<ProofFact | undefined>
 }
 
 /** The topics of facts in display order, each with its weight in the selection. */
-export const topics = {
+export const topicWeights = {
   reachingByQuorum: 12,
   sendingByQuorum: 12,
   values: 6,
@@ -31,15 +31,15 @@ export const keyOf = ({ role, sent, states, next }: Situation): string =>
 export const formOf = ({ role, sent, states, next }: Situation): string =>
   JSON.stringify([role, sent.map(({ message }) => message.split('(')[0]).sort(), Boolean(states), Boolean(next)])
 
-export function* atOnce<Result>(result: Result): Work<Result> {
+export function* immediate<Result>(result: Result): Resumable<Result> {
   yield
   return result
 }
 
 /** The draft of a fact that needs no search. */
-export const draftOf = (fact: ProofFact, topic: Draft['topic'], key = JSON.stringify(fact)): Draft => ({
+export const draftOf = (fact: ProofFact, topic: FactDraft['topic'], key = JSON.stringify(fact)): FactDraft => ({
   key,
   form: key,
   topic,
-  finish: () => atOnce(fact),
+  finish: () => immediate(fact),
 })

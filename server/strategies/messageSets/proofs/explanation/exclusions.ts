@@ -1,26 +1,26 @@
 /** Turns a pair that never occurs into a fact such as "a server sends `vote(term 1)` to at most one node". */
 import type { ProofFact, Situation } from '../../../../common/report/proof.js'
 import { hasBit } from '../tables/pairs.js'
-import type { Work } from '../work.js'
-import { atOnce, type Draft, formOf, keyOf } from './draft.js'
+import type { Resumable } from '../work.js'
+import { type FactDraft, formOf, immediate, keyOf } from './draft.js'
 import { type Vocabulary, withFewerFields } from './vocabulary.js'
 
 /** Each situation names its node, and has either one message or states. A situation with a message comes first. */
-export function draftExclusion(words: Vocabulary, first: Situation, second: Situation): Draft {
+export function draftExclusion(words: Vocabulary, first: Situation, second: Situation): FactDraft {
   const isOneNode = first.node === second.node
   const { pairs } = words.goal.tables.recording
 
   function atomsOf(situation: Situation, node: number): number[] {
     if (!situation.states) return words.messagesOf(situation, node)[0].map(({ atom }) => atom)
-    const isMeant = words.endsOf(situation, node)
-    return words.goal.ends[node].flatMap((end, index) => (isMeant[index] ? words.atomsOf(end) : []))
+    const matches = words.endsOf(situation, node)
+    return words.goal.ends[node].flatMap((end, index) => (matches[index] ? words.atomsOf(end) : []))
   }
 
   function areExclusive(one: Situation, other: Situation): boolean {
     return words.nodesOf(one).every((node) => {
-      const fitting = pairs.unionOf(atomsOf(one, node))
+      const compatible = pairs.unionOf(atomsOf(one, node))
       const partners = words.nodesOf(other).filter((partner) => (partner === node) === isOneNode)
-      return !partners.some((partner) => atomsOf(other, partner).some((atom) => hasBit(fitting, atom)))
+      return !partners.some((partner) => atomsOf(other, partner).some((atom) => hasBit(compatible, atom)))
     })
   }
 
@@ -31,7 +31,7 @@ export function draftExclusion(words: Vocabulary, first: Situation, second: Situ
       return atoms.every((one) => atoms.every((other) => one === other || !pairs.has(one, other)))
     })
 
-  function* finish(): Work<ProofFact | undefined> {
+  function* finish(): Resumable<ProofFact | undefined> {
     if (first.states?.length === 0 || second.states?.length === 0) return undefined
     const general = [words.generalise(first), words.generalise(second)]
     if (isOneNode && keyOf(first) === keyOf(second) && hasOneReceiver(general[0]))
@@ -39,8 +39,8 @@ export function draftExclusion(words: Vocabulary, first: Situation, second: Situ
     for (const [of, other] of [general, [first, second]]) {
       yield
       if (!areExclusive(of, other)) continue
-      const one = yield* withFewerFields(words, of, (wider) => atOnce(areExclusive(wider, other)))
-      const two = yield* withFewerFields(words, other, (wider) => atOnce(areExclusive(one, wider)))
+      const one = yield* withFewerFields(words, of, (wider) => immediate(areExclusive(wider, other)))
+      const two = yield* withFewerFields(words, other, (wider) => immediate(areExclusive(one, wider)))
       return isOneNode
         ? { kind: 'never', of: { ...two, sent: [...one.sent, ...two.sent] } }
         : { kind: 'never', of: one, other: two }

@@ -6,10 +6,10 @@ import { toJson } from '../../../../common/util/json.js'
 import { valueText } from '../../../../common/wording/values.js'
 import type { Search } from '../../../../engine/search/search.js'
 import type { Model } from '../../../../engine/semantics/index.js'
-import type { Goal, LocalClass } from '../goals/classes.js'
+import type { LocalClass, ProofGoal } from '../goals/classes.js'
 import type { Proof } from '../proof.js'
-import type { Work } from '../work.js'
-import { type Draft, topics } from './draft.js'
+import type { Resumable } from '../work.js'
+import { type FactDraft, topicWeights } from './draft.js'
 import { countUnworded, draftPremises } from './premises.js'
 import { draftRanges } from './ranges.js'
 import { sentenceOf } from './sentences.js'
@@ -17,22 +17,24 @@ import { transitionsOf } from './transitions.js'
 import { Vocabulary } from './vocabulary.js'
 
 const maxReasons = 8
-const maxTried = 12
+const maxGroupsTried = 12
 const maxSentenceChars = 400
 
-export function* explain(search: Search, proof: Proof): Work<ProofReport> {
+export function* explain(search: Search, proof: Proof): Resumable<ProofReport> {
   const words = new Vocabulary(search, proof.goal, yield* valuesOfClasses(search.model, proof.goal))
   const premises = distinct(yield* draftPremises(words, proof))
   const facts = premises.length + countUnworded(proof)
   const groups = groupsOf(facts > 0 ? premises : distinct(yield* draftRanges(words)))
-  const reasons = new Map<Group, ProofReason>()
-  for (const group of groups.toSorted((one, other) => one.rank - other.rank).slice(0, maxTried)) {
+  const reasons = new Map<FactGroup, ProofReason>()
+  for (const group of groups.toSorted((one, other) => one.rank - other.rank).slice(0, maxGroupsTried)) {
     if (reasons.size === maxReasons) break
     const fact = yield* group.first.finish()
     if (!fact) continue
     const text = sentenceOf(fact)
-    const isSaid = [...reasons.values()].some((earlier) => earlier.text === text || isSameQuorum(earlier.fact, fact))
-    if (!isSaid && text.length <= maxSentenceChars)
+    const isRedundant = [...reasons.values()].some(
+      (earlier) => earlier.text === text || isSameQuorum(earlier.fact, fact),
+    )
+    if (!isRedundant && text.length <= maxSentenceChars)
       reasons.set(group, { fact, text, similar: group.similar, transitions: transitionsOf(words, fact) })
   }
   return { facts, reasons: groups.flatMap((group) => reasons.get(group) ?? []) }
@@ -46,24 +48,24 @@ const isSameQuorum = (one: ProofFact, other: ProofFact): boolean =>
   one.senders === other.senders &&
   `${one.messages}` === `${other.messages}`
 
-const distinct = (drafts: readonly Draft[]): Draft[] =>
+const distinct = (drafts: readonly FactDraft[]): FactDraft[] =>
   [...Map.groupBy(drafts, ({ key }) => key).values()].map(([first]) => first)
 
 /** Facts that differ only in node names and values. */
-interface Group {
+interface FactGroup {
   /** The one to show: a short fact about low values, such as the first term. */
-  readonly first: Draft
+  readonly first: FactDraft
   readonly similar: number
   /** Groups with lower ranks are chosen first. */
   readonly rank: number
 }
 
 /** Groups the drafts by form, in display order. */
-function groupsOf(drafts: readonly Draft[]): Group[] {
-  const roughSize = ({ key }: Draft) => Math.floor(key.length / 200)
+function groupsOf(drafts: readonly FactDraft[]): FactGroup[] {
+  const roughSize = ({ key }: FactDraft) => Math.floor(key.length / 200)
   const sorted = drafts.toSorted((one, other) => roughSize(one) - roughSize(other) || (one.key < other.key ? -1 : 1))
   const forms = [...Map.groupBy(sorted, ({ form }) => form).values()]
-  return Object.entries(topics).flatMap(([topic, share]) =>
+  return Object.entries(topicWeights).flatMap(([topic, share]) =>
     forms
       .filter(([first]) => first.topic === topic)
       .map(([first, ...others], index) => ({ first, similar: others.length, rank: (index + 1) / share })),
@@ -71,19 +73,19 @@ function groupsOf(drafts: readonly Draft[]): Group[] {
 }
 
 type LocalState = Model['localStates']['all'][number]
-type Read = (state: LocalState) => unknown
+type AttributeReader = (state: LocalState) => unknown
 
 /**
  * Describes each class by the values on which its local states agree. A key counts only if they agree in every class of
  * the role, so a pattern matches a local state exactly if it matches its class.
  */
-function* valuesOfClasses(model: Model, { ends }: Goal): Work<Map<LocalClass, ValuePattern>> {
+function* valuesOfClasses(model: Model, { ends }: ProofGoal): Resumable<Map<LocalClass, ValuePattern>> {
   const { all } = model.localStates
   const values = new Map(ends.flat().map(({ state }) => [state, {} as Record<string, string>]))
   const texts = new Map<unknown, string>()
   const textOf = (value: unknown) => getOrMake(texts, value, () => valueText(toJson(value)))
   for (const classes of Map.groupBy(values.keys(), ({ node }) => model.nodes[node].role).values()) {
-    for (const [key, read] of readsOf(classes.map(({ locals }) => all[locals[0]]))) {
+    for (const [key, read] of attributesOf(classes.map(({ locals }) => all[locals[0]]))) {
       const firsts = classes.map(({ locals }) => read(all[locals[0]]))
       const agree = classes.every(({ locals }, at) => locals.every((local) => Object.is(read(all[local]), firsts[at])))
       // Different values can look the same, as functions do.
@@ -96,8 +98,8 @@ function* valuesOfClasses(model: Model, { ends }: Goal): Work<Map<LocalClass, Va
 }
 
 /** The attributes that can describe these states, most informative first. */
-function readsOf(states: readonly LocalState[]): Map<string, Read> {
-  const reads = new Map<string, Read>()
+function attributesOf(states: readonly LocalState[]): Map<string, AttributeReader> {
+  const reads = new Map<string, AttributeReader>()
   const active = new Set(states.flatMap(({ chart }) => chart?._nodes ?? []))
   for (const { id, path, tags } of [...active].sort((one, other) => one.path.length - other.path.length)) {
     if (path.length > 0)

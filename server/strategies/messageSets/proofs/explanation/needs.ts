@@ -1,12 +1,12 @@
 /** Turns a lemma into a fact such as "a server is `leader` only after receiving `vote` from at least 2 nodes". */
 import type { ProofFact, Situation } from '../../../../common/report/proof.js'
-import type { End } from '../goals/classes.js'
+import type { PathEnd } from '../goals/classes.js'
 import type { Lemma } from '../proof.js'
 import { none } from '../tables/localSteps.js'
 import { hasBit } from '../tables/pairs.js'
-import { areApart, isMessage } from '../tables/tables.js'
-import type { Work } from '../work.js'
-import { type Draft, formOf, keyOf } from './draft.js'
+import { areMutuallyExclusive, isMessage } from '../tables/tables.js'
+import type { Resumable } from '../work.js'
+import { type FactDraft, formOf, keyOf } from './draft.js'
 import { type NamedMessage, type Vocabulary, withFewerFields } from './vocabulary.js'
 
 /** After this many visits, a search settles for the number of senders that it has shown to be necessary. */
@@ -17,7 +17,7 @@ interface Needs {
   readonly tokens: readonly { readonly budget: number; readonly use: number }[]
 }
 
-export function draftNeeds(words: Vocabulary, lemma: Lemma): Draft {
+export function draftNeeds(words: Vocabulary, lemma: Lemma): FactDraft {
   const messages = lemma.needs.flatMap((signal) => words.messages[signal] ?? [])
   const tokens = lemma.needs
     .map((signal) => words.goal.tables.signals[signal])
@@ -27,14 +27,14 @@ export function draftNeeds(words: Vocabulary, lemma: Lemma): Draft {
   const named = situationOf(words, lemma)
 
   /** The fewest senders that any node of the situation needs. @param enough the result may be inexact below this */
-  function* sendersFor(of: Situation, max: number, enough = 1): Work<number> {
+  function* sendersFor(of: Situation, max: number, enough = 1): Resumable<number> {
     let senders = max
     for (const node of words.nodesOf(of))
       if (senders >= enough) senders = yield* fewestSenders(words, of, node, needs, senders)
     return senders
   }
 
-  function* finish(): Work<ProofFact | undefined> {
+  function* finish(): Resumable<ProofFact | undefined> {
     if (named.states?.length === 0) return undefined
     for (const exact of [words.generalise(named), named]) {
       const senders = yield* sendersFor(exact, Number.POSITIVE_INFINITY)
@@ -80,9 +80,10 @@ function situationOf(words: Vocabulary, { node, sends, ends }: Lemma): Situation
   if (ends.length === 0) return sender
   const all = words.goal.ends[node]
   const free = new Set(ends.map((end) => all[end]))
-  const fitsSends = ({ fitting }: End) => sends.every((signal) => hasBit(fitting, words.messages[signal].atom))
+  const fitsSends = ({ compatible }: PathEnd) =>
+    sends.every((signal) => hasBit(compatible, words.messages[signal].atom))
   const bound = all.filter((end) => !free.has(end) && fitsSends(end))
-  const isState = ({ next }: End) => !next
+  const isState = ({ next }: PathEnd) => !next
   const step = bound.at(0)
   if (!step?.next) return { ...sender, states: words.describeStates(bound.filter(isState), [...free].filter(isState)) }
   const [before, [next]] = [step.state, step.next].map((state) =>
@@ -98,17 +99,17 @@ function situationOf(words: Vocabulary, { node, sends, ends }: Lemma): Situation
  * A lower bound on the number of nodes from which this one must receive needed messages to reach the situation without
  * the needed tokens. Infinite if it cannot reach it at all.
  */
-function* fewestSenders(words: Vocabulary, of: Situation, node: number, needs: Needs, max: number): Work<number> {
+function* fewestSenders(words: Vocabulary, of: Situation, node: number, needs: Needs, max: number): Resumable<number> {
   const { tables, classOf } = words.goal
   const { locals, firstEdges, targets, causes, sent, lists } = tables.nodes[node]
   const demands = words.messagesOf(of, node).map((options) => options.map(({ signal }) => signal))
-  const isMeant = words.endsOf(of, node)
+  const matches = words.endsOf(of, node)
   const gained = lists.map((list) =>
     demands.reduce((bits, options, bit) => (options.some((each) => list.includes(each)) ? bits | (1 << bit) : bits), 0),
   )
   const isDenied = tables.signals.map((signal, index) =>
     isMessage(signal)
-      ? demands.some((options) => options.every((each) => areApart(tables, each, index)))
+      ? demands.some((options) => options.every((each) => areMutuallyExclusive(tables, each, index)))
       : needs.tokens.some(({ budget, use }) => budget === signal.budget && use === signal.use),
   )
   // Beyond 32 nodes, several share a bit, which only lowers the count.
@@ -130,7 +131,7 @@ function* fewestSenders(words: Vocabulary, of: Situation, node: number, needs: N
     }
   }
   const isThere = ({ vertex, sends }: Visit) =>
-    vertex > 0 && sends === (1 << demands.length) - 1 && isMeant[classOf[node][vertex]]
+    vertex > 0 && sends === (1 << demands.length) - 1 && matches[classOf[node][vertex]]
   for (let count = 0; count < max && levels[count].length > 0; count++) {
     levels.push([])
     for (const visit of levels[count]) {

@@ -2,14 +2,14 @@
 
 import type { Search } from '../../../../engine/search/search.js'
 import type { VectorPair } from '../../../../engine/semantics/index.js'
-import { endOf } from '../circles.js'
-import type { End, Goal } from '../goals/classes.js'
+import { endClassOf } from '../circles.js'
+import { GoalSolver } from '../goalSolver.js'
+import type { PathEnd, ProofGoal } from '../goals/classes.js'
 import { withLastSteps } from '../goals/goalOf.js'
-import { Guesses } from '../guesses.js'
-import { yes } from '../proof.js'
+import { positive } from '../proof.js'
 import { renamingsOf } from '../renamings.js'
 import { realStates } from '../replay.js'
-import { Meter, NoProof, type Work } from '../work.js'
+import { ProofAbandoned, type Resumable, WorkMeter } from '../work.js'
 
 /** Work limit for one question, so that an explanation does not delay its verdict much. */
 const maxWork = 100_000
@@ -21,52 +21,52 @@ const maxWork = 100_000
  */
 export function* arePossible(
   search: Search,
-  proved: Goal,
+  proved: ProofGoal,
   nodes: readonly number[],
-  questions: readonly ((end: End) => boolean)[],
-): Work<(boolean | undefined)[]> {
+  questions: readonly ((end: PathEnd) => boolean)[],
+): Resumable<(boolean | undefined)[]> {
   // A goal with an empty diagram was built without the vertices for last steps.
   const lacksSteps = proved.diagram === false && proved.ends.some((own) => own.some(({ next }) => next))
   const goal = { ...(lacksSteps ? withLastSteps(proved) : proved), pairs: [], diagram: true }
-  const meter = new Meter()
-  const guesses = new Guesses(goal, renamingsOf(goal, []), [], meter)
+  const meter = new WorkMeter()
+  const goalSolver = new GoalSolver(goal, renamingsOf(goal, []), [], meter)
   let open = questions
   const confirmed = new Set<unknown>()
   const answers = (ofOpen: false | undefined) =>
     questions.map((question) => (open.includes(question) ? ofOpen : confirmed.has(question) || undefined))
   try {
-    yield* guesses.prepare()
+    yield* goalSolver.prepare()
     while (open.length > 0) {
-      const isOpen = (end: End) => open.some((isMeant) => isMeant(end))
+      const isOpen = (end: PathEnd) => open.some((matches) => matches(end))
       const sought = nodes.flatMap((node) =>
-        guesses.formula.endsIn[node].filter((_, end) => isOpen(goal.ends[node][end])),
+        goalSolver.formula.endsIn[node].filter((_, end) => isOpen(goal.ends[node][end])),
       )
-      guesses.solver.add(sought.map(yes), { kind: 'given' })
-      const run = yield* withinLimit(guesses.findRun(), meter)
+      goalSolver.solver.add(sought.map(positive), { kind: 'given' })
+      const run = yield* withinLimit(goalSolver.findRun(), meter)
       if (!run) break
       const states = realStates(search, goal.tables, run)
       const passed = nodes.flatMap((node) => goal.ends[node].filter((end) => isPassed(end, states)))
-      for (const isMeant of questions) if (passed.some(isMeant)) confirmed.add(isMeant)
-      const reached = [...passed, ...nodes.map((node) => goal.ends[node][endOf(goal, run, node)])]
-      open = open.filter((isMeant) => !reached.some(isMeant))
+      for (const matches of questions) if (passed.some(matches)) confirmed.add(matches)
+      const reached = [...passed, ...nodes.map((node) => goal.ends[node][endClassOf(goal, run, node)])]
+      open = open.filter((matches) => !reached.some(matches))
     }
     return answers(false)
   } catch (error) {
-    if (!(error instanceof NoProof)) throw error
+    if (!(error instanceof ProofAbandoned)) throw error
     return answers(undefined)
   }
 }
 
-function isPassed({ state, next }: End, states: readonly VectorPair[]): boolean {
+function isPassed({ state, next }: PathEnd, states: readonly VectorPair[]): boolean {
   const locals = states.map(({ configuration }) => configuration[state.node])
   const goesOn = (at: number) => !next || (locals[at + 1] !== locals[at] && next.locals.includes(locals[at + 1]))
   return locals.some((local, at) => state.locals.includes(local) && goesOn(at))
 }
 
-function* withinLimit<T>(work: Work<T>, meter: Meter): Work<T> {
+function* withinLimit<T>(work: Resumable<T>, meter: WorkMeter): Resumable<T> {
   for (const limit = meter.work + maxWork; meter.work < limit; yield) {
     const step = work.next()
     if (step.done) return step.value
   }
-  throw new NoProof('The question takes too long.')
+  throw new ProofAbandoned('The question takes too long.')
 }

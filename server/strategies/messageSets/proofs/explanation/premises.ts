@@ -1,29 +1,29 @@
 import { appendTo } from '../../../../common/util/collections.js'
-import type { End } from '../goals/classes.js'
-import { type Clause, type Lemma, no, type Proof } from '../proof.js'
+import type { PathEnd } from '../goals/classes.js'
+import { type Clause, type Lemma, negative, type Proof } from '../proof.js'
 import { hasBit } from '../tables/pairs.js'
 import { isMessage } from '../tables/tables.js'
-import type { Work } from '../work.js'
-import { type Draft, draftOf } from './draft.js'
+import type { Resumable } from '../work.js'
+import { draftOf, type FactDraft } from './draft.js'
 import { draftExclusion } from './exclusions.js'
 import { draftNeeds } from './needs.js'
 import type { Vocabulary } from './vocabulary.js'
 
 /** The facts from which a refutation starts: its lemmas, the pairs that never occur, and the budgets. */
-export function* draftPremises(words: Vocabulary, { clauses, endsIn, goal }: Proof): Work<Draft[]> {
-  const drafts: Draft[] = []
+export function* draftPremises(words: Vocabulary, { clauses, endsIn, goal }: Proof): Resumable<FactDraft[]> {
+  const drafts: FactDraft[] = []
   const lemmas = new Set<Lemma>()
   const endByVariable = new Map(
     endsIn.flatMap((own, node) => own.map((variable, end) => [variable, goal.ends[node][end]])),
   )
   /** By node and message: the ends that never occur together with that message. */
-  const excluded = goal.ends.map(() => new Map<number, End[]>())
+  const excluded = goal.ends.map(() => new Map<number, PathEnd[]>())
   const sending = (signal: number) => words.situationOf(words.messages[signal].from, [signal])
 
   function addGiven({ literals }: Clause): void {
     const [first, second] = literals
       .map((literal) => literal >> 1)
-      .filter((variable) => literals.includes(no(variable)))
+      .filter((variable) => literals.includes(negative(variable)))
       .sort((one, other) => one - other)
     const signal = goal.tables.signals[first]
     const end = endByVariable.get(second)
@@ -43,7 +43,7 @@ export function* draftPremises(words: Vocabulary, { clauses, endsIn, goal }: Pro
   }
   for (const [node, bySignal] of excluded.entries()) {
     for (const [signal, ends] of bySignal) {
-      const possible = goal.ends[node].filter(({ fitting }) => hasBit(fitting, words.messages[signal].atom))
+      const possible = goal.ends[node].filter(({ compatible }) => hasBit(compatible, words.messages[signal].atom))
       const states = words.describeStates(ends, possible)
       drafts.push(draftExclusion(words, sending(signal), { ...words.situationOf(node), states }))
       yield
@@ -52,7 +52,7 @@ export function* draftPremises(words: Vocabulary, { clauses, endsIn, goal }: Pro
   return drafts
 }
 
-function draftBudget(words: Vocabulary, node: number, budget: number): Draft {
+function draftBudget(words: Vocabulary, node: number, budget: number): FactDraft {
   const of = words.generalise(words.situationOf(node))
   const { max } = words.goal.tables.recording.budgets[budget]
   return draftOf({ kind: 'budget', of, name: words.describeBudget(budget), max }, 'budget', `budget ${budget}`)

@@ -1,9 +1,9 @@
 /** Facts for a proof without premises: the values that the property sees, how they change, and which never coincide. */
 import type { ProofFact, Situation } from '../../../../common/report/proof.js'
-import type { End } from '../goals/classes.js'
+import type { PathEnd } from '../goals/classes.js'
 import { hasBit } from '../tables/pairs.js'
-import type { Work } from '../work.js'
-import { type Draft, draftOf } from './draft.js'
+import type { Resumable } from '../work.js'
+import { draftOf, type FactDraft } from './draft.js'
 import { draftExclusion } from './exclusions.js'
 import { arePossible } from './possible.js'
 import type { Vocabulary } from './vocabulary.js'
@@ -12,14 +12,14 @@ const maxListedValues = 6
 /** The pairs are only examples, so a node's first few classes are enough. */
 const maxPairedClasses = 30
 
-export function* draftRanges(words: Vocabulary): Work<Draft[]> {
+export function* draftRanges(words: Vocabulary): Resumable<FactDraft[]> {
   const { model, goal } = words
-  const drafts: Draft[] = []
+  const drafts: FactDraft[] = []
   const roles = Map.groupBy(model.nodes.keys(), (node) => model.nodes[node].role)
-  const isOfSteps = goal.ends.some((own) => own.some(({ next }) => next))
+  const isStepProperty = goal.ends.some((own) => own.some(({ next }) => next))
   for (const [role, nodes] of roles) {
-    drafts.push(...draftRole(words, role, nodes, isOfSteps))
-    for (const others of isOfSteps ? [] : roles.values()) {
+    drafts.push(...draftRole(words, role, nodes, isStepProperty))
+    for (const others of isStepProperty ? [] : roles.values()) {
       const other = others.find((each) => each > nodes[0])
       if (other !== undefined) drafts.push(...(yield* draftPairs(words, nodes[0], other)))
     }
@@ -27,13 +27,13 @@ export function* draftRanges(words: Vocabulary): Work<Draft[]> {
   return drafts
 }
 
-function draftRole(words: Vocabulary, role: string, nodes: readonly number[], isOfSteps: boolean): Draft[] {
+function draftRole(words: Vocabulary, role: string, nodes: readonly number[], isStepProperty: boolean): FactDraft[] {
   const of = { role, sent: [] }
   const ends = nodes.flatMap((node) => words.goal.ends[node])
   const varies = (key: string) => nodes.some((node) => valuesOf(words, words.goal.ends[node], key).length > 1)
   const keys = Object.keys(words.values.get(ends[0].state)!).filter(varies)
   const ofContext = keys.filter((key) => key.startsWith('context.'))
-  if (!isOfSteps) return ofContext.map((key) => draftValues(words, of, ends, key))
+  if (!isStepProperty) return ofContext.map((key) => draftValues(words, of, ends, key))
   const ofStates = keys.filter((key) => key.startsWith('matches.'))
   const isLeft = (key: string) =>
     ends.some(
@@ -46,23 +46,29 @@ function draftRole(words: Vocabulary, role: string, nodes: readonly number[], is
   ]
 }
 
-const valuesOf = (words: Vocabulary, ends: readonly End[], key: string): string[] => [
+const valuesOf = (words: Vocabulary, ends: readonly PathEnd[], key: string): string[] => [
   ...new Set(ends.map(({ state }) => words.values.get(state)![key])),
 ]
 
-function draftValues(words: Vocabulary, of: Situation, ends: readonly End[], key: string): Draft {
+function draftValues(words: Vocabulary, of: Situation, ends: readonly PathEnd[], key: string): FactDraft {
   const all = valuesOf(words, ends, key)
   const draft = draftOf({ kind: 'values', of, key, count: all.length }, 'values')
-  function* finish(): Work<ProofFact> {
-    const kept = yield* possible(words, of, all, (value, { state }) => words.values.get(state)![key] === value)
+  function* finish(): Resumable<ProofFact> {
+    const kept = yield* thoseThatOccur(words, of, all, (value, { state }) => words.values.get(state)![key] === value)
     return { kind: 'values', of, key, count: (kept ?? all).length, ...(kept && { values: kept }) }
   }
   return all.length > maxListedValues ? draft : { ...draft, finish }
 }
 
 /** @param stateKey a state that the property tests. If given, only the steps that stay in it count. */
-function draftChanges(words: Vocabulary, role: Situation, ends: readonly End[], key: string, stateKey?: string): Draft {
-  const changeAt = ({ state, next = state }: End): [string, string] | undefined => {
+function draftChanges(
+  words: Vocabulary,
+  role: Situation,
+  ends: readonly PathEnd[],
+  key: string,
+  stateKey?: string,
+): FactDraft {
+  const changeAt = ({ state, next = state }: PathEnd): [string, string] | undefined => {
     const [before, after] = [words.values.get(state)!, words.values.get(next)!]
     const stays = !stateKey || (before[stateKey] === 'true' && after[stateKey] === 'true')
     return stays && before[key] !== after[key] ? [before[key], after[key]] : undefined
@@ -71,8 +77,8 @@ function draftChanges(words: Vocabulary, role: Situation, ends: readonly End[], 
   const all = [...byText.values()].filter((change) => change !== undefined)
   if (all.length > maxListedValues) return draftValues(words, role, ends, key)
   const of = { ...role, ...(stateKey && { states: [{ [stateKey]: 'true' }], next: { [stateKey]: 'true' } }) }
-  function* finish(): Work<ProofFact | undefined> {
-    const kept = yield* possible(words, of, all, (change, end) => changeAt(end)?.join('\0') === change.join('\0'))
+  function* finish(): Resumable<ProofFact | undefined> {
+    const kept = yield* thoseThatOccur(words, of, all, (change, end) => changeAt(end)?.join('\0') === change.join('\0'))
     if (kept) return { kind: 'changes', of, key, changes: kept }
     // What never happens in the tables happens in no run.
     const values = [...new Set(all.map(([, after]) => after))].filter((value) =>
@@ -84,22 +90,22 @@ function draftChanges(words: Vocabulary, role: Situation, ends: readonly End[], 
 }
 
 /** The items that occur in some real run; `undefined` if that cannot be determined for all of them. */
-function* possible<Item>(
+function* thoseThatOccur<Item>(
   words: Vocabulary,
   of: Situation,
   items: readonly Item[],
-  isAt: (item: Item, end: End) => boolean,
-): Work<Item[] | undefined> {
-  const questions = items.map((item) => (end: End) => isAt(item, end))
+  isAt: (item: Item, end: PathEnd) => boolean,
+): Resumable<Item[] | undefined> {
+  const questions = items.map((item) => (end: PathEnd) => isAt(item, end))
   const answers = yield* arePossible(words.search, words.goal, words.nodesOf(of), questions)
   return answers.includes(undefined) ? undefined : items.filter((_, index) => answers[index])
 }
 
-function* draftPairs(words: Vocabulary, node: number, other: number): Work<Draft[]> {
+function* draftPairs(words: Vocabulary, node: number, other: number): Resumable<FactDraft[]> {
   const { ends } = words.goal
-  const drafts: Draft[] = []
+  const drafts: FactDraft[] = []
   const atoms = ends[other].map((end) => words.atomsOf(end))
-  const situationOf = (at: number, meant: readonly End[]): Situation => ({
+  const situationOf = (at: number, meant: readonly PathEnd[]): Situation => ({
     ...words.situationOf(at),
     states: words.describeStates(
       meant,
@@ -107,7 +113,7 @@ function* draftPairs(words: Vocabulary, node: number, other: number): Work<Draft
     ),
   })
   for (const end of ends[node].slice(0, maxPairedClasses)) {
-    const apart = ends[other].filter((_, index) => !atoms[index].some((atom) => hasBit(end.fitting, atom)))
+    const apart = ends[other].filter((_, index) => !atoms[index].some((atom) => hasBit(end.compatible, atom)))
     if (apart.length > 0) drafts.push(draftExclusion(words, situationOf(node, [end]), situationOf(other, apart)))
     yield
   }

@@ -5,9 +5,9 @@ import { branchText } from '../../../../common/wording/transitions.js'
 import type { AnyTransition } from '../../../../engine/confinement/index.js'
 import { emptyMailbox, type SuccessorSink, Successors, transitionId } from '../../../../engine/semantics/index.js'
 import { none } from '../tables/localSteps.js'
-import { fits, type Vocabulary } from './vocabulary.js'
+import { matchesPattern, type Vocabulary } from './vocabulary.js'
 
-const max = { stepsPerTrigger: 20, transitions: 3 }
+const limits = { stepsPerTrigger: 20, transitions: 3 }
 
 export function transitionsOf(words: Vocabulary, fact: ProofFact): ProofReason['transitions'] {
   const found = new Set<AnyTransition>()
@@ -17,10 +17,10 @@ export function transitionsOf(words: Vocabulary, fact: ProofFact): ProofReason['
     // The transitions of an async function are generated, so they mean nothing to the user.
     if (words.model.nodes[node].kind.hidden) break
     for (const edge of sample(words, node, edgesOf(words, fact, node)))
-      for (const transition of retake(words, successors, node, edge)) found.add(transition)
+      for (const transition of transitionsOfEdge(words, successors, node, edge)) found.add(transition)
     if (found.size > 0) break
   }
-  return [...found].slice(0, max.transitions).map((transition) => {
+  return [...found].slice(0, limits.transitions).map((transition) => {
     const id = transitionId(transition)
     return { ...id, words: branchText(id) }
   })
@@ -29,7 +29,7 @@ export function transitionsOf(words: Vocabulary, fact: ProofFact): ProofReason['
 function sample({ goal, messages }: Vocabulary, node: number, edges: readonly number[]): number[] {
   const byTrigger = Map.groupBy(edges, (edge) => messages[goal.tables.nodes[node].causes[edge]]?.type)
   return [...byTrigger.values()].flatMap((all) =>
-    all.filter((_, at) => at % Math.ceil(all.length / max.stepsPerTrigger) === 0),
+    all.filter((_, at) => at % Math.ceil(all.length / limits.stepsPerTrigger) === 0),
   )
 }
 
@@ -41,18 +41,18 @@ function edgesOf(words: Vocabulary, fact: ProofFact, node: number): number[] {
   const messages = words.messagesOf(fact.of, node).flat()
   const isSending = lists.map((list) => messages.some(({ signal }) => list.includes(signal)))
   const values = ends[node].map(({ state }) => words.values.get(state)!)
-  const isIn = values.map((each) => states.some((pattern) => fits(each, pattern)))
-  function isMeant(edge: number): boolean {
+  const isIn = values.map((each) => states.some((pattern) => matchesPattern(each, pattern)))
+  function matches(edge: number): boolean {
     if (fact.of.sent.length > 0) return isSending[sent[edge]]
     const before = classOf[node][sources[edge]]
     const after = classOf[node][targets[edge]]
     if ('key' in fact && !isListed(fact, values[before][fact.key], values[after][fact.key])) return false
-    if (next) return isIn[before] && fits(values[after], next)
+    if (next) return isIn[before] && matchesPattern(values[after], next)
     return 'key' in fact || (!isIn[before] && isIn[after])
   }
   const edges: number[] = []
   for (let edge = 0; edge < sources.length; edge++)
-    if (sources[edge] > 0 && locals[targets[edge]] !== none && isMeant(edge)) edges.push(edge)
+    if (sources[edge] > 0 && locals[targets[edge]] !== none && matches(edge)) edges.push(edge)
   return edges
 }
 
@@ -63,7 +63,7 @@ function isListed(fact: Extract<ProofFact, { key: string }>, before: string, aft
   return before !== after && [before, after].every((value) => fact.values?.includes(value) ?? true)
 }
 
-function retake(
+function transitionsOfEdge(
   { model, goal, messages }: Vocabulary,
   successors: Successors,
   node: number,

@@ -4,10 +4,10 @@ import { toJson } from '../../../../common/util/json.js'
 import { fullEventText, valueText } from '../../../../common/wording/values.js'
 import type { Search } from '../../../../engine/search/search.js'
 import { faultBudgets, type Model, slot } from '../../../../engine/semantics/index.js'
-import type { End, Goal, LocalClass } from '../goals/classes.js'
+import type { LocalClass, PathEnd, ProofGoal } from '../goals/classes.js'
 import type { RecordedMessage } from '../tables/recorder.js'
 import { isMessage } from '../tables/tables.js'
-import type { Work } from '../work.js'
+import type { Resumable } from '../work.js'
 
 /** A fact about fewer states is still true, and easier to read. */
 const maxStatePatterns = 2
@@ -32,7 +32,7 @@ export class Vocabulary {
 
   constructor(
     readonly search: Search,
-    readonly goal: Goal,
+    readonly goal: ProofGoal,
     readonly values: ReadonlyMap<LocalClass, ValuePattern>,
   ) {
     const { model } = search
@@ -64,8 +64,8 @@ export class Vocabulary {
   }
 
   /** Patterns with the same keys that fit some of the wanted ends, and none of the others. */
-  describeStates(wanted: readonly End[], others: readonly End[]): ValuePattern[] {
-    const valuesOf = ({ state }: End) => this.values.get(state)!
+  describeStates(wanted: readonly PathEnd[], others: readonly PathEnd[]): ValuePattern[] {
+    const valuesOf = ({ state }: PathEnd) => this.values.get(state)!
     const patterns = patternsOf(wanted.map(valuesOf), others.map(valuesOf), maxStatePatterns)
     return patterns.filter((pattern) => `${Object.keys(pattern)}` === `${Object.keys(patterns[0])}`)
   }
@@ -78,16 +78,18 @@ export class Vocabulary {
       const patterns = patternsOf(
         wanted.map(({ fields }) => fields),
         all.filter(({ text }) => !texts.has(text)).map(({ fields }) => fields),
-      ).filter((pattern) => isLong(wanted[0]) || wanted.filter(({ fields }) => fits(fields, pattern)).length > 1)
-      const rest = wanted.filter(({ fields }) => !patterns.some((pattern) => fits(fields, pattern)))
+      ).filter(
+        (pattern) => isLong(wanted[0]) || wanted.filter(({ fields }) => matchesPattern(fields, pattern)).length > 1,
+      )
+      const rest = wanted.filter(({ fields }) => !patterns.some((pattern) => matchesPattern(fields, pattern)))
       return [...patterns.map((pattern) => this.nameOf(type, pattern)), ...rest.map(({ text }) => text)]
     })
   }
 
   /** A name for all messages of a type that have these fields. */
   nameOf(type: string, fields: ValuePattern): string {
-    const fitting = this.messages.filter((each) => each.type === type && fits(each.fields, fields))
-    if (fitting.every((each) => fits(fields, each.fields))) return fitting[0].text
+    const fitting = this.messages.filter((each) => each.type === type && matchesPattern(each.fields, fields))
+    if (fitting.every((each) => matchesPattern(fields, each.fields))) return fitting[0].text
     const name = `${type}(${[...Object.entries(fields).map((entry) => entry.join(' ')), '…'].join(', ')})`
     this.#patterns.set(name, { type, fields })
     return name
@@ -97,7 +99,7 @@ export class Vocabulary {
   named(name: string): NamedMessage[] {
     const pattern = this.#patterns.get(name)
     return this.messages.filter(({ type, fields, text }) =>
-      pattern ? type === pattern.type && fits(fields, pattern.fields) : text === name,
+      pattern ? type === pattern.type && matchesPattern(fields, pattern.fields) : text === name,
     )
   }
 
@@ -127,12 +129,12 @@ export class Vocabulary {
   endsOf({ states = [{}], next }: Situation, node: number): boolean[] {
     return this.goal.ends[node].map(
       (end) =>
-        states.some((pattern) => fits(this.values.get(end.state)!, pattern)) &&
-        (next ? end.next !== undefined && fits(this.values.get(end.next)!, next) : !end.next),
+        states.some((pattern) => matchesPattern(this.values.get(end.state)!, pattern)) &&
+        (next ? end.next !== undefined && matchesPattern(this.values.get(end.next)!, next) : !end.next),
     )
   }
 
-  atomsOf({ state: { node, locals } }: End): number[] {
+  atomsOf({ state: { node, locals } }: PathEnd): number[] {
     const { states } = this.goal.tables.recording.nodes[node]
     return locals.map((local) => states.get(local)!.atom)
   }
@@ -145,8 +147,8 @@ export class Vocabulary {
 export function* withFewerFields(
   words: Vocabulary,
   exact: Situation,
-  isTrueOf: (wider: Situation) => Work<boolean>,
-): Work<Situation> {
+  isTrueOf: (wider: Situation) => Resumable<boolean>,
+): Resumable<Situation> {
   let situation = exact
   const seen = new Set([...words.values.values()].flatMap(Object.keys))
   for (const [at, entry] of exact.sent.entries()) {
@@ -170,7 +172,7 @@ export function* withFewerFields(
 
 // Whether values match a pattern, which describes a set of states or messages by a few of their values.
 
-export const fits = (values: ValuePattern, pattern: ValuePattern): boolean =>
+export const matchesPattern = (values: ValuePattern, pattern: ValuePattern): boolean =>
   Object.keys(pattern).every((key) => values[key] === pattern[key])
 
 /**
@@ -182,17 +184,18 @@ function patternsOf(
   others: readonly ValuePattern[],
   maxPatterns = wanted.length,
 ): ValuePattern[] {
-  const isExact = (pattern: ValuePattern) => !others.some((other) => fits(other, pattern))
+  const isExact = (pattern: ValuePattern) => !others.some((other) => matchesPattern(other, pattern))
   let patterns: ValuePattern[] = []
   for (const item of wanted) {
     if (patterns.length === maxPatterns) break
-    if (patterns.some((pattern) => fits(item, pattern)) || !isExact(item)) continue
+    if (patterns.some((pattern) => matchesPattern(item, pattern)) || !isExact(item)) continue
     let pattern = item
     for (const key of Object.keys(item).reverse()) {
       const { [key]: _, ...shorter } = pattern
       if (isExact(shorter)) pattern = shorter
     }
-    const addsItems = (earlier: ValuePattern) => wanted.some((each) => fits(each, earlier) && !fits(each, pattern))
+    const addsItems = (earlier: ValuePattern) =>
+      wanted.some((each) => matchesPattern(each, earlier) && !matchesPattern(each, pattern))
     patterns = [...patterns.filter(addsItems), pattern]
   }
   return patterns

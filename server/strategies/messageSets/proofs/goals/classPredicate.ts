@@ -12,8 +12,8 @@ import {
   Views,
   watchObject,
 } from '../../../../engine/semantics/index.js'
-import { type Meter, NoProof, type Work } from '../work.js'
-import { Classifier, type LocalClass, NewFact, type StandIn } from './classes.js'
+import { ProofAbandoned, type Resumable, type WorkMeter } from '../work.js'
+import { ClassesTooCoarse, Classifier, type LocalClass, type StandIn } from './classes.js'
 
 /** Views of states without messages, whose nodes may be replaced by stand-ins. */
 class ClassViews extends Views {
@@ -47,11 +47,11 @@ export class ClassPredicate {
     readonly model: Model,
     readonly name: string,
     readonly predicate: (...args: never[]) => unknown,
-    readonly meter: Meter,
-    readonly isOfSteps = false,
+    readonly meter: WorkMeter,
+    readonly isStepProperty = false,
   ) {
     // The predicate is called in another order than in any run, and on states that no run reaches.
-    if (unguarded(() => writesOutside(predicate))) throw new NoProof('It may remember earlier calls.')
+    if (unguarded(() => writesOutside(predicate))) throw new ProofAbandoned('It may remember earlier calls.')
     this.#classifier = new Classifier(model, readsOnlyByName(predicate))
     this.#views = new ClassViews(model)
     this.#real = new StateFunction(this.#views, predicate, truthOf)
@@ -70,7 +70,10 @@ export class ClassPredicate {
   }
 
   /** Runs `work` on the classes of these local states, and restarts it whenever the predicate reads a new fact. */
-  *withClasses<T>(locals: readonly (readonly number[])[], work: (classes: LocalClass[][]) => Work<T>): Work<T> {
+  *withClasses<T>(
+    locals: readonly (readonly number[])[],
+    work: (classes: LocalClass[][]) => Resumable<T>,
+  ): Resumable<T> {
     const all = locals.flat()
     this.#classifier.isExact ||= this.#real.needsWatching(all)
     for (; ; yield) {
@@ -80,7 +83,7 @@ export class ClassPredicate {
         invariant(!this.#classifier.isOutdated, 'the classes of a proof tell apart all that its predicate reads')
         return result
       } catch (error) {
-        if (!(error instanceof NewFact)) throw error
+        if (!(error instanceof ClassesTooCoarse)) throw error
       }
     }
   }
@@ -88,7 +91,7 @@ export class ClassPredicate {
   /** The value for real local states; `undefined` if the predicate fails. */
   valueAt(locals: Int32Array, after = locals): boolean | undefined {
     const states = [locals, after].map((each) => [each, this.#network] as const)
-    return this.#call(() => (this.isOfSteps ? this.#real.over(states, this.#action) : this.#real.at(...states[0])))
+    return this.#call(() => (this.isStepProperty ? this.#real.over(states, this.#action) : this.#real.at(...states[0])))
   }
 
   /**
@@ -112,14 +115,14 @@ export class ClassPredicate {
   #valueWithAnySharing(index: number): boolean | undefined {
     const standIns = this.#standIns
     if (index >= standIns.length) return this.#call(this.#runOnStandIns)
-    const { node, look, isShared, only, facts } = standIns[index]
-    if (look === undefined) return this.#valueWithAnySharing(index + 1)
+    const { node, signature, isShared, soleContext, facts } = standIns[index]
+    if (signature === undefined) return this.#valueWithAnySharing(index + 1)
     const own = facts.context
     let contexts = [own]
     for (let earlier = 0; earlier < index; earlier++) {
       const other = standIns[earlier]
-      if (other.look !== look || !(other.node === node || (isShared && other.isShared))) continue
-      if (only && only === other.only) {
+      if (other.signature !== signature || !(other.node === node || (isShared && other.isShared))) continue
+      if (soleContext && soleContext === other.soleContext) {
         contexts = [other.facts.context]
         break
       }
@@ -131,7 +134,7 @@ export class ClassPredicate {
       facts.context = contexts[at]
       if (this.#valueWithAnySharing(index + 1) === value) continue
       this.#classifier.requireExact()
-      throw new NewFact()
+      throw new ClassesTooCoarse()
     }
     facts.context = own
     return value
@@ -140,7 +143,7 @@ export class ClassPredicate {
   readonly #runOnStandIns = (): boolean => {
     const { predicate } = this
     const standIns = this.#standIns
-    if (!this.isOfSteps) return truthOf(predicate(this.#stateOf(standIns)))
+    if (!this.isStepProperty) return truthOf(predicate(this.#stateOf(standIns)))
     const moved = standIns.at(this.model.nodes.length)
     const after = moved ? standIns.with(moved.node, moved) : standIns
     return truthOf(predicate(this.#stateOf(standIns), this.#stateOf(after), this.#action as never))
@@ -162,8 +165,8 @@ export class ClassPredicate {
       // A new fact that is read in only some iteration orders of a Set does not show that the order matters.
       if (!this.#classifier.isOutdated) throw error
     }
-    if (this.#classifier.isOutdated) throw new NewFact()
-    if (this.#hasReadAction) throw new NoProof('It reads the action of a step.')
+    if (this.#classifier.isOutdated) throw new ClassesTooCoarse()
+    if (this.#hasReadAction) throw new ProofAbandoned('It reads the action of a step.')
     if (value === undefined) this.meter.count('localStep')
     return value
   }

@@ -11,7 +11,7 @@ import {
   Views,
   wholeNode,
 } from '../../../../engine/semantics/index.js'
-import type { Tables } from '../tables/tables.js'
+import type { NodeTables } from '../tables/tables.js'
 
 /** Local states of one node that a predicate cannot tell apart. */
 export interface LocalClass {
@@ -29,15 +29,15 @@ export interface StandIn {
   /** The target of the view. */
   readonly facts: { context: object }
   /** Equal for contexts that the predicate cannot tell apart; `undefined` if it never read the context. */
-  readonly look: number | undefined
+  readonly signature: number | undefined
   /** Whether another node may have the very same context object. */
   isShared: boolean
   /** The real context, if all local states of the class have the same. */
-  only: object | undefined
+  soleContext: object | undefined
 }
 
 /** Thrown when a predicate reads a new fact, which makes the current classes too coarse. */
-export class NewFact extends Error {}
+export class ClassesTooCoarse extends Error {}
 
 const negativeZero = Symbol()
 
@@ -89,7 +89,7 @@ export class Classifier {
         const make = () => ({ node, locals: [], before: this.#standIn(node, real), after: this.#standIn(node, real) })
         const found = getOrMake(classes, this.isExact ? local : this.#keyOf(facts, real), make)
         found.locals.push(local)
-        if (found.before.only !== real.context) found.before.only = found.after.only = undefined
+        if (found.before.soleContext !== real.context) found.before.soleContext = found.after.soleContext = undefined
         if ((owners.get(real.context)?.size ?? 0) > 1) found.before.isShared = found.after.isShared = true
       }
       return [...classes.values()]
@@ -127,47 +127,49 @@ export class Classifier {
 
   #keyOf(facts: readonly NodeFact[], real: InnerNodeView): string {
     return facts
-      .map((fact) => (fact === contextIdentity ? this.#lookOf(real) : this.#numberOf(fact.valueIn(real))))
+      .map((fact) => (fact === contextIdentity ? this.#signatureOf(real) : this.#numberOf(fact.valueIn(real))))
       .join()
   }
 
   /** A stand-in cannot observe the read of a missing key, so the list of keys is always part of the signature. */
-  #lookOf({ context }: InnerNodeView): number {
+  #signatureOf({ context }: InnerNodeView): number {
     const entries = Object.keys(context).map((key) => [key, this.#known.keys.has(key) && this.#numberOf(context[key])])
     return this.#numberOf(JSON.stringify(entries))
   }
 
   #standIn(node: number, real: InnerNodeView): StandIn {
-    if (this.isExact) return { node, view: real, facts: real, look: undefined, isShared: false, only: undefined }
+    if (this.isExact)
+      return { node, view: real, facts: real, signature: undefined, isShared: false, soleContext: undefined }
     const { view, facts } = this.#known.view(real, this.model.nodes[node].role, this.mayReflect)
-    const look = this.#factsOf(node).includes(contextIdentity) ? this.#lookOf(real) : undefined
-    return { node, view, facts, look, isShared: false, only: real.context }
+    const signature = this.#factsOf(node).includes(contextIdentity) ? this.#signatureOf(real) : undefined
+    return { node, view, facts, signature, isShared: false, soleContext: real.context }
   }
 }
 
 /** A decision diagram for a set of class tuples: all, none, or a branch on one node's class. Subtrees are shared. */
-export type Diagram = boolean | { readonly id: number; readonly node: number; readonly children: readonly Diagram[] }
+export type DecisionDiagram =
+  boolean | { readonly id: number; readonly node: number; readonly children: readonly DecisionDiagram[] }
 
 /** Two nodes in ascending order, each with a class. */
-export type Pair = readonly [node: number, end: number, otherNode: number, otherEnd: number]
+export type EndPair = readonly [node: number, end: number, otherNode: number, otherEnd: number]
 
 /** One way in which a node's path can end: in a class of local states. */
-export interface End {
+export interface PathEnd {
   readonly state: LocalClass
   /** For a `step` property: the node is about to take the last step of the run, into this class. */
   readonly next?: LocalClass
   /** Bit set of the atoms that may be true at the same time. */
-  readonly fitting: Int32Array
+  readonly compatible: Int32Array
 }
 
 /** A run reaches the goal if its nodes end in one of the pairs, or in a tuple of the diagram. */
-export interface Goal {
+export interface ProofGoal {
   /** For a `step` property, the tables have an extra vertex for each kind of last step. */
-  readonly tables: Tables
+  readonly tables: NodeTables
   /** By node: its possible ends. */
-  readonly ends: readonly (readonly End[])[]
+  readonly ends: readonly (readonly PathEnd[])[]
   /** By node and vertex: the index of the end; `none` for vertex 0. */
   readonly classOf: readonly Int32Array[]
-  readonly pairs: readonly Pair[]
-  readonly diagram: Diagram
+  readonly pairs: readonly EndPair[]
+  readonly diagram: DecisionDiagram
 }

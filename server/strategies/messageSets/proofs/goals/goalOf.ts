@@ -4,20 +4,26 @@ import { propertyOf } from '../../../../engine/properties/index.js'
 import type { Model } from '../../../../engine/semantics/index.js'
 import { none } from '../tables/localSteps.js'
 import { localsOf } from '../tables/recorder.js'
-import { type Table, TableBuilder, type Tables } from '../tables/tables.js'
-import { type Meter, NoProof, type Work } from '../work.js'
-import type { End, Goal, LocalClass } from './classes.js'
+import { type NodeTable, type NodeTables, TableBuilder } from '../tables/tables.js'
+import { ProofAbandoned, type Resumable, type WorkMeter } from '../work.js'
+import type { LocalClass, PathEnd, ProofGoal } from './classes.js'
 import { ClassPredicate } from './classPredicate.js'
-import { Tuples } from './tuples.js'
+import { ClassTuples } from './tuples.js'
 
 /** @param maxDown excludes the ends at which more nodes than this are certainly down */
-export function goalOf(model: Model, tables: Tables, name: string, meter: Meter, maxDown?: number): Work<Goal> {
+export function goalOf(
+  model: Model,
+  tables: NodeTables,
+  name: string,
+  meter: WorkMeter,
+  maxDown?: number,
+): Resumable<ProofGoal> {
   const property = propertyOf(model.protocol, name)!
   if (property.decidedBy !== 'state' && property.judges !== 'steps') throw new Error(`"${name}" has no goal.`)
   const predicate = new ClassPredicate(model, name, property.predicate, meter, property.judges === 'steps')
   const isDown = memoize(({ locals }: LocalClass) => locals.every((local) => !model.localStates.all[local].isReachable))
   return goalWhere(predicate, tables, (value, tuple) => {
-    if (predicate.hasReadNetwork) throw new NoProof('It reads the messages in flight.')
+    if (predicate.hasReadNetwork) throw new ProofAbandoned('It reads the messages in flight.')
     if (maxDown && tuple.filter(({ state }) => isDown(state)).length > maxDown) return false
     // A proof must also show that no run makes the predicate throw.
     return value === undefined || value === property.decisive
@@ -25,19 +31,24 @@ export function goalOf(model: Model, tables: Tables, name: string, meter: Meter,
 }
 
 /** The goal of making `within` throw while no message is in flight. */
-export const failureOf = (model: Model, tables: Tables, within: (state: never) => boolean, meter: Meter): Work<Goal> =>
+export const failureOf = (
+  model: Model,
+  tables: NodeTables,
+  within: (state: never) => boolean,
+  meter: WorkMeter,
+): Resumable<ProofGoal> =>
   goalWhere(new ClassPredicate(model, 'within', within, meter), tables, (value) => value === undefined)
 
 function goalWhere(
   predicate: ClassPredicate,
-  tables: Tables,
-  decides: (value: boolean | undefined, tuple: readonly End[]) => boolean,
-): Work<Goal> {
-  const { meter, isOfSteps } = predicate
+  tables: NodeTables,
+  decides: (value: boolean | undefined, tuple: readonly PathEnd[]) => boolean,
+): Resumable<ProofGoal> {
+  const { meter, isStepProperty } = predicate
   const { recording } = tables
   const atomsOf = ({ node, locals }: LocalClass) => locals.map((local) => recording.nodes[node].states.get(local)!.atom)
 
-  function isSought(tuple: readonly End[]): boolean {
+  function isSought(tuple: readonly PathEnd[]): boolean {
     const value = predicate.valueIn(
       tuple.map(({ state }) => state),
       tuple.find(({ next }) => next)?.next,
@@ -50,26 +61,26 @@ function goalWhere(
       const byLocal = new Map(classes[node].flatMap((each, index) => each.locals.map((local) => [local, index])))
       return Int32Array.from(locals, (local) => byLocal.get(local) ?? none)
     })
-    const ends = classes.map((own, node): End[] => {
-      const states = own.map((state) => ({ state, fitting: recording.pairs.unionOf(atomsOf(state)) }))
-      return isOfSteps ? [...states, ...lastStepsOf(tables.nodes[node], classOf[node], states)] : states
+    const ends = classes.map((own, node): PathEnd[] => {
+      const states = own.map((state) => ({ state, compatible: recording.pairs.unionOf(atomsOf(state)) }))
+      return isStepProperty ? [...states, ...lastStepsOf(tables.nodes[node], classOf[node], states)] : states
     })
-    const tuples = new Tuples(ends, meter)
-    yield* tuples.findFitting(atomsOf)
+    const tuples = new ClassTuples(ends, meter)
+    yield* tuples.findCompatible(atomsOf)
     const goal = { tables, ends, classOf, pairs: [], diagram: yield* tuples.select(isSought) }
     if (goal.diagram === false) return goal
-    return isOfSteps ? withLastSteps(goal) : { ...goal, ...(yield* tuples.extractPairs(goal.diagram)) }
+    return isStepProperty ? withLastSteps(goal) : { ...goal, ...(yield* tuples.extractPairs(goal.diagram)) }
   })
 }
 
 // A step that violates a `step` property becomes the end of its node's path: an edge to a vertex without successors.
 
 /** Whether an edge changes its node. Tuples without a last step stand for all the other edges. */
-const changesNode = ({ sources, targets, locals }: Table, edge: number): boolean =>
+const changesNode = ({ sources, targets, locals }: NodeTable, edge: number): boolean =>
   sources[edge] !== 0 && locals[sources[edge]] !== locals[targets[edge]]
 
 /** One end for each pair of classes between which the node has a step. */
-function lastStepsOf(table: Table, classOf: Int32Array, ends: readonly End[]): End[] {
+function lastStepsOf(table: NodeTable, classOf: Int32Array, ends: readonly PathEnd[]): PathEnd[] {
   const successors = ends.map(() => new Set<number>())
   table.sources.forEach((source, edge) => {
     if (changesNode(table, edge)) successors[classOf[source]].add(classOf[table.targets[edge]])
@@ -77,7 +88,7 @@ function lastStepsOf(table: Table, classOf: Int32Array, ends: readonly End[]): E
   return ends.flatMap((end, index) => [...successors[index]].map((next) => ({ ...end, next: ends[next].state })))
 }
 
-export function withLastSteps(goal: Goal): Goal {
+export function withLastSteps(goal: ProofGoal): ProofGoal {
   const extended = goal.tables.nodes.map((table, node) => extend(table, goal.classOf[node], goal.ends[node]))
   return {
     ...goal,
@@ -86,10 +97,14 @@ export function withLastSteps(goal: Goal): Goal {
   }
 }
 
-function extend(table: Table, classOf: Int32Array, ends: readonly End[]): { table: Table; classOf: Int32Array } {
+function extend(
+  table: NodeTable,
+  classOf: Int32Array,
+  ends: readonly PathEnd[],
+): { table: NodeTable; classOf: Int32Array } {
   const { locals, firstEdges, targets, causes, sent, lists } = table
   const added = [...ends.keys()].filter((index) => ends[index].next)
-  const vertices = new Map(ends.map(({ state }) => [state, new Map<End['next'], number>()]))
+  const vertices = new Map(ends.map(({ state }) => [state, new Map<PathEnd['next'], number>()]))
   for (const [at, index] of added.entries()) vertices.get(ends[index].state)!.set(ends[index].next, locals.length + at)
   const stateAt = (vertex: number) => ends[classOf[vertex]].state
   const builder = new TableBuilder()
@@ -110,5 +125,5 @@ function extend(table: Table, classOf: Int32Array, ends: readonly End[]): { tabl
 }
 
 /** The ordinary edge of which an edge is a copy, if it is a last step. */
-export const originalOf = ({ locals, targets }: Table, edge: number): number | undefined =>
+export const originalOf = ({ locals, targets }: NodeTable, edge: number): number | undefined =>
   locals[targets[edge]] === none ? edge - 1 : undefined

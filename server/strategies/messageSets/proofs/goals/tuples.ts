@@ -1,43 +1,45 @@
 import { getOrMake } from '../../../../common/util/collections.js'
 import { hasBit } from '../tables/pairs.js'
-import { type Meter, NoProof, type Work } from '../work.js'
-import type { Diagram, End, LocalClass, Pair } from './classes.js'
+import { ProofAbandoned, type Resumable, type WorkMeter } from '../work.js'
+import type { DecisionDiagram, EndPair, LocalClass, PathEnd } from './classes.js'
 
 /** Flags for a pair of classes: it may occur; it is in a tuple of the goal; it is in a tuple outside the goal. */
-const mark = { fits: 1, sought: 2, harmless: 4 }
-const max = { classes: 5000, branches: 2_000_000 }
+const pairFlag = { fits: 1, sought: 2, harmless: 4 }
+const limits = { classes: 5000, branches: 2_000_000 }
 
 /** Enumerates the tuples of classes whose members are pairwise compatible. */
-export class Tuples {
+export class ClassTuples {
   /** The flags of each pair, indexed by node, its class, a later node, and that node's class. */
   readonly #marks: Uint8Array[][][] = []
   /** The diagram's inner nodes by hash, for sharing. */
-  readonly #decisions = new Map<number, Exclude<Diagram, boolean>[]>()
+  readonly #decisions = new Map<number, Exclude<DecisionDiagram, boolean>[]>()
   #nextId = 2
   /** The current tuple, and the marks of each of its classes. */
-  readonly #tuple: End[] = []
+  readonly #tuple: PathEnd[] = []
   readonly #rows: Uint8Array[][] = []
   /** The union of the marks of all tuples that the last call of `#filter` tested. */
   #found = 0
   #branches = 0
 
   constructor(
-    readonly ends: readonly (readonly End[])[],
-    readonly meter: Meter,
+    readonly ends: readonly (readonly PathEnd[])[],
+    readonly meter: WorkMeter,
   ) {
-    if (ends.flat().length > max.classes) throw new NoProof('It tells too many local states apart.')
+    if (ends.flat().length > limits.classes) throw new ProofAbandoned('It tells too many local states apart.')
   }
 
-  *findFitting(atomsOf: (state: LocalClass) => number[]): Work {
+  *findCompatible(atomsOf: (state: LocalClass) => number[]): Resumable {
     const atoms = this.ends.map((own) => own.map(({ state }) => atomsOf(state)))
     for (const [node, own] of this.ends.entries()) {
       this.#marks.push([])
-      for (const { fitting, next } of own) {
+      for (const { compatible, next } of own) {
         const marks = this.ends.map((others, other) =>
           Uint8Array.from(other > node ? others : [], (end, index) => {
             this.meter.count('tuple')
             // A run has only one last step.
-            return !(next && end.next) && atoms[other][index].some((atom) => hasBit(fitting, atom)) ? mark.fits : 0
+            return !(next && end.next) && atoms[other][index].some((atom) => hasBit(compatible, atom))
+              ? pairFlag.fits
+              : 0
           }),
         )
         this.#marks[node].push(marks)
@@ -46,18 +48,18 @@ export class Tuples {
     }
   }
 
-  select(isSought: (tuple: readonly End[]) => boolean): Work<Diagram> {
+  select(isSought: (tuple: readonly PathEnd[]) => boolean): Resumable<DecisionDiagram> {
     return this.#filter(0, this.#allEnds(), true, isSought)
   }
 
   /** Splits off the pairs that reach the goal whatever the other nodes do, because they are easier to refute. */
-  *extractPairs(selected: Diagram): Work<{ pairs: Pair[]; diagram: Diagram }> {
-    const pairs: Pair[] = []
+  *extractPairs(selected: DecisionDiagram): Resumable<{ pairs: EndPair[]; diagram: DecisionDiagram }> {
+    const pairs: EndPair[] = []
     for (const [node, byEnd] of this.#marks.entries()) {
       for (let other = node + 1; other < this.ends.length; other++) {
         for (const [end, { [other]: marks }] of byEnd.entries()) {
           for (const otherEnd of marks.keys()) {
-            if (marks[otherEnd] !== (mark.fits | mark.sought)) continue
+            if (marks[otherEnd] !== (pairFlag.fits | pairFlag.sought)) continue
             pairs.push([node, end, other, otherEnd])
             marks[otherEnd] = 0
           }
@@ -79,8 +81,13 @@ export class Tuples {
    *
    * @param choices for this node and each later one, the classes that are compatible with the current prefix
    */
-  *#filter(node: number, choices: number[][], among: Diagram, test: (tuple: readonly End[]) => boolean): Work<Diagram> {
-    const children = new Array<Diagram>(this.ends[node].length).fill(false)
+  *#filter(
+    node: number,
+    choices: number[][],
+    among: DecisionDiagram,
+    test: (tuple: readonly PathEnd[]) => boolean,
+  ): Resumable<DecisionDiagram> {
+    const children = new Array<DecisionDiagram>(this.ends[node].length).fill(false)
     const later = choices.slice(1)
     let found = 0
     for (const end of choices[0]) {
@@ -89,12 +96,12 @@ export class Tuples {
       this.#tuple[node] = this.ends[node][end]
       if (later.length === 0) {
         children[end] = test(this.#tuple)
-        this.#found = children[end] ? mark.sought : mark.harmless
+        this.#found = children[end] ? pairFlag.sought : pairFlag.harmless
       } else {
         const rows = this.#marks[node][end]
         this.#rows[node] = rows
-        const fitting = later.map((ends, at) => ends.filter((each) => rows[node + 1 + at][each] !== 0))
-        children[end] = yield* this.#filter(node + 1, fitting, rest, test)
+        const compatible = later.map((ends, at) => ends.filter((each) => rows[node + 1 + at][each] !== 0))
+        children[end] = yield* this.#filter(node + 1, compatible, rest, test)
       }
       for (let other = 0; other < node; other++) this.#rows[other][node][end] |= this.#found
       found |= this.#found
@@ -105,7 +112,7 @@ export class Tuples {
     return this.#decisionOf(node, children)
   }
 
-  #decisionOf(node: number, children: readonly Diagram[]): Diagram {
+  #decisionOf(node: number, children: readonly DecisionDiagram[]): DecisionDiagram {
     if (children.every((child) => child === children[0])) return children[0]
     let hash = node
     for (const child of children) hash = (Math.imul(hash, 1_000_003) + idOf(child)) & 0x3fffffff
@@ -113,11 +120,11 @@ export class Tuples {
     const known = alike.find((each) => each.node === node && each.children.every((child, at) => child === children[at]))
     if (known) return known
     this.#branches += children.length
-    if (this.#branches > max.branches) throw new NoProof('Its decision diagram is too large.')
+    if (this.#branches > limits.branches) throw new ProofAbandoned('Its decision diagram is too large.')
     const decision = { id: this.#nextId++, node, children }
     alike.push(decision)
     return decision
   }
 }
 
-const idOf = (diagram: Diagram): number => (typeof diagram === 'object' ? diagram.id : Number(diagram))
+const idOf = (diagram: DecisionDiagram): number => (typeof diagram === 'object' ? diagram.id : Number(diagram))

@@ -1,30 +1,30 @@
-const growth = 1.05
+const incrementGrowth = 1.05
 const maxIncrement = 1e100
 
 /** A heap of variables. Those of recent conflicts come first (VSIDS; Moskewicz et al. 2001). */
-export class Activity {
+export class ActivityHeap {
   readonly #heap: number[] = []
   /** By variable: its index in the heap, or -1. */
-  readonly #places: number[] = []
+  readonly #heapIndices: number[] = []
   #scores: number[] = []
   #increment = 1
 
   addVariable(): void {
     this.#scores.push(0)
-    this.insert(this.#places.push(-1) - 1)
+    this.insert(this.#heapIndices.push(-1) - 1)
   }
 
   insert(variable: number): void {
-    if (this.#places[variable] < 0) this.#raise(variable, this.#heap.push(variable) - 1)
+    if (this.#heapIndices[variable] < 0) this.#siftUp(variable, this.#heap.push(variable) - 1)
   }
 
   bump(variable: number): void {
     this.#scores[variable] += this.#increment
-    if (this.#places[variable] >= 0) this.#raise(variable, this.#places[variable])
+    if (this.#heapIndices[variable] >= 0) this.#siftUp(variable, this.#heapIndices[variable])
   }
 
   decay(): void {
-    this.#increment *= growth
+    this.#increment *= incrementGrowth
     if (this.#increment < maxIncrement) return
     this.#scores = this.#scores.map((score) => score / maxIncrement)
     this.#increment /= maxIncrement
@@ -36,7 +36,7 @@ export class Activity {
     if (heap.length === 0) return undefined
     const top = heap[0]
     const last = heap.pop()!
-    this.#places[top] = -1
+    this.#heapIndices[top] = -1
     if (heap.length === 0) return top
     let place = 0
     for (let child = 1; child < heap.length; child = 2 * place + 1) {
@@ -49,7 +49,7 @@ export class Activity {
     return top
   }
 
-  #raise(variable: number, from: number): void {
+  #siftUp(variable: number, from: number): void {
     let place = from
     while (place > 0 && this.#scores[this.#heap[(place - 1) >> 1]] < this.#scores[variable]) {
       this.#put(this.#heap[(place - 1) >> 1], place)
@@ -60,6 +60,6 @@ export class Activity {
 
   #put(variable: number, place: number): void {
     this.#heap[place] = variable
-    this.#places[variable] = place
+    this.#heapIndices[variable] = place
   }
 }

@@ -1,6 +1,6 @@
-import { type Clause, no, type Reason, yes } from '../proof.js'
-import type { Meter, Work } from '../work.js'
-import { Activity } from './activity.js'
+import { type Clause, type ClauseReason, negative, positive } from '../proof.js'
+import type { Resumable, WorkMeter } from '../work.js'
+import { ActivityHeap } from './activity.js'
 
 const conflictsPerRestart = 100
 /** Half of the learnt clauses are dropped when they exceed a limit that starts at `first` and grows by `more`. */
@@ -11,11 +11,11 @@ const decided = -1
  * An incremental CDCL SAT solver that logs the premises of each learnt clause. It always decides "false", so that a
  * model has few messages.
  */
-export class Solver {
+export class SatSolver {
   bytes = 0
   /** By clause: its literals, of which the first two are watched; its reason, or the clauses that imply it. */
   readonly #clauses: number[][] = []
-  readonly #origins: (Reason | number[])[] = []
+  readonly #origins: (ClauseReason | number[])[] = []
   /** `glue`: the number of decision levels in the clause. */
   readonly #learnt: { readonly clause: number; readonly glue: number }[] = []
   #maxLearnt = maxLearnt.first
@@ -34,9 +34,9 @@ export class Solver {
   readonly #trail: number[] = []
   readonly #levelStarts: number[] = []
   #propagated = 0
-  readonly #activity = new Activity()
+  readonly #activity = new ActivityHeap()
 
-  constructor(readonly meter: Meter) {}
+  constructor(readonly meter: WorkMeter) {}
 
   addVariable(): number {
     this.#values.push(0, 0)
@@ -48,7 +48,7 @@ export class Solver {
     return this.#levels.push(0) - 1
   }
 
-  add(literals: readonly number[], reason: Reason): void {
+  add(literals: readonly number[], reason: ClauseReason): void {
     this.#backtrack(0)
     this.meter.count('clause')
     if (literals.some((literal) => this.#values[literal] > 0)) return
@@ -63,14 +63,14 @@ export class Solver {
 
   /** The variable's value in the model. Valid until a clause is added. */
   isTrue(variable: number): boolean {
-    return this.#values[yes(variable)] > 0
+    return this.#values[positive(variable)] > 0
   }
 
   /** @returns whether the clauses have a model */
-  *solve(): Work<boolean> {
+  *solve(): Resumable<boolean> {
     while (this.#empty === undefined) {
       this.#backtrack(0)
-      if (this.#learnt.length > this.#maxLearnt) this.#forget()
+      if (this.#learnt.length > this.#maxLearnt) this.#reduceLearnt()
       if (this.#searchUntilRestart()) return true
       yield
     }
@@ -87,7 +87,7 @@ export class Solver {
     const made = new Map<number, Clause>()
     for (const clause of Int32Array.from(used).sort()) {
       const origin = this.#origins[clause]
-      const reason: Reason = Array.isArray(origin)
+      const reason: ClauseReason = Array.isArray(origin)
         ? { kind: 'derived', from: origin.map((each) => made.get(each)!) }
         : origin
       made.set(clause, { literals: this.#clauses[clause], reason })
@@ -108,15 +108,15 @@ export class Solver {
 
   #decide(): boolean {
     for (let variable = this.#activity.pop(); variable !== undefined; variable = this.#activity.pop()) {
-      if (this.#values[yes(variable)] !== 0) continue
+      if (this.#values[positive(variable)] !== 0) continue
       this.#levelStarts.push(this.#trail.length)
-      this.#assign(no(variable), decided)
+      this.#assign(negative(variable), decided)
       return true
     }
     return false
   }
 
-  #log(literals: number[], origin: Reason | number[]): number {
+  #log(literals: number[], origin: ClauseReason | number[]): number {
     this.bytes += 150 + 8 * (literals.length + (Array.isArray(origin) ? origin.length : 0))
     this.#origins.push(origin)
     return this.#clauses.push(literals) - 1
@@ -263,7 +263,7 @@ export class Solver {
   }
 
   /** Stops watching the worse half of the learnt clauses. They stay in the proof log. */
-  #forget(): void {
+  #reduceLearnt(): void {
     this.#learnt.sort((one, other) => one.glue - other.glue || other.clause - one.clause)
     const forgotten = new Set(this.#learnt.splice(this.#maxLearnt >> 1).map(({ clause }) => clause))
     for (const [literal, list] of this.#watches.entries())

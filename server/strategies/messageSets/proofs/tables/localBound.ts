@@ -2,14 +2,14 @@ import { excludesWithAnyMessages } from '../../../../engine/search/bounds/upperB
 import type { Model } from '../../../../engine/semantics/index.js'
 import type { LocalClass } from '../goals/classes.js'
 import { ClassPredicate } from '../goals/classPredicate.js'
-import { type Meter, NoProof, type Work } from '../work.js'
-import { type Bound, localsOf, type Recording } from './recorder.js'
+import { ProofAbandoned, type Resumable, type WorkMeter } from '../work.js'
+import { type LocalStateFilter, localsOf, type Recording } from './recorder.js'
 
 /**
  * What `within` says about single nodes. A step changes one node, so a local state can be excluded if `within` rejects
  * it with all recorded states of the other nodes, and with any messages. All other local states are kept.
  */
-export class LocalBound implements Bound {
+export class LocalBound implements LocalStateFilter {
   readonly #within: ClassPredicate
   readonly #isCertainCut: (state: object) => boolean
 
@@ -18,7 +18,7 @@ export class LocalBound implements Bound {
     model: Model,
     within: (state: never) => boolean,
     readonly start: Int32Array,
-    meter: Meter,
+    meter: WorkMeter,
   ) {
     this.#within = new ClassPredicate(model, 'within', within, meter)
     this.#isCertainCut = excludesWithAnyMessages(within)
@@ -28,12 +28,12 @@ export class LocalBound implements Bound {
     return this.#within.valueAt(this.start.with(node, local)) === false
   }
 
-  *wronglyCut(recording: Recording): Work<number[]> {
+  *wronglyExcluded(recording: Recording): Resumable<number[]> {
     const locals = localsOf(recording).map((known, node) => [...new Set([...known, ...recording.nodes[node].outside])])
     return yield* this.#within.withClasses(locals, (classes) => this.#findAdmitted(recording, classes))
   }
 
-  *#findAdmitted({ nodes }: Recording, classes: readonly LocalClass[][]): Work<number[]> {
+  *#findAdmitted({ nodes }: Recording, classes: readonly LocalClass[][]): Resumable<number[]> {
     const inside = classes.map((own, node) =>
       own.filter(({ locals }) => locals.some((each) => !nodes[node].outside.has(each))),
     )
@@ -45,7 +45,7 @@ export class LocalBound implements Bound {
     return admitted.flat()
   }
 
-  *#admitsAny(choices: readonly LocalClass[][], tuple: readonly LocalClass[]): Work<boolean> {
+  *#admitsAny(choices: readonly LocalClass[][], tuple: readonly LocalClass[]): Resumable<boolean> {
     if (tuple.length === choices.length) return this.#mayAdmit(tuple)
     for (const each of choices[tuple.length]) if (yield* this.#admitsAny(choices, [...tuple, each])) return true
     yield
@@ -55,7 +55,7 @@ export class LocalBound implements Bound {
   #mayAdmit(tuple: readonly LocalClass[]): boolean {
     const within = this.#within
     const isInside = within.valueIn(tuple)
-    if (isInside === undefined) throw new NoProof('`within` fails.')
+    if (isInside === undefined) throw new ProofAbandoned('`within` fails.')
     return isInside || (within.hasReadNetwork && !this.#isCertainCut(within.lastState))
   }
 }

@@ -8,7 +8,7 @@ import {
   Successors,
   slot,
 } from '../../../../engine/semantics/index.js'
-import { NoProof } from '../work.js'
+import { ProofAbandoned } from '../work.js'
 
 /** Marks the absence of a message, a budget or a class, and the local state of a node that has not started. */
 export const none = -1
@@ -108,7 +108,7 @@ export class LocalSteps implements StepSource {
     invariant(!step?.outcomes, 'no fork is taken for a step')
     const sent = step?.sent ?? []
     if (sent.some((envelope) => envelopes.all[envelope].from !== node))
-      throw new NoProof('A node sends in the name of another.')
+      throw new ProofAbandoned('A node sends in the name of another.')
     const arrives = (envelope: number) => envelopes.arrives(node, this.receiverOf(envelope))
     return {
       next: configuration[node],

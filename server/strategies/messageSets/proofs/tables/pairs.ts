@@ -1,4 +1,4 @@
-import { type Meter, NoProof } from '../work.js'
+import { ProofAbandoned, type WorkMeter } from '../work.js'
 
 /** The matrix grows with the square of this number. */
 const maxAtoms = 60_000
@@ -10,7 +10,7 @@ export const hasBit = (row: Int32Array, bit: number): boolean => (row[bit >> 5] 
  * A symmetric bit matrix of the atoms that may be true together. An atom says that a node is in a local state, that a
  * message was sent, or how much of a budget is used.
  */
-export class Pairs {
+export class AtomPairs {
   readonly rows: Int32Array[] = []
   /** Number of changes so far. */
   version = 0
@@ -22,7 +22,7 @@ export class Pairs {
   /** The atoms that may be true after the current step. */
   #after: Int32Array = new Int32Array(4)
 
-  constructor(readonly meter: Meter) {}
+  constructor(readonly meter: WorkMeter) {}
 
   get bytes(): number {
     return this.rows.length * this.#after.byteLength
@@ -44,7 +44,7 @@ export class Pairs {
 
   addAtom(): number {
     const { rows } = this
-    if (rows.length === maxAtoms) throw new NoProof('The nodes have too many local states.')
+    if (rows.length === maxAtoms) throw new ProofAbandoned('The nodes have too many local states.')
     if (rows.length === 32 * this.#after.length) {
       this.#after = new Int32Array(Math.ceil(1.3 * this.#after.length))
       for (const [atom, row] of rows.entries()) {

@@ -1,7 +1,7 @@
 import { getOrMake } from '../../../../common/util/collections.js'
-import { type Meter, NoProof, type Work } from '../work.js'
+import { ProofAbandoned, type Resumable, type WorkMeter } from '../work.js'
 import { type Budget, type LocalStep, none, type StepSource } from './localSteps.js'
-import { Pairs } from './pairs.js'
+import { AtomPairs } from './pairs.js'
 
 export interface RecordedStep extends LocalStep {
   /** Empty if the step leaves the bound, because a run ends there. */
@@ -17,7 +17,7 @@ export interface RecordedState {
   readonly atom: number
   readonly steps: RecordedStep[]
   /** By index in the node's inbox: whether the steps for that message have been recorded. */
-  readonly isAsked: boolean[]
+  readonly isDelivered: boolean[]
   /** The version of the pairs before the last visit; `none` before the first. */
   visitedAt: number
 }
@@ -31,7 +31,7 @@ export interface RecordedMessage {
 
 /** The steps of all nodes, and the pairs that are closed under them. */
 export interface Recording {
-  readonly pairs: Pairs
+  readonly pairs: AtomPairs
   readonly budgets: readonly Budget[]
   /** The atom for each budget and number of uses. */
   readonly budgetAtoms: readonly (readonly number[])[]
@@ -47,16 +47,16 @@ export interface Recording {
 }
 
 /** Decides which local states are left out. */
-export interface Bound {
-  /** A guess, which {@link wronglyCut} corrects. */
+export interface LocalStateFilter {
+  /** A guess, which {@link wronglyExcluded} corrects. */
   seemsOutside(node: number, local: number): boolean
   /** The local states in `outside` that may be inside the bound after all, given the other nodes' recorded states. */
-  wronglyCut(recording: Recording): Work<number[]>
+  wronglyExcluded(recording: Recording): Resumable<number[]>
 }
 
 /** Delivers to each local state every message that, according to the atom pairs, may have been sent by then. */
 export class Recorder implements Recording {
-  readonly pairs: Pairs
+  readonly pairs: AtomPairs
   readonly budgets: readonly Budget[]
   readonly budgetAtoms: number[][]
   readonly messages = new Map<number, RecordedMessage>()
@@ -64,14 +64,14 @@ export class Recorder implements Recording {
   readonly #readmitted = new Set<number>()
   #stepCount = 0
   /** Whether to record steps that leave the bound. Set once the bound is known to exclude no state wrongly. */
-  #takesStepsOut = false
+  #recordsStepsOutOfBound = false
 
   constructor(
     readonly source: StepSource,
-    readonly bound: Bound | undefined,
-    readonly meter: Meter,
+    readonly bound: LocalStateFilter | undefined,
+    readonly meter: WorkMeter,
   ) {
-    this.pairs = new Pairs(meter)
+    this.pairs = new AtomPairs(meter)
     this.budgets = source.budgets
     this.budgetAtoms = this.budgets.map(({ max }) => Array.from({ length: max + 1 }, () => this.pairs.addAtom()))
     this.nodes = Array.from({ length: source.nodeCount }, () => ({ states: new Map(), inbox: [], outside: new Set() }))
@@ -83,22 +83,23 @@ export class Recorder implements Recording {
     return this.pairs.bytes + 150 * this.#stepCount
   }
 
-  *record(): Work {
+  *record(): Resumable {
     for (;;) {
       yield* this.#close()
-      const wronglyCut = this.bound ? yield* this.bound.wronglyCut(this) : []
+      const wronglyExcluded = this.bound ? yield* this.bound.wronglyExcluded(this) : []
       const hasCut = this.nodes.some(({ outside }) => outside.size > 0)
-      if (wronglyCut.length === 0 && (this.#takesStepsOut || !hasCut)) return
-      if (this.#takesStepsOut) throw new NoProof('The steps that leave the bound have made new ones possible.')
-      this.#takesStepsOut = wronglyCut.length === 0
-      for (const local of wronglyCut) {
+      if (wronglyExcluded.length === 0 && (this.#recordsStepsOutOfBound || !hasCut)) return
+      if (this.#recordsStepsOutOfBound)
+        throw new ProofAbandoned('The steps that leave the bound have made new ones possible.')
+      this.#recordsStepsOutOfBound = wronglyExcluded.length === 0
+      for (const local of wronglyExcluded) {
         this.#readmitted.add(local)
         for (const { outside } of this.nodes) outside.delete(local)
       }
     }
   }
 
-  *#close(): Work {
+  *#close(): Resumable {
     for (let version = none; version !== this.pairs.version;) {
       version = this.pairs.version
       this.pairs.beginRound()
@@ -135,9 +136,9 @@ export class Recorder implements Recording {
 
   #deliver(node: number, state: RecordedState): void {
     this.nodes[node].inbox.forEach(({ atom, envelope }, place) => {
-      if (state.isAsked[place]) return
-      state.isAsked[place] = this.pairs.has(state.atom, atom)
-      if (state.isAsked[place]) this.#addSteps(state, atom, this.source.deliveries(node, state.local, envelope))
+      if (state.isDelivered[place]) return
+      state.isDelivered[place] = this.pairs.has(state.atom, atom)
+      if (state.isDelivered[place]) this.#addSteps(state, atom, this.source.deliveries(node, state.local, envelope))
     })
   }
 
@@ -167,7 +168,7 @@ export class Recorder implements Recording {
     const isKept = local === none || states.has(next) || this.#readmitted.has(next)
     if (outside.has(next) || (!isKept && this.bound?.seemsOutside(node, next))) {
       outside.add(next)
-      if (!this.#takesStepsOut) return undefined
+      if (!this.#recordsStepsOutOfBound) return undefined
       step.sent = []
     }
     const atoms = step.sent.map((envelope) => this.#messageOf(node, envelope).atom)
@@ -175,7 +176,7 @@ export class Recorder implements Recording {
   }
 
   #stateOf(node: number, local: number): RecordedState {
-    const make = () => ({ local, atom: this.pairs.addAtom(), steps: [], isAsked: [], visitedAt: none })
+    const make = () => ({ local, atom: this.pairs.addAtom(), steps: [], isDelivered: [], visitedAt: none })
     return getOrMake(this.nodes[node].states, local, make)
   }
 

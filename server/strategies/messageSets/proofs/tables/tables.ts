@@ -1,20 +1,20 @@
 /** Turns a recording into one graph per node, in which paths are searched. */
 import { getOrMake } from '../../../../common/util/collections.js'
-import { type Meter, NoProof, type Work } from '../work.js'
+import { ProofAbandoned, type Resumable, type WorkMeter } from '../work.js'
 import { none } from './localSteps.js'
 import type { RecordedMessage, RecordedState, RecordedStep, Recording } from './recorder.js'
 
 const maxEdges = 10_000_000
 
 /** Allows a node to use a budget for the `use`-th time. */
-interface Token {
+interface BudgetToken {
   readonly to: number
   readonly budget: number
   readonly use: number
 }
 
 /** What a step may need from outside its node. */
-export type Signal = RecordedMessage | Token
+export type Signal = RecordedMessage | BudgetToken
 
 export const isMessage = (signal: Signal): signal is RecordedMessage => 'envelope' in signal
 
@@ -22,7 +22,7 @@ export const isMessage = (signal: Signal): signal is RecordedMessage => 'envelop
  * The graph of one node. A vertex is a local state with the budgets that this node has used. Vertex 0 is the node
  * before its start, and each other vertex has an edge from an earlier one.
  */
-export interface Table {
+export interface NodeTable {
   /** By vertex: its local state. */
   readonly locals: readonly number[]
   /** By vertex: the index of its first edge, with a sentinel at the end. Self-loops come first. */
@@ -36,14 +36,14 @@ export interface Table {
   readonly lists: readonly (readonly number[])[]
 }
 
-export interface Tables {
+export interface NodeTables {
   readonly recording: Recording
   readonly signals: readonly Signal[]
-  readonly nodes: readonly Table[]
+  readonly nodes: readonly NodeTable[]
 }
 
 /** Whether two signals are messages that no run sends both of. */
-export function areApart({ signals, recording }: Tables, one: number, other: number): boolean {
+export function areMutuallyExclusive({ signals, recording }: NodeTables, one: number, other: number): boolean {
   const [a, b] = [signals[one], signals[other]]
   return isMessage(a) && isMessage(b) && !recording.pairs.has(a.atom, b.atom)
 }
@@ -57,7 +57,8 @@ export class TableBuilder {
   readonly #sent: number[] = []
 
   addEdge(target: number, cause: number, list: number): void {
-    if (this.#sources.push(this.#firstEdges.length - 1) > maxEdges) throw new NoProof('A node has too many steps.')
+    if (this.#sources.push(this.#firstEdges.length - 1) > maxEdges)
+      throw new ProofAbandoned('A node has too many steps.')
     this.#targets.push(target)
     this.#causes.push(cause)
     this.#sent.push(list)
@@ -67,7 +68,7 @@ export class TableBuilder {
     this.#firstEdges.push(this.#sources.length)
   }
 
-  build(locals: Table['locals'], lists: Table['lists']): Table {
+  build(locals: NodeTable['locals'], lists: NodeTable['lists']): NodeTable {
     return {
       locals,
       lists,
@@ -81,15 +82,15 @@ export class TableBuilder {
 }
 
 /** Unfolds each node's steps by the budgets that it uses. Pairs of such vertices would be too many to record. */
-export function* unfold(recording: Recording, meter: Meter): Work<Tables> {
+export function* unfold(recording: Recording, meter: WorkMeter): Resumable<NodeTables> {
   const signals: Signal[] = [...recording.messages.values()]
-  const nodes: Table[] = []
+  const nodes: NodeTable[] = []
   for (const node of recording.nodes.keys()) nodes.push(yield* unfoldNode(recording, node, signals, meter))
   return { recording, signals, nodes }
 }
 
 /** @param signals the node's tokens are appended to it */
-function* unfoldNode(recording: Recording, node: number, signals: Signal[], meter: Meter): Work<Table> {
+function* unfoldNode(recording: Recording, node: number, signals: Signal[], meter: WorkMeter): Resumable<NodeTable> {
   const { pairs, budgetAtoms, messages } = recording
   const { states } = recording.nodes[node]
   const signalByAtom = new Map([...messages.values()].map(({ atom }, signal) => [atom, signal]))

@@ -6,7 +6,7 @@ import { emptyEvidence, gatherEvidence } from '../../../../../server/engine/chec
 import { check } from '../../../../../server/engine/checker/check.js'
 import { SearchRunner } from '../../../../../server/engine/search/runner.js'
 import { extensions } from '../../../../../server/strategies/extensions.js'
-import { maxTries } from '../../../../../server/strategies/rising/invariance.js'
+import { maxTries } from '../../../../../server/strategies/rising/shiftInvariance.js'
 import { longTest, test } from '../../../../effort.js'
 
 const usualTries = { ...maxTries }

@@ -5,9 +5,9 @@ import { test } from 'node:test'
 import { pure } from '../../../../../server/engine/confinement/index.js'
 import { Random } from '../../../../../server/engine/search/index.js'
 import { checkProof } from '../../../../../server/strategies/messageSets/proofs/checker.js'
-import { no, type Proof, yes } from '../../../../../server/strategies/messageSets/proofs/proof.js'
-import { Solver } from '../../../../../server/strategies/messageSets/proofs/solver/solver.js'
-import { Meter } from '../../../../../server/strategies/messageSets/proofs/work.js'
+import { negative, type Proof, positive } from '../../../../../server/strategies/messageSets/proofs/proof.js'
+import { SatSolver } from '../../../../../server/strategies/messageSets/proofs/solver/solver.js'
+import { WorkMeter } from '../../../../../server/strategies/messageSets/proofs/work.js'
 import { seedsFrom } from '../../../../seeded.js'
 import { compareProofs } from './compareProofs.js'
 import { drawnTables } from './drawnTables.js'
@@ -51,11 +51,11 @@ test('CaDiCaL refutes the formulas of proofs', (context) => {
 test('CaDiCaL agrees on random formulas that grow until they have no model', () => {
   for (const seed of seedsFrom(1, 10)) {
     const random = new Random(seed)
-    const solver = new Solver(new Meter())
+    const solver = new SatSolver(new WorkMeter())
     const variables = Array.from({ length: 20 * (1 + (seed % 10)) }, () => solver.addVariable())
     const formula: number[][] = []
     while (finish(solver.solve())) {
-      const model = new Set(variables.map((each) => (solver.isTrue(each) ? yes(each) : no(each))))
+      const model = new Set(variables.map((each) => (solver.isTrue(each) ? positive(each) : negative(each))))
       for (const clause of formula) assert.ok(clause.some((literal) => model.has(literal)))
       assert.ok(isSatisfiable(formula), `seed ${seed}`)
       for (let added = 0; added < variables.length / 2; added++) {

@@ -6,12 +6,12 @@ import { Formula } from '../../../../../server/strategies/messageSets/proofs/for
 import { goalOf } from '../../../../../server/strategies/messageSets/proofs/goals/goalOf.js'
 import {
   type Clause,
+  type ClauseReason,
   type Lemma,
-  no,
-  type Reason,
-  yes,
+  negative,
+  positive,
 } from '../../../../../server/strategies/messageSets/proofs/proof.js'
-import { Solver } from '../../../../../server/strategies/messageSets/proofs/solver/solver.js'
+import { SatSolver } from '../../../../../server/strategies/messageSets/proofs/solver/solver.js'
 import type { Recording } from '../../../../../server/strategies/messageSets/proofs/tables/recorder.js'
 import { test } from '../../../../effort.js'
 import { later, protocolOf, tell } from '../../../engine/search/traps.js'
@@ -22,8 +22,8 @@ const [sender, receiver] = [0, 1]
 /** The only signal. Every run to the goal sends it. */
 const message = 0
 
-const isSent: Clause = { literals: [yes(message)], reason: { kind: 'given' } }
-const isNotSent = (reason: Reason): Clause => ({ literals: [no(message)], reason })
+const isSent: Clause = { literals: [positive(message)], reason: { kind: 'given' } }
+const isNotSent = (reason: ClauseReason): Clause => ({ literals: [negative(message)], reason })
 const contradiction = (...from: Clause[]): Clause => ({ literals: [], reason: { kind: 'derived', from } })
 const refuting = (clause: Clause): Clause[] => [isSent, clause, contradiction(isSent, clause)]
 const lemmaOf = (node: number, parts: Partial<Lemma>): Lemma => ({
@@ -57,7 +57,7 @@ for (const [title, clauses] of Object.entries(forgeries)) {
     pure(() => {
       const { search, tables, task } = searchedProofs(violated)
       const goal = finish(goalOf(search.model, tables!, 'safe', task.meter))
-      const { endsIn } = new Formula(new Solver(task.meter), goal)
+      const { endsIn } = new Formula(new SatSolver(task.meter), goal)
       assert.throws(() => finish(checkProof({ goal, endsIn, clauses }, task.meter)), WrongProof)
     })
   })
@@ -68,7 +68,7 @@ const firstState = ({ nodes }: Recording, node: number) => [...nodes[node].state
 /** Each would hide the delivery that violates the invariant. */
 const gaps: Record<string, (recording: Recording) => void> = {
   'a message that was not delivered'(recording) {
-    Object.assign(firstState(recording, receiver), { steps: [], isAsked: [] })
+    Object.assign(firstState(recording, receiver), { steps: [], isDelivered: [] })
   },
   'a message that is in no inbox'({ nodes }) {
     nodes[receiver].inbox.length = 0

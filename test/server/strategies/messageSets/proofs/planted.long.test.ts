@@ -3,13 +3,13 @@ import assert from 'node:assert/strict'
 import { mock, test } from 'node:test'
 import { pure } from '../../../../../server/engine/confinement/index.js'
 import { WrongProof } from '../../../../../server/strategies/messageSets/proofs/checker.js'
-import { Tuples } from '../../../../../server/strategies/messageSets/proofs/goals/tuples.js'
-import { Paths } from '../../../../../server/strategies/messageSets/proofs/paths.js'
-import type { Reason } from '../../../../../server/strategies/messageSets/proofs/proof.js'
-import { Solver } from '../../../../../server/strategies/messageSets/proofs/solver/solver.js'
+import { ClassTuples } from '../../../../../server/strategies/messageSets/proofs/goals/tuples.js'
+import { NodePathSearch } from '../../../../../server/strategies/messageSets/proofs/paths.js'
+import type { ClauseReason } from '../../../../../server/strategies/messageSets/proofs/proof.js'
+import { SatSolver } from '../../../../../server/strategies/messageSets/proofs/solver/solver.js'
 import { LocalBound } from '../../../../../server/strategies/messageSets/proofs/tables/localBound.js'
 import { LocalSteps, none } from '../../../../../server/strategies/messageSets/proofs/tables/localSteps.js'
-import { Pairs } from '../../../../../server/strategies/messageSets/proofs/tables/pairs.js'
+import { AtomPairs } from '../../../../../server/strategies/messageSets/proofs/tables/pairs.js'
 import { TableBuilder } from '../../../../../server/strategies/messageSets/proofs/tables/tables.js'
 import { compareProofs } from './compareProofs.js'
 import { drawnTables } from './drawnTables.js'
@@ -31,7 +31,7 @@ function plant<T extends object, Name extends keyof T>(
 
 function shortenLemmas(part: 'sends' | 'needs' | 'ends'): void {
   plant(
-    Paths,
+    NodePathSearch,
     'explain',
     (explain) =>
       function* (question) {
@@ -41,31 +41,31 @@ function shortenLemmas(part: 'sends' | 'needs' | 'ends'): void {
   )
 }
 
-function shortenClauses(isHit: (reason: Reason) => boolean, maxLength = -1): void {
-  plant(Solver, 'add', (add) => (literals, reason) => {
+function shortenClauses(isHit: (reason: ClauseReason) => boolean, maxLength = -1): void {
+  plant(SatSolver, 'add', (add) => (literals, reason) => {
     add(isHit(reason) ? literals.slice(0, maxLength) : literals, reason)
   })
 }
 
 /** The solver reasons without a literal of each lemma, but its log has the true clause. */
 function overlookLiterals(): void {
-  const stated = new Map<Reason, readonly number[]>()
-  plant(Solver, 'add', (add) => (literals, reason) => {
+  const stated = new Map<ClauseReason, readonly number[]>()
+  plant(SatSolver, 'add', (add) => (literals, reason) => {
     if (reason.kind === 'lemma') stated.set(reason, literals)
     add(stated.has(reason) ? literals.slice(0, -1) : literals, reason)
   })
-  plant(Solver, 'refutation', (refutation) => () => {
+  plant(SatSolver, 'refutation', (refutation) => () => {
     return refutation().map((each) => Object.assign(each, { literals: stated.get(each.reason) ?? each.literals }))
   })
 }
 
 const forChecker: Record<string, () => void> = {
   'pairs that do not follow later changes': () =>
-    plant(Pairs, 'addStep', (addStep) => (state, cause, ended, begun, isRepeated) => {
+    plant(AtomPairs, 'addStep', (addStep) => (state, cause, ended, begun, isRepeated) => {
       if (!isRepeated) addStep(state, cause, ended, begun, isRepeated)
     }),
   'pairs in which a delivery ends its message': () =>
-    plant(Pairs, 'addStep', (addStep) => (state, cause, ended, ...rest) => {
+    plant(AtomPairs, 'addStep', (addStep) => (state, cause, ended, ...rest) => {
       addStep(state, cause, [...ended, cause], ...rest)
     }),
   'a lemma that lacks a premise': () => shortenLemmas('sends'),
@@ -76,9 +76,9 @@ const forChecker: Record<string, () => void> = {
   'a circle without its ways out': () => shortenClauses(({ kind }) => kind === 'circle', 1),
   'a solver that overlooks a literal': overlookLiterals,
   'a solver that uses a clause which it has not shown': () =>
-    plant(Solver, 'refutation', (refutation) => () => refutation().filter(({ reason }) => reason.kind !== 'lemma')),
+    plant(SatSolver, 'refutation', (refutation) => () => refutation().filter(({ reason }) => reason.kind !== 'lemma')),
   'a solver that ends before the contradiction': () =>
-    plant(Solver, 'refutation', (refutation) => () => refutation().slice(0, -1)),
+    plant(SatSolver, 'refutation', (refutation) => () => refutation().slice(0, -1)),
 }
 
 const forComparison: Record<string, () => void> = {
@@ -99,7 +99,7 @@ const forComparison: Record<string, () => void> = {
   'a bound that is judged only while the other nodes are at their start': () =>
     plant(
       LocalBound,
-      'wronglyCut',
+      'wronglyExcluded',
       () =>
         function* () {
           yield
@@ -107,7 +107,7 @@ const forComparison: Record<string, () => void> = {
         },
     ),
   'a goal without last steps': () =>
-    plant(Tuples, 'select', (select) => (isSought) => {
+    plant(ClassTuples, 'select', (select) => (isSought) => {
       return select((tuple) => isSought(tuple) && !tuple.some(({ next }) => next))
     }),
   'a solver that cuts long clauses of the formula': () => shortenClauses(({ kind }) => kind === 'given', 5),

@@ -5,7 +5,7 @@ import { protocol } from '../../../../../protocols/model/index.js'
 import { check } from '../../../../../server/engine/checker/index.js'
 import { withImpliedProperty } from '../../../../../server/engine/properties/index.js'
 import { checkClosure, checkProof } from '../../../../../server/strategies/messageSets/proofs/checker.js'
-import type { Reason } from '../../../../../server/strategies/messageSets/proofs/proof.js'
+import type { ClauseReason } from '../../../../../server/strategies/messageSets/proofs/proof.js'
 import { longTest, test } from '../../../../effort.js'
 import { replay } from '../../../../oracles/reference/replay.js'
 import { checkAt, randomSearches } from '../../../engine/checker/withThresholds.js'
@@ -158,9 +158,9 @@ longTest('a check fails with an error of `within` that only the search for proof
 test('the checker refuses a false lemma, a clause that does not follow, and a missing pair', () => {
   const { task } = searchedProofs(election(5) as never)
   const proof = task.proofs.get('one leader')!
-  const checkWith = (change: (reason: Reason) => Reason | false) => () => {
+  const checkWith = (change: (reason: ClauseReason) => ClauseReason | false) => () => {
     const at = proof.clauses.findIndex(({ reason }) => change(reason))
-    const clause = { ...proof.clauses[at], reason: change(proof.clauses[at].reason) as Reason }
+    const clause = { ...proof.clauses[at], reason: change(proof.clauses[at].reason) as ClauseReason }
     finish(checkProof({ ...proof, clauses: proof.clauses.with(at, clause) }, task.meter))
   }
   assert.throws(

@@ -3,7 +3,7 @@ import { Model } from '../../../../../server/engine/semantics/index.js'
 import { WrongProof } from '../../../../../server/strategies/messageSets/proofs/checker.js'
 import { type Prover, proofSearch } from '../../../../../server/strategies/messageSets/proofs/search.js'
 import { ProofTask } from '../../../../../server/strategies/messageSets/proofs/task.js'
-import type { Work } from '../../../../../server/strategies/messageSets/proofs/work.js'
+import type { Resumable } from '../../../../../server/strategies/messageSets/proofs/work.js'
 
 /** Searches for proofs, without a check around it. @throws WrongProof, which a check would keep to itself */
 export function searchedProofs(protocol: Protocol, maxWork = Number.POSITIVE_INFINITY): Prover {
@@ -11,7 +11,7 @@ export function searchedProofs(protocol: Protocol, maxWork = Number.POSITIVE_INF
   const search = proofSearch(new Model(protocol), {}, task)
   search.pauseAbove = maxWork
   search.run(() => 0, 1)
-  for (const reason of task.left.values()) if (reason instanceof WrongProof) throw reason
+  for (const reason of task.abandonReasons.values()) if (reason instanceof WrongProof) throw reason
   return search.expander
 }
 
@@ -25,7 +25,7 @@ export function outcomesOf(declared: unknown): string[] {
   return Object.keys((declared as Protocol).properties).map((name) => outcomeOf(prover, name))
 }
 
-export function finish<T>(work: Work<T>): T {
+export function finish<T>(work: Resumable<T>): T {
   for (;;) {
     const step = work.next()
     if (step.done) return step.value

@@ -1,22 +1,30 @@
 import { mixPair } from '../../../engine/interning/index.js'
 import { actorOf, type Step, type SuccessorSink } from '../../../engine/semantics/index.js'
-import { changesState, isCause, isNeedless, isTimeout, type Member, type MemberContext, type Next } from './member.js'
+import {
+  changesControlState,
+  isCause,
+  isPointlessDelivery,
+  isTimeout,
+  type StoredSuccessor,
+  type Walker,
+  type WalkerContext,
+} from './walker.js'
 
 /** Number of distinct steps after which a run ends, which bounds its memory. */
-const maxSteps = 1 << 19
+const maxDistinctSteps = 1 << 19
 
 /** A state in the search's frontier, with counts of what happened on the path to it. */
-interface Kept {
+interface FrontierState {
   readonly state: number
   readonly timeouts: number
   readonly causes: number
   /** Sum of the ages of the causes, in steps. */
-  readonly earliness: number
+  readonly causeAges: number
   /** Number of steps in which a machine changed its control state, and not only its context. */
   readonly changes: number
 }
 
-const startAt = (state: number): Kept => ({ state, timeouts: 0, causes: 0, earliness: 0, changes: 0 })
+const startAt = (state: number): FrontierState => ({ state, timeouts: 0, causes: 0, causeAges: 0, changes: 0 })
 
 /**
  * A breadth-first search that keeps a state only if the step to it is new, or has not yet been taken with one of these
@@ -25,19 +33,19 @@ const startAt = (state: number): Kept => ({ state, timeouts: 0, causes: 0, earli
  *
  * Each run allows one more timeout.
  */
-export class Novelty implements Member, SuccessorSink {
+export class NoveltyWalker implements Walker, SuccessorSink {
   readonly name = 'breadth-first through new steps'
   /** By the hash of a step: the messages that were in flight after it, as the bits of {@link #typesIn}. */
   readonly #seen = new Map<number, number>()
   readonly #bitOfType = new Map<string, number>()
   readonly #typesByMailbox = new Map<number, number>()
   /** The remaining states of this level; the last one is expanded next. */
-  #level: Kept[] = []
-  #nextLevel: Kept[] = []
+  #level: FrontierState[] = []
+  #nextLevel: FrontierState[] = []
   #from = startAt(0)
   #runs = 0
 
-  constructor(readonly hunt: MemberContext) {}
+  constructor(readonly context: WalkerContext) {}
 
   begin(): number {
     this.#seen.clear()
@@ -45,56 +53,56 @@ export class Novelty implements Member, SuccessorSink {
     this.#level = []
     this.#nextLevel = []
     this.#runs++
-    this.#from = startAt(this.hunt.start())
+    this.#from = startAt(this.context.start())
     return this.#from.state
   }
 
   expand(state: number): void {
-    this.hunt.expander.expand(state, this)
+    this.context.expander.expand(state, this)
   }
 
   successor(kind: number, a: number, b: number, step: Step | undefined): boolean {
-    const { model, expander } = this.hunt
+    const { model, expander } = this.context
     const { search } = expander
-    this.hunt.charge()
+    this.context.chargeWork()
     if (this.#from.timeouts >= this.#runs && isTimeout(model, kind, step)) return true
-    if (isNeedless(model, kind, step)) return true
+    if (isPointlessDelivery(model, kind, step)) return true
     const hash = this.#hashOf(kind, a, step)
     let types = 0
     for (const mailbox of search.successors.network) types |= this.#typesIn(mailbox)
     const seen = this.#seen.get(hash)
     const isNew = seen === undefined || (types & ~seen) !== 0
-    if (isNew && this.hunt.admit(kind, a, b, step)) this.#seen.set(hash, types | (seen ?? 0))
+    if (isNew && this.context.admit(kind, a, b, step)) this.#seen.set(hash, types | (seen ?? 0))
     return !search.stopped
   }
 
-  next(found: readonly Next[]): number {
-    const { model, random } = this.hunt
-    const { timeouts, causes, earliness, changes } = this.#from
+  next(found: readonly StoredSuccessor[]): number {
+    const { model, random } = this.context
+    const { timeouts, causes, causeAges, changes } = this.#from
     for (const index of random.shuffled(found.length)) {
       const next = found[index]
       this.#nextLevel.push({
         state: next.state,
         timeouts: timeouts + Number(isTimeout(model, next.kind, next.step)),
         causes: causes + Number(isCause(model, next)),
-        earliness: earliness + causes,
-        changes: changes + Number(changesState(this.hunt, next)),
+        causeAges: causeAges + causes,
+        changes: changes + Number(changesControlState(this.context, next)),
       })
     }
     if (this.#level.length === 0) {
       // Only the first path to a step is kept. Prefer one whose causes come early, because it has more concurrency;
       // then one that changes the machines least, because they are still waiting for the late messages.
-      this.#level = this.#nextLevel.sort((one, other) => one.earliness - other.earliness || other.changes - one.changes)
+      this.#level = this.#nextLevel.sort((one, other) => one.causeAges - other.causeAges || other.changes - one.changes)
       this.#nextLevel = []
     }
-    if (this.#level.length === 0 || this.#seen.size > maxSteps) return -1
+    if (this.#level.length === 0 || this.#seen.size > maxDistinctSteps) return -1
     this.#from = this.#level.pop()!
     return this.#from.state
   }
 
   /** Hash of what a step sends, and of its node, the budgets and the observers after it. */
   #hashOf(kind: number, a: number, step: Step | undefined): number {
-    const { model, expander } = this.hunt
+    const { model, expander } = this.context
     const { configuration } = expander.search.successors
     const node = actorOf(model, kind, a)
     let hash = node < 0 ? 0 : configuration[node]
@@ -110,7 +118,7 @@ export class Novelty implements Member, SuccessorSink {
     let types = this.#typesByMailbox.get(mailbox)
     if (types !== undefined) return types
     types = 0
-    const { mailboxes, envelopes } = this.hunt.model
+    const { mailboxes, envelopes } = this.context.model
     for (let position = 0; position < mailboxes.count(mailbox); position++) {
       const { type } = envelopes.all[mailboxes.at(mailbox, position)].sent
       const bit = this.#bitOfType.get(type) ?? 1 << (2 * (this.#bitOfType.size % 15))

@@ -29,38 +29,38 @@ import {
   Views,
 } from '../../../engine/semantics/index.js'
 import { Backlogs } from './backlogs.js'
-import type { Moments } from './moments.js'
-import { type Constants, Rise } from './rise.js'
+import { type CodeConstants, CounterRates } from './counterRates.js'
+import type { RunStepper } from './runStepper.js'
 
 /** A state, with the step that led to it. */
-interface Arrival extends VectorPair, CodedAction {
+interface LoopState extends VectorPair, CodedAction {
   readonly step: Step | undefined
 }
 
 /** The state before a loop's first step, and the one after each step. */
-type Round = readonly Arrival[]
+type LoopRound = readonly LoopState[]
 
 /** A loop with counters is repeated `taken` times to learn their rates, then probed at each distance in `ahead`. */
 const rounds = { taken: 8, ahead: [0, 1000, 1_000_001] }
 
-export class Loops {
+export class LoopProver {
   /** Number of states expanded. */
   work = 0
   /** Machine work spent on confirmed loops. Turns do not count it, so that no limit discards a loop once found. */
   excusedWork = 0
-  isTaking = false
+  isConfirming = false
   /** Keys of the rounds from which a loop is known to terminate. */
-  readonly #ending = new Set<string>()
+  readonly #terminatingRounds = new Set<string>()
   readonly #model: Model
   readonly #parts: MovedParts
   /** Only the `when` conditions of inputs read these views. */
   readonly #views: Views
   readonly #successors: Successors
-  #constants: Constants | undefined
+  #constants: CodeConstants | undefined
   #boundReadsMessages = false
 
-  constructor(readonly moments: Moments) {
-    const { model } = moments
+  constructor(readonly stepper: RunStepper) {
+    const { model } = stepper
     this.#model = model
     this.#parts = new MovedParts(model, new MovableNumbers(Number.isFinite, 0), model.times !== undefined)
     this.#views = new Views(model)
@@ -73,49 +73,49 @@ export class Loops {
   }
 
   /** Yields often. @returns `undefined` unless the steps are a counterexample */
-  *prove(goal: LivenessGoal, round: Round): Generator<void, Recurrence | undefined> {
+  *prove(goal: LivenessGoal, round: LoopRound): Generator<void, Recurrence | undefined> {
     if (!this.#violates(goal, round)) return undefined
     const [first, last] = [round[0], round.at(-1)!]
-    const piles = new Backlogs(this.#model, round, round.slice(1))
-    const end = piles.removedFrom(last)
-    const recurs = isSameState(piles.removedFrom(first), end)
-    const rising = recurs ? undefined : yield* this.#probe(goal, round, piles)
+    const backlogs = new Backlogs(this.#model, round, round.slice(1))
+    const end = backlogs.removedFrom(last)
+    const recurs = isSameState(backlogs.removedFrom(first), end)
+    const rising = recurs ? undefined : yield* this.#probe(goal, round, backlogs)
     if (!(recurs || rising) || !(yield* this.#isFair(goal, round, rising?.second ?? []))) return undefined
-    const piled = [...last.network.keys()].filter((node) => end.network[node] !== last.network[node])
-    if (!piled.every((node) => this.#staysOrGrows(node, first, last))) return undefined
-    if (!isSameState(first, last) && !this.#mayIgnore(piles, round)) return undefined
-    if (recurs && piles.blockers.length > 0 && !isSameState(first, last)) {
+    const backlogged = [...last.network.keys()].filter((node) => end.network[node] !== last.network[node])
+    if (!backlogged.every((node) => this.#staysOrGrows(node, first, last))) return undefined
+    if (!isSameState(first, last) && !this.#mayIgnoreBacklogs(backlogs, round)) return undefined
+    if (recurs && backlogs.blockers.length > 0 && !isSameState(first, last)) {
       // Strong fairness may require delivering what waits behind a blocker. Only the second round starts with all of
       // it.
-      const second = this.#repeating(goal, round, piles)(last)
+      const second = this.#repeaterOf(goal, round, backlogs)(last)
       if (!second || !(yield* this.#isFair(goal, second, []))) return undefined
     }
-    return { backlogs: piled, ...(rising && { rising: { keys: rising.keys, numbers: this.#parts.numbers } }) }
+    return { backlogs: backlogged, ...(rising && { rising: { keys: rising.keys, numbers: this.#parts.numbers } }) }
   }
 
   /** Confirms a loop by executing many rounds, since probes miss a limit that the code computes. Yields often. */
-  *lasts(goal: LivenessGoal, first: Round, keys: readonly string[]): Generator<void, boolean> {
+  *confirm(goal: LivenessGoal, first: LoopRound, keys: readonly string[]): Generator<void, boolean> {
     const { protocol, localStates } = this.#model
-    const piles = new Backlogs(this.#model, first, first.slice(1))
-    const [repeat, excusedBefore] = [this.#repeating(goal, first, piles), this.excusedWork]
+    const backlogs = new Backlogs(this.#model, first, first.slice(1))
+    const [repeat, excusedBefore] = [this.#repeaterOf(goal, first, backlogs), this.excusedWork]
     const passed: string[] = []
-    let round: Round | undefined = first
-    this.isTaking = true
+    let round: LoopRound | undefined = first
+    this.isConfirming = true
     for (let left = roundsToTake(protocol, keys, first.length - 1); round && left > 0; left--) {
-      const from = piles.removedFrom(round.at(-1)!)
+      const from = backlogs.removedFrom(round.at(-1)!)
       const key = [goal.property, goal.instance, first.length, from.configuration, from.network].join()
       const { computed } = localStates
       passed.push(key)
-      const next: Round | undefined = this.#ending.has(key) ? undefined : repeat(from)
+      const next: LoopRound | undefined = this.#terminatingRounds.has(key) ? undefined : repeat(from)
       // With larger counters, the receiver may accept the blocker.
-      round = next && (piles.blockers.length === 0 || (yield* this.#isFair(goal, round, next))) ? next : undefined
+      round = next && (backlogs.blockers.length === 0 || (yield* this.#isFair(goal, round, next))) ? next : undefined
       this.excusedWork += newStepWork * (localStates.computed - computed)
       yield
     }
-    this.isTaking = false
+    this.isConfirming = false
     if (round) return true
     this.excusedWork = excusedBefore
-    for (const key of passed) this.#ending.add(key)
+    for (const key of passed) this.#terminatingRounds.add(key)
     return false
   }
 
@@ -129,33 +129,34 @@ export class Loops {
     )
   }
 
-  #violates(goal: LivenessGoal, round: Round): boolean {
-    const { search, goals } = this.moments
-    const isInside = ({ configuration, network }: Arrival) => {
+  #violates(goal: LivenessGoal, round: LoopRound): boolean {
+    const { search, goals } = this.stepper
+    const isInside = ({ configuration, network }: LoopState) => {
       const id = search.configurations.intern(configuration)
       this.#boundReadsMessages ||= search.judge.insideWith(id, configuration, network) === undefined
       return search.judge.inside(id, configuration, network)
     }
-    const needsLuck = goal.fairness.chance === 'fair' && round.slice(1).some((each) => this.#draws(each))
-    return !needsLuck && round.every(isInside) && goals.isMissedIn(goal, round)
+    const dependsOnChance =
+      goal.fairness.chance === 'fair' && round.slice(1).some((each) => this.#dependsOnChance(each))
+    return !dependsOnChance && round.every(isInside) && goals.isMissedIn(goal, round)
   }
 
   /** Whether the step made a random choice, or chance decides if a timer fires next. */
-  #draws({ step, configuration }: Arrival): boolean {
+  #dependsOnChance({ step, configuration }: LoopState): boolean {
     const { nodes, localStates } = this.#model
     const timers = nodes.flatMap((_, node) => localStates.all[configuration[node]].timers)
     const isOpen = timers.some(({ left }) => left?.earliest === 0 && left.latest > 0 && left.latest !== anyTime)
     return isOpen || (step?.choices?.some(({ isChance }) => isChance) ?? false)
   }
 
-  #mayIgnore(piles: Backlogs, round: Round): boolean {
-    const { readsMessages } = this.moments.goals
+  #mayIgnoreBacklogs(backlogs: Backlogs, round: LoopRound): boolean {
+    const { readsMessages } = this.stepper.goals
     const areRead = readsMessages || this.#boundReadsMessages || this.#views.networkRead || this.#model.premature
-    return !areRead || round.every((each) => isSameState(each, piles.removedFrom(each)))
+    return !areRead || round.every((each) => isSameState(each, backlogs.removedFrom(each)))
   }
 
   /** @param second the next round, which may discharge the obligation to deliver a message that holds a counter */
-  *#isFair({ labels }: LivenessGoal, round: Round, second: Round): Generator<void, boolean> {
+  *#isFair({ labels }: LivenessGoal, round: LoopRound, second: LoopRound): Generator<void, boolean> {
     const obligations = new FairnessObligations(this.#successors, labels)
     const run = [...round, ...second.slice(1)]
     const settled = new Set<number>()
@@ -177,10 +178,10 @@ export class Loops {
   /** Tests whether the loop repeats with larger counters, also where one reaches a number in the code or the state. */
   *#probe(
     goal: LivenessGoal,
-    first: Round,
-    piles: Backlogs,
-  ): Generator<void, { second: Round; keys: string[] } | undefined> {
-    const repeat = this.#repeating(goal, first, piles)
+    first: LoopRound,
+    backlogs: Backlogs,
+  ): Generator<void, { second: LoopRound; keys: string[] } | undefined> {
+    const repeat = this.#repeaterOf(goal, first, backlogs)
     const taken = [first]
     while (taken.length <= rounds.taken) {
       const next = repeat(taken.at(-1)!.at(-1)!)
@@ -189,14 +190,19 @@ export class Loops {
       yield
     }
     const last = taken.at(-1)!
-    const rise = Rise.between(this.#model, this.#parts, piles.removedFrom(last[0]), piles.removedFrom(last.at(-1)!))
+    const rise = CounterRates.between(
+      this.#model,
+      this.#parts,
+      backlogs.removedFrom(last[0]),
+      backlogs.removedFrom(last.at(-1)!),
+    )
     if (!rise || !unlessThrown(() => rise.after(1), ProtocolError)) return undefined
     this.#constants ??= constantsOf(this.#model)
     let farthest = 0
-    for (const ahead of new Set([...rounds.ahead, ...rise.roundsToMeet(this.#constants)])) {
+    for (const ahead of new Set([...rounds.ahead, ...rise.criticalRounds(this.#constants)])) {
       farthest = Math.max(farthest, ahead)
       const end = repeat(rise.after(ahead))?.at(-1)
-      if (!end || !isSameState(piles.removedFrom(end), rise.after(ahead + 1))) return undefined
+      if (!end || !isSameState(backlogs.removedFrom(end), rise.after(ahead + 1))) return undefined
       yield
     }
     // Large counters may enable an input or a delivery that fairness then requires.
@@ -206,13 +212,13 @@ export class Loops {
   }
 
   /** @returns a function that replays the round from another state, provided that it still misses the goal there */
-  #repeating(goal: LivenessGoal, first: Round, piles: Backlogs): (from: VectorPair) => Round | undefined {
-    const shapeOf = (state: VectorPair) => this.withoutNumbers(piles.removedFrom(state))
+  #repeaterOf(goal: LivenessGoal, first: LoopRound, backlogs: Backlogs): (from: VectorPair) => LoopRound | undefined {
+    const shapeOf = (state: VectorPair) => this.withoutNumbers(backlogs.removedFrom(state))
     const shapes = first.map(shapeOf)
     const fits = (state: VectorPair, at: number) => isSameState(shapeOf(state), shapes[at])
     return (from) =>
       unlessThrown(() => {
-        const round = this.#again(first, fits, from)
+        const round = this.#replayRound(first, fits, from)
         return round && this.#violates(goal, round) ? round : undefined
       }, ProtocolError)
   }
@@ -225,9 +231,13 @@ export class Loops {
   }
 
   /** Replays a round from another state. Each step must lead to the same state as before, apart from numbers. */
-  #again(round: Round, fits: (state: VectorPair, at: number) => boolean, from: VectorPair): Round | undefined {
+  #replayRound(
+    round: LoopRound,
+    fits: (state: VectorPair, at: number) => boolean,
+    from: VectorPair,
+  ): LoopRound | undefined {
     const successors = this.#successors
-    const again: Arrival[] = [{ ...round[0], ...copyOf(from) }]
+    const again: LoopState[] = [{ ...round[0], ...copyOf(from) }]
     for (let at = 1; at < round.length; at++) {
       const { kind, a } = round[at]
       const origin = this.#originOf(kind, a)
@@ -247,7 +257,7 @@ export class Loops {
   }
 }
 
-function constantsOf({ protocol: { nodes, properties, within, inputs } }: Model): Constants {
+function constantsOf({ protocol: { nodes, properties, within, inputs } }: Model): CodeConstants {
   const code = [nodes, properties, within, inputs]
   const dividing = objectsIn(code).filter(
     (each) => typeof each === 'function' && Function.prototype.toString.call(each).includes('%'),

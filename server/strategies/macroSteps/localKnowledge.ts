@@ -10,14 +10,14 @@ import { PredicateReads } from './predicateReads.js'
 import { Projections } from './projections.js'
 
 /** The three reductions of one round, which assume that the steps known at its start are all there are. */
-export interface Assumed {
+export interface RoundAssumptions {
   readonly dead: DeadMessages
   readonly lazy: LazySteps
   readonly eager: EagerSteps
 }
 
 /** What the rounds of a search in macro steps have learnt about a model. */
-export class Knowledge {
+export class LocalKnowledge {
   readonly graph: LocalGraph
   readonly moves: LocalMoves
   readonly projections: Projections
@@ -48,7 +48,7 @@ export class Knowledge {
   }
 
   /** Builds reductions which assume that what was known before `round` is complete. */
-  assume(round = this.graph.round): Assumed {
+  assume(round = this.graph.round): RoundAssumptions {
     const dead = new DeadMessages(this.moves, round)
     const lazy = new LazySteps(dead, this.projections)
     return { dead, lazy, eager: new EagerSteps(lazy) }
@@ -56,6 +56,6 @@ export class Knowledge {
 
   endRound(): void {
     this.graph.round++
-    this.reads.renew()
+    this.reads.extendProjections()
   }
 }

@@ -9,57 +9,57 @@ import type { RunScript } from '../../../engine/search/runs/runs.js'
 import type { RunMove } from '../../../engine/search/runs/world/moves.js'
 import { envelopesIn } from '../../../engine/search/vectorPairs.js'
 import { ActionKind, type Choice, slot } from '../../../engine/semantics/index.js'
-import type { Moment, Moments } from '../deviations/moments.js'
+import type { RunState, RunStepper } from '../deviations/runStepper.js'
 import type { StuckRuns } from '../deviations/stuckRuns.js'
 
 /** How far the replay of a script got. */
-export interface Followed {
+export interface ReplayResult {
   /** `undefined` if the search has no such initial state. */
-  readonly moment: Moment | undefined
+  readonly point: RunState | undefined
   /** Whether all moves were taken. A search that has found what it seeks stops early. */
-  readonly isWhole: boolean
+  readonly isComplete: boolean
 }
 
-export class Follower {
+export class ScriptReplayer {
   /** By move id, the envelopes that its step sent. */
   readonly #sent = new Map<number, readonly number[]>()
   /** Microseconds by which the script's time is ahead of the ticks taken. Negative after a tick that overshoots. */
-  #owed = 0
+  #pendingMicroseconds = 0
 
-  constructor(readonly moments: Moments) {}
+  constructor(readonly stepper: RunStepper) {}
 
   /** Replays a script as far as possible. Yields often. */
-  *follow({ setting: { start, luck }, moves }: RunScript): Generator<void, Followed> {
-    const { moments } = this
-    let moment = moments.withLuck(luck, () => moments.first(start))
+  *follow({ setting: { start, luck }, moves }: RunScript): Generator<void, ReplayResult> {
+    const { stepper } = this
+    let point = stepper.withLuck(luck, () => stepper.first(start))
     this.#sent.clear()
-    this.#owed = 0
-    for (const move of moment ? moves : []) {
-      const from: Moment = moment!
+    this.#pendingMicroseconds = 0
+    for (const move of point ? moves : []) {
+      const from: RunState = point!
       const next =
         move.kind === ActionKind.tick
           ? yield* this.#wait(from, move)
-          : moments.withLuck(luck, () => this.#take(from, move))
-      if (!next) return { moment: from, isWhole: false }
+          : stepper.withLuck(luck, () => this.#take(from, move))
+      if (!next) return { point: from, isComplete: false }
       if (next.trail.step) this.#sent.set(move.id, next.trail.step.sent)
-      moment = next
-      yield* moments.breakOff()
+      point = next
+      yield* stepper.breakOff()
     }
-    return { moment, isWhole: moment !== undefined }
+    return { point, isComplete: point !== undefined }
   }
 
-  #take(before: Moment, move: RunMove): Moment | undefined {
-    const { moments } = this
-    const from = { ...(move.waited > 0 ? moments.agenda.advanced(before, move.waited / 1000) : before), burst: 0 }
-    moments.load(from)
-    const outcomes = firstResult(this.#candidatesFor(move), (wanted) => moments.take(from, wanted))
-    return outcomes?.find(({ trail }) => areSame(trail.step?.choices, move.choices)) ?? outcomes?.[0]
+  #take(before: RunState, move: RunMove): RunState | undefined {
+    const { stepper } = this
+    const from = { ...(move.waited > 0 ? stepper.agenda.advanced(before, move.waited / 1000) : before), burst: 0 }
+    stepper.load(from)
+    const outcomes = firstResult(this.#candidatesFor(move), (wanted) => stepper.take(from, wanted))
+    return outcomes?.find(({ trail }) => areSameChoices(trail.step?.choices, move.choices)) ?? outcomes?.[0]
   }
 
   /** The actions of the loaded state that may correspond to the move, most likely first. */
   #candidatesFor(move: RunMove): ActionPattern[] {
     const { kind, node, operand, flight, timer } = move
-    const { model, search } = this.moments
+    const { model, search } = this.stepper
     if (flight) return this.#messagesFor(move)
     if (timer !== undefined) {
       // Of several equal timers, only the first has an action.
@@ -76,7 +76,7 @@ export class Follower {
   }
 
   #messagesFor({ kind, node, operand, flight, hasArrived, left }: RunMove): ActionPattern[] {
-    const { model, search } = this.moments
+    const { model, search } = this.stepper
     const { envelopes, mailboxes, clock } = model
     const mailbox = search.successors.network[node]
     const all = envelopesIn(model, mailbox)
@@ -101,56 +101,56 @@ export class Follower {
 
   /** Identifies a message by the step that sent it, because the two models may number calls differently. */
   #contentOf({ origin, ordinal, from, to, envelope }: NonNullable<RunMove['flight']>): number {
-    const { envelopes, values } = this.moments.model
+    const { envelopes, values } = this.stepper.model
     const sent = envelopes.all[this.#sent.get(origin)?.[ordinal] ?? -1]
     if (sent?.to === to && sent.type === envelope.type) return sent.content
     return values.unnoted(() => envelopes.intern(from, to, envelope.sent))
   }
 
   /** Advances time by the move's duration, even where the model omits a tick because it would change nothing. */
-  *#wait(before: Moment, { operand, way }: RunMove): Generator<void, Moment | undefined> {
-    const { moments } = this
-    const { model, agenda, search } = moments
+  *#wait(before: RunState, { operand, way }: RunMove): Generator<void, RunState | undefined> {
+    const { stepper } = this
+    const { model, agenda, search } = stepper
     const { ways } = model.clock!
-    let moment = before
-    for (this.#owed += operand; this.#owed > 0; yield* moments.breakOff()) {
-      moments.load(moment)
+    let point = before
+    for (this.#pendingMicroseconds += operand; this.#pendingMicroseconds > 0; yield* stepper.breakOff()) {
+      stepper.load(point)
       // The variants of a tick are only numbered when it is first expanded.
-      if (way) moments.take(moment, { kind: ActionKind.tick, a: -1 })
+      if (way) stepper.take(point, { kind: ActionKind.tick, a: -1 })
       const number =
         way && ways.all.findIndex(({ length, clocks }) => length === way.length && `${clocks}` === `${way.clocks}`)
-      const ticks = moments.take({ ...moment, burst: 0 }, { kind: ActionKind.tick, ...(way && { a: number! }) })
+      const ticks = stepper.take({ ...point, burst: 0 }, { kind: ActionKind.tick, ...(way && { a: number! }) })
       if (ticks?.length === 0) return undefined
       if (!ticks) {
         const isTimed = model.environment.at(search.successors.configuration[model.nodes.length], slot.stabilise) === 0
         if (isTimed && !model.nodes.every((_, node) => search.successors.timeOf(node))) return undefined
-        moment = agenda.advanced(moment, Math.ceil(this.#owed / 1000))
-        this.#owed = 0
+        point = agenda.advanced(point, Math.ceil(this.#pendingMicroseconds / 1000))
+        this.#pendingMicroseconds = 0
       } else {
-        moment = ticks[0]
-        this.#owed -= ways.all[moment.trail.a].length
+        point = ticks[0]
+        this.#pendingMicroseconds -= ways.all[point.trail.a].length
       }
     }
-    return moment
+    return point
   }
 }
 
 /** Replays the steps of a trace. Yields often. @returns `undefined` if the model has no such run */
-export function* followTrace(stuck: StuckRuns, trace: Trace): Generator<void, Moment | undefined> {
-  const { moments } = stuck
-  const [run] = unlessThrown(() => runsLike(moments.model, [trace], trace.tick), ProtocolError) ?? []
-  let moment = run && moments.first(run.start)
-  for (const action of moment ? run.actions : []) {
-    const next: Moment | undefined = stuck.follow(moment!, action)
+export function* followTrace(stuck: StuckRuns, trace: Trace): Generator<void, RunState | undefined> {
+  const { stepper } = stuck
+  const [run] = unlessThrown(() => runsLike(stepper.model, [trace], trace.tick), ProtocolError) ?? []
+  let point = run && stepper.first(run.start)
+  for (const action of point ? run.actions : []) {
+    const next: RunState | undefined = stuck.follow(point!, action)
     if (!next) break
-    moment = next
-    yield* moments.breakOff()
+    point = next
+    yield* stepper.breakOff()
   }
-  return moment
+  return point
 }
 
 /** Compares chosen values where possible: options may be reordered if the search ignores the order of a Set. */
-function areSame(some: readonly Choice[] = [], others: readonly Choice[] = []): boolean {
+function areSameChoices(some: readonly Choice[] = [], others: readonly Choice[] = []): boolean {
   const isSame = ({ options, index }: Choice, other: Choice | undefined) =>
     typeof options[index] === 'object' ? index === other?.index : options[index] === other?.options[other.index]
   return some.length === others.length && some.every((choice, place) => isSame(choice, others[place]))

@@ -25,32 +25,32 @@ import {
 } from '../../../engine/semantics/index.js'
 
 /** A run as a linked list: its last step, and the run before it. At the start, `a` is one of `Successors.starts`. */
-export interface Trail extends CodedAction {
+export interface RunPath extends CodedAction {
   readonly state: number
-  readonly before: Trail | undefined
+  readonly before: RunPath | undefined
   readonly step: Step | undefined
   readonly length: number
 }
 
 /** A point in a run: the path to it, its pending goals, and the scheduler's state. */
-export interface Moment extends SchedulerState {
-  readonly trail: Trail
+export interface RunState extends SchedulerState {
+  readonly trail: RunPath
   readonly pending: PendingGoals
   /** How many inputs with a large budget have been taken without counting as deviations. */
-  readonly inputs: number
+  readonly freeInputs: number
 }
 
-export const withoutDelays = (moment: Moment): Moment => ({ ...moment, cut: 0, queue: moment.queue.map(released) })
+export const withoutDelays = (point: RunState): RunState => ({ ...point, cut: 0, queue: point.queue.map(released) })
 
 /** The search on whose behalf steps are taken. Its store must hold states unreduced. */
-export interface Host {
+export interface SteppedSearch {
   readonly expander: DirectExpander
   load(state: number): void
   /** Stores and checks the successor that a sink has received. @returns `false` if a bound or a limit excludes it */
   admit(kind: number, a: number, b: number, step: Step | undefined): boolean
 }
 
-export class Moments implements Stepper<Moment> {
+export class RunStepper implements Stepper<RunState> {
   readonly search: Search
   readonly successors: Successors
   readonly model: Model
@@ -60,8 +60,8 @@ export class Moments implements Stepper<Moment> {
   /** Whether it is suspended in {@link breakOff}. */
   isMidway = false
 
-  constructor(readonly host: Host) {
-    this.search = host.expander.search
+  constructor(readonly owner: SteppedSearch) {
+    this.search = owner.expander.search
     this.successors = this.search.successors
     this.model = this.search.model
     this.luck = evenLuck(this.model)
@@ -70,7 +70,7 @@ export class Moments implements Stepper<Moment> {
   }
 
   /** @param start one of `Successors.starts` @returns `undefined` if the search has left it out */
-  first(start: number): Moment | undefined {
+  first(start: number): RunState | undefined {
     const { search, agenda, goals } = this
     const { successors } = search
     const steps = successors.initialise(start)
@@ -89,7 +89,7 @@ export class Moments implements Stepper<Moment> {
     )
     const trail = { kind: -1, a: start, b: 0, state, before: undefined, step: undefined, length: 0 }
     const queue = agenda.reconciled(sent, successors, true)
-    return { trail, queue, dues, now: 0, pending, cut: 0, burst: 0, inputs: 0 }
+    return { trail, queue, dues, now: 0, pending, cut: 0, burst: 0, freeInputs: 0 }
   }
 
   withLuck<T>(luck: Luck, work: () => T): T {
@@ -107,42 +107,42 @@ export class Moments implements Stepper<Moment> {
     this.isMidway = false
   }
 
-  load({ trail }: Moment): void {
-    this.host.load(trail.state)
+  load({ trail }: RunState): void {
+    this.owner.load(trail.state)
   }
 
   /** See {@link takeActions}. */
-  take(from: Moment, wanted: ActionPattern): Moment[] | undefined {
+  take(from: RunState, wanted: ActionPattern): RunState[] | undefined {
     return takeActions(this, from, wanted)
   }
 
   /** See {@link advanceTime}. */
-  wait(quiet: Moment): Moment | undefined {
+  wait(quiet: RunState): RunState | undefined {
     const { pending, trail } = quiet
     if (pending.length === 0) return advanceTime(this, quiet)
     return advanceTime(this, { ...quiet, pending: this.goals.afterWaiting(pending, pairOf(this.search, trail.state)) })
   }
 
   /** Reads a run's state into a copy, because the search's own vectors hold a successor. */
-  #stateOf({ trail }: Moment): VectorPair {
+  #stateOf({ trail }: RunState): VectorPair {
     const state = copyOf(this.search.successors)
     this.search.readState(trail.state, state.configuration, state.network)
     return state
   }
 
-  after(from: Moment, action: CodedAction, step: Step | undefined, entry?: number): Moment | undefined {
+  after(from: RunState, action: CodedAction, step: Step | undefined, entry?: number): RunState | undefined {
     const { model, successors } = this
     const { kind, a, b } = action
-    const { store } = this.host.expander
+    const { store } = this.owner.expander
     const { size } = store
     if (model.protocol.growing?.apart !== undefined && !model.relative!.isInside(successors)) return undefined
-    if (!this.host.admit(kind, a, b, step)) return undefined
+    if (!this.owner.admit(kind, a, b, step)) return undefined
     const state = store.size > size ? size : store.selectedNumber
     const { queue, dues, now, cut, burst } = schedulerStateAfter(this, from, action, step, entry)
     let { pending } = from
     if (this.goals.all.length > 0)
       pending = this.goals.after(pending, successors, store.configuration(state), () => this.#stateOf(from))
     const trail = { kind, a, b, state, before: from.trail, step, length: from.trail.length + 1 }
-    return { trail, queue, dues, now, pending, cut, burst, inputs: from.inputs }
+    return { trail, queue, dues, now, pending, cut, burst, freeInputs: from.freeInputs }
   }
 }

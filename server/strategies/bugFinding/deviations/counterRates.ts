@@ -13,7 +13,7 @@ import {
 } from '../../../engine/semantics/index.js'
 
 /** A component of a state that may hold numbers. */
-interface Component {
+interface NumericComponent {
   readonly vector: keyof VectorPair
   readonly index: number
   numbersOf(id: number): readonly number[]
@@ -23,7 +23,7 @@ interface Component {
 }
 
 /** The numeric constants in the user's code. */
-export interface Constants {
+export interface CodeConstants {
   readonly all: readonly number[]
   /** The constants of functions that use `%`, plus 0. Empty if there is no such function. */
   readonly ofRemainders: readonly number[]
@@ -32,24 +32,24 @@ export interface Constants {
 /** A counter that rises by more than 1 may skip a remainder. Try at most this many periods to hit it. */
 const maxPeriods = 8
 
-export class Rise {
+export class CounterRates {
   /** @param rates for each component, the increase per round of each of its numbers */
   private constructor(
     readonly model: Model,
     readonly state: VectorPair,
-    readonly rates: ReadonlyMap<Component, ReadonlyMap<number, number>>,
+    readonly rates: ReadonlyMap<NumericComponent, ReadonlyMap<number, number>>,
   ) {}
 
   /** @returns `undefined` if the numbers of the two states cannot be paired, or if one has fallen */
-  static between(model: Model, parts: MovedParts, before: VectorPair, after: VectorPair): Rise | undefined {
-    const rates = new Map<Component, Map<number, number>>()
+  static between(model: Model, parts: MovedParts, before: VectorPair, after: VectorPair): CounterRates | undefined {
+    const rates = new Map<NumericComponent, Map<number, number>>()
     for (const component of componentsOf(model, parts)) {
       const { vector, index, numbersOf } = component
       const [was, is] = [before, after].map((state) => numbersOf(state[vector][index]).toSorted((a, b) => a - b))
       if (was.length !== is.length || is.some((number, at) => number < was[at])) return undefined
       rates.set(component, new Map(is.map((number, at) => [number, number - was[at]])))
     }
-    return isSameState(before, after) ? undefined : new Rise(model, after, rates)
+    return isSameState(before, after) ? undefined : new CounterRates(model, after, rates)
   }
 
   /** The keys that hold the rising numbers. */
@@ -71,7 +71,7 @@ export class Rise {
    * The rounds in and around which a comparison may flip: a counter reaches a constant, catches up with a slower
    * number, leads one by a constant, or hits a remainder that the code may test.
    */
-  roundsToMeet({ all, ofRemainders }: Constants): number[] {
+  criticalRounds({ all, ofRemainders }: CodeConstants): number[] {
     const numbers = [...this.rates.values()].flatMap((rates) => [...rates])
     const fixed = numbers.flatMap(([number, rate]) => (rate === 0 ? number : []))
     const moduli = new Set([...ofRemainders, ...fixed])
@@ -91,9 +91,9 @@ export class Rise {
   }
 }
 
-function componentsOf(model: Model, parts: MovedParts): Component[] {
+function componentsOf(model: Model, parts: MovedParts): NumericComponent[] {
   const { nodes, observers, localStates, envelopes } = model
-  const ofNodes = nodes.flatMap((_, index): Component[] => [
+  const ofNodes = nodes.flatMap((_, index): NumericComponent[] => [
     {
       vector: 'configuration',
       index,
@@ -110,7 +110,7 @@ function componentsOf(model: Model, parts: MovedParts): Component[] {
     },
   ])
   const ofObservers = observers.all.map(
-    (observer, at): Component => ({
+    (observer, at): NumericComponent => ({
       vector: 'configuration',
       index: observers.first + at,
       numbersOf: (id) => parts.ofObserver(at, id),

@@ -8,7 +8,7 @@ import { fieldsOf, keysIn } from '../../engine/confinement/index.js'
 import { entriesIn, itemsIn } from '../../engine/semantics/index.js'
 
 /** A plain value, split into its numbers and the rest. */
-interface Sample {
+interface SplitValue {
   shape: string
   readonly numbers: number[]
   /** For each number, the key of the nearest enclosing object property; empty if there is none. */
@@ -16,28 +16,28 @@ interface Sample {
 }
 
 /** Tolerance for floating-point error, in milliseconds. Times are so large that their fractions are inexact. */
-const tolerance = 1e-3
+const toleranceMs = 1e-3
 
 /** The linear piece of a function of time that begins at an offset of 1 ms. */
-export class Piece {
-  readonly #first: Sample
-  readonly #second: Sample
+export class LinearPiece {
+  readonly #first: SplitValue
+  readonly #second: SplitValue
 
   /** @param at result of the function when one time is moved `later` whole milliseconds forward */
   constructor(readonly at: (later: number) => unknown) {
-    this.#first = sampleOf(at(1))
-    this.#second = sampleOf(at(2))
+    this.#first = splitValue(at(1))
+    this.#second = splitValue(at(2))
   }
 
   /**
    * The last offset at which the function is still linear; `undefined` if it is linear at all of `offsets`.
    * @param offsets the offsets to try, ascending from 3
    */
-  endAmong(moments: readonly number[]): number | undefined {
+  endAmong(offsets: readonly number[]): number | undefined {
     if (this.#second.shape !== this.#first.shape) return 1
-    const index = moments.findIndex((moment) => !this.has(moment))
+    const index = offsets.findIndex((offset) => !this.has(offset))
     if (index < 0) return undefined
-    let [inside, outside] = [moments[index - 1] ?? 2, moments[index]]
+    let [inside, outside] = [offsets[index - 1] ?? 2, offsets[index]]
     while (outside - inside > 1) {
       const middle = Math.floor((inside + outside) / 2)
       if (this.has(middle)) inside = middle
@@ -51,27 +51,27 @@ export class Piece {
     const { numbers, keys } = this.#first
     for (const [index, value] of numbers.entries()) {
       const slope = this.#second.numbers[index] - value
-      if (Math.abs(slope) > tolerance) yield { key: keys[index], value, slope }
+      if (Math.abs(slope) > toleranceMs) yield { key: keys[index], value, slope }
     }
   }
 
   /** Whether the function's result at this offset is still on the line. */
-  has(moment: number): boolean {
-    const { shape, numbers } = sampleOf(this.at(moment))
+  has(offset: number): boolean {
+    const { shape, numbers } = splitValue(this.at(offset))
     const isOnLine = (first: number, index: number) =>
-      Math.abs(first + (moment - 1) * (this.#second.numbers[index] - first) - numbers[index]) <=
-      (1 + moment) * tolerance
+      Math.abs(first + (offset - 1) * (this.#second.numbers[index] - first) - numbers[index]) <=
+      (1 + offset) * toleranceMs
     return shape === this.#first.shape && this.#first.numbers.every(isOnLine)
   }
 }
 
-function sampleOf(value: unknown): Sample {
-  const sample: Sample = { shape: '', numbers: [], keys: [] }
+function splitValue(value: unknown): SplitValue {
+  const sample: SplitValue = { shape: '', numbers: [], keys: [] }
   add(sample, value, '')
   return sample
 }
 
-function add(sample: Sample, value: unknown, key: string): void {
+function add(sample: SplitValue, value: unknown, key: string): void {
   if (Number.isFinite(value)) {
     sample.numbers.push(value as number)
     sample.keys.push(key)

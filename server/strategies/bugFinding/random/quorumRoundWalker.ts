@@ -1,8 +1,8 @@
 import { GroupWalk, majorityOf } from './groupWalk.js'
-import type { Member, MemberContext, Next } from './member.js'
+import type { StoredSuccessor, Walker, WalkerContext } from './walker.js'
 
 /** Probability that a new round draws a new group. */
-const regrouping = 0.3
+const regroupProbability = 0.3
 /** A run ends after this many consecutive groups in which nothing can happen. */
 const maxIdleGroups = 4
 const minTimeouts = 2
@@ -12,12 +12,12 @@ const minTimeouts = 2
  * of each role until none is left. So an election or a commit, which a random walk hardly ever completes, takes one
  * choice.
  */
-export class Rounds implements Member {
+export class QuorumRoundWalker implements Walker {
   readonly name = 'rounds in groups of nodes'
   readonly #walk: GroupWalk
 
-  constructor(readonly hunt: MemberContext) {
-    this.#walk = new GroupWalk(hunt)
+  constructor(readonly context: WalkerContext) {
+    this.#walk = new GroupWalk(context)
   }
 
   begin(): number {
@@ -26,23 +26,23 @@ export class Rounds implements Member {
   }
 
   expand(state: number): void {
-    const { random } = this.hunt
+    const { random } = this.context
     const walk = this.#walk
     walk.load(state)
     if (walk.deliver()) return
-    if (random.unit() >= regrouping && walk.beginRound()) return
+    if (random.unit() >= regroupProbability && walk.beginRound()) return
     for (let groups = 0; groups < maxIdleGroups; groups++) {
       this.#regroup()
       if (random.below(2) === 0 ? walk.beginRound() || walk.deliver() : walk.deliver() || walk.beginRound()) return
     }
   }
 
-  next(found: readonly Next[]): number {
+  next(found: readonly StoredSuccessor[]): number {
     return this.#walk.next(found)
   }
 
   /** Quorums fail where they overlap least, so half of the groups avoid the last one. */
   #regroup(): void {
-    this.#walk.regroup(majorityOf, this.hunt.random.below(2) === 0)
+    this.#walk.regroup(majorityOf, this.context.random.below(2) === 0)
   }
 }

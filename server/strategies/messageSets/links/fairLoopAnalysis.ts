@@ -10,15 +10,15 @@ import { FairLabels } from '../../../engine/search/liveness/fairLabels.js'
 import { isOneValue, type ViolatingPaths } from '../../../engine/search/liveness/violatingPaths.js'
 import { headsIn } from '../../../engine/search/vectorPairs.js'
 import { ActionKind } from '../../../engine/semantics/index.js'
-import { type Configuration, noMessage } from './configurations.js'
+import { type LinkConfiguration, noMessage } from './configurations.js'
 import type { LinkGraph } from './linkGraph.js'
-import type { Edge, LinkState } from './linkStore.js'
+import type { LinkEdge, LinkState } from './linkStore.js'
 import type { Channel, LinkTable } from './links.js'
 
 /** A strongly connected component, or a part of one: its states, and the edges between them. */
 interface Component {
   readonly states: readonly LinkState[]
-  readonly edges: readonly Edge[]
+  readonly edges: readonly LinkEdge[]
 }
 
 /** What no violating run visits infinitely often, unless some message stays at the head of its link forever. */
@@ -30,14 +30,14 @@ interface Removal {
 
 /** The state once all unfinished steps end. Fairness treats what is deliverable there as already enabled. */
 interface AfterSteps {
-  readonly configuration: Configuration
+  readonly configuration: LinkConfiguration
   /** The first message that the rest of the step sends on each link. */
   readonly firstSent: readonly number[]
 }
 
-export class Recurrence {
+export class FairLoopAnalysis {
   readonly #labels: FairLabels
-  readonly #settled = new Map<Configuration, AfterSteps>()
+  readonly #afterStepsCache = new Map<LinkConfiguration, AfterSteps>()
 
   constructor(
     readonly graph: LinkGraph,
@@ -48,7 +48,7 @@ export class Recurrence {
   }
 
   /** Yields often. @param among the states in which the run must stay; those in which none can are deleted */
-  *mayStay(among: Set<LinkState>, forbidden: ViolatingPaths): Generator<void, boolean> {
+  *mayStayForever(among: Set<LinkState>, forbidden: ViolatingPaths): Generator<void, boolean> {
     const { graph } = this
     const { visiting = () => true, valueIn } = forbidden
     const isWanted: SetTest = (states) =>
@@ -87,9 +87,9 @@ export class Recurrence {
   *#mayStayInPart(part: readonly LinkState[], forbidden: ViolatingPaths): Generator<void, boolean> {
     const { removed } = this.graph
     const edges = part.flatMap(({ edges }) => edges!.filter((edge) => !removed.has(edge)))
-    const mayStay = yield* this.mayStay(new Set(part), forbidden)
+    const mayStayForever = yield* this.mayStayForever(new Set(part), forbidden)
     for (const edge of edges) removed.delete(edge)
-    return mayStay
+    return mayStayForever
   }
 
   /** Yields often. @returns `undefined` if no rule applies */
@@ -125,12 +125,12 @@ export class Recurrence {
       this.#afterSteps(state.configuration).firstSent.some((first) => {
         const { heads = [] } = state.network.find(({ channel }) => channel === table.channelOf(first)) ?? {}
         const possible = [first, ...heads.map(({ message }) => message)]
-        return possible.every((head) => this.#owesStrongly(state.configuration, head) && !delivered.has(head))
+        return possible.every((head) => this.#stronglyMustDeliver(state.configuration, head) && !delivered.has(head))
       })
     return (isFlowing: (channel: Channel) => boolean, areOpen: boolean): Component | undefined => {
       const flows = (message: number) => isFlowing(table.channelOf(message))
       const leaves = (message: number) => (areOpen && this.#mustArrive(message) ? delivered : taken).has(message)
-      const mayRecur = ({ move: { kind, message }, sent: own }: Edge): boolean => {
+      const mayRecur = ({ move: { kind, message }, sent: own }: LinkEdge): boolean => {
         // Rule 1: what is taken infinitely often is sent infinitely often, unless it is the notice of a break.
         const takes = message !== noMessage && kind !== ActionKind.duplicate
         if (takes && !sent.has(message) && !table.model.envelopes.all[message].isNotice) return false
@@ -155,21 +155,21 @@ export class Recurrence {
     for (const { configuration, network } of states)
       for (const { current } of network)
         for (const { message } of current.heads)
-          if (!waiting.has(message) && !this.#owes(configuration, message)) waiting.add(message)
+          if (!waiting.has(message) && !this.#mustDeliver(configuration, message)) waiting.add(message)
     return waiting
   }
 
   /** Whether a fair run may visit this state infinitely often while one copy of a message stays at its link's head. */
   #mayKeep({ configuration, network }: LinkState, head: number): boolean {
     const isHead = network.some(({ current }) => current.heads.some(({ message }) => message === head))
-    return isHead && !this.#owesStrongly(configuration, head)
+    return isHead && !this.#stronglyMustDeliver(configuration, head)
   }
 
-  #owesStrongly(configuration: Configuration, head: number): boolean {
-    return this.#labels.levelOfMessage(head) === 'strong' && this.#owes(configuration, head)
+  #stronglyMustDeliver(configuration: LinkConfiguration, head: number): boolean {
+    return this.#labels.levelOfMessage(head) === 'strong' && this.#mustDeliver(configuration, head)
   }
 
-  #owes(configuration: Configuration, message: number): boolean {
+  #mustDeliver(configuration: LinkConfiguration, message: number): boolean {
     const { graph } = this.graph.moveLabels
     const after = this.#afterSteps(configuration).configuration
     return this.#labels.levelOfMessage(message) !== 'none' && graph.accepts(after, message)
@@ -183,8 +183,8 @@ export class Recurrence {
     return this.#labels.levelOfMessage(message) === 'strong' && !mayStarve
   }
 
-  #afterSteps(configuration: Configuration): AfterSteps {
-    return getOrMake(this.#settled, configuration, () => {
+  #afterSteps(configuration: LinkConfiguration): AfterSteps {
+    return getOrMake(this.#afterStepsCache, configuration, () => {
       const { graph } = this.graph.moveLabels
       graph.load(configuration, noMessage)
       const { model, successors } = graph

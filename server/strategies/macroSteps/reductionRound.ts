@@ -11,26 +11,26 @@ import type { Reduction, ShownRun } from '../../engine/search/parts.js'
 import type { Search } from '../../engine/search/search.js'
 import { pairOf } from '../../engine/search/vectorPairs.js'
 import type { VectorPair } from '../../engine/semantics/index.js'
-import type { Assumed, Knowledge } from './knowledge.js'
-import { Scout } from './scout.js'
+import type { LocalKnowledge, RoundAssumptions } from './localKnowledge.js'
 import { MacroStepsRefused, type MacroTask } from './task.js'
+import { WarmUpWalks } from './warmUpWalks.js'
 
 /** To learn more, an invalidated round continues to `factor` times its states, and to at least `min` states. */
-const learning = { min: 20_000, factor: 3 }
+const overrun = { min: 20_000, factor: 3 }
 /** The assumptions are verified whenever the states have grown by this factor. */
-const verifiedAfter = 1.25
+const verifyGrowthFactor = 1.25
 /** A round that has grown the local graph by this fraction is tested for {@link Staleness}. */
-const staleAbove = 0.25
+const staleGrowthShare = 0.25
 /** If a smaller share of states can be reduced, the full search is faster, and another round is not worthwhile. */
 const minReducedShare = 0.25
 
-export const noRealRun = (property: string) =>
+export const noRealRunError = (property: string) =>
   new MacroStepsRefused('a run that they found cannot be repeated', property)
 
-export abstract class Round implements Reduction {
+export abstract class ReductionRound implements Reduction {
   readonly finishesLevels = true
   /** Round 0 only takes random walks. */
-  readonly #scout: Scout | undefined
+  readonly #warmUp: WarmUpWalks | undefined
   readonly #graphBefore: number
   readonly #staleness: Staleness
   /** The task's work, excluding this round's and that of the knowledge. */
@@ -41,24 +41,24 @@ export abstract class Round implements Reduction {
 
   constructor(
     readonly search: Search,
-    readonly knowledge: Knowledge,
-    readonly assumed: Assumed,
+    readonly knowledge: LocalKnowledge,
+    readonly assumed: RoundAssumptions,
     readonly task: MacroTask,
   ) {
-    this.#scout = knowledge.graph.round === 0 ? new Scout(knowledge) : undefined
+    this.#warmUp = knowledge.graph.round === 0 ? new WarmUpWalks(knowledge) : undefined
     this.#graphBefore = knowledge.graph.size
     this.#staleness = new Staleness(search, knowledge, assumed, (...args) => this.isSkipped(...args))
     this.#workBefore = task.work - knowledge.work
   }
 
   /** Number of results that the round has computed and cached, other than those about dead messages. */
-  protected abstract readonly answers: number
+  protected abstract readonly cachedResults: number
   /** Whether what is known now contradicts one of the round's assumptions. */
   protected abstract isRefuted(): boolean
   /** Whether a round with these assumptions would skip the state because of this node. */
-  protected abstract isSkipped(assumed: Assumed, state: VectorPair, node: number): boolean
+  protected abstract isSkipped(assumed: RoundAssumptions, state: VectorPair, node: number): boolean
   /** A cheaper estimate, for states of the warm-up walks: whether the reductions would save anything there. */
-  protected abstract saves(assumed: Assumed, state: VectorPair, node: number): boolean
+  protected abstract wouldSave(assumed: RoundAssumptions, state: VectorPair, node: number): boolean
   /** Turns the path to a finding into a real run. @returns `undefined` if there is none */
   protected abstract unfold(finding: Finding): ShownRun | undefined
   /** Throws a deferred refusal, which could not be thrown where it arose. */
@@ -91,19 +91,19 @@ export abstract class Round implements Reduction {
   /** Unfolds findings first: a limit may have ended the search in the middle of their level. */
   runTo({ property }: Finding): ShownRun {
     const lost = this.#unfoldFindings()
-    if (lost) throw noRealRun(lost)
+    if (lost) throw noRealRunError(lost)
     return this.knowledge.runs.get(property)!
   }
 
   advance(): boolean {
-    const scout = this.#scout
-    if (!scout) return false
-    if (!scout.advance()) return true
+    const warmUp = this.#warmUp
+    if (!warmUp) return false
+    if (!warmUp.advance()) return true
     this.throwRefusal()
-    this.task.work = this.#workBefore + scout.work
-    if (!scout.isDone) return true
+    this.task.work = this.#workBefore + warmUp.work
+    if (!warmUp.isDone) return true
     this.knowledge.endRound()
-    if (!this.task.isForced && this.#shareSavedIn(scout) < minReducedShare)
+    if (!this.task.isForced && this.#shareSavedIn(warmUp) < minReducedShare)
       throw new MacroStepsRefused('they would save few states')
     throw new Restart({ kind: 'round' })
   }
@@ -111,7 +111,7 @@ export abstract class Round implements Reduction {
   afterLevel(): void {
     const { search, task, knowledge, assumed } = this
     this.throwRefusal()
-    task.work = this.#workBefore + knowledge.work + search.generated + 30 * (this.answers + assumed.dead.size)
+    task.work = this.#workBefore + knowledge.work + search.generated + 30 * (this.cachedResults + assumed.dead.size)
     const lost = this.#unfoldFindings()
     if (!lost && (search.stopped || task.sought?.every((name) => knowledge.runs.has(name)))) {
       search.stopped = true
@@ -119,25 +119,25 @@ export abstract class Round implements Reduction {
     }
     const { size } = search.states
     const isLast = lost !== undefined || search.done
-    if (isLast || (this.#invalidatedAt === undefined && size >= verifiedAfter * this.#verifiedAt)) {
+    if (isLast || (this.#invalidatedAt === undefined && size >= verifyGrowthFactor * this.#verifiedAt)) {
       const isRefuted = this.isRefuted()
       if (isRefuted && isLast) this.#repeat()
-      if (lost) throw noRealRun(lost)
+      if (lost) throw noRealRunError(lost)
       if (!isRefuted) this.#verifiedAt = size
       if (isRefuted || (!isLast && this.#isStale())) this.#invalidatedAt = size
     }
-    if (!isLast && this.#invalidatedAt && size > Math.max(learning.min, learning.factor * this.#invalidatedAt))
+    if (!isLast && this.#invalidatedAt && size > Math.max(overrun.min, overrun.factor * this.#invalidatedAt))
       this.#repeat()
   }
 
-  #shareSavedIn({ samples }: Scout): number {
+  #shareSavedIn({ samples }: WarmUpWalks): number {
     const assumed = this.knowledge.assume()
-    const saves = (state: VectorPair) => state.network.some((_, node) => this.saves(assumed, state, node))
-    return (unlessFailing(() => samples.filter(saves).length) ?? 0) / Math.max(1, samples.length)
+    const wouldSave = (state: VectorPair) => state.network.some((_, node) => this.wouldSave(assumed, state, node))
+    return (unlessFailing(() => samples.filter(wouldSave).length) ?? 0) / Math.max(1, samples.length)
   }
 
   #isStale(): boolean {
-    const hasGrown = this.knowledge.graph.size > (1 + staleAbove) * this.#graphBefore
+    const hasGrown = this.knowledge.graph.size > (1 + staleGrowthShare) * this.#graphBefore
     return hasGrown && this.#staleness.measure() >= minReducedShare
   }
 
@@ -171,9 +171,9 @@ class Staleness {
 
   constructor(
     readonly search: Search,
-    readonly knowledge: Knowledge,
-    readonly assumed: Assumed,
-    readonly skips: (assumed: Assumed, state: VectorPair, node: number) => boolean,
+    readonly knowledge: LocalKnowledge,
+    readonly assumed: RoundAssumptions,
+    readonly skips: (assumed: RoundAssumptions, state: VectorPair, node: number) => boolean,
   ) {
     this.#hashes = new ValueHashes(search.model)
   }

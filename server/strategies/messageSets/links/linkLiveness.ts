@@ -13,14 +13,14 @@ import { type ViolatingPaths, violatingPathsOf } from '../../../engine/search/li
 import type { PendingGoalCuts } from '../../../engine/search/parts.js'
 import { isOfPathsIn } from '../../../engine/search/plan.js'
 import { Views } from '../../../engine/semantics/index.js'
+import { FairLoopAnalysis } from './fairLoopAnalysis.js'
 import type { LinkExpander } from './linkExpander.js'
 import { LinkGraph, MoveLabels } from './linkGraph.js'
-import { kept, type LinkState } from './linkStore.js'
-import { Recurrence } from './recurrence.js'
+import { type LinkState, representativeOf } from './linkStore.js'
 
 type PathProperty = Parameters<typeof violatingPathsOf>[0]
 
-export class LinkPaths {
+export class LinkLiveness {
   /** By property, as of the latest pass; see `Liveness.debts`. */
   readonly debts = new Map<string, PendingGoalCuts>()
   readonly #labels = new Map<string, MoveLabels>()
@@ -59,11 +59,14 @@ export class LinkPaths {
     const forbidden = this.#forbiddenBy(name, instance, () => {
       hasReadMessages = true
     })
-    const owing = yield* owingStates(store.all, forbidden)
-    if (forbidden.entered) this.#noteDebts(name, owing)
+    const pending = yield* pendingStates(store.all, forbidden)
+    if (forbidden.entered) this.#noteTruncatedGoals(name, pending)
     this.#finishedWork = this.work
     this.#graph = new LinkGraph(store.all, labels)
-    const mayStay = yield* new Recurrence(this.#graph, store.draft.table, fairness).mayStay(owing, forbidden)
+    const mayStay = yield* new FairLoopAnalysis(this.#graph, store.builder.table, fairness).mayStayForever(
+      pending,
+      forbidden,
+    )
     return mayStay || hasReadMessages
   }
 
@@ -81,7 +84,7 @@ export class LinkPaths {
         return value
       }
     const observer = model.observers.all.findIndex((each) => each.property === name && each.mayPend)
-    const starts = new Set(store.all.slice(0, store.starts.length).map((state) => kept(state).id))
+    const starts = new Set(store.all.slice(0, store.starts.length).map((state) => representativeOf(state).id))
     return violatingPathsOf(
       property,
       (predicate) => inState(new StatePredicate(name, views, predicate)),
@@ -95,14 +98,14 @@ export class LinkPaths {
   }
 
   /** Records the bounds that truncate a run with a pending goal. For a `forEach`, any instance counts. */
-  #noteDebts(name: string, owing: ReadonlySet<LinkState>): void {
+  #noteTruncatedGoals(name: string, pending: ReadonlySet<LinkState>): void {
     const { model, hasStartOutside } = this.expander.search
     const { timerBudgets } = model
     const debts = getOrMake(this.debts, name, () => ({
       isOutside: hasStartOutside && isOwedAtStart(model, name),
       timers: new Set<string>(),
     }))
-    for (const { configuration, edges } of owing) {
+    for (const { configuration, edges } of pending) {
       if (edges!.some(({ to }) => !to)) debts.isOutside = true
       for (const { timer } of timerBudgets.overdrawn(configuration.vector))
         debts.timers.add(timerBudgets.keyOf(timer.name))
@@ -111,19 +114,20 @@ export class LinkPaths {
 }
 
 /** Number of states between two yields. */
-const stride = 256
+const statesPerYield = 256
 
 /** The expanded states in which a violating path may stay, because the goal is pending there. */
-function* owingStates(all: readonly LinkState[], { among, entered }: ViolatingPaths): Generator<void, Set<LinkState>> {
-  const owing = new Set<LinkState>()
+function* pendingStates(all: readonly LinkState[], { among, entered }: ViolatingPaths): Generator<void, Set<LinkState>> {
+  const pending = new Set<LinkState>()
   for (const state of all) {
-    if (state.id % stride === 0) yield
-    if (state.edges && among(state.id) && (entered?.(state.id) ?? true)) owing.add(state)
+    if (state.id % statesPerYield === 0) yield
+    if (state.edges && among(state.id) && (entered?.(state.id) ?? true)) pending.add(state)
   }
   let count = 0
-  for (const { edges } of entered ? owing : []) {
-    if (++count % stride === 0) yield
-    for (const { to } of edges!) if (to && kept(to).edges && among(kept(to).id)) owing.add(kept(to))
+  for (const { edges } of entered ? pending : []) {
+    if (++count % statesPerYield === 0) yield
+    for (const { to } of edges!)
+      if (to && representativeOf(to).edges && among(representativeOf(to).id)) pending.add(representativeOf(to))
   }
-  return owing
+  return pending
 }

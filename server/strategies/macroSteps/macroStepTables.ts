@@ -10,19 +10,19 @@ import {
   type StateVectors,
   type VectorPair,
 } from '../../engine/semantics/index.js'
-import { questionOf } from './deadMessages.js'
-import type { Assumed, Knowledge } from './knowledge.js'
+import { deadQueryOf } from './deadMessages.js'
 import type { SmallStep } from './lazySteps.js'
+import type { LocalKnowledge, RoundAssumptions } from './localKnowledge.js'
 import { macroStepsIn } from './reducedSteps.js'
 
 /** The kinds of request that the core makes. */
-const asked = { macroSteps: 0, isDead: 1, forcedMove: 2, mayBeAnswered: 3, mayBeEager: 4 } as const
-const answer = { no: 1, yes: 2 } as const
+const coreRequest = { macroSteps: 0, isDead: 1, forcedMove: 2, mayBeAnswered: 3, mayBeEager: 4 } as const
+const coreAnswer = { no: 1, yes: 2 } as const
 /** Flags a forced move that only drops dead messages. */
-const isCleaning = 0x200
-const nodesOfKey = 512
+const dropsDeadFlag = 0x200
+const maxNodesInKey = 512
 
-export class MacroLists implements MacroStepCallbacks {
+export class MacroStepTables implements MacroStepCallbacks {
   /** Number of entries recorded. */
   size = 0
   /** The address of a memo table for each kind of request. */
@@ -30,19 +30,19 @@ export class MacroLists implements MacroStepCallbacks {
   readonly #projections: number
   /** By node: the core's number of each projection. */
   readonly #projectionNumbers: readonly Map<number, number>[]
-  readonly #shown: VectorPair
+  readonly #current: VectorPair
   #hasHarmless = false
 
   constructor(
-    readonly knowledge: Knowledge,
-    readonly assumed: Assumed,
+    readonly knowledge: LocalKnowledge,
+    readonly assumed: RoundAssumptions,
     readonly store: CoreStore,
   ) {
     const { memory, moves } = store
-    this.#memos = Object.values(asked).map(() => memory.createMemo())
+    this.#memos = Object.values(coreRequest).map(() => memory.createMemo())
     this.#projections = memory.createMemo()
     this.#projectionNumbers = knowledge.model.nodes.map(() => new Map())
-    this.#shown = copyOf(moves.successors)
+    this.#current = copyOf(moves.successors)
     const block = memory.allocateWords(this.#memos.length)
     memory.write(block, this.#memos)
     memory.set(field.macroSteps, block)
@@ -50,30 +50,30 @@ export class MacroLists implements MacroStepCallbacks {
   }
 
   fill(what: number, node: number, operand: number): number {
-    const { configuration, network } = this.#shown
+    const { configuration, network } = this.#current
     const { components } = this.store
     components.readShown(configuration, network)
     const local = components.number(node, configuration[node])
     const mailboxOf = (owner: number) => components.number(components.width + owner, network[owner])
     const environment = components.number(network.length, configuration[network.length])
-    const slice = [local, mailboxOf(node), environment * nodesOfKey + node] as const
-    const yesIf = (isTrue: boolean) => (isTrue ? answer.yes : answer.no)
+    const slice = [local, mailboxOf(node), environment * maxNodesInKey + node] as const
+    const yesIf = (isTrue: boolean) => (isTrue ? coreAnswer.yes : coreAnswer.no)
     const { lazy, dead, eager } = this.assumed
-    if (what === asked.macroSteps) this.#recordList(node, slice)
-    else if (what === asked.forcedMove) this.#remember(what, slice, this.#forcedMove(node))
-    else if (what === asked.mayBeEager)
-      this.#remember(what, [local, 0, slice[2]], yesIf(eager.isPossibleIn(lazy.sliceIn(this.#shown, node).config)))
-    else if (what === asked.isDead)
+    if (what === coreRequest.macroSteps) this.#recordList(node, slice)
+    else if (what === coreRequest.forcedMove) this.#remember(what, slice, this.#forcedMove(node))
+    else if (what === coreRequest.mayBeEager)
+      this.#remember(what, [local, 0, slice[2]], yesIf(eager.isPossibleIn(lazy.sliceIn(this.#current, node).config)))
+    else if (what === coreRequest.isDead)
       this.#remember(what, [local, operand, 0], yesIf(dead.isDead(configuration[node], operand)))
     else {
-      const key = [local, mailboxOf(operand), operand * nodesOfKey + node] as const
+      const key = [local, mailboxOf(operand), operand * maxNodesInKey + node] as const
       this.#remember(what, key, yesIf(eager.mayBeAnswered(configuration[node], network[operand])))
     }
     return 1
   }
 
   vectorsAfter(state: number, { a: node, b: local }: CodedAction): StateVectors {
-    const { configuration: locals, network } = copyOf(this.#shown)
+    const { configuration: locals, network } = copyOf(this.#current)
     this.store.read(state, locals, network)
     locals[node] = this.store.components.modelIdOf(node, local)
     return { configuration: this.store.configurations.intern(locals), locals, network }
@@ -103,24 +103,24 @@ export class MacroLists implements MacroStepCallbacks {
   #recordList(node: number, slice: readonly [number, number, number]): void {
     const { memory, moves } = this.store
     const answers = new Map<number, boolean>()
-    const steps = macroStepsIn(this.assumed, this.#shown, node, (question, isDead) => answers.set(question, isDead))
+    const steps = macroStepsIn(this.assumed, this.#current, node, (query, isDead) => answers.set(query, isDead))
     const words = [0, 0]
     for (const { last } of steps) this.#addMove(words, last)
     words[1] = 4 * words.length
     moves.addReceivers()
     if (!moves.hasRoom) return
-    const questions = [...answers]
+    const queries = [...answers]
     let link = 0
     let known = 0
-    for (let at = memory.core.memoGet(this.#memos[asked.macroSteps], ...slice); at !== 0; at = memory.at(link))
-      link = at + (questions[known++][1] ? 8 : 4)
-    const tree = questions
+    for (let at = memory.core.memoGet(this.#memos[coreRequest.macroSteps], ...slice); at !== 0; at = memory.at(link))
+      link = at + (queries[known++][1] ? 8 : 4)
+    const tree = queries
       .slice(known)
       .reduceRight(
-        (below, [question, isDead]) => this.#written([question + 1, isDead ? 0 : below, isDead ? below : 0]),
-        this.#written(words),
+        (below, [query, isDead]) => this.#allocate([query + 1, isDead ? 0 : below, isDead ? below : 0]),
+        this.#allocate(words),
       )
-    if (link === 0) this.#remember(asked.macroSteps, slice, tree)
+    if (link === 0) this.#remember(coreRequest.macroSteps, slice, tree)
     else {
       memory.publish(link, tree)
       this.size++
@@ -129,18 +129,18 @@ export class MacroLists implements MacroStepCallbacks {
 
   #forcedMove(node: number): number {
     const { lazy, dead, eager } = this.assumed
-    const slice = lazy.sliceIn(this.#shown, node)
-    const mailbox = dead.cleaned(slice.config, slice.mailbox)
+    const slice = lazy.sliceIn(this.#current, node)
+    const mailbox = dead.withoutDead(slice.config, slice.mailbox)
     const words: number[] = []
     if (mailbox !== slice.mailbox)
-      words.push(isCleaning, this.store.moves.numberOf(this.store.components.width + node, mailbox))
+      words.push(dropsDeadFlag, this.store.moves.numberOf(this.store.components.width + node, mailbox))
     else {
       const step = eager.stepFrom(slice)
-      if (!step) return answer.no
+      if (!step) return coreAnswer.no
       this.#addMove(words, step)
       this.store.moves.addReceivers()
     }
-    return this.#written(words)
+    return this.#allocate(words)
   }
 
   #addMove(words: number[], { move: { sent, observations, gate }, to: { config, mailbox } }: SmallStep): void {
@@ -149,10 +149,10 @@ export class MacroLists implements MacroStepCallbacks {
     // Step properties cannot read the action, so any kind without a second operand will do.
     words.push(ActionKind.restart | (sent.length << 16), moves.numberOf(components.width + node, mailbox), gate)
     words.push(moves.numberOf(node, local), moves.numberOf(components.nodes, environment), observations)
-    for (const envelope of sent) words.push(questionOf(envelope, config))
+    for (const envelope of sent) words.push(deadQueryOf(envelope, config))
   }
 
-  #written(words: readonly number[]): number {
+  #allocate(words: readonly number[]): number {
     const address = this.store.memory.allocateWords(words.length)
     this.store.memory.write(address, words)
     return address

@@ -17,20 +17,20 @@ import {
   stepsFrom,
   type VectorPair,
 } from '../../engine/semantics/index.js'
-import type { Assumed } from './knowledge.js'
 import type { SmallStep } from './lazySteps.js'
-import type { MacroLists } from './macroLists.js'
+import type { RoundAssumptions } from './localKnowledge.js'
+import type { MacroStepTables } from './macroStepTables.js'
 import { hasDeadMessage, hasForcedMove, reducedSuccessors } from './reducedSteps.js'
-import { Round } from './round.js'
+import { ReductionRound } from './reductionRound.js'
 import type { MacroTask } from './task.js'
 
-export class MacroSteps extends Round {
+export class MacroStepRound extends ReductionRound {
   constructor(
     search: Search,
-    readonly lists: MacroLists,
+    readonly tables: MacroStepTables,
     task: MacroTask,
   ) {
-    super(search, lists.knowledge, lists.assumed, task)
+    super(search, tables.knowledge, tables.assumed, task)
   }
 
   noteBound({ configuration }: VectorPair): void {
@@ -50,8 +50,8 @@ export class MacroSteps extends Round {
     this.knowledge.reads.noteStep(before.configuration, after.configuration)
   }
 
-  protected get answers(): number {
-    return this.lists.size
+  protected get cachedResults(): number {
+    return this.tables.size
   }
 
   protected isRefuted(): boolean {
@@ -61,7 +61,7 @@ export class MacroSteps extends Round {
 
   protected readonly isSkipped = hasForcedMove
 
-  protected saves(assumed: Assumed, state: VectorPair, node: number): boolean {
+  protected wouldSave(assumed: RoundAssumptions, state: VectorPair, node: number): boolean {
     const { lazy, eager } = assumed
     const slice = lazy.sliceIn(state, node)
     if (hasDeadMessage(assumed, state, node) || eager.stepFrom(slice)) return true
@@ -82,7 +82,7 @@ export class MacroSteps extends Round {
 // Turns a path of macro steps into a real run.
 
 /** @returns `undefined` if no real run follows the path, as when a message was wrongly dropped from a fifo channel */
-function unfold(search: Search, assumed: Assumed, finding: Finding): ShownRun | undefined {
+function unfold(search: Search, assumed: RoundAssumptions, finding: Finding): ShownRun | undefined {
   const { symmetry } = assumed.lazy.moves
   const [isStart, ...others] = pathTo(search.states, finding.state)
     .map((state) => pairOf(search, state))
@@ -90,7 +90,7 @@ function unfold(search: Search, assumed: Assumed, finding: Finding): ShownRun | 
   const successors = new Successors(search.model)
   successors.initialiseAt(() => isStart(successors))
   const start = copyOf(successors)
-  if (others.length === 0 && !finding.last) return runOf(unfolded(search), [start], finding)
+  if (others.length === 0 && !finding.last) return runOf(unfoldedRunContext(search), [start], finding)
   const steps: SmallStep[] = []
   let state = start
   for (const isNext of others) {
@@ -106,7 +106,7 @@ function unfold(search: Search, assumed: Assumed, finding: Finding): ShownRun | 
   return undefined
 }
 
-const unfolded = ({ model, limits }: Search) => ({ model, limits, shortest: false })
+const unfoldedRunContext = ({ model, limits }: Search) => ({ model, limits, shortest: false })
 
 /** Follows the steps up to the first one that decides the property. */
 function runAlong(
@@ -121,9 +121,9 @@ function runAlong(
     const judged = endings.judge(endings.numbered(states.at(-1)!), next.action, next)
     if (!judged) break
     if (judged === 'decides' && endings.test.property.decidedBy === 'step')
-      return runOf(unfolded(search), states, { property, last: next.action })
+      return runOf(unfoldedRunContext(search), states, { property, last: next.action })
     states.push(next)
-    if (judged === 'decides') return runOf(unfolded(search), states, { property })
+    if (judged === 'decides') return runOf(unfoldedRunContext(search), states, { property })
   }
   return undefined
 }

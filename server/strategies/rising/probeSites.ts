@@ -20,7 +20,7 @@ type Named<T> = readonly [name: string, of: T]
 
 const recentPairs = 1 << 13
 
-export class Occasions {
+export class ProbeSites {
   /** `within`, the conditions of inputs, and the functions that properties have of a state. */
   readonly functions: readonly Named<StateFunction>[]
   /** Predicates of `step` properties. */
@@ -63,7 +63,7 @@ export class Occasions {
       if (this.#recent[place] === local && this.#recent[place + 1] === network[node]) continue
       if (!localStates.all[local].up && !this.#mayStart(node, state)) continue
       const machine = this.#machineOf(local)
-      this.#causes(local, network[node], (cause, number) => {
+      this.#forEachTrigger(local, network[node], (cause, number) => {
         if (this.#known.get(machine, number) >= 0) return
         this.#known.add(machine, number, 0)
         visit(local, cause)
@@ -102,7 +102,7 @@ export class Occasions {
   }
 
   /** Visits everything that can trigger a step of a node. @param visit also gets a unique id of the trigger */
-  #causes(local: number, mailbox: number, visit: (cause: Cause, number: number) => void): void {
+  #forEachTrigger(local: number, mailbox: number, visit: (cause: Cause, number: number) => void): void {
     const { localStates, mailboxes, envelopes, inputs, nodes, protocol, values, queues } = this.model
     const { up, timers, node } = localStates.all[local]
     if (!up) {

@@ -18,15 +18,15 @@ import {
   statesText,
   type VectorPair,
 } from '../../engine/semantics/index.js'
-import { Occasions } from './occasions.js'
-import { OtherNumbers } from './otherNumbers.js'
-import { dependenceOnAge, type Trial } from './shortHorizon.js'
+import { ProbeSites } from './probeSites.js'
+import { ShiftValues } from './shiftValues.js'
+import { dependenceOnAge, type RerunnableCode } from './shortHorizon.js'
 
 /** Thrown if a machine or property does more with growing numbers than raise and compare them. */
 export class GrowingRefused extends ProtocolError {
   constructor(
     { name, growing }: Protocol,
-    readonly facts: Misfit,
+    readonly facts: ShiftDependence,
   ) {
     super(
       `"${name}": \`growing\` does not fit ${listed(growing!.keys)}: ${facts.what}. Numbers that only grow start at 1, are only ` +
@@ -36,7 +36,7 @@ export class GrowingRefused extends ProtocolError {
   }
 }
 
-export interface Misfit {
+export interface ShiftDependence {
   /** A clause that describes the behaviour which depends on the size of the numbers. */
   readonly what: string
   /** The property or condition that shows this behaviour. */
@@ -50,25 +50,25 @@ export interface Misfit {
 }
 
 /** A step or a function that behaves differently after a displacement. */
-interface Culprit extends Pick<Misfit, 'property' | 'copiedTo'> {
+interface DependentCode extends Pick<ShiftDependence, 'property' | 'copiedTo'> {
   readonly subject: string
   /** What it does differently, as a verb phrase. */
   readonly does: string
 }
 
 /** A shift so large that any number which moves by exactly this much must derive from a growing number. */
-const far = 2 ** 20
+const largeShift = 2 ** 20
 
 /**
  * Number of displacements tried for a step, or a function of the state, that resembles an earlier one: `earlyTries` at
  * first, and `lateTries` after {@link maxTries}.
  */
-const some = { steps: 16, functions: 2 }
-const few = { steps: 2, functions: 1 }
+const earlyTries = { steps: 16, functions: 2 }
+const lateTries = { steps: 2, functions: 1 }
 /** After this many tries, even new kinds of steps and states get only a few displacements. Tests lower it. */
 export const maxTries = { steps: 40_000, functions: 10_000 }
 /** After {@link maxTries}, only every 8th transition is tried. */
-const sampled = 8
+const transitionSampling = 8
 
 const toZero: Displacement = (number) => -number
 const unmoved: Displacement = () => 0
@@ -77,12 +77,12 @@ const unmoved: Displacement = () => 0
  * Skips the reruns of code that reads no time or growing number. It still consumes its displacements, because the ids
  * of observer states, which checkpoints store, depend on the later ones.
  */
-function* unlessBlind(isBlind: boolean, displacements: Iterable<Displacement>): Iterable<Displacement> {
-  for (const by of displacements) if (!isBlind) yield by
+function* unlessIndependent(readsNoNumbers: boolean, displacements: Iterable<Displacement>): Iterable<Displacement> {
+  for (const by of displacements) if (!readsNoNumbers) yield by
 }
 
 /** Views that also record whether a function has ever read a clock. */
-class WatchedViews extends RoleViews {
+class ClockWatchingViews extends RoleViews {
   isClockRead = false
 
   protected override clockOf(local: number): number {
@@ -91,16 +91,16 @@ class WatchedViews extends RoleViews {
   }
 }
 
-export class Invariance {
+export class ShiftInvariance {
   readonly #tried = { steps: 0, functions: 0, stepsAndCuts: 0 }
   /** Number of transitions since {@link maxTries}. */
   #skipped = 0
   readonly #relative: Relative
   readonly #numbers: MovableNumbers
-  readonly #others: OtherNumbers
+  readonly #shiftValues: ShiftValues
   readonly #steps: DisplacedSteps
-  readonly #views: WatchedViews
-  readonly #occasions: Occasions
+  readonly #views: ClockWatchingViews
+  readonly #sites: ProbeSites
   readonly #speculation = new Speculation()
   readonly #erasedLocals: string[] = []
   /** Kinds of steps and states already tried with all displacements. A kind ignores times, growing numbers and ids. */
@@ -116,11 +116,11 @@ export class Invariance {
   ) {
     this.#relative = model.relative!
     this.#numbers = this.#relative.parts.numbers
-    this.#others = new OtherNumbers(model)
+    this.#shiftValues = new ShiftValues(model)
     this.#steps = new DisplacedSteps(model, this.#numbers)
-    this.#views = new WatchedViews(model)
+    this.#views = new ClockWatchingViews(model)
     this.#observed = model.observers.all.map(() => new PairMemo())
-    this.#occasions = new Occasions(model)
+    this.#sites = new ProbeSites(model)
     this.#verifyConstants()
   }
 
@@ -134,9 +134,9 @@ export class Invariance {
     }
   }
 
-  #fail(misfit: Misfit): never {
+  #fail(dependence: ShiftDependence): never {
     const { protocol, times } = this.model
-    throw times ? new Restart({ kind: 'dates' }) : new GrowingRefused(protocol, misfit)
+    throw times ? new Restart({ kind: 'dates' }) : new GrowingRefused(protocol, dependence)
   }
 
   /** Fails if a function has read the messages, although states with different dead letters count as one. */
@@ -152,7 +152,11 @@ export class Invariance {
   }
 
   /** Fails if code behaves differently after one of the displacements. */
-  #verify(trial: Trial, displacements: Iterable<Displacement>, describe: (by: Displacement) => Culprit): void {
+  #verify(
+    trial: RerunnableCode,
+    displacements: Iterable<Displacement>,
+    describe: (by: Displacement) => DependentCode,
+  ): void {
     try {
       const by = this.#speculation.find(displacements, trial.differs)
       if (!by) return
@@ -176,29 +180,29 @@ export class Invariance {
    * @throws Restart, or ProtocolError
    */
   compare(state: VectorPair, number: number): void {
-    this.#occasions.newSteps(state, (local, cause) => this.#compareStep(local, cause))
-    if (this.#occasions.functions.length > 0 && !this.#settled[number]) this.#compareFunctions(state, number)
+    this.#sites.newSteps(state, (local, cause) => this.#compareStep(local, cause))
+    if (this.#sites.functions.length > 0 && !this.#settled[number]) this.#compareFunctions(state, number)
   }
 
   #compareStep(local: number, cause: Cause): void {
     const { parts } = this.#relative
-    const event = this.#occasions.eventOf(local, cause)
+    const event = this.#sites.eventOf(local, cause)
     const own = [...parts.ofLocal(local), ...this.#numbers.in(event)]
     const reads = clockReads()
     const expected = this.#speculation.calibrate(() => this.#steps.run(local, cause))
-    const hasNone = !this.#remembers(local) && clockReads() === reads && this.#numbers.in(expected).length === 0
+    const hasNone = !this.#holdsNumbers(local) && clockReads() === reads && this.#numbers.in(expected).length === 0
     if (hasNone && this.#numbers.in(event).length === 0) return
-    const isBlind = hasNone && typeof cause === 'object' && !this.#steps.readsNumbersOf(local, cause)
-    const displacements = this.#tries('steps', () => `${this.#erased(local)} ${this.#erasedText(event)}`, own)
+    const readsNoNumbers = hasNone && typeof cause === 'object' && !this.#steps.readsNumbersOf(local, cause)
+    const displacements = this.#shiftsToTry('steps', () => `${this.#erased(local)} ${this.#erasedText(event)}`, own)
     this.#verify(
       {
         own,
         differs: (by) => !this.#numbers.isMoved(expected, this.#steps.run(local, cause, by), by),
         run: (numbers, by) => new DisplacedSteps(this.model, numbers).take(local, cause, by),
       },
-      unlessBlind(isBlind, displacements),
+      unlessIndependent(readsNoNumbers, displacements),
       () => ({
-        subject: `${this.#occasion(local, cause)}, the machine`,
+        subject: `${this.#describeStep(local, cause)}, the machine`,
         does: 'does something else',
         copiedTo: this.#relative.gaps && this.#keysThatFollow(local, cause, expected),
       }),
@@ -208,7 +212,7 @@ export class Invariance {
 
   /** The keys in a step's result whose numbers shift along with the growing numbers. */
   #keysThatFollow(local: number, cause: Cause, expected: unknown): string[] {
-    const distance = far * (this.model.protocol.growing!.period ?? 1)
+    const distance = largeShift * (this.model.protocol.growing!.period ?? 1)
     const moved = this.#speculation.run(() => this.#steps.run(local, cause, () => distance))
     const before = largestByKey(this.model, expected)
     return [...largestByKey(this.model, moved)].flatMap(([key, number]) =>
@@ -217,12 +221,12 @@ export class Invariance {
   }
 
   /** Whether a local state holds a time or a growing number, other than its clock. */
-  #remembers(local: number): boolean {
+  #holdsNumbers(local: number): boolean {
     const { parts } = this.#relative
     return parts.ofLocal(local).length > (parts.hasClocks ? 1 : 0)
   }
 
-  #occasion(local: number, cause: Cause): string {
+  #describeStep(local: number, cause: Cause): string {
     const { node, chart, timers } = this.model.localStates.all[local]
     const { id } = this.model.nodes[node]
     if (cause === 'restart') return `when ${id} starts again`
@@ -261,16 +265,16 @@ export class Invariance {
    * @param kindOf returns the text of the step or state, with times, growing numbers and node ids erased
    * @param own all times or growing numbers that the code can see
    */
-  *#tries(of: 'steps' | 'functions', kindOf: () => string, own: readonly number[]): Iterable<Displacement> {
-    const ways = this.#others.waysOf(own, 0)
+  *#shiftsToTry(of: 'steps' | 'functions', kindOf: () => string, own: readonly number[]): Iterable<Displacement> {
+    const shifts = this.#shiftValues.shiftsOf(own, 0)
     const isEarly = this.#tried[of] < maxTries[of]
     // A comparison that fails between 15 and 16 shows only in a step that has two different numbers.
-    const spread = this.model.times ? ways.ages.length : `${new Set(own).size} ${ways.ages.length}`
+    const spread = this.model.times ? shifts.ages.length : `${new Set(own).size} ${shifts.ages.length}`
     const kind = isEarly ? `${spread} ${kindOf()}` : ''
     const isNew = isEarly && !this.#kinds.has(kind)
     if (isNew) this.#kinds.add(kind)
-    const count = (isEarly ? some : few)[of]
-    for (const by of isNew ? this.#others.every(ways) : this.#others.some(count, ways)) {
+    const count = (isEarly ? earlyTries : lateTries)[of]
+    for (const by of isNew ? this.#shiftValues.every(shifts) : this.#shiftValues.some(count, shifts)) {
       this.#tried[of]++
       yield by
     }
@@ -278,14 +282,14 @@ export class Invariance {
 
   /**
    * Yields all shifts for a new kind of transition or excluded state. These have their own count and do not advance the
-   * rotation, so that they do not change the shifts of {@link #tries}.
+   * rotation, so that they do not change the shifts of {@link #shiftsToTry}.
    */
-  *#triesIfNew(kindOf: () => string, own: readonly number[], now: number): Iterable<Displacement> {
+  *#shiftsIfNew(kindOf: () => string, own: readonly number[], now: number): Iterable<Displacement> {
     if (this.#tried.stepsAndCuts >= maxTries.functions) return
     const kind = `${this.#relative.gaps?.among(own).length} ${kindOf()}`
     if (this.#kinds.has(kind)) return
     this.#kinds.add(kind)
-    for (const by of this.#others.every(this.#others.waysOf(own, now))) {
+    for (const by of this.#shiftValues.every(this.#shiftValues.shiftsOf(own, now))) {
       this.#tried.stepsAndCuts++
       yield by
     }
@@ -303,7 +307,7 @@ export class Invariance {
     const valuesAt = (by: Displacement, numbers: MovableNumbers) => [
       this.#valueOf('within', () => Boolean(within(displacedView(this.#viewOf(state), numbers, by) as never))),
     ]
-    const displacements = this.#triesIfNew(() => `cut ${this.#erasedNodes(state)}`, own, this.#relative.now(state))
+    const displacements = this.#shiftsIfNew(() => `cut ${this.#erasedNodes(state)}`, own, this.#relative.now(state))
     this.#compareValues([['within']], own, valuesAt(unmoved, this.#numbers), valuesAt, displacements)
   }
 
@@ -314,10 +318,10 @@ export class Invariance {
     const { networkRead, isClockRead, unread } = this.#views
     this.#settled[number] = !networkRead
     const { nodes, mailboxes } = this.model
-    const isBlind =
+    const readsNoNumbers =
       !networkRead &&
       !isClockRead &&
-      nodes.every(({ role }, node) => unread.has(role) || !this.#remembers(state.configuration[node]))
+      nodes.every(({ role }, node) => unread.has(role) || !this.#holdsNumbers(state.configuration[node]))
     const kind = () =>
       nodes.map((_, node) => {
         const messages = networkRead ? mailboxes.count(state.network[node]) : 0
@@ -325,11 +329,11 @@ export class Invariance {
       })
     const own = this.#relative.parts.ofState(state)
     const valuesAt = (by: Displacement, numbers: MovableNumbers) => this.#valuesIn(displacedView(view, numbers, by))
-    const displacements = unlessBlind(
-      isBlind,
-      this.#tries('functions', () => kind().join(), own),
+    const displacements = unlessIndependent(
+      readsNoNumbers,
+      this.#shiftsToTry('functions', () => kind().join(), own),
     )
-    this.#compareValues(this.#occasions.functions, own, expected, valuesAt, displacements)
+    this.#compareValues(this.#sites.functions, own, expected, valuesAt, displacements)
   }
 
   /** @param valuesAt the values of the functions after a displacement, in the order of `expected` */
@@ -354,29 +358,32 @@ export class Invariance {
   }
 
   #valuesIn(view: object): unknown[] {
-    return this.#occasions.functions.map(([name, of]) => this.#valueOf(name, () => of(view as never)))
+    return this.#sites.functions.map(([name, of]) => this.#valueOf(name, () => of(view as never)))
   }
 
   /** Verifies that `step` properties are unaffected by shifted numbers. @throws Restart, or ProtocolError */
   compareTransition(before: VectorPair, after: VectorPair, action: Action): void {
-    if (this.#occasions.transitions.length === 0) return
-    if (this.#tried.functions >= maxTries.functions && ++this.#skipped % sampled !== 0) return
+    if (this.#sites.transitions.length === 0) return
+    if (this.#tried.functions >= maxTries.functions && ++this.#skipped % transitionSampling !== 0) return
     const [was, is] = [this.#viewOf(before), this.#viewOf(after)]
     const valuesAt = (by: Displacement, numbers: MovableNumbers) => {
       const [from, to] = [was, is].map((view) => displacedView(view, numbers, by) as never)
-      return this.#occasions.transitions.map(([name, of]) =>
+      return this.#sites.transitions.map(([name, of]) =>
         this.#valueOf(name, () => of(from, to, numbers.moved(action, by))),
       )
     }
     const { parts } = this.#relative
     const own = [...new Set([...parts.ofState(before), ...parts.ofState(after)])]
     const now = this.#relative.now(before)
-    const ways = this.#others.waysOf(own, now)
+    const shifts = this.#shiftValues.shiftsOf(own, now)
     const expected = valuesAt(unmoved, this.#numbers)
-    this.#tried.functions += some.functions
+    this.#tried.functions += earlyTries.functions
     const kind = () => `${this.#erasedNodes(before)} ${action.type} ${this.#erasedNodes(after)}`
-    for (const displacements of [this.#others.some(some.functions, ways), this.#triesIfNew(kind, own, now)])
-      this.#compareValues(this.#occasions.transitions, own, expected, valuesAt, displacements)
+    for (const displacements of [
+      this.#shiftValues.some(earlyTries.functions, shifts),
+      this.#shiftsIfNew(kind, own, now),
+    ])
+      this.#compareValues(this.#sites.transitions, own, expected, valuesAt, displacements)
   }
 
   /**
@@ -406,15 +413,15 @@ export class Invariance {
         return parts.observer(index, after, by) !== there || violates(after) !== violates(there)
       }
       const { property } = observers.all[index]
-      const culprit = { subject: `"${property}"`, does: 'judges otherwise', property }
-      this.#verify({ own, differs }, this.#tries('steps', kind, own), () => culprit)
+      const dependent = { subject: `"${property}"`, does: 'judges otherwise', property }
+      this.#verify({ own, differs }, this.#shiftsToTry('steps', kind, own), () => dependent)
       this.#verifyRises(own, parts.ofObserver(index, after), property)
     }
   }
 
   /** The result of one of the author's functions, interned so that `===` compares it. */
   #valueOf(name: string, run: () => unknown): unknown {
-    const value = this.#occasions.outcomeOf(name, run)
+    const value = this.#sites.outcomeOf(name, run)
     return typeof value === 'object' && value !== null ? this.model.values.of(value) : value
   }
 

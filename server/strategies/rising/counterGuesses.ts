@@ -3,17 +3,17 @@ import type { Protocol } from '../../../protocols/model/index.js'
 import type { RisingCounters } from '../../engine/search/growth/growthFindings.js'
 import { mayIgnoreDeadLetters } from '../../engine/search/reductions/dropping.js'
 import type { Counters } from '../../engine/semantics/index.js'
-import type { GrowingRefused } from './invariance.js'
+import type { GrowingRefused } from './shiftInvariance.js'
 
 /** Gaps between counters of at least this width are treated alike. It doubles whenever a search is inconclusive. */
-const widths = { first: 4, last: 32 }
+const gapWidths = { first: 4, last: 32 }
 
-export class Guesses {
+export class CounterGuesses {
   #keys: readonly string[]
-  #width = widths.first
+  #width = gapWidths.first
   #ignoresDeadLetters: boolean
   /** The remaining candidates for `period` and `countsFromZero`, the current one first. */
-  readonly #kinds: Omit<Counters, 'keys'>[]
+  readonly #candidates: Omit<Counters, 'keys'>[]
 
   constructor(
     readonly protocol: Protocol,
@@ -28,7 +28,7 @@ export class Guesses {
       undefined,
       ...Object.values(protocol.nodes).flatMap(({ count = 1 }) => (count > 1 ? count : [])),
     ])
-    this.#kinds = protocol.growing
+    this.#candidates = protocol.growing
       ? [{ period: protocol.growing.period }]
       : [...periods].flatMap((period) => zeros.map((countsFromZero) => ({ period, countsFromZero })))
   }
@@ -39,7 +39,7 @@ export class Guesses {
     const ignoresDeadLetters = this.#ignoresDeadLetters
     return {
       keys: this.#keys,
-      ...this.#kinds[0],
+      ...this.#candidates[0],
       gaps,
       ignoresDeadLetters,
       ...(!this.protocol.growing && { guess: {} }),
@@ -49,7 +49,7 @@ export class Guesses {
   /** Doubles the gap width. @returns `false` if that exceeds the maximum */
   widen(): boolean {
     this.#width *= 2
-    return this.#width <= widths.last
+    return this.#width <= gapWidths.last
   }
 
   /** Stops ignoring dead letters. @returns `false` if they were already kept */
@@ -60,7 +60,7 @@ export class Guesses {
   }
 
   /** Adjusts the guess to a refusal, say by adding keys that counters are copied to. @returns whether it could */
-  mend({ copiedTo = [], isAboutGap = false, needsDeadLetters }: GrowingRefused['facts']): boolean {
+  adjustTo({ copiedTo = [], isAboutGap = false, needsDeadLetters }: GrowingRefused['facts']): boolean {
     if (needsDeadLetters) return this.keepDeadLetters()
     const more = copiedTo.filter((key) => !this.#keys.includes(key))
     this.#keys = [...this.#keys, ...more].sort()
@@ -69,8 +69,8 @@ export class Guesses {
 
   /** Moves on to the next candidate. @returns `false` if none is left */
   reject(): boolean {
-    this.#width = widths.first
-    this.#kinds.shift()
-    return this.#kinds.length > 0
+    this.#width = gapWidths.first
+    this.#candidates.shift()
+    return this.#candidates.length > 0
   }
 }

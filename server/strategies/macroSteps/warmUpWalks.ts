@@ -6,35 +6,35 @@ import { TupleTree } from '../../engine/interning/index.js'
 import { Judge } from '../../engine/properties/index.js'
 import { Random } from '../../engine/search/random.js'
 import { copyOf, Successors, type VectorPair } from '../../engine/semantics/index.js'
-import type { Assumed, Knowledge } from './knowledge.js'
 import type { SmallStep } from './lazySteps.js'
+import type { LocalKnowledge, RoundAssumptions } from './localKnowledge.js'
 import { applyStep } from './reducedSteps.js'
 
-const maxSteps = 50
+const maxStepsPerWalk = 50
 /** The walks end after `maxIdleWalks` in a row have learnt nothing, or after `maxWork`. */
-export const scouting = { patience: 300, maxWork: 15_000_000 }
+export const warmUpLimits = { maxIdleWalks: 300, maxWork: 15_000_000 }
 /** Probabilities that a walk considers steps that spend a budget. Small ones make faults and inputs come late. */
-const hastes = [1, 0.3, 0.1, 0.03]
+const budgetStepProbabilities = [1, 0.3, 0.1, 0.03]
 const maxSamples = 200
 
-export class Scout {
+export class WarmUpWalks {
   /** A uniform sample of the walks' states, with all their messages. */
   readonly samples: VectorPair[] = []
   #steps = 0
-  readonly #assumed: Assumed
+  readonly #assumed: RoundAssumptions
   readonly #successors: Successors
   readonly #bound: Judge
   readonly #configurations: TupleTree
   readonly #random = new Random(1)
   readonly #starts = new Map<number, VectorPair>()
-  readonly #fruitful: VectorPair[] = []
+  readonly #productiveStates: VectorPair[] = []
   readonly #unexplored: { readonly state: VectorPair; readonly step: SmallStep }[] = []
   #walks = 0
   #idleWalks = 0
   /** The current walk, and the size of the graph when it began. */
   #current: { readonly steps: Iterator<void>; readonly size: number } | undefined
 
-  constructor(readonly knowledge: Knowledge) {
+  constructor(readonly knowledge: LocalKnowledge) {
     const { model } = knowledge
     this.#assumed = knowledge.assume()
     this.#successors = new Successors(model)
@@ -48,13 +48,16 @@ export class Scout {
   }
 
   get isDone(): boolean {
-    return this.#idleWalks >= scouting.patience || this.work > scouting.maxWork
+    return this.#idleWalks >= warmUpLimits.maxIdleWalks || this.work > warmUpLimits.maxWork
   }
 
   /** Takes one step of a walk. @returns whether that walk has ended */
   advance(): boolean {
     const { graph } = this.knowledge
-    this.#current ??= { steps: this.#walk(hastes[this.#walks++ % hastes.length]), size: graph.size }
+    this.#current ??= {
+      steps: this.#walk(budgetStepProbabilities[this.#walks++ % budgetStepProbabilities.length]),
+      size: graph.size,
+    }
     const { steps, size } = this.#current
     // Ignore errors: the search reports one if it reaches it.
     if (unlessThrown(() => steps.next().done, ProtocolError) === false) return false
@@ -67,9 +70,10 @@ export class Scout {
   #nextStart(): VectorPair {
     const [successors, random] = [this.#successors, this.#random]
     for (let next = this.#unexplored.pop(); next; next = this.#unexplored.pop()) {
-      if (!next.step.to.config.own) return this.#after(next.state, next.step)
+      if (!next.step.to.config.ownMoves) return this.#after(next.state, next.step)
     }
-    if (this.#fruitful.length > 0 && random.below(4) > 0) return this.#fruitful[random.below(this.#fruitful.length)]
+    if (this.#productiveStates.length > 0 && random.below(4) > 0)
+      return this.#productiveStates[random.below(this.#productiveStates.length)]
     const start = successors.starts[random.below(successors.starts.length)]
     return getOrMake(this.#starts, start, () => {
       successors.initialise(start)
@@ -77,19 +81,19 @@ export class Scout {
     })
   }
 
-  *#walk(haste: number): Generator<void, void> {
+  *#walk(budgetStepProbability: number): Generator<void, void> {
     const { moves } = this.knowledge
     let state = this.#nextStart()
     if (!this.#admits(state)) return
-    for (let count = 0; count < maxSteps; count++, yield) {
+    for (let count = 0; count < maxStepsPerWalk; count++, yield) {
       const { size } = moves
       const steps = this.#stepsIn(state)
       if (moves.size > size) {
-        this.#fruitful.push(state)
-        for (const step of steps) if (!step.to.config.own) this.#unexplored.push({ state, step })
+        this.#productiveStates.push(state)
+        for (const step of steps) if (!step.to.config.ownMoves) this.#unexplored.push({ state, step })
       }
       const free = steps.filter(({ to }) => to.config.environment === state.configuration[state.network.length])
-      const options = free.length > 0 && this.#random.unit() >= haste ? free : steps
+      const options = free.length > 0 && this.#random.unit() >= budgetStepProbability ? free : steps
       if (options.length === 0) return
       const index = this.#random.below(++this.#steps)
       if (this.samples.length < maxSamples) this.samples.push(state)
@@ -124,7 +128,7 @@ export class Scout {
     const isInside =
       !model.protocol.within || this.#bound.inside(this.#configurations.intern(configuration), configuration, network)
     reads.noteState(configuration)
-    reads.renew()
+    reads.extendProjections()
     return isInside
   }
 }

@@ -19,22 +19,22 @@ import {
 } from '../../../engine/semantics/index.js'
 import { equalLies } from '../deviations/disturbances.js'
 import { GroupWalk } from './groupWalk.js'
-import type { Member, MemberContext, Next } from './member.js'
+import type { StoredSuccessor, Walker, WalkerContext } from './walker.js'
 
 /** Drawn for each run: how often it targets each node, how many lies it tries each time, its share of normal steps. */
-const draws = { moves: [4, 6, 12], trials: [10, 10, 20, 40], ordinary: [0, 0, 0.3, 0.6, 0.8] }
+const runParameters = { moves: [4, 6, 12], trials: [10, 10, 20, 40], ordinary: [0, 0, 0.3, 0.6, 0.8] }
 
 const minTimeouts = 2
 
 /** Steps taken tentatively. Their states are neither stored nor checked. */
-interface Trial {
+interface LieTrial {
   readonly actions: readonly CodedAction[]
   readonly end: VectorPair
   /** Whether a correct node has sent or emitted something, or changed its control state. */
   readonly hasReaction: boolean
 }
 
-export class Persuasion implements Member {
+export class ByzantineWalker implements Walker {
   readonly name = 'lies with an effect'
   readonly #receivers: readonly number[]
   readonly #walk: GroupWalk
@@ -44,20 +44,20 @@ export class Persuasion implements Member {
   /** By node: the envelope that it last sent or received. */
   #latest: (number | undefined)[] = []
 
-  constructor(readonly hunt: MemberContext) {
-    this.#receivers = [...new Set(hunt.model.lies.map(({ to }) => to))]
-    this.#walk = new GroupWalk(hunt)
+  constructor(readonly context: WalkerContext) {
+    this.#receivers = [...new Set(context.model.lies.map(({ to }) => to))]
+    this.#walk = new GroupWalk(context)
   }
 
   begin(): number {
-    const { hunt } = this
-    const { random, model, expander } = hunt
+    const { context } = this
+    const { random, model, expander } = context
     this.#walk.regroup(({ length }) => length)
     this.#state = this.#walk.begin(minTimeouts)
     this.#run = {
-      trials: random.oneOf(draws.trials),
-      ordinary: random.oneOf(draws.ordinary),
-      moves: random.oneOf(draws.moves) * this.#receivers.length,
+      trials: random.oneOf(runParameters.trials),
+      ordinary: random.oneOf(runParameters.ordinary),
+      moves: random.oneOf(runParameters.moves) * this.#receivers.length,
     }
     this.#planned = []
     this.#latest = []
@@ -67,25 +67,25 @@ export class Persuasion implements Member {
   }
 
   expand(state: number): void {
-    const { hunt } = this
+    const { context } = this
     if (this.#planned.length === 0) {
-      if (hunt.random.unit() < this.#run.ordinary) {
+      if (context.random.unit() < this.#run.ordinary) {
         this.#walk.load(state)
         if (!this.#walk.deliver()) this.#walk.beginRound(({ kind }) => kind !== ActionKind.byzantine)
         return
       }
       this.#run.moves--
-      this.#planned = [...this.#plan(pairOf(hunt.expander.search, state), hunt.random.oneOf(this.#receivers))]
+      this.#planned = [...this.#plan(pairOf(context.expander.search, state), context.random.oneOf(this.#receivers))]
     }
     const action = this.#planned.shift()
     if (!action) return
-    hunt.load(state)
+    context.load(state)
     this.#outcomesOf(action, (each, step) => {
-      if (isSameAction(each, action) && !hunt.admit(each.kind, each.a, each.b, step)) this.#planned = []
+      if (isSameAction(each, action) && !context.admit(each.kind, each.a, each.b, step)) this.#planned = []
     })
   }
 
-  next([taken]: readonly Next[]): number {
+  next([taken]: readonly StoredSuccessor[]): number {
     if (taken) {
       const { kind, a, node, step, state } = taken
       this.#state = state
@@ -96,17 +96,20 @@ export class Persuasion implements Member {
 
   /** Picks a lie that makes the node react or, failing that, one after which it reacts to an input or a timer. */
   #plan(state: VectorPair, node: number): readonly CodedAction[] {
-    const { random } = this.hunt
-    const start: Trial = { actions: [], end: state, hasReaction: false }
-    const heard: Trial[] = []
+    const { random } = this.context
+    const start: LieTrial = { actions: [], end: state, hasReaction: false }
+    const heard: LieTrial[] = []
     for (const lies of this.#likeliestLies(node)) {
-      const told = lies.reduce((trial, lie) => (trial.hasReaction ? trial : (this.#tell(trial, lie) ?? trial)), start)
-      if (told.hasReaction) return told.actions
-      if (told.end.configuration[node] !== state.configuration[node]) heard.push(told)
+      const afterLies = lies.reduce(
+        (trial, lie) => (trial.hasReaction ? trial : (this.#sendLie(trial, lie) ?? trial)),
+        start,
+      )
+      if (afterLies.hasReaction) return afterLies.actions
+      if (afterLies.end.configuration[node] !== state.configuration[node]) heard.push(afterLies)
     }
-    const idle = this.#ownActions(start, node).filter((action) => !this.#try(start, action)?.hasReaction)
-    for (const told of heard) {
-      const enabled = idle.map((action) => this.#try(told, action)).find((trial) => trial?.hasReaction)
+    const idle = this.#inputsAndTimers(start, node).filter((action) => !this.#try(start, action)?.hasReaction)
+    for (const afterLies of heard) {
+      const enabled = idle.map((action) => this.#try(afterLies, action)).find((trial) => trial?.hasReaction)
       if (enabled) return enabled.actions
     }
     // A reaction may need two different lies.
@@ -115,7 +118,7 @@ export class Persuasion implements Member {
 
   /** Groups of equal lies, ranked by the number of fields that they share with the node's latest message. */
   #likeliestLies(node: number): number[][] {
-    const { model, random } = this.hunt
+    const { model, random } = this.context
     const latest = this.#latest[node]
     const fields = latest === undefined ? [] : Object.entries(model.envelopes.all[latest].sent)
     const ranked = equalLies(model)[node].map((lies) => {
@@ -123,22 +126,22 @@ export class Persuasion implements Member {
       const shared = fields.filter(([key, value]) => key !== 'type' && isDeepStrictEqual(Reflect.get(sent, key), value))
       return { lies, rank: shared.length + random.unit() }
     })
-    this.hunt.charge(ranked.length)
+    this.context.chargeWork(ranked.length)
     ranked.sort((one, other) => other.rank - one.rank)
     return ranked.slice(0, this.#run.trials).map(({ lies }) => lies)
   }
 
   /** Sends a lie, unless it is in flight, and delivers it. @returns `undefined` if it cannot arrive at once */
-  #tell(before: Trial, lie: number): Trial | undefined {
-    const { model } = this.hunt
+  #sendLie(before: LieTrial, lie: number): LieTrial | undefined {
+    const { model } = this.context
     const { node, to, envelope } = model.lies[lie]
     const sent = this.#try(before, { kind: ActionKind.byzantine, a: node, b: lie }) ?? before
     const position = envelopesIn(model, sent.end.network[to]).indexOf(envelope)
     return position < 0 ? undefined : this.#try(sent, { kind: ActionKind.deliver, a: envelope, b: position })
   }
 
-  #ownActions({ end }: Trial, a: number): CodedAction[] {
-    const { inputs, nodes, localStates } = this.hunt.model
+  #inputsAndTimers({ end }: LieTrial, a: number): CodedAction[] {
+    const { inputs, nodes, localStates } = this.context.model
     return [
       ...inputs.flatMap(({ role }, b) => (role === nodes[a].role ? { kind: ActionKind.input, a, b } : [])),
       ...localStates.all[end.configuration[a]].timers.map((_, b) => ({ kind: ActionKind.timer, a, b })),
@@ -146,12 +149,12 @@ export class Persuasion implements Member {
   }
 
   /** Extends a trial by a random outcome of an action. @returns `undefined` if none is possible inside the bound */
-  #try(before: Trial, wanted: CodedAction): Trial | undefined {
-    const { model, random, expander } = this.hunt
+  #try(before: LieTrial, wanted: CodedAction): LieTrial | undefined {
+    const { model, random, expander } = this.context
     const { successors, judge, configurations } = expander.search
     const { all } = model.localStates
     const { shape } = all[before.end.configuration[actorOf(model, wanted.kind, wanted.a)]]
-    const found: Trial[] = []
+    const found: LieTrial[] = []
     copyInto(successors, before.end)
     this.#outcomesOf(wanted, (action, { sent, observed, next }) => {
       const end = copyOf(successors)
@@ -165,7 +168,7 @@ export class Persuasion implements Member {
 
   /** Visits each outcome of an action of the loaded state, while the vectors hold its successor. */
   #outcomesOf({ kind, a, b }: CodedAction, visit: (action: CodedAction, step: Step) => void): void {
-    const { model, expander } = this.hunt
+    const { model, expander } = this.context
     const { successors } = expander.search
     const sink: SuccessorSink = {
       wants: (asked, _, index) => asked === kind && index === indexIn(b),
@@ -174,7 +177,7 @@ export class Persuasion implements Member {
         return true
       },
     }
-    this.hunt.charge(4)
+    this.context.chargeWork(4)
     if (kind === ActionKind.byzantine) successors.expandLie(b, sink)
     else if (kind === ActionKind.deliver) successors.expandMessage(actorOf(model, kind, a), indexIn(b), sink)
     else successors.expandOwn(a, sink)

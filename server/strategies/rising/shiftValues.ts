@@ -10,20 +10,20 @@ import { numbersIn } from '../../engine/code/digest.js'
 import { Random } from '../../engine/search/random.js'
 import { blocksOf, type Displacement, type Model, type Relative } from '../../engine/semantics/index.js'
 
-const hour = 3_600_000
-const units = [1000, 60_000, hour, 24 * hour, 7 * 24 * hour]
+const hourMs = 3_600_000
+const timeUnitsMs = [1000, 60_000, hourMs, 24 * hourMs, 7 * 24 * hourMs]
 /** Number of consecutive numbers that are tried, because short cycles repeat among them. */
-const consecutive = 100
+const consecutiveValueCount = 100
 /** How many random values are tried. */
-const byChance = 100
+const randomValueCount = 100
 /** How many of {@link ValueRange.lengths} are tried at all, and how many are combined as period and remainder. */
 const maxLengths = { all: 100, combined: 16 }
 
 /** Range of the numbers that are tried. */
-interface Range {
+interface ValueRange {
   /** Thresholds and periods that the code may use, the most probable first. */
   readonly lengths: readonly number[]
-  readonly most: number
+  readonly max: number
   /** Distance between consecutive values: one tick for times, otherwise 1. */
   readonly step: number
   /** Offset of the values as the code sees them: `clockStart` for times, otherwise 0. */
@@ -31,16 +31,16 @@ interface Range {
 }
 
 /** Returns a displacement that moves one of a step's times or growing numbers to the value `to`. */
-type Way = (to: number) => Displacement
+type Shift = (to: number) => Displacement
 
-interface Ways {
+interface Shifts {
   /** Shifts that move all numbers by the same amount. */
-  readonly together: readonly Way[]
+  readonly together: readonly Shift[]
   /** Shifts that make times beyond the horizon older, or a wide gap between counters wider. */
-  readonly ages: readonly Way[]
+  readonly ages: readonly Shift[]
 }
 
-export class OtherNumbers {
+export class ShiftValues {
   /** All values to try, in random order. */
   readonly #all: readonly number[]
   readonly #horizon: number
@@ -65,28 +65,31 @@ export class OtherNumbers {
    * @param numbers numbers that the step can see, the most important first
    * @param now see `Relative.now`: how far they can move down
    */
-  waysOf(numbers: readonly number[], now: number): Ways {
+  shiftsOf(numbers: readonly number[], now: number): Shifts {
     const together = (numbers.length > 0 ? numbers : [now]).map(
-      (number): Way =>
+      (number): Shift =>
         (to) => {
-          const by = Math.max(this.#whole(to - number), -Math.floor(now / this.#unit) * this.#unit)
+          const by = Math.max(this.#roundToUnit(to - number), -Math.floor(now / this.#unit) * this.#unit)
           return () => by
         },
     )
     const ages = blocksOf(numbers, now, this.#horizon).flatMap(({ latest, gap }) =>
       // The age counts from the present, or from the next time that is remembered.
       (latest === now - gap ? [gap] : [now - latest, gap]).map(
-        (age): Way =>
+        (age): Shift =>
           (to) => {
-            const older = Math.max(this.#whole(to - age), Math.ceil((this.#horizon - gap) / this.#unit) * this.#unit)
+            const older = Math.max(
+              this.#roundToUnit(to - age),
+              Math.ceil((this.#horizon - gap) / this.#unit) * this.#unit,
+            )
             return (time) => (time <= latest ? -older : 0)
           },
       ),
     )
     const wider = (this.#gaps?.among(numbers) ?? []).map(
-      ({ latest, gap }): Way =>
+      ({ latest, gap }): Shift =>
         (to) => {
-          const by = Math.max(0, this.#whole(to - gap))
+          const by = Math.max(0, this.#roundToUnit(to - gap))
           return (number) => (number >= latest + gap ? by : 0)
         },
     )
@@ -94,7 +97,7 @@ export class OtherNumbers {
   }
 
   /** Displacements to every value, by the first shift and by each of `ages`. The other shifts take turns. */
-  *every({ together: [first, ...others], ages }: Ways): Iterable<Displacement> {
+  *every({ together: [first, ...others], ages }: Shifts): Iterable<Displacement> {
     for (const [index, to] of this.#all.entries()) {
       yield first(to)
       if (others.length > 0) yield others[index % others.length](to)
@@ -103,24 +106,24 @@ export class OtherNumbers {
   }
 
   /** Displacements to the next `count` values; each call continues where the last one ended. */
-  *some(count: number, { together, ages }: Ways): Iterable<Displacement> {
-    const ways = [...together, ...ages]
+  *some(count: number, { together, ages }: Shifts): Iterable<Displacement> {
+    const shifts = [...together, ...ages]
     for (let i = 0; i < count; i++) {
       const turn = this.#turn++
       const lap = Math.floor(turn / this.#all.length)
-      yield ways[(turn + lap) % ways.length](this.#all[turn % this.#all.length])
+      yield shifts[(turn + lap) % shifts.length](this.#all[turn % this.#all.length])
     }
   }
 
-  #whole(distance: number): number {
+  #roundToUnit(distance: number): number {
     return Math.round(distance / this.#unit) * this.#unit
   }
 }
 
 /** The dates that a protocol's functions may test for, in ms, up to 30 years after the start. */
-const datesIn = (protocol: Protocol, tick: number): Range => ({
-  lengths: lengthsIn(protocol, units),
-  most: 30 * 365 * 24 * hour,
+const datesIn = (protocol: Protocol, tick: number): ValueRange => ({
+  lengths: lengthsIn(protocol, timeUnitsMs),
+  max: 30 * 365 * 24 * hourMs,
   step: tick,
   start: clockStart,
 })
@@ -128,33 +131,33 @@ const datesIn = (protocol: Protocol, tick: number): Range => ({
 /** Typed arrays and bitwise operators wrap at these, although the code does not name them. */
 const wordSizes = [7, 8, 15, 16, 31, 32].map((bits) => 2 ** bits)
 
-const countsIn = (protocol: Protocol): Range => ({
+const countsIn = (protocol: Protocol): ValueRange => ({
   lengths: lengthsIn(protocol, []).toSpliced(maxLengths.combined, 0, ...wordSizes),
-  most: 2 ** 33,
+  max: 2 ** 33,
   step: 1,
   start: 0,
 })
 
-function lengthsIn({ nodes, properties, within, inputs }: Protocol, units: readonly number[]): number[] {
+function lengthsIn({ nodes, properties, within, inputs }: Protocol, timeUnitsMs: readonly number[]): number[] {
   const numbers = numbersIn([nodes, properties, within, inputs])
     .map(Math.abs)
     .filter((number) => Number.isInteger(number) && number > 1)
   const powers = Array.from({ length: 10 }, (_, power) => 10 ** (power + 1))
-  const inUnits = numbers.flatMap((number) => units.map((unit) => number * unit))
+  const inUnits = numbers.flatMap((number) => timeUnitsMs.map((unit) => number * unit))
   const products = numbers.flatMap((one, index) => numbers.slice(index).map((other) => one * other))
-  return [...new Set([...numbers, ...units, ...powers, ...inUnits, ...products])]
+  return [...new Set([...numbers, ...timeUnitsMs, ...powers, ...inUnits, ...products])]
 }
 
 /** Values to try: near each threshold and near multiples of each period, plus consecutive and random ones. */
-function numbersNear({ lengths: known, most, step, start }: Range, random: Random): number[] {
-  const lengths = known.filter((length) => length <= most).slice(0, maxLengths.all)
+function numbersNear({ lengths: known, max, step, start }: ValueRange, random: Random): number[] {
+  const lengths = known.filter((length) => length <= max).slice(0, maxLengths.all)
   const all = new Set<number>()
   const near = (number: number) => {
     for (const each of [number - step, number, number + step]) all.add(each)
   }
   /** A random value that the code sees as `remainder` modulo `length`. */
   const inCycle = (length: number, remainder: number) => {
-    const cycles = 1 + random.below(Math.max(1, Math.min(1000, Math.floor(most / length) - 1)))
+    const cycles = 1 + random.below(Math.max(1, Math.min(1000, Math.floor(max / length) - 1)))
     return cycles * length - (start % length) + remainder
   }
   for (const length of lengths) {
@@ -165,7 +168,7 @@ function numbersNear({ lengths: known, most, step, start }: Range, random: Rando
   for (const length of first) {
     for (const other of first) if (other < length) all.add(inCycle(length, other))
   }
-  for (let steps = 1; steps <= consecutive; steps++) all.add(steps * step)
-  for (let i = 0; i < byChance; i++) all.add(Math.floor(most ** random.unit()))
-  return [...all].filter((number) => number >= 0 && number <= most)
+  for (let steps = 1; steps <= consecutiveValueCount; steps++) all.add(steps * step)
+  for (let i = 0; i < randomValueCount; i++) all.add(Math.floor(max ** random.unit()))
+  return [...all].filter((number) => number >= 0 && number <= max)
 }

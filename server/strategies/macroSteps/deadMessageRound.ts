@@ -23,14 +23,14 @@ import {
 } from '../../engine/semantics/index.js'
 import { RealPaths } from './realPaths.js'
 import { hasDeadMessage } from './reducedSteps.js'
-import { noRealRun, Round } from './round.js'
+import { noRealRunError, ReductionRound } from './reductionRound.js'
 import { MacroStepsRefused, type MacroTask } from './task.js'
 
 // A round for liveness. It only drops dead messages, so each edge is one real action, with that action's fairness
 // obligations. It uses the direct expander.
 
 /** Views that refuse the search when a function reads the messages, because the states lack some of them. */
-export class WatchedViews extends Views {
+export class MessageRefusingViews extends Views {
   constructor(
     model: Model,
     readonly task: MacroTask,
@@ -56,15 +56,15 @@ export class WatchedViews extends Views {
   }
 }
 
-export class SingleSteps extends Round {
-  protected answers = 0
+export class DeadMessageRound extends ReductionRound {
+  protected cachedResults = 0
   protected readonly isSkipped = hasDeadMessage
-  protected readonly saves = hasDeadMessage
+  protected readonly wouldSave = hasDeadMessage
   /** Cache from (2 * local state + whether it may crash, mailbox) to the mailbox without its dead messages. */
   readonly #cleaned = new PairMemo()
   readonly #represented = copyOf(this.search.successors)
   readonly #expanded = copyOf(this.search.successors)
-  readonly #paths = new RealPaths(this.search, (local, envelope) => this.knowledge.moves.heeds(local, envelope))
+  readonly #paths = new RealPaths(this.search, (local, envelope) => this.knowledge.moves.reactsTo(local, envelope))
 
   override get bytes(): number {
     return super.bytes + this.#cleaned.bytes
@@ -113,7 +113,7 @@ export class SingleSteps extends Round {
   /** Until the round is verified, a path may only exist because a message was wrongly dropped. */
   realPathOf(property: string, path: StoredPath): RealPath | undefined {
     const real = unlessFailing(() => this.#paths.along(path))
-    if (!real && this.search.done) throw noRealRun(property)
+    if (!real && this.search.done) throw noRealRunError(property)
     return real
   }
 
@@ -135,9 +135,9 @@ export class SingleSteps extends Round {
   #clean(state: VectorPair, node: number): number {
     const { lazy, dead } = this.assumed
     const { config, mailbox } = lazy.sliceIn(state, node)
-    for (const envelope of envelopesIn(this.search.model, mailbox)) dead.moves.refuseOrder(envelope)
-    this.answers++
-    return dead.cleaned(config, mailbox)
+    for (const envelope of envelopesIn(this.search.model, mailbox)) dead.moves.refuseBootOrRetire(envelope)
+    this.cachedResults++
+    return dead.withoutDead(config, mailbox)
   }
 }
 
@@ -152,7 +152,7 @@ export class DeadLetters implements Reduction {
   readonly #paths: RealPaths
   readonly #views: Views
   /** The `step` properties, if a dead letter may be lost. */
-  readonly #seeingLosses: readonly StepPredicate[]
+  readonly #lossSensitiveProperties: readonly StepPredicate[]
 
   constructor(
     readonly search: Search,
@@ -162,8 +162,8 @@ export class DeadLetters implements Reduction {
     this.#paths = new RealPaths(search, () => true)
     const { protocol } = search.model
     const mayBeLost = protocol.network.loss || declaredLosses(protocol).ofDeadLetters
-    this.#views = new WatchedViews(search.model, task)
-    this.#seeingLosses = propertiesOf(protocol).flatMap(([name, property]) =>
+    this.#views = new MessageRefusingViews(search.model, task)
+    this.#lossSensitiveProperties = propertiesOf(protocol).flatMap(([name, property]) =>
       mayBeLost && property.judges === 'steps' ? new StepPredicate(name, this.#views, property.predicate) : [],
     )
   }
@@ -192,9 +192,12 @@ export class DeadLetters implements Reduction {
   expand(): boolean {
     const { model, successors } = this.search
     const { configuration: locals, network } = successors
-    if (this.#seeingLosses.length === 0 || !model.nodes.some((_, node) => isDownForGood(model, locals[node])))
+    if (
+      this.#lossSensitiveProperties.length === 0 ||
+      !model.nodes.some((_, node) => isDownForGood(model, locals[node]))
+    )
       return false
-    for (const property of this.#seeingLosses) {
+    for (const property of this.#lossSensitiveProperties) {
       const refuse = () => {
         this.task.refusal ??= new MacroStepsRefused('it sees the loss of a message to a crashed node', property.name)
       }
@@ -218,13 +221,13 @@ export class DeadLetters implements Reduction {
 
   runTo(finding: Finding): ShownRun {
     const states = this.#paths.statesAlong(pathTo(this.search.states, finding.state))
-    if (!states) throw noRealRun(finding.property)
+    if (!states) throw noRealRunError(finding.property)
     return runOf(this.search, states, finding)
   }
 
   realPathOf(property: string, path: StoredPath): RealPath {
     const real = this.#paths.along(path)
-    if (!real) throw noRealRun(property)
+    if (!real) throw noRealRunError(property)
     return real
   }
 }

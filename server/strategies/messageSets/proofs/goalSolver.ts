@@ -1,45 +1,45 @@
 import { getOrMake } from '../../../common/util/collections.js'
 import { findCircle, interleave, type TableRun } from './circles.js'
 import { Formula } from './formula.js'
-import type { Goal } from './goals/classes.js'
-import { access, type Guess, Paths } from './paths.js'
-import { type Lemma, no, type Proof, yes } from './proof.js'
-import { type Renaming, renameLemma, withoutRenamedPairs } from './renamings.js'
-import { Solver } from './solver/solver.js'
+import type { ProofGoal } from './goals/classes.js'
+import { access, NodePathSearch, type RunGuess } from './paths.js'
+import { type Lemma, negative, type Proof, positive } from './proof.js'
+import { type GoalRenaming, renameLemma, withoutRenamedPairs } from './renamings.js'
+import { SatSolver } from './solver/solver.js'
 import { none } from './tables/localSteps.js'
 import { isMessage } from './tables/tables.js'
-import { type Meter, NoProof, type Work } from './work.js'
+import { ProofAbandoned, type Resumable, type WorkMeter } from './work.js'
 
 /**
  * Decides one goal. The SAT solver guesses which messages are ever sent and how each node ends. Each node either
  * confirms its part, or answers with a lemma that excludes the guess.
  */
-export class Guesses {
-  readonly solver: Solver
+export class GoalSolver {
+  readonly solver: SatSolver
   readonly formula: Formula
-  #nodes: readonly Paths[] | undefined
+  #nodes: readonly NodePathSearch[] | undefined
 
-  /** @param general the lemmas that name no class, and so serve all goals. New ones are appended. */
+  /** @param generalLemmas the lemmas that name no class, and so serve all goals. New ones are appended. */
   constructor(
-    readonly goal: Goal,
-    readonly renamings: readonly Renaming[],
-    readonly general: Lemma[],
-    readonly meter: Meter,
+    readonly goal: ProofGoal,
+    readonly renamings: readonly GoalRenaming[],
+    readonly generalLemmas: Lemma[],
+    readonly meter: WorkMeter,
   ) {
-    this.solver = new Solver(meter)
+    this.solver = new SatSolver(meter)
     this.formula = new Formula(this.solver, goal)
   }
 
-  *prepare(): Work {
-    yield* this.formula.state(yield* withoutRenamedPairs(this.goal.pairs, this.renamings))
-    for (const lemma of this.general) {
+  *prepare(): Resumable {
+    yield* this.formula.encode(yield* withoutRenamedPairs(this.goal.pairs, this.renamings))
+    for (const lemma of this.generalLemmas) {
       this.solver.add(this.formula.clauseOf(lemma), { kind: 'lemma', lemma })
       if (this.meter.isPauseDue()) yield
     }
   }
 
   /** @returns `undefined` if no run reaches the goal. Then there is a {@link proof}. */
-  *findRun(): Work<TableRun | undefined> {
+  *findRun(): Resumable<TableRun | undefined> {
     while (yield* this.solver.solve()) {
       const run = yield* this.#examine(this.#guess())
       if (run) return run
@@ -48,10 +48,10 @@ export class Guesses {
   }
 
   /** Excludes the guess behind the last run and searches again. That guess may have real runs, so no proof follows. */
-  *findOtherRun(run: TableRun): Work<TableRun | undefined> {
+  *findOtherRun(run: TableRun): Resumable<TableRun | undefined> {
     const causes = run.map(({ node, edge }) => this.goal.tables.nodes[node].causes[edge])
-    const fewerSignals = causes.filter((cause) => cause !== none).map(no)
-    this.solver.add([...this.#waysOutOf(this.#guess()), ...fewerSignals], { kind: 'excluded' })
+    const fewerSignals = causes.filter((cause) => cause !== none).map(negative)
+    this.solver.add([...this.#literalsEscaping(this.#guess()), ...fewerSignals], { kind: 'excluded' })
     return yield* this.findRun()
   }
 
@@ -60,16 +60,16 @@ export class Guesses {
   }
 
   /** Finds a run for a guess, or adds clauses that exclude it. */
-  *#examine(guess: Guess): Work<TableRun | undefined> {
+  *#examine(guess: RunGuess): Resumable<TableRun | undefined> {
     const { goal, meter } = this
-    this.#nodes ??= goal.ends.map((_, node) => new Paths(goal, node, meter))
+    this.#nodes ??= goal.ends.map((_, node) => new NodePathSearch(goal, node, meter))
     const paths: number[][] = []
     const added = new Set<string>()
     for (const node of this.#nodes) {
-      const question = node.questionOf(guess)
-      const path = node.find(question)
+      const query = node.queryOf(guess)
+      const path = node.find(query)
       if (path) paths.push(path)
-      else this.#learn(yield* node.explain(question), added)
+      else this.#learn(yield* node.explain(query), added)
       yield
     }
     if (paths.length < this.#nodes.length) return undefined
@@ -86,24 +86,25 @@ export class Guesses {
       if (added.has(key)) continue
       added.add(key)
       this.solver.add(clause, { kind: 'lemma', lemma })
-      if (lemma.ends.length === 0) this.general.push(lemma)
+      if (lemma.ends.length === 0) this.generalLemmas.push(lemma)
     }
   }
 
-  *#examineStuck(guess: Guess, nodes: readonly Paths[]): Work<TableRun | undefined> {
+  *#examineStuck(guess: RunGuess, nodes: readonly NodePathSearch[]): Resumable<TableRun | undefined> {
     const { solver, formula } = this
     const { circle, lemmas } = yield* findCircle(nodes, guess)
-    const waysOut = lemmas.flatMap((lemma) => formula.clauseOf(lemma))
-    for (const message of circle) solver.add([no(message), ...waysOut], { kind: 'circle', message, circle, lemmas })
+    const escapes = lemmas.flatMap((lemma) => formula.clauseOf(lemma))
+    for (const message of circle)
+      solver.add([negative(message), ...escapes], { kind: 'circle', message, circle, lemmas })
     if (circle.length > 0) return undefined
     const run = yield* searchJointly(this.goal, guess, this.meter)
     if (run) return run
-    solver.add(this.#waysOutOf(guess), { kind: 'searched' })
+    solver.add(this.#literalsEscaping(guess), { kind: 'searched' })
     return undefined
   }
 
   /** Reads the guess from the solver's model. */
-  #guess(): Guess {
+  #guess(): RunGuess {
     const { solver, goal } = this
     return {
       access: Uint8Array.from(goal.tables.signals, (_, signal) =>
@@ -114,16 +115,16 @@ export class Guesses {
   }
 
   /** The literals that escape a guess: another end for some node, or an additional signal. */
-  #waysOutOf(guess: Guess): number[] {
-    const otherEnds = guess.ends.map((end, node) => no(this.formula.endsIn[node][end]))
-    const moreSignals = [...guess.access.keys()].filter((signal) => !guess.access[signal]).map(yes)
+  #literalsEscaping(guess: RunGuess): number[] {
+    const otherEnds = guess.ends.map((end, node) => negative(this.formula.endsIn[node][end]))
+    const moreSignals = [...guess.access.keys()].filter((signal) => !guess.access[signal]).map(positive)
     return [...otherEnds, ...moreSignals]
   }
 }
 
 const maxConfigurations = 200_000
 
-interface State {
+interface JointState {
   readonly vertices: readonly number[]
   /** Bit set of the guessed signals that can be received so far. */
   readonly present: bigint
@@ -136,15 +137,19 @@ interface State {
  *
  * @returns `undefined` if no such run ends in the guessed classes
  */
-function* searchJointly({ tables, classOf }: Goal, guess: Guess, meter: Meter): Work<TableRun | undefined> {
+function* searchJointly(
+  { tables, classOf }: ProofGoal,
+  guess: RunGuess,
+  meter: WorkMeter,
+): Resumable<TableRun | undefined> {
   let count = 0n
   const bits = Array.from(guess.access, (isGuessed) => (isGuessed ? 1n << count++ : 0n))
   const tokens = tables.signals.reduce((set, signal, index) => (isMessage(signal) ? set : set | bits[index]), 0n)
   const visited = new Map<string, bigint[]>()
-  const stack: State[] = [{ vertices: tables.nodes.map(() => 0), present: tokens, run: [] }]
+  const stack: JointState[] = [{ vertices: tables.nodes.map(() => 0), present: tokens, run: [] }]
   for (let state = stack.pop(); state; state = stack.pop()) {
     if (state.vertices.every((vertex, node) => classOf[node][vertex] === guess.ends[node])) return state.run
-    if (visited.size > maxConfigurations) throw new NoProof('A guess has too many runs.')
+    if (visited.size > maxConfigurations) throw new ProofAbandoned('A guess has too many runs.')
     for (const [node, vertex] of state.vertices.entries()) {
       const { firstEdges, causes, targets, lists, sent } = tables.nodes[node]
       for (let edge = firstEdges[vertex]; edge < firstEdges[vertex + 1]; edge++) {

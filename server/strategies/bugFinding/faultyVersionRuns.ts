@@ -25,16 +25,16 @@ import { incidentsOf, prepared } from '../../engine/search/index.js'
 import { type ProposedRun, type RunGenerator, stepWork } from '../../engine/search/runs/runs.js'
 import { Batch } from './batch.js'
 import { LostWork } from './lostWork.js'
-import { runsWith } from './random/randomRuns.js'
-import { areRunsRuledOut, asksForBrevity, shiftsStates } from './shared.js'
+import { runsWith } from './random/statelessWalker.js'
+import { areRunsRuledOut, hasTinyStateLimit, shiftsStates } from './shared.js'
 
 /** Stop at `many` violations, or at `few` after `portions` of work. Give up after `most` portions, or `afterLimit`. */
-const enough = { many: 100, few: 5, portions: 10, most: 500, afterLimit: 150 }
+const stopThresholds = { many: 100, few: 5, portions: 10, most: 500, afterLimit: 150 }
 
 /** After this many unconfirmed violations of a property, stop counting runs for it. */
 const maxUnconfirmed = 3
 
-interface Tally {
+interface ViolationCount {
   runs: number
   violating: number
   /** Whether the reference semantics has confirmed one of the violations. */
@@ -42,12 +42,12 @@ interface Tally {
   unconfirmed: number
 }
 
-export class Sample extends Strategy {
+export class FaultyVersionRuns extends Strategy {
   override readonly turns: Batch[] = []
   readonly verdicts = {}
   readonly #earlier: EarlierBugs
   readonly #faulty: Protocol
-  readonly #tallies = new Map<string, Tally>()
+  readonly #counts = new Map<string, ViolationCount>()
   #protocol: Protocol
   /** The work of each batch. As in the random search, each batch starts afresh with the next seed. */
   readonly #batches: { work: number }[] = []
@@ -70,7 +70,7 @@ export class Sample extends Strategy {
     const names = sampledIn(attempt)
     this.#faulty = earlier.versionOf(names[0])!
     const own = names.filter((name) => earlier.versionOf(name) === this.#faulty)
-    for (const name of own) this.#tallies.set(name, { runs: 0, violating: 0, isConfirmed: false, unconfirmed: 0 })
+    for (const name of own) this.#counts.set(name, { runs: 0, violating: 0, isConfirmed: false, unconfirmed: 0 })
     this.#protocol = prepared(withOnlyProperties(this.#faulty, own), this.#faulty, incidentsOf(attempt.protocol))
     this.#fixed = prepared(withOnlyProperties(attempt.declared, own), attempt.declared, incidentsOf(attempt.protocol))
     this.#lostWork = new LostWork(attempt.declared)
@@ -90,38 +90,38 @@ export class Sample extends Strategy {
   }
 
   appliesTo({ awaits }: CheckStatus): boolean {
-    return !asksForBrevity(this.attempt) && awaits(this.#scope)
+    return !hasTinyStateLimit(this.attempt) && awaits(this.#scope)
   }
 
   get #scope(): readonly string[] {
     const isOver =
-      this.#hasFailed || (this.#ownWork >= enough.most * this.attempt.thresholds.portion && !this.#isConfirming)
-    return isOver ? [] : this.#lostWork.isOpen ? [...this.#tallies.keys()] : this.#uncounted
+      this.#hasFailed || (this.#ownWork >= stopThresholds.most * this.attempt.thresholds.portion && !this.#isConfirming)
+    return isOver ? [] : this.#lostWork.needsMoreRuns ? [...this.#counts.keys()] : this.#needingMoreRuns
   }
 
   /** The properties that need more runs of the faulty version. */
-  get #uncounted(): string[] {
+  get #needingMoreRuns(): string[] {
     const portions = this.#ownWork / this.attempt.thresholds.portion
-    const isDone = ({ violating, isConfirmed, unconfirmed }: Tally) =>
+    const isDone = ({ violating, isConfirmed, unconfirmed }: ViolationCount) =>
       unconfirmed >= maxUnconfirmed ||
-      (isConfirmed && violating >= (portions < enough.portions ? enough.many : enough.few))
-    return [...this.#tallies].flatMap(([name, tally]) => (isDone(tally) ? [] : name))
+      (isConfirmed && violating >= (portions < stopThresholds.portions ? stopThresholds.many : stopThresholds.few))
+    return [...this.#counts].flatMap(([name, count]) => (isDone(count) ? [] : name))
   }
 
   override hintsOn(name: string): Hint[] {
-    const tally = this.#tallies.get(name)
-    const isReal = tally && (tally.isConfirmed || tally.violating + tally.unconfirmed === 0)
-    const hasTriedSome = this.#ownWork >= enough.portions * this.attempt.thresholds.portion
-    if (!isReal || !(hasTriedSome || tally.violating >= enough.few)) return []
+    const count = this.#counts.get(name)
+    const isReal = count && (count.isConfirmed || count.violating + count.unconfirmed === 0)
+    const hasTriedSome = this.#ownWork >= stopThresholds.portions * this.attempt.thresholds.portion
+    if (!isReal || !(hasTriedSome || count.violating >= stopThresholds.few)) return []
     const of = this.#earlier.isNamed && { of: this.#faulty.name }
     const { lost } = this.#lostWork
-    return [{ kind: 'sampled', runs: tally.runs, violating: tally.violating, ...of, ...(lost.length > 0 && { lost }) }]
+    return [{ kind: 'sampled', runs: count.runs, violating: count.violating, ...of, ...(lost.length > 0 && { lost }) }]
   }
 
   async step({ isOpen }: KnownResults): Promise<void> {
     if (this.#claims.length > 0) return this.#confirm(this.#claims[0])
     try {
-      const run = () => this.#take(this.#uncounted.filter(isOpen))
+      const run = () => this.#takeRuns(this.#needingMoreRuns.filter(isOpen))
       await this.attempt.clock.runProbe({ bytes: 0, isSpeculative: true, run })
     } catch (error) {
       const incidents = restartFor(error, 'incident')?.incidents
@@ -129,7 +129,7 @@ export class Sample extends Strategy {
       this.#hasFailed = !incidents
       // Random runs need no finite state space, so they can use fresh ids.
       const preparedFor = (version: Protocol) =>
-        prepared(withOnlyProperties(version, [...this.#tallies.keys()]), version, [...(incidents ?? []), 'freshIds'])
+        prepared(withOnlyProperties(version, [...this.#counts.keys()]), version, [...(incidents ?? []), 'freshIds'])
       this.#protocol = preparedFor(this.#faulty)
       this.#fixed = preparedFor(this.attempt.declared)
       this.#runs = this.#runsOfFix = undefined
@@ -139,7 +139,8 @@ export class Sample extends Strategy {
   override lastTurns({ properties, limits }: CheckReport): LastTurns | undefined {
     if (!limits.some(({ limit }) => limit === 'states' || limit === 'memory')) return undefined
     const isOpen = (name: string) => properties[name]?.verdict === 'unknown'
-    const maxWork = (this.#isConfirming ? enough.most : enough.afterLimit) * this.attempt.thresholds.portion
+    const maxWork =
+      (this.#isConfirming ? stopThresholds.most : stopThresholds.afterLimit) * this.attempt.thresholds.portion
     return { maxWork, isOpen, isWanted: () => this.#scope.some(isOpen) }
   }
 
@@ -148,7 +149,7 @@ export class Sample extends Strategy {
   }
 
   /** Takes runs for a portion of work, or until one has to be confirmed. Yields often. */
-  *#take(names: readonly string[]): Generator<void, void> {
+  *#takeRuns(names: readonly string[]): Generator<void, void> {
     const { thresholds, options } = this.attempt
     if (!this.#runs || this.#batches.at(-1)!.work >= thresholds.batch) {
       this.#runs = runsWith(this.#protocol, (options.seed ?? 1) + this.#batches.length, options)
@@ -157,23 +158,23 @@ export class Sample extends Strategy {
     const [runs, batch] = [this.#runs, this.#batches.at(-1)!]
     runs.watch.ignored = Object.keys(this.#protocol.properties).filter((name) => !names.includes(name))
     for (const end = batch.work + thresholds.portion; batch.work < end && !this.#isConfirming;) {
-      const work = names.length > 0 ? yield* this.#count(runs, names) : 0
-      const workOfFix = this.#lostWork.isOpen ? yield* this.#seekLostWork() : 0
+      const work = names.length > 0 ? yield* this.#runFaulty(runs, names) : 0
+      const workOfFix = this.#lostWork.needsMoreRuns ? yield* this.#seekLostWork() : 0
       if (work + workOfFix === 0) return
       batch.work += work + workOfFix
     }
   }
 
   /** Takes one run of the faulty version. Yields often. @returns its work */
-  *#count(runs: RunGenerator, names: readonly string[]): Generator<void, number> {
+  *#runFaulty(runs: RunGenerator, names: readonly string[]): Generator<void, number> {
     const { work } = runs.world
-    const claims = yield* this.#lostWork.inFaulty(runs, runs.nextForAll())
+    const claims = yield* this.#lostWork.watchFaultyRun(runs, runs.nextForAll())
     assertPrepared(runs.model)
-    for (const name of names) this.#tallies.get(name)!.runs++
+    for (const name of names) this.#counts.get(name)!.runs++
     for (const claim of claims) {
-      const tally = this.#tallies.get(claim.property!)
-      if (tally) tally.violating++
-      if (tally && !tally.isConfirmed) this.#claims.push(yield* runs.shrink(claim))
+      const count = this.#counts.get(claim.property!)
+      if (count) count.violating++
+      if (count && !count.isConfirmed) this.#claims.push(yield* runs.shrink(claim))
     }
     return Math.max(1, stepWork * (runs.world.work - work))
   }
@@ -183,7 +184,7 @@ export class Sample extends Strategy {
     const { options } = this.attempt
     const runs = (this.#runsOfFix ??= runsWith(this.#fixed, options.seed ?? 1, options))
     const { work } = runs.world
-    yield* this.#lostWork.inFixed(runs)
+    yield* this.#lostWork.watchFixedRun(runs)
     assertPrepared(runs.model)
     return Math.max(1, stepWork * (runs.world.work - work))
   }
@@ -191,7 +192,7 @@ export class Sample extends Strategy {
   /** Confirms a claim by replaying it as the first run of a batch, which also produces its trace. */
   async #confirm(claim: ProposedRun): Promise<void> {
     const name = claim.property!
-    if (shiftsStates(this.#protocol)) return this.#settle(name, undefined)
+    if (shiftsStates(this.#protocol)) return this.#resolveClaim(name, undefined)
     if (this.turns.every(({ hasEnded }) => hasEnded)) {
       const plan = { protocol: this.#protocol, names: [name], suspected: [], seed: 1, member: 'randomRuns' } as const
       this.turns.push(
@@ -202,15 +203,15 @@ export class Sample extends Strategy {
     await batch.runTurn()
     if (batch.isConcluding) return
     await batch.stop()
-    await this.#settle(name, batch.report?.properties[name].trace)
+    await this.#resolveClaim(name, batch.report?.properties[name].trace)
   }
 
   /** Resolves the oldest claim. @param trace its trace, if it was confirmed */
-  async #settle(name: string, trace: Trace | undefined): Promise<void> {
-    const tally = this.#tallies.get(name)!
+  async #resolveClaim(name: string, trace: Trace | undefined): Promise<void> {
+    const count = this.#counts.get(name)!
     this.#claims.shift()
-    if (!trace) Object.assign(tally, { violating: 0, unconfirmed: tally.unconfirmed + 1 })
-    tally.isConfirmed = trace !== undefined
+    if (!trace) Object.assign(count, { violating: 0, unconfirmed: count.unconfirmed + 1 })
+    count.isConfirmed = trace !== undefined
     if (trace && this.#earlier.isNamed) await inTask(() => this.#earlier.replay(trace))
   }
 }
