@@ -20,7 +20,7 @@ export interface SearchEvidence {
   isRounded?: boolean
   /** Does a machine or a monitor act on a strict comparison of times, such as `readClock() > until`? */
   isStrict?: boolean
-  /** The reached local states with their times erased (see `Grain.outlines`). Missing if no machine reads a clock. */
+  /** The reached local states with times erased (see `TimeGrain.outlines`). Missing if no machine reads a clock. */
   outlines?: ReadonlySet<string>
   /** Estimated greatest common divisor of the time constants, in ms; `undefined` if no clock is read between two ticks. */
   grain?: number
