@@ -88,7 +88,7 @@ export abstract class BoundDeepening extends Strategy {
     const { complete, order, seconds } = this.attempt.options
     const mayTakeTurns = seconds !== undefined || !(complete || order === 'depth-first')
     this.#hasRun = hasRun
-    return mayTakeTurns && this.hasBounds() && awaits(this.#propertiesToWiden(hintsOn))
+    return mayTakeTurns && this.hasBounds() && awaits(this.#toWiden(hintsOn))
   }
 
   override hintsOn(name: string): Hint[] {
@@ -128,7 +128,7 @@ export abstract class BoundDeepening extends Strategy {
     return {
       maxWork,
       isOpen,
-      isWanted: () => this.#propertiesToWiden((name) => properties[name]?.hints ?? []).some(isOpen),
+      isWanted: () => this.#toWiden((name) => properties[name]?.hints ?? []).some(isOpen),
     }
   }
 
@@ -148,7 +148,7 @@ export abstract class BoundDeepening extends Strategy {
   }
 
   /** The properties for which it may still try a wider bound. */
-  #propertiesToWiden(hintsOn: (name: string) => readonly Hint[]): string[] {
+  #toWiden(hintsOn: (name: string) => readonly Hint[]): string[] {
     if (this.#isOver || (this.#isCostly && !this.#excludesKnownBug)) return []
     return this.#scope.filter((name) => {
       const own = this.#widestTrials.get(name)

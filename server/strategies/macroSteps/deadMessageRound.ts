@@ -152,7 +152,7 @@ export class DeadLetters implements Reduction {
   readonly #paths: RealPaths
   readonly #views: Views
   /** The `step` properties, if a dead letter may be lost. */
-  readonly #lossSensitiveProperties: readonly StepPredicate[]
+  readonly #stepProperties: readonly StepPredicate[]
 
   constructor(
     readonly search: Search,
@@ -163,7 +163,7 @@ export class DeadLetters implements Reduction {
     const { protocol } = search.model
     const mayBeLost = protocol.network.loss || declaredLosses(protocol).ofDeadLetters
     this.#views = new MessageRefusingViews(search.model, task)
-    this.#lossSensitiveProperties = propertiesOf(protocol).flatMap(([name, property]) =>
+    this.#stepProperties = propertiesOf(protocol).flatMap(([name, property]) =>
       mayBeLost && property.judges === 'steps' ? new StepPredicate(name, this.#views, property.predicate) : [],
     )
   }
@@ -192,12 +192,9 @@ export class DeadLetters implements Reduction {
   expand(): boolean {
     const { model, successors } = this.search
     const { configuration: locals, network } = successors
-    if (
-      this.#lossSensitiveProperties.length === 0 ||
-      !model.nodes.some((_, node) => isDownForGood(model, locals[node]))
-    )
+    if (this.#stepProperties.length === 0 || !model.nodes.some((_, node) => isDownForGood(model, locals[node])))
       return false
-    for (const property of this.#lossSensitiveProperties) {
+    for (const property of this.#stepProperties) {
       const refuse = () => {
         this.task.refusal ??= new MacroStepsRefused('it sees the loss of a message to a crashed node', property.name)
       }

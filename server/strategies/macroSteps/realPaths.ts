@@ -65,14 +65,12 @@ export class RealPaths {
       const start = lapStarts.find((at) => isSameState(run[at], run.at(-1)!))
       if (start !== undefined) return this.#toRealPath(run, start)
     }
-    const lap = lapStarts.findIndex(
-      (at, lap) => lap < maxLaps && this.#closesLoop(run.slice(at, lapStarts[lap + 1] + 1)),
-    )
+    const lap = lapStarts.findIndex((at, lap) => lap < maxLaps && this.#isLoop(run.slice(at, lapStarts[lap + 1] + 1)))
     return lap < 0 ? undefined : this.#toRealPath(run.slice(0, lapStarts[lap + 1] + 1), lapStarts[lap])
   }
 
   /** Whether the last state equals the first, ignoring messages to a node that is permanently down throughout. */
-  #closesLoop(states: RealRun): boolean {
+  #isLoop(states: RealRun): boolean {
     const [first, last] = [states[0], states.at(-1)!]
     const staysDown = (node: number) =>
       states.every(({ configuration }) => isDownForGood(this.search.model, configuration[node]))

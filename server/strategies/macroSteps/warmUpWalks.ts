@@ -14,7 +14,7 @@ const maxStepsPerWalk = 50
 /** The walks end after `maxIdleWalks` in a row have learnt nothing, or after `maxWork`. */
 export const warmUpLimits = { maxIdleWalks: 300, maxWork: 15_000_000 }
 /** Probabilities that a walk considers steps that spend a budget. Small ones make faults and inputs come late. */
-const budgetStepProbabilities = [1, 0.3, 0.1, 0.03]
+const spendProbabilities = [1, 0.3, 0.1, 0.03]
 const maxSamples = 200
 
 export class WarmUpWalks {
@@ -55,7 +55,7 @@ export class WarmUpWalks {
   advance(): boolean {
     const { graph } = this.knowledge
     this.#current ??= {
-      steps: this.#walk(budgetStepProbabilities[this.#walks++ % budgetStepProbabilities.length]),
+      steps: this.#walk(spendProbabilities[this.#walks++ % spendProbabilities.length]),
       size: graph.size,
     }
     const { steps, size } = this.#current
@@ -81,7 +81,7 @@ export class WarmUpWalks {
     })
   }
 
-  *#walk(budgetStepProbability: number): Generator<void, void> {
+  *#walk(spendProbability: number): Generator<void, void> {
     const { moves } = this.knowledge
     let state = this.#nextStart()
     if (!this.#admits(state)) return
@@ -93,7 +93,7 @@ export class WarmUpWalks {
         for (const step of steps) if (!step.to.config.ownMoves) this.#unexplored.push({ state, step })
       }
       const free = steps.filter(({ to }) => to.config.environment === state.configuration[state.network.length])
-      const options = free.length > 0 && this.#random.unit() >= budgetStepProbability ? free : steps
+      const options = free.length > 0 && this.#random.unit() >= spendProbability ? free : steps
       if (options.length === 0) return
       const index = this.#random.below(++this.#steps)
       if (this.samples.length < maxSamples) this.samples.push(state)

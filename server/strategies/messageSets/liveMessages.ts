@@ -8,7 +8,6 @@ import { hasBit, IntRows, lowestBit, setBit } from './rows.js'
 
 /** Columns of {@link LiveMessages.#marks}. The first is a flag, the others are logical timestamps. */
 const mark = { mustSpread: 0, gathered: 1, grown: 2, revived: 3 } as const
-/** Number of configurations between two yields. */
 const configurationsPerYield = 64
 /** A chain of replies longer than this is assumed to have an effect. */
 const maxReplyChain = 4

@@ -34,7 +34,6 @@ export const messageSets: SearchExtension = {
   },
 }
 
-/** Number of states to expand between two checks of the time. */
 const statesPerYield = 16
 
 /**

@@ -20,7 +20,7 @@ import {
 } from '../../engine/semantics/index.js'
 import { ProbeSites } from './probeSites.js'
 import { ShiftValues } from './shiftValues.js'
-import { dependenceOnAge, type RerunnableCode } from './shortHorizon.js'
+import { dependenceOnAge, type ProbedCode } from './shortHorizon.js'
 
 /** Thrown if a machine or property does more with growing numbers than raise and compare them. */
 export class GrowingRefused extends ProtocolError {
@@ -153,7 +153,7 @@ export class ShiftInvariance {
 
   /** Fails if code behaves differently after one of the displacements. */
   #verify(
-    trial: RerunnableCode,
+    trial: ProbedCode,
     displacements: Iterable<Displacement>,
     describe: (by: Displacement) => DependentCode,
   ): void {

@@ -14,7 +14,6 @@ const hourMs = 3_600_000
 const timeUnitsMs = [1000, 60_000, hourMs, 24 * hourMs, 7 * 24 * hourMs]
 /** Number of consecutive numbers that are tried, because short cycles repeat among them. */
 const consecutiveValueCount = 100
-/** How many random values are tried. */
 const randomValueCount = 100
 /** How many of {@link ValueRange.lengths} are tried at all, and how many are combined as period and remainder. */
 const maxLengths = { all: 100, combined: 16 }

@@ -4,7 +4,7 @@ import type { ShortHorizon } from '../../engine/confinement/index.js'
 import { type Displacement, type Model, MovableNumbers } from '../../engine/semantics/index.js'
 
 /** A piece of the author's code in one situation, which can be rerun with other times. */
-export interface RerunnableCode {
+export interface ProbedCode {
   /** The times that it can see, a node's own clock first. */
   readonly own: readonly number[]
   /** Whether it behaves differently after a displacement. */
@@ -22,7 +22,7 @@ const maxStacks = 8
  */
 export function dependenceOnAge(
   model: Model,
-  trial: RerunnableCode,
+  trial: ProbedCode,
   by: Displacement,
 ): Pick<ShortHorizon, 'age' | 'isCompared' | 'stacks'> | undefined {
   const old = trial.own.filter((time) => by(time) !== 0).sort((a, b) => b - a)
@@ -59,7 +59,7 @@ function likeliestAge(
   return ages.find((age) => inCode.includes(age)) ?? ages.find((age) => age % clock!.tick === 0) ?? ages[0]
 }
 
-function stacksOfUses({ times }: Model, trial: RerunnableCode, by: Displacement): string[] {
+function stacksOfUses({ times }: Model, trial: ProbedCode, by: Displacement): string[] {
   const { isOne, zero } = times!.parts.numbers
   const watched = new WatchedTimes(isOne, zero)
   try {

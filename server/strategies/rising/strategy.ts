@@ -205,9 +205,7 @@ export class RelativeCounters extends Strategy {
     const isProof = !gaps!.hasCut && !guess?.untaken
     const isTrue = ({ verdict, trace }: PropertyReport) => verdict !== 'unknown' && (trace !== undefined || isProof)
     const verdicts = Object.entries(report!.properties).filter(([, found]) => isTrue(found))
-    const properties = Object.fromEntries(
-      verdicts.map(([name, found]) => [name, withProbeCaveat(found, attempt.protocol)]),
-    )
+    const properties = Object.fromEntries(verdicts.map(([name, found]) => [name, withCaveat(found, attempt.protocol)]))
     const names = Object.keys(attempt.protocol.properties).filter((name) => name in properties)
     this.#checked.push({ without: [], names, report: { ...report!, properties } })
   }
@@ -216,7 +214,7 @@ export class RelativeCounters extends Strategy {
 const countersOf = ({ attempt }: Turns): Counters => attempt.protocol.growing!
 
 /** Adds a caveat to a loop or a trap: that it never ends rests on the probes as much as a `holds` does. */
-function withProbeCaveat(found: PropertyReport, protocol: Protocol): PropertyReport {
+function withCaveat(found: PropertyReport, protocol: Protocol): PropertyReport {
   const { trace, text } = found
   if (!trace || (trace.loop === undefined && !trace.trap)) return found
   const again = trace.raised ? ` Each round raises ${listed(trace.raised.map((key) => `\`${key}\``))}.` : ''

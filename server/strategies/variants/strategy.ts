@@ -1,6 +1,4 @@
-/**
- * Checks variants alongside a long search. A property that holds alone, or in a model with more runs, holds here too.
- */
+/** Checks variants alongside a long search. A property that holds alone, or in a model with more runs, holds here. */
 import { subjectOf } from '../../../protocols/model/errorSubject.js'
 import { ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../common/report/report.js'
@@ -42,7 +40,6 @@ import { loosened, mayHaveVariants, variantsOf } from './variants.js'
 /** Work, in portions, within which a full search without a growing backlog may well finish by itself. */
 const shortSearchPortions = 100
 
-/** A variant whose check has started. */
 interface StartedVariant extends ProtocolVariant {
   readonly turns: Turns
 }

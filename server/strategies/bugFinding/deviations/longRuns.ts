@@ -7,7 +7,6 @@ import { FaultFreeInterval } from './faultFreeInterval.js'
 import type { RunState } from './runStepper.js'
 import type { StuckRuns } from './stuckRuns.js'
 
-/** Minimum length of the fault-free run. */
 const minFaultFreeSteps = 250
 
 export class LongRuns {

@@ -19,7 +19,7 @@ import {
 } from '../../../engine/semantics/index.js'
 import { equalLies } from '../deviations/disturbances.js'
 import { GroupWalk } from './groupWalk.js'
-import type { StoredSuccessor, Walker, WalkerContext } from './walker.js'
+import type { StoredStep, Walker, WalkerContext } from './walker.js'
 
 /** Drawn for each run: how often it targets each node, how many lies it tries each time, its share of normal steps. */
 const runParameters = { moves: [4, 6, 12], trials: [10, 10, 20, 40], ordinary: [0, 0, 0.3, 0.6, 0.8] }
@@ -85,7 +85,7 @@ export class ByzantineWalker implements Walker {
     })
   }
 
-  next([taken]: readonly StoredSuccessor[]): number {
+  next([taken]: readonly StoredStep[]): number {
     if (taken) {
       const { kind, a, node, step, state } = taken
       this.#state = state
@@ -100,16 +100,16 @@ export class ByzantineWalker implements Walker {
     const start: LieTrial = { actions: [], end: state, hasReaction: false }
     const heard: LieTrial[] = []
     for (const lies of this.#likeliestLies(node)) {
-      const afterLies = lies.reduce(
+      const tried = lies.reduce(
         (trial, lie) => (trial.hasReaction ? trial : (this.#sendLie(trial, lie) ?? trial)),
         start,
       )
-      if (afterLies.hasReaction) return afterLies.actions
-      if (afterLies.end.configuration[node] !== state.configuration[node]) heard.push(afterLies)
+      if (tried.hasReaction) return tried.actions
+      if (tried.end.configuration[node] !== state.configuration[node]) heard.push(tried)
     }
     const idle = this.#inputsAndTimers(start, node).filter((action) => !this.#try(start, action)?.hasReaction)
-    for (const afterLies of heard) {
-      const enabled = idle.map((action) => this.#try(afterLies, action)).find((trial) => trial?.hasReaction)
+    for (const tried of heard) {
+      const enabled = idle.map((action) => this.#try(tried, action)).find((trial) => trial?.hasReaction)
       if (enabled) return enabled.actions
     }
     // A reaction may need two different lies.

@@ -1,6 +1,6 @@
 import { uniformly } from '../../../engine/search/schedules/walks.js'
 import { ActionKind, actorOf, indexIn, type Step, type SuccessorSink } from '../../../engine/semantics/index.js'
-import { type EnabledAction, isCause, isTimeout, type StoredSuccessor, type WalkerContext } from './walker.js'
+import { type EnabledAction, isCause, isTimeout, type StoredStep, type WalkerContext } from './walker.js'
 
 /** A run gets this many steps per node and per allowed timeout. */
 const stepsPerNode = 8
@@ -45,7 +45,7 @@ export class GroupWalk {
     this.#steps.load(state)
   }
 
-  next([taken]: readonly StoredSuccessor[]): number {
+  next([taken]: readonly StoredStep[]): number {
     if (!taken || this.#stepsLeft-- === 0) return -1
     const { model } = this.context
     if (isTimeout(model, taken.kind, taken.step)) this.#timeoutsLeft--

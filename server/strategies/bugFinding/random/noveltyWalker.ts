@@ -1,11 +1,11 @@
 import { mixPair } from '../../../engine/interning/index.js'
 import { actorOf, type Step, type SuccessorSink } from '../../../engine/semantics/index.js'
 import {
-  changesControlState,
+  changesState,
   isCause,
-  isPointlessDelivery,
   isTimeout,
-  type StoredSuccessor,
+  isUselessStep,
+  type StoredStep,
   type Walker,
   type WalkerContext,
 } from './walker.js'
@@ -66,7 +66,7 @@ export class NoveltyWalker implements Walker, SuccessorSink {
     const { search } = expander
     this.context.chargeWork()
     if (this.#from.timeouts >= this.#runs && isTimeout(model, kind, step)) return true
-    if (isPointlessDelivery(model, kind, step)) return true
+    if (isUselessStep(model, kind, step)) return true
     const hash = this.#hashOf(kind, a, step)
     let types = 0
     for (const mailbox of search.successors.network) types |= this.#typesIn(mailbox)
@@ -76,7 +76,7 @@ export class NoveltyWalker implements Walker, SuccessorSink {
     return !search.stopped
   }
 
-  next(found: readonly StoredSuccessor[]): number {
+  next(found: readonly StoredStep[]): number {
     const { model, random } = this.context
     const { timeouts, causes, causeAges, changes } = this.#from
     for (const index of random.shuffled(found.length)) {
@@ -86,7 +86,7 @@ export class NoveltyWalker implements Walker, SuccessorSink {
         timeouts: timeouts + Number(isTimeout(model, next.kind, next.step)),
         causes: causes + Number(isCause(model, next)),
         causeAges: causeAges + causes,
-        changes: changes + Number(changesControlState(this.context, next)),
+        changes: changes + Number(changesState(this.context, next)),
       })
     }
     if (this.#level.length === 0) {

@@ -1,7 +1,6 @@
 import { GroupWalk, majorityOf } from './groupWalk.js'
-import type { StoredSuccessor, Walker, WalkerContext } from './walker.js'
+import type { StoredStep, Walker, WalkerContext } from './walker.js'
 
-/** Probability that a new round draws a new group. */
 const regroupProbability = 0.3
 /** A run ends after this many consecutive groups in which nothing can happen. */
 const maxIdleGroups = 4
@@ -37,7 +36,7 @@ export class QuorumRoundWalker implements Walker {
     }
   }
 
-  next(found: readonly StoredSuccessor[]): number {
+  next(found: readonly StoredStep[]): number {
     return this.#walk.next(found)
   }
 

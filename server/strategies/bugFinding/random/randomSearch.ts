@@ -17,7 +17,7 @@ import { Milestones } from './milestones.js'
 import { NoveltyWalker } from './noveltyWalker.js'
 import { QuorumRoundWalker } from './quorumRoundWalker.js'
 import { StatelessWalker } from './statelessWalker.js'
-import { peekWork, type StoredSuccessor, type Walker, type WalkerContext } from './walker.js'
+import { peekWork, type StoredStep, type Walker, type WalkerContext } from './walker.js'
 
 /** New states may become ever rarer, and random runs store none, so a limit on states also has to limit the work. */
 const maxWorkFor = (states = Number.POSITIVE_INFINITY): number => Math.max(1_000_000, 20 * states)
@@ -36,7 +36,7 @@ export class RandomSearch implements Schedule {
   #state = -1
   /** The state whose successors are admitted. */
   #from = 0
-  #successors: StoredSuccessor[] = []
+  #successors: StoredStep[] = []
   /** Depth at which each state was first found, in steps. */
   #depths: Int32Array<ArrayBuffer>
   #deepest = 0

@@ -19,7 +19,7 @@ export interface Walker {
    * @param found successors of the state that was just expanded
    * @returns the state to expand next; -1 if the run ends
    */
-  next(found: readonly StoredSuccessor[]): number
+  next(found: readonly StoredStep[]): number
 }
 
 /** The services that a random search provides to its walker. */
@@ -34,24 +34,23 @@ export interface WalkerContext extends SteppedSearch {
   readonly maxSteps: number
 }
 
-/** An action that is enabled in the loaded state. */
 export interface EnabledAction extends Candidate {
   readonly step: Step | undefined
 }
 
 /** A stored successor of the state being expanded. */
-export interface StoredSuccessor extends EnabledAction {
+export interface StoredStep extends EnabledAction {
   readonly state: number
 }
 
 /** Whether an action of the loaded state changes a machine's control state, and not only its context. */
-export function changesControlState({ model, expander }: WalkerContext, { node, step }: EnabledAction): boolean {
+export function changesState({ model, expander }: WalkerContext, { node, step }: EnabledAction): boolean {
   const { all } = model.localStates
   return step !== undefined && all[step.next].shape !== all[expander.search.successors.configuration[node]].shape
 }
 
 /** Delivering an ignored message is pointless unless it blocks other messages, or the passing of time. */
-export const isPointlessDelivery = ({ mailboxes, clock }: Model, kind: number, step: Step | undefined): boolean =>
+export const isUselessStep = ({ mailboxes, clock }: Model, kind: number, step: Step | undefined): boolean =>
   kind === ActionKind.deliver && step?.silent === true && mailboxes.discipline !== 'fifo' && !clock
 
 /** *Causes*: timeouts, inputs and faults, which happen spontaneously. All other actions follow from them. */

@@ -48,7 +48,7 @@ export class FairLoopAnalysis {
   }
 
   /** Yields often. @param among the states in which the run must stay; those in which none can are deleted */
-  *mayStayForever(among: Set<LinkState>, forbidden: ViolatingPaths): Generator<void, boolean> {
+  *mayStay(among: Set<LinkState>, forbidden: ViolatingPaths): Generator<void, boolean> {
     const { graph } = this
     const { visiting = () => true, valueIn } = forbidden
     const isWanted: SetTest = (states) =>
@@ -87,9 +87,9 @@ export class FairLoopAnalysis {
   *#mayStayInPart(part: readonly LinkState[], forbidden: ViolatingPaths): Generator<void, boolean> {
     const { removed } = this.graph
     const edges = part.flatMap(({ edges }) => edges!.filter((edge) => !removed.has(edge)))
-    const mayStayForever = yield* this.mayStayForever(new Set(part), forbidden)
+    const mayStay = yield* this.mayStay(new Set(part), forbidden)
     for (const edge of edges) removed.delete(edge)
-    return mayStayForever
+    return mayStay
   }
 
   /** Yields often. @returns `undefined` if no rule applies */

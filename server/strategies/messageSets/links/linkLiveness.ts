@@ -63,10 +63,7 @@ export class LinkLiveness {
     if (forbidden.entered) this.#noteTruncatedGoals(name, pending)
     this.#finishedWork = this.work
     this.#graph = new LinkGraph(store.all, labels)
-    const mayStay = yield* new FairLoopAnalysis(this.#graph, store.builder.table, fairness).mayStayForever(
-      pending,
-      forbidden,
-    )
+    const mayStay = yield* new FairLoopAnalysis(this.#graph, store.builder.table, fairness).mayStay(pending, forbidden)
     return mayStay || hasReadMessages
   }
 
@@ -113,7 +110,6 @@ export class LinkLiveness {
   }
 }
 
-/** Number of states between two yields. */
 const statesPerYield = 256
 
 /** The expanded states in which a violating path may stay, because the goal is pending there. */

@@ -22,7 +22,6 @@ export const links: SearchExtension = {
   },
 }
 
-/** Number of states to expand between two checks of the time. */
 const statesPerYield = 8
 /** Liveness is checked after `first` states, then at each `factor`, to hand a suspect property over early. */
 const earlyPasses = { first: 2000, factor: 4 }

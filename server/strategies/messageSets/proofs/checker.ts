@@ -1,5 +1,5 @@
 /** Checks a proof. It shares no code with the solver, the search for paths, or the renamings of lemmas. */
-import { type Clause, type Lemma, negative, type Proof, positive } from './proof.js'
+import { type Clause, type Lemma, neg, type Proof, pos } from './proof.js'
 import { none } from './tables/localSteps.js'
 import type { RecordedState, RecordedStep, Recording } from './tables/recorder.js'
 import { areMutuallyExclusive, isMessage } from './tables/tables.js'
@@ -28,7 +28,7 @@ export function* checkProof(proof: Proof, meter: WorkMeter): Resumable {
     } else if (reason.kind === 'lemma') yield* checkLemma(proof, literals, reason.lemma, [], meter)
     else if (reason.kind === 'circle') {
       const { message, circle, lemmas } = reason
-      assertValid(circle.includes(message) && literals.includes(negative(message)), 'a clause is not about its circle')
+      assertValid(circle.includes(message) && literals.includes(neg(message)), 'a clause is not about its circle')
       for (const signal of circle.map((each) => proof.goal.tables.signals[each]))
         assertValid(
           isMessage(signal) && lemmas.some(({ node }) => node === signal.from),
@@ -67,11 +67,7 @@ function* checkLemma(
   const { node, sends, needs, ends } = lemma
   const { tables, classOf } = proof.goal
   const { locals, firstEdges, targets, causes, sent, lists } = tables.nodes[node]
-  const stated = [
-    ...sends.map(negative),
-    ...needs.map(positive),
-    ...ends.map((end) => positive(proof.endsIn[node][end])),
-  ]
+  const stated = [...sends.map(neg), ...needs.map(pos), ...ends.map((end) => pos(proof.endsIn[node][end]))]
   assertValid(
     stated.every((literal) => clause.includes(literal)),
     'a clause says more than its lemma',

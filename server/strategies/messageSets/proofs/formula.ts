@@ -1,7 +1,7 @@
 /** The initial clauses about a run to a goal: everything that is known before any lemma is learnt. */
 import { getOrMake } from '../../../common/util/collections.js'
 import type { DecisionDiagram, EndPair, ProofGoal } from './goals/classes.js'
-import { type ClauseReason, type Lemma, negative, positive } from './proof.js'
+import { type ClauseReason, type Lemma, neg, pos } from './proof.js'
 import type { SatSolver } from './solver/solver.js'
 import { hasBit } from './tables/pairs.js'
 import { areMutuallyExclusive, isMessage } from './tables/tables.js'
@@ -28,16 +28,16 @@ export class Formula {
     if (pairs.length === 0 && diagram === false) return this.#add([])
     for (const one of tables.signals.keys()) {
       for (let other = 0; other < one; other++)
-        if (areMutuallyExclusive(tables, one, other)) this.#add([negative(one), negative(other)])
+        if (areMutuallyExclusive(tables, one, other)) this.#add([neg(one), neg(other)])
       yield
     }
     for (const [budget, { max }] of tables.recording.budgets.entries()) this.#encodeBudget(budget, max)
     for (const node of tables.nodes.keys()) yield* this.#encodeEnds(node)
-    this.#add([yield* this.#encodeDiagram(diagram), ...this.#encodePairs(pairs)].map(positive))
+    this.#add([yield* this.#encodeDiagram(diagram), ...this.#encodePairs(pairs)].map(pos))
   }
 
   clauseOf({ node, sends, needs, ends }: Lemma): number[] {
-    return [...sends.map(negative), ...needs.map(positive), ...ends.map((end) => positive(this.endsIn[node][end]))]
+    return [...sends.map(neg), ...needs.map(pos), ...ends.map((end) => pos(this.endsIn[node][end]))]
   }
 
   #add(literals: readonly number[]): void {
@@ -50,16 +50,16 @@ export class Formula {
     let earlier: number[] = []
     for (const node of nodes.keys()) {
       const sums = Array.from({ length: max }, () => this.solver.addVariable())
-      const atLeast = (uses: number) => (uses > max ? [] : [positive(sums[uses - 1])])
-      for (const [index, sum] of earlier.entries()) this.#add([negative(sum), positive(sums[index])])
+      const atLeast = (uses: number) => (uses > max ? [] : [pos(sums[uses - 1])])
+      for (const [index, sum] of earlier.entries()) this.#add([neg(sum), pos(sums[index])])
       let previous: number | undefined
       for (const [token, signal] of signals.entries()) {
         if (isMessage(signal) || signal.to !== node || signal.budget !== budget) continue
-        if (previous !== undefined) this.#add([negative(token), positive(previous)])
+        if (previous !== undefined) this.#add([neg(token), pos(previous)])
         previous = token
-        this.#add([negative(token), ...atLeast(signal.use)])
+        this.#add([neg(token), ...atLeast(signal.use)])
         for (const [index, sum] of earlier.entries())
-          this.#add([negative(token), negative(sum), ...atLeast(signal.use + index + 1)])
+          this.#add([neg(token), neg(sum), ...atLeast(signal.use + index + 1)])
       }
       earlier = sums
     }
@@ -68,12 +68,11 @@ export class Formula {
   /** Encodes that a node ends in exactly one class, which is compatible with all sent messages. */
   *#encodeEnds(node: number): Resumable {
     const variables = this.endsIn[node]
-    this.#add(variables.map(positive))
+    this.#add(variables.map(pos))
     for (const [end, { compatible }] of this.goal.ends[node].entries()) {
-      for (const other of variables.slice(0, end)) this.#add([negative(variables[end]), negative(other)])
+      for (const other of variables.slice(0, end)) this.#add([neg(variables[end]), neg(other)])
       for (const [message, signal] of this.goal.tables.signals.entries())
-        if (isMessage(signal) && !hasBit(compatible, signal.atom))
-          this.#add([negative(variables[end]), negative(message)])
+        if (isMessage(signal) && !hasBit(compatible, signal.atom)) this.#add([neg(variables[end]), neg(message)])
       yield
     }
   }
@@ -84,12 +83,12 @@ export class Formula {
     const variableOf = (part: DecisionDiagram) => getOrMake(variables, part, () => this.solver.addVariable())
     variableOf(root)
     for (const [part, variable] of variables) {
-      if (part === false) this.#add([negative(variable)])
+      if (part === false) this.#add([neg(variable)])
       if (typeof part === 'boolean') continue
       const ends = this.endsIn[part.node]
-      this.#add([negative(variable), ...ends.filter((_, end) => part.children[end]).map(positive)])
+      this.#add([neg(variable), ...ends.filter((_, end) => part.children[end]).map(pos)])
       for (const [end, child] of part.children.entries())
-        if (typeof child === 'object') this.#add([negative(variable), negative(ends[end]), positive(variableOf(child))])
+        if (typeof child === 'object') this.#add([neg(variable), neg(ends[end]), pos(variableOf(child))])
       yield
     }
     return variableOf(root)
@@ -101,8 +100,8 @@ export class Formula {
     return [...groups.values()].map((group) => {
       const variable = this.solver.addVariable()
       const [[node, end]] = group
-      this.#add([negative(variable), positive(this.endsIn[node][end])])
-      this.#add([negative(variable), ...group.map(([, , other, otherEnd]) => positive(this.endsIn[other][otherEnd]))])
+      this.#add([neg(variable), pos(this.endsIn[node][end])])
+      this.#add([neg(variable), ...group.map(([, , other, otherEnd]) => pos(this.endsIn[other][otherEnd]))])
       return variable
     })
   }

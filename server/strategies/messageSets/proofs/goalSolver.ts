@@ -3,7 +3,7 @@ import { findCircle, interleave, type TableRun } from './circles.js'
 import { Formula } from './formula.js'
 import type { ProofGoal } from './goals/classes.js'
 import { access, NodePathSearch, type RunGuess } from './paths.js'
-import { type Lemma, negative, type Proof, positive } from './proof.js'
+import { type Lemma, neg, type Proof, pos } from './proof.js'
 import { type GoalRenaming, renameLemma, withoutRenamedPairs } from './renamings.js'
 import { SatSolver } from './solver/solver.js'
 import { none } from './tables/localSteps.js'
@@ -50,7 +50,7 @@ export class GoalSolver {
   /** Excludes the guess behind the last run and searches again. That guess may have real runs, so no proof follows. */
   *findOtherRun(run: TableRun): Resumable<TableRun | undefined> {
     const causes = run.map(({ node, edge }) => this.goal.tables.nodes[node].causes[edge])
-    const fewerSignals = causes.filter((cause) => cause !== none).map(negative)
+    const fewerSignals = causes.filter((cause) => cause !== none).map(neg)
     this.solver.add([...this.#literalsEscaping(this.#guess()), ...fewerSignals], { kind: 'excluded' })
     return yield* this.findRun()
   }
@@ -94,8 +94,7 @@ export class GoalSolver {
     const { solver, formula } = this
     const { circle, lemmas } = yield* findCircle(nodes, guess)
     const escapes = lemmas.flatMap((lemma) => formula.clauseOf(lemma))
-    for (const message of circle)
-      solver.add([negative(message), ...escapes], { kind: 'circle', message, circle, lemmas })
+    for (const message of circle) solver.add([neg(message), ...escapes], { kind: 'circle', message, circle, lemmas })
     if (circle.length > 0) return undefined
     const run = yield* searchJointly(this.goal, guess, this.meter)
     if (run) return run
@@ -116,8 +115,8 @@ export class GoalSolver {
 
   /** The literals that escape a guess: another end for some node, or an additional signal. */
   #literalsEscaping(guess: RunGuess): number[] {
-    const otherEnds = guess.ends.map((end, node) => negative(this.formula.endsIn[node][end]))
-    const moreSignals = [...guess.access.keys()].filter((signal) => !guess.access[signal]).map(positive)
+    const otherEnds = guess.ends.map((end, node) => neg(this.formula.endsIn[node][end]))
+    const moreSignals = [...guess.access.keys()].filter((signal) => !guess.access[signal]).map(pos)
     return [...otherEnds, ...moreSignals]
   }
 }

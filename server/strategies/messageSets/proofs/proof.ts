@@ -2,8 +2,8 @@
 import type { ProofGoal } from './goals/classes.js'
 
 /** The literals of a variable. Variable `n` says that signal `n` occurs in the run; the classes' variables follow. */
-export const positive = (variable: number): number => 2 * variable
-export const negative = (variable: number): number => 2 * variable + 1
+export const pos = (variable: number): number => 2 * variable
+export const neg = (variable: number): number => 2 * variable + 1
 
 /**
  * A fact about one node: if it sends all of `sends`, it receives one of `needs` or ends in one of the classes `ends`.

@@ -96,7 +96,7 @@ export class RunRepair {
       const judged = this.#endings.judge(before, action, after)
       if (judged === 'decides') return this.#runTo(visit, action, after)
       if (!judged) continue
-      const taken = plannedStepsCompleted(this.#plans[node], visit.done[node], after.configuration[node], step)
+      const taken = stepsCompleted(this.#plans[node], visit.done[node], after.configuration[node], step)
       const done = visit.done.with(node, visit.done[node] + taken)
       this.#add({ ...after, before: visit, done, cost: taken > 0 ? visit.cost - taken : visit.cost + 1 })
     }
@@ -124,12 +124,7 @@ const isLike = ({ next, sent }: PlannedStep, local: number, step: Step | undefin
   next === local && sent.every((envelope) => step?.sent.includes(envelope))
 
 /** How many planned steps a step completes. It may skip planned steps that only send. */
-function plannedStepsCompleted(
-  plan: readonly PlannedStep[],
-  done: number,
-  local: number,
-  step: Step | undefined,
-): number {
+function stepsCompleted(plan: readonly PlannedStep[], done: number, local: number, step: Step | undefined): number {
   for (let at = done; at < plan.length; at++) {
     if (isLike(plan[at], local, step)) return at + 1 - done
     if (plan[at].kind !== 'onlySends') break

@@ -80,7 +80,7 @@ export class Prover implements Expander, Schedule {
     readonly task: ProofTask,
   ) {
     task.proofs.clear()
-    task.abandonReasons.clear()
+    task.failures.clear()
   }
 
   get work(): number {
@@ -114,7 +114,7 @@ export class Prover implements Expander, Schedule {
     // A report omits the implied property if it is unknown, so decide it before any other property can hold.
     if (implied !== undefined) yield* this.#tryProving(names, this.#decide(implied))
     for (const name of names) if (name !== implied) yield* this.#tryProving([name], this.#decide(name))
-    if (task.abandonReasons.size === 0) this.queue = 0
+    if (task.failures.size === 0) this.queue = 0
     else search.stopped = true
   }
 
@@ -123,7 +123,7 @@ export class Prover implements Expander, Schedule {
       yield* work
     } catch (error) {
       if (!(error instanceof ProofAbandoned)) throw error
-      for (const name of names) this.task.abandonReasons.set(name, error)
+      for (const name of names) this.task.failures.set(name, error)
     }
   }
 
@@ -166,11 +166,7 @@ export class Prover implements Expander, Schedule {
 
   *#decide(name: string): Resumable {
     const { search, task } = this
-    if (
-      task.abandonReasons.has(name) ||
-      task.skipped.has(name) ||
-      search.findings.some(({ property }) => property === name)
-    )
+    if (task.failures.has(name) || task.skipped.has(name) || search.findings.some(({ property }) => property === name))
       return
     // Counting crashed nodes makes a goal harder to refute, so only do it after a first run has proved spurious.
     const { maxDown } = search.model.protocol.faults.crash ?? {}

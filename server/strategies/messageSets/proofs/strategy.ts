@@ -57,8 +57,7 @@ export class Proofs extends Strategy {
   override merge(report: CheckReport, isDecisive: boolean): CheckReport {
     if (!this.#proofs) return report
     const { obstacles } = this.attempt.evidence
-    for (const [name, { message }] of this.#task.abandonReasons)
-      obstacles.note('proofs', decapitalised(message), [name])
+    for (const [name, { message }] of this.#task.failures) obstacles.note('proofs', decapitalised(message), [name])
     obstacles.note('proofs', unfinished, this.#proofs.names)
     const merged = this.#proofs.merge(report, isDecisive, this.verdicts)
     if (merged === report || !isDecisive) return merged

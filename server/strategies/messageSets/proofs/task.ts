@@ -14,7 +14,7 @@ export class ProofTask implements CoveringTask {
   /** The checked proofs, by property. */
   readonly proofs = new Map<string, Proof>()
   /** Why a property was left to the other searches. */
-  readonly abandonReasons = new Map<string, ProofAbandoned>()
+  readonly failures = new Map<string, ProofAbandoned>()
   /** Properties for which another search has found a run, or which it has given up. */
   skipped: ReadonlySet<string> = new Set()
 

@@ -35,10 +35,18 @@ export const retries = {
     'edges.flatMap((edge) => edge.sent)',
     'edges.flatMap((edge) => (edge.left ? [] : edge.sent))',
   ),
-  weakMessageMustArrive: fault('fairLoopAnalysis', '(areOpen && this.#mustArrive(message) ? delivered : taken)', 'delivered'),
+  weakMessageMustArrive: fault(
+    'fairLoopAnalysis',
+    '(areOpen && this.#mustArrive(message) ? delivered : taken)',
+    'delivered',
+  ),
   keptMessageMustArrive: fault('fairLoopAnalysis', "=== 'strong' && !mayStarve", "=== 'strong'"),
   starMustArrive: fault('fairLoopAnalysis', 'current.certain.every((message)', 'current.messages.every((message)'),
-  certainMessageAlwaysLeaves: fault('fairLoopAnalysis', '!flows(message) || taken.has(message)))', 'taken.has(message)))'),
+  certainMessageAlwaysLeaves: fault(
+    'fairLoopAnalysis',
+    '!flows(message) || taken.has(message)))',
+    'taken.has(message)))',
+  ),
   unfairMessageFlows: fault('fairLoopAnalysis', "this.#labels.levelOfMessage(message) !== 'none' && ", ''),
   oneFairHeadIsEnough: fault(
     'fairLoopAnalysis',
@@ -74,14 +82,24 @@ export const retries = {
     '',
     starves('it is only weakly fair before a crash loses it'),
   ),
-  unsentMessageNeverArrives: fault('fairLoopAnalysis', ' && !delivered.has(head)', '', starves('only its request does')),
+  unsentMessageNeverArrives: fault(
+    'fairLoopAnalysis',
+    ' && !delivered.has(head)',
+    '',
+    starves('only its request does'),
+  ),
   noRunKeepsAHead: fault(
     'fairLoopAnalysis',
     'return { dead, keeping }',
     'return { dead, keeping: [] }',
     starves('the receiver may stay down'),
   ),
-  waitingMessageMustArrive: fault('fairLoopAnalysis', 'areOpen && ', '', starves('it is lost while the receiver is down')),
+  waitingMessageMustArrive: fault(
+    'fairLoopAnalysis',
+    'areOpen && ',
+    '',
+    starves('it is lost while the receiver is down'),
+  ),
   waitingOutlastsABreak: fault(
     'fairLoopAnalysis',
     '!flushed.has(channel) && keeping',

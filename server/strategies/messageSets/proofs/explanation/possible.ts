@@ -6,7 +6,7 @@ import { endClassOf } from '../circles.js'
 import { GoalSolver } from '../goalSolver.js'
 import type { PathEnd, ProofGoal } from '../goals/classes.js'
 import { withLastSteps } from '../goals/goalOf.js'
-import { positive } from '../proof.js'
+import { pos } from '../proof.js'
 import { renamingsOf } from '../renamings.js'
 import { realStates } from '../replay.js'
 import { ProofAbandoned, type Resumable, WorkMeter } from '../work.js'
@@ -41,7 +41,7 @@ export function* arePossible(
       const sought = nodes.flatMap((node) =>
         goalSolver.formula.endsIn[node].filter((_, end) => isOpen(goal.ends[node][end])),
       )
-      goalSolver.solver.add(sought.map(positive), { kind: 'given' })
+      goalSolver.solver.add(sought.map(pos), { kind: 'given' })
       const run = yield* withinLimit(goalSolver.findRun(), meter)
       if (!run) break
       const states = realStates(search, goal.tables, run)

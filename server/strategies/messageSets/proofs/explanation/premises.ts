@@ -1,6 +1,6 @@
 import { appendTo } from '../../../../common/util/collections.js'
 import type { PathEnd } from '../goals/classes.js'
-import { type Clause, type Lemma, negative, type Proof } from '../proof.js'
+import { type Clause, type Lemma, neg, type Proof } from '../proof.js'
 import { hasBit } from '../tables/pairs.js'
 import { isMessage } from '../tables/tables.js'
 import type { Resumable } from '../work.js'
@@ -23,7 +23,7 @@ export function* draftPremises(words: Vocabulary, { clauses, endsIn, goal }: Pro
   function addGiven({ literals }: Clause): void {
     const [first, second] = literals
       .map((literal) => literal >> 1)
-      .filter((variable) => literals.includes(negative(variable)))
+      .filter((variable) => literals.includes(neg(variable)))
       .sort((one, other) => one - other)
     const signal = goal.tables.signals[first]
     const end = endByVariable.get(second)

@@ -1,4 +1,4 @@
-import { type Clause, type ClauseReason, negative, positive } from '../proof.js'
+import { type Clause, type ClauseReason, neg, pos } from '../proof.js'
 import type { Resumable, WorkMeter } from '../work.js'
 import { ActivityHeap } from './activity.js'
 
@@ -63,7 +63,7 @@ export class SatSolver {
 
   /** The variable's value in the model. Valid until a clause is added. */
   isTrue(variable: number): boolean {
-    return this.#values[positive(variable)] > 0
+    return this.#values[pos(variable)] > 0
   }
 
   /** @returns whether the clauses have a model */
@@ -108,9 +108,9 @@ export class SatSolver {
 
   #decide(): boolean {
     for (let variable = this.#activity.pop(); variable !== undefined; variable = this.#activity.pop()) {
-      if (this.#values[positive(variable)] !== 0) continue
+      if (this.#values[pos(variable)] !== 0) continue
       this.#levelStarts.push(this.#trail.length)
-      this.#assign(negative(variable), decided)
+      this.#assign(neg(variable), decided)
       return true
     }
     return false

@@ -5,7 +5,7 @@ import { test } from 'node:test'
 import { pure } from '../../../../../server/engine/confinement/index.js'
 import { Random } from '../../../../../server/engine/search/index.js'
 import { checkProof } from '../../../../../server/strategies/messageSets/proofs/checker.js'
-import { negative, type Proof, positive } from '../../../../../server/strategies/messageSets/proofs/proof.js'
+import { neg, type Proof, pos } from '../../../../../server/strategies/messageSets/proofs/proof.js'
 import { SatSolver } from '../../../../../server/strategies/messageSets/proofs/solver/solver.js'
 import { WorkMeter } from '../../../../../server/strategies/messageSets/proofs/work.js'
 import { seedsFrom } from '../../../../seeded.js'
@@ -55,7 +55,7 @@ test('CaDiCaL agrees on random formulas that grow until they have no model', () 
     const variables = Array.from({ length: 20 * (1 + (seed % 10)) }, () => solver.addVariable())
     const formula: number[][] = []
     while (finish(solver.solve())) {
-      const model = new Set(variables.map((each) => (solver.isTrue(each) ? positive(each) : negative(each))))
+      const model = new Set(variables.map((each) => (solver.isTrue(each) ? pos(each) : neg(each))))
       for (const clause of formula) assert.ok(clause.some((literal) => model.has(literal)))
       assert.ok(isSatisfiable(formula), `seed ${seed}`)
       for (let added = 0; added < variables.length / 2; added++) {

@@ -8,7 +8,7 @@ import { pairOf } from '../../../../../server/engine/search/index.js'
 import { type InnerNodeView, type Model, stepsFrom } from '../../../../../server/engine/semantics/index.js'
 import { checkProof } from '../../../../../server/strategies/messageSets/proofs/checker.js'
 import { GoalSolver } from '../../../../../server/strategies/messageSets/proofs/goalSolver.js'
-import { negative, type Proof } from '../../../../../server/strategies/messageSets/proofs/proof.js'
+import { neg, type Proof } from '../../../../../server/strategies/messageSets/proofs/proof.js'
 import { findGenerators, renamingsOf } from '../../../../../server/strategies/messageSets/proofs/renamings.js'
 import { obstacleToProofs } from '../../../../../server/strategies/messageSets/proofs/scope.js'
 import type { Prover } from '../../../../../server/strategies/messageSets/proofs/search.js'
@@ -46,7 +46,7 @@ function listConfigurations(prover: Prover): { admitted: Set<string>; proof: Pro
     for (const { node, edge } of run) vertices[node] = goal.tables.nodes[node].targets[edge]
     admitted.add(vertices.map((vertex, node) => goal.tables.nodes[node].locals[vertex]).join())
     if (admitted.size > max.listed) return undefined
-    const other = vertices.map((vertex, node) => negative(guesses.formula.endsIn[node][goal.classOf[node][vertex]]))
+    const other = vertices.map((vertex, node) => neg(guesses.formula.endsIn[node][goal.classOf[node][vertex]]))
     guesses.solver.add(other, { kind: 'given' })
   }
   const proof = guesses.proof()
@@ -88,7 +88,7 @@ export function compareProofs(declared: Protocol, states = max.states): Comparis
     const outcome = outcomeOf(prover, name)
     const hasRun = all.findings.some(({ property }) => property === name)
     if (hasRun || isComplete) assert.notEqual(outcome, hasRun ? 'proved' : 'found', `"${name}" is wrongly ${outcome}`)
-    if (isExact && outcome === 'left') assert.match(prover.task.abandonReasons.get(name)!.message, /^It reads/)
+    if (isExact && outcome === 'left') assert.match(prover.task.failures.get(name)!.message, /^It reads/)
     return `${protocol.properties[name].kind} ${outcome}`
   })
   if (names.some((name) => prover.proved.get(name)?.facts)) reached.push('verdict from lemmas')

@@ -8,8 +8,8 @@ import {
   type Clause,
   type ClauseReason,
   type Lemma,
-  negative,
-  positive,
+  neg,
+  pos,
 } from '../../../../../server/strategies/messageSets/proofs/proof.js'
 import { SatSolver } from '../../../../../server/strategies/messageSets/proofs/solver/solver.js'
 import type { Recording } from '../../../../../server/strategies/messageSets/proofs/tables/recorder.js'
@@ -22,8 +22,8 @@ const [sender, receiver] = [0, 1]
 /** The only signal. Every run to the goal sends it. */
 const message = 0
 
-const isSent: Clause = { literals: [positive(message)], reason: { kind: 'given' } }
-const isNotSent = (reason: ClauseReason): Clause => ({ literals: [negative(message)], reason })
+const isSent: Clause = { literals: [pos(message)], reason: { kind: 'given' } }
+const isNotSent = (reason: ClauseReason): Clause => ({ literals: [neg(message)], reason })
 const contradiction = (...from: Clause[]): Clause => ({ literals: [], reason: { kind: 'derived', from } })
 const refuting = (clause: Clause): Clause[] => [isSent, clause, contradiction(isSent, clause)]
 const lemmaOf = (node: number, parts: Partial<Lemma>): Lemma => ({

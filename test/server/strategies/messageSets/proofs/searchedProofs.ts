@@ -11,7 +11,7 @@ export function searchedProofs(protocol: Protocol, maxWork = Number.POSITIVE_INF
   const search = proofSearch(new Model(protocol), {}, task)
   search.pauseAbove = maxWork
   search.run(() => 0, 1)
-  for (const reason of task.abandonReasons.values()) if (reason instanceof WrongProof) throw reason
+  for (const reason of task.failures.values()) if (reason instanceof WrongProof) throw reason
   return search.expander
 }
 
