@@ -163,7 +163,11 @@ export class IterativeDeepening {
     const { stepper } = this
     this.stuck.judgeDeadlock(point)
     this.longestDeadlineMs = Math.max(this.longestDeadlineMs, this.#deadlineIn(point))
-    this.longestTimerMs = Math.max(this.longestTimerMs, stepper.agenda.msToLastTimer(point.dues), this.longestDeadlineMs)
+    this.longestTimerMs = Math.max(
+      this.longestTimerMs,
+      stepper.agenda.msToLastTimer(point.dues),
+      this.longestDeadlineMs,
+    )
     for (const { take } of disturbancesOf('free', stepper, point, undefined))
       for (const next of take()) this.#visit(next, this.#ageAfterDisturbing(id))
     const [[waits, milliseconds], later] = [this.#ageOf(id), stepper.wait(point)]

@@ -160,19 +160,19 @@ export class LoopProver {
     const obligations = new FairnessObligations(this.#successors, labels)
     const run = [...round, ...second.slice(1)]
     const settled = new Set<number>()
-    const owed: (readonly number[])[] = []
+    const enabled: (readonly number[])[] = []
     for (const [at, state] of run.entries()) {
       copyInto(this.#successors, state)
       obligations.expand((kind, a, b, own) => {
         if (run[at + 1] && isSameAction(run[at + 1], { kind, a, b })) for (const label of own) settled.add(label)
       })
-      if (at < round.length) owed.push(obligations.enabled)
+      if (at < round.length) enabled.push(obligations.enabled)
       this.work++
       yield
     }
     const lapses = (label: number) =>
-      labels.levelOf(label) === LabelLevel.weak && owed.some((all) => !all.includes(label))
-    return owed.flat().every((label) => settled.has(label) || lapses(label))
+      labels.levelOf(label) === LabelLevel.weak && enabled.some((all) => !all.includes(label))
+    return enabled.flat().every((label) => settled.has(label) || lapses(label))
   }
 
   /** Tests whether the loop repeats with larger counters, also where one reaches a number in the code or the state. */

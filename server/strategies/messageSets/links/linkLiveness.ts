@@ -113,7 +113,10 @@ export class LinkLiveness {
 const statesPerYield = 256
 
 /** The expanded states in which a violating path may stay, because the goal is pending there. */
-function* pendingStates(all: readonly LinkState[], { among, entered }: ViolatingPaths): Generator<void, Set<LinkState>> {
+function* pendingStates(
+  all: readonly LinkState[],
+  { among, entered }: ViolatingPaths,
+): Generator<void, Set<LinkState>> {
   const pending = new Set<LinkState>()
   for (const state of all) {
     if (state.id % statesPerYield === 0) yield
