@@ -138,7 +138,7 @@ export class AmpleSets {
   /**
    * Like {@link best}, for a caller that keeps its own counts.
    *
-   * @param seeds seed actions from which to grow a set; sets from {@link links} need none
+   * @param seeds actions from which to grow a set; sets from {@link links} need none
    * @param possible all enabled actions
    * @param below a set grown from a seed must have fewer actions than this
    * @param followed see {@link assertWorthwhile}

@@ -72,7 +72,7 @@ export class ConflictAnalysis {
     return this.#tried + cacheMissEffort * (this.actions.model.localStates.computed - this.#computedBefore)
   }
 
-  /** All states that are possible while the actions wait. No step leaves this region, so the result holds in all of it. */
+  /** All states reachable while the actions wait. No step leaves this region, so the result holds throughout it. */
   get region(): StateRegion {
     return {
       locals: this.#locals.map((locals) => [...locals.keys()]),

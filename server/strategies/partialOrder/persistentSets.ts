@@ -12,8 +12,8 @@
  *
  * Faults share budgets, and a partition can delay a delivery. But a run spends the same budget in any order, and a
  * partition can always heal, so neither is a dependency.
- * A set starts with one action, and {@link ConflictAnalysis} explores all others. If one of them conflicts with the set, the
- * enabled action that leads to the conflict joins the set, and the analysis restarts.
+ * A set starts with one action, and {@link ConflictAnalysis} explores all others. If one of them conflicts with the
+ * set, the enabled action that leads to the conflict joins the set, and the analysis restarts.
  */
 
 import { savesTooLittle } from '../../engine/search/reductions/refusal.js'
@@ -23,11 +23,11 @@ import { LocalActions } from './localActions.js'
 import { lossesMatter, refusePartialOrder } from './refusal.js'
 
 /**
- * Limits on {@link ConflictAnalysis.effort}: `once` per attempt, and in total `first` plus `more` per reduced state. So a protocol
- * without independent steps costs little.
+ * Limits on {@link ConflictAnalysis.effort}: `once` per attempt, and in total `first` plus `more` per reduced state. So
+ * a protocol without independent steps costs little.
  */
 const maxEffort = { once: 3000, first: 2000, more: 1500 }
-/** Limit on {@link ConflictAnalysis.effort} for joining two regions. It is high, because a join saves many later attempts. */
+/** Limit on {@link ConflictAnalysis.effort} for joining two regions. High, because a join saves many attempts. */
 const maxJoinEffort = 20_000
 /** Above this many nodes, the effort limits grow quadratically, because every node may send to every other. */
 const maxNodesAtBaseEffort = 8
@@ -158,8 +158,8 @@ export class PersistentSets {
 }
 
 // Finds persistent sets in a FIFO network without analysing other nodes. If every link to a node has a message ready,
-// nothing sent later can overtake them, so the node's enabled actions form a persistent set. {@link ConflictAnalysis} often cannot
-// show this, because it lets messages arrive in any order.
+// nothing sent later can overtake them, so the node's enabled actions form a persistent set. {@link ConflictAnalysis}
+// often cannot show this, because it lets messages arrive in any order.
 // Only links that some step has used so far count. That suffices if no action is postponed forever: the sets are valid
 // forevery run up to its first message on a new link, so the search reaches the step that sends it, just as it would
 // reach a state that decides a property. The receiver's sets then fail {@link isSound}.

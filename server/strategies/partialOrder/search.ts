@@ -34,7 +34,7 @@ export const partialOrder: SearchExtension = {
   },
 }
 
-/** Partial-order reduction for a {@link DirectExpander} and breadth-first order. It looks for an ample set in each state. */
+/** Partial-order reduction for a breadth-first {@link DirectExpander}, which seeks an ample set in each state. */
 class DirectPartialOrder implements Reduction {
   readonly report = { partialOrder: { reduced: 0 } }
   /** The ample set of each state in which actions were postponed, if changed assumptions could make it unsound. */

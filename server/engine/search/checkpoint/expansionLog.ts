@@ -18,8 +18,8 @@ const recomputeMarker = -1
  * Most expansions only hit cached steps. For these the log lists the new states, which a replay adds without computing
  * successors. The others are recomputed, which interns the same values again, and a checksum verifies that the machines
  * still behave the same.
- * An entry is `recomputeMarker, checksum` or `successors, checksum, new states`. Each new state is encoded as a diff from its
- * predecessor: `index, value, ..., -1`.
+ * An entry is `recomputeMarker, checksum` or `successors, checksum, new states`. Each new state is encoded as a diff
+ * from its predecessor: `index, value, ..., -1`.
  */
 export class ExpansionLog implements Resumable, SuccessorSink {
   readonly #words: Spool

@@ -28,7 +28,7 @@ export class PropertyTest {
     return this.property.decidedBy === 'deadlock'
   }
 
-  /** Does a step, or the state after it, decide the property? Never if it {@link isAboutDeadlocks}. */
+  /** Whether a step, or the state after it, decides the property. Always false if it {@link isAboutDeadlocks}. */
   isDecidedBy(before: StateVectors, action: CodedAction, after: StateVectors): boolean {
     if (this.isAboutDeadlocks) return false
     const { name, property, judge, views } = this

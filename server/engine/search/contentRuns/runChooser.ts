@@ -44,7 +44,7 @@ export class LowestRanked<State> {
   }
 }
 
-/** Size of the cache of {@link LastStateChooser}: `least` entries plus one per `statesPerEntry` states, up to `most`. */
+/** Cache size for {@link LastStateChooser}: `least` entries plus one per `statesPerEntry` states, up to `most`. */
 const cacheSize = { least: 1 << 10, most: 1 << 21, statesPerEntry: 8 }
 
 export class RunChooser {

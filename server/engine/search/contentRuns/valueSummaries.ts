@@ -57,7 +57,7 @@ export class ValueSummaries {
   /** The core's four words for a value: model id, hash (two words), summary. @param value its id in the model */
   of(component: number, value: number): readonly number[] {
     const { nodes, width } = this.components
-    // An observer's state gets no hash: its lists are sorted by internal numbers, which depend on thread timing.
+    // Observer states get no hash: their lists are sorted by interned ids, which depend on thread timing.
     if (component > nodes && component < width) return [value, 0, 0, 0]
     const hash = this.#hashes.of(component, value)
     if (component < nodes) return [value, ...hash, this.#untimedHash(value)]

@@ -66,7 +66,7 @@ export class ComponentIds {
     return number
   }
 
-  /** Does a value have a core number in this component, not just in one that shares its `#coreIds` array? */
+  /** Whether a value has a core id in this component, not just in one that shares its `#coreIds` array. */
   has(component: number, modelId: number): boolean {
     const known = this.#findCoreId(component, modelId)
     return known >= 0 && known < this.#counts[component] && this.modelIdOf(component, known) === modelId
@@ -125,7 +125,7 @@ export class ComponentIds {
     return this.#modelIds[component][number]
   }
 
-  /** Copies the state in the core's `readShown` vector into two vectors of model ids. */
+  /** Copies the state in the core's `shown` vector into two vectors of model ids. */
   readShown(configuration: Int32Array, network: Int32Array | undefined): void {
     const { memory, width, nodes } = this
     const from = memory.core.shownAddress()

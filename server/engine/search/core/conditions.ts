@@ -7,7 +7,7 @@ export const answers = { false: 1, true: 2 } as const
 /** The cache is cleared once it exceeds both `minEntries` entries and one entry per `statesPerEntry` states. */
 const memoSize = { minEntries: 1 << 15, statesPerEntry: 16 }
 
-/** The parts of states that a condition has read so far. */
+/** A condition's read set: the parts of a state that it has read so far. */
 interface ConditionReads {
   readonly parts: Set<number>
   /** The read set as last published to the core, and its address. */

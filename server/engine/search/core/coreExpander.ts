@@ -17,8 +17,8 @@ const maxEdges = 512
 const stateLimitMargin = 1 << 20
 
 /**
- * Expands states in the core, a WebAssembly module (assembly/), in one thread or in several. The core applies moves that
- * are recorded from `Successors`, once for each combination of local state, message and environment.
+ * Expands states in the core, a WebAssembly module (assembly/), in one thread or in several. The core applies moves
+ * that are recorded from `Successors`, once for each combination of local state, message and environment.
  */
 export class CoreExpander implements Expander {
   /** State count at which small components are first grouped, even if the layout has not overflowed. Tests lower it. */

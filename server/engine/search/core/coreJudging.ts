@@ -41,7 +41,7 @@ export interface MacroStepCallbacks extends Pick<CoreImports, 'fill'> {
   addHarmless(configuration: number, locals: Int32Array): void
 }
 
-/** Does any property have a predicate that runs when a state is expanded: on its steps, or because it is stuck? */
+/** Whether any property has a predicate that runs when a state is expanded: on its steps, or on a deadlock. */
 export const judgesSuccessors = ({ protocol }: Model): boolean =>
   propertiesOf(protocol).some(
     ([, { decidedBy, judges }]) => decidedBy === 'step' || (decidedBy === 'deadlock' && judges),
@@ -172,7 +172,7 @@ export class CoreJudging {
     return inside
   }
 
-  /** Judges the state in the core's `readShown` vector. @param number id of its configuration */
+  /** Judges the state in the core's `shown` vector. @param number id of its configuration */
   judgeShown(state: number, number: number): void {
     const { configuration: locals, network } = this.#shown()
     if (!this.judge.knowsState(number)) this.search.judgeVectors(state, number, locals, network)
@@ -181,7 +181,7 @@ export class CoreJudging {
   }
 
   /**
-   * Judges the state in the core's `readShown` vector during a parallel round.
+   * Judges the state in the core's `shown` vector during a parallel round.
    *
    * @returns 0 if it must be judged again after the round, because it decides a property or a predicate throws
    */
@@ -225,7 +225,7 @@ export class CoreJudging {
   /**
    * Judges a step. With symmetry the core passes only a representative, so the actual successor is recomputed.
    *
-   * @param configuration id of the successor's configuration; `undefined` if the successor is not in `readShown`
+   * @param configuration id of the successor's configuration; `undefined` if the successor is not in `shown`
    * @returns `true` if the same action in the same configuration need not be judged again
    */
   judgeStep(state: number, action: CodedAction, configuration: number | undefined): boolean {
@@ -255,7 +255,7 @@ export class CoreJudging {
     if (this.search.stopped) this.memory.set(field.stopped, 1)
   }
 
-  /** Unpacks a state into the core's `readShown` vector. @returns the id of its configuration */
+  /** Unpacks a state into the core's `shown` vector. @returns the id of its configuration */
   show(state: number): number {
     const { core } = this.memory
     const configuration = core.configurationOf(state)
@@ -270,7 +270,7 @@ export class CoreJudging {
     return premature!.in(state)(node, place, timer) ? answers.true : answers.false
   }
 
-  /** Reads the state in the core's `readShown` vector. The next call overwrites the result. */
+  /** Reads the state in the core's `shown` vector. The next call overwrites the result. */
   #shown(): VectorPair {
     this.store.components.readShown(this.#vectors.configuration, this.#vectors.network)
     return this.#vectors

@@ -66,7 +66,7 @@ interface CoreExports {
   noteRead(component: number): void
   nextCandidate(from: number, to: number, low: number, high: number, most: number): number
   showNextUntested(): number
-  markSuccessorHarmless(row: number): void
+  markSuccessorHarmless(successor: number): void
   countReduced(from: number, to: number): number
   unmarkReduced(state: number): void
   showRepresentative(vector: number): void
@@ -217,7 +217,7 @@ declare const WebAssembly: {
 }
 /** The error that a WebAssembly trap throws. */
 export const WasmTrap = WebAssembly.RuntimeError
-/** Is the error a failed allocation? V8 throws a RangeError, and the core traps. Any other trap is a bug in the core. */
+/** Whether an error is a failed allocation: V8's RangeError, or the core's trap. Any other trap is a bug. */
 export const isOutOfMemory = (error: unknown): boolean =>
   (error instanceof WasmTrap && error.message === 'unreachable') ||
   (error instanceof RangeError && /allocat|Invalid typed array length|Array buffer/i.test(error.message))
@@ -275,7 +275,7 @@ export class CoreMemory {
     return this.get(field.top) >>> 0
   }
 
-  /** A view of the used memory, for {@link restoreImage}. Nothing may write to the memory until the caller has read it. */
+  /** A live view of the used memory, for {@link restoreImage}. Read it before anything writes to the memory. */
   image(): Int32Array {
     return this.words.subarray(header >>> 2, this.bytes >>> 2)
   }

@@ -70,8 +70,8 @@ export class MoveLists {
   /** For each node, the address of the contents of each of its mailboxes. */
   readonly #contents: readonly CoreIntArray[]
   /**
-   * Address of an empty list with one part, and after it of one with {@link ownParts}. All empty lists share them, so
-   * that they stay in the processor's cache.
+   * Address of a shared empty move list with one part, followed by one with {@link ownParts}. Sharing them keeps them
+   * in the processor's cache.
    */
   readonly #emptyList: number
   readonly #locals: Int32Array
@@ -143,7 +143,7 @@ export class MoveLists {
    * Replays a journal after the core's memory is restored, so that the model assigns the same ids as before. The
    * recorded moves stay in the memory.
    *
-   * @throws OtherSteps if the model's steps differ from the recorded ones
+   * @throws StepMismatch if the model's steps differ from the recorded ones
    */
   restore(journal: Int32Array, room: readonly (readonly number[])[]): void {
     const { model } = this
@@ -183,7 +183,7 @@ export class MoveLists {
     this.#isRestoring = false
   }
 
-  /** @throws OtherSteps if the recorded receivers of envelopes, or the contents of mailboxes, are not those of the model */
+  /** @throws StepMismatch if the recorded receivers or mailbox contents differ from the model's */
   #compareMailboxes(): void {
     const { memory, components, model } = this
     for (const [envelope, { to }] of model.envelopes.all.slice(0, this.#receivers.lengthAndCapacity[0]).entries())
@@ -201,7 +201,7 @@ export class MoveLists {
     }
   }
 
-  /** Compares the new value of a component with the recorded one, if there is one. @throws OtherSteps if they differ */
+  /** Compares a component's new value with the recorded one, if any. @throws StepMismatch if they differ */
   #compare(component: number, after: number, ...place: [memo: number, a: number, b: number, c: number]): void {
     const known = this.memory.core.memoGet(...place)
     if (known !== 0 && known !== this.#numberOf(component, after) + 1) throw new StepMismatch()
@@ -478,7 +478,7 @@ export class MoveLists {
     return node < 0 ? this.#numberOf(component, value) : this.#mailbox(node, value)
   }
 
-  /** See {@link ComponentIds.number}. @throws OtherSteps if a replay produces a value that the saved search never saw */
+  /** See {@link ComponentIds.number}. @throws StepMismatch if a replay produces a value that was never saved */
   #numberOf(component: number, modelNumber: number): number {
     if (this.#isRestoring && !this.components.has(component, modelNumber)) throw new StepMismatch()
     return this.components.number(component, modelNumber)

@@ -26,7 +26,7 @@ export class ParallelRounds {
   #growth = 1
   /** Time at which the threads started the current batch of states. */
   #startTime = 0
-  /** End of the batch of states that was interrupted and is partly expanded; {@link none} if there is no such batch. */
+  /** End of the round that was interrupted and is partly expanded; {@link none} if there is none. */
   #interruptedEnd = none
 
   /** @param count number of threads, including the main thread */
@@ -42,7 +42,7 @@ export class ParallelRounds {
     return this.#threads.ready
   }
 
-  /** Was a batch of states interrupted, so that the next call of {@link work} continues it? */
+  /** Whether a round was interrupted, so that the next call of {@link work} resumes it. */
   get isInterrupted(): boolean {
     return this.#interruptedEnd !== none
   }

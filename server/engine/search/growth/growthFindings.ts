@@ -41,7 +41,7 @@ export const unknownGrowth: GrowthFindings = {
 
 export const doValuesRise = ({ values }: GrowthFindings): boolean => values === 'rising' || values === 'endless'
 
-/** Omits copied values, since bounding their sources bounds them too. @param copies see {@link GrowthFindings.copies} */
+/** Omits copied values, which are bounded by their sources. @param copies see {@link GrowthFindings.copies} */
 export function withoutCopies(growing: readonly Growing[], copies: readonly string[]): readonly Growing[] {
   const others = growing.filter(({ of }) => !copies.includes(of))
   return others.some(({ unit }) => unit === 'value') ? others : growing

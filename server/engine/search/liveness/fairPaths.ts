@@ -131,7 +131,7 @@ export class FairPaths {
     try {
       return { kind: 'bad', isOnlyCause: (yield* this.#stem(forbidden, ends)) === undefined }
     } catch (error) {
-      // A predicate may fail in a state that the verdict does not need.
+      // A predicate may throw in a state that the verdict does not depend on.
       if (error instanceof ProtocolError) return undefined
       throw error
     }
@@ -159,7 +159,7 @@ export class FairPaths {
   /**
    * Fair components of the whole graph. All properties share them, because every fair path ends in one.
    *
-   * @returns `largeComponent` if a component seems to exceed `most` states, in which case sharing costs more than it saves
+   * @returns `large` if a component seems to exceed `most` states, in which case sharing costs more than it saves
    */
   *#allFairComponents(most: number): Generator<void, GraphComponents | 'large'> {
     const core = new FairComponents(this.graph)

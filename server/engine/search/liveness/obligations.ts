@@ -38,8 +38,8 @@ export class FairnessObligations implements SuccessorSink {
   #onEdge: OnEdge | undefined
 
   /**
-   * @param enablesEveryTimer whether timers that cannot fire yet count as enabled in a timed model. This rules out loops
-   * that take no time and so starve a timer.
+   * @param enablesEveryTimer whether timers that cannot fire yet count as enabled in a timed model. This rules out
+   * loops that take no time and so starve a timer.
    */
   constructor(
     readonly successors: Successors,

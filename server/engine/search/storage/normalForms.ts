@@ -8,7 +8,7 @@ import { copyInto, copyOf, type Relative, type VectorPair } from '../../semantic
 /** Look-ups in `Math` are slow while `pure()` replaces `Math.random`. */
 const { min, max } = Math
 
-/** Columns of {@link ShiftCache}: smallest and largest number, slowest clock, last shift, and id of the shifted vector. */
+/** Columns of {@link ShiftCache}: smallest and largest number, slowest clock, last shift, shifted vector's id. */
 const [leastAt, mostAt, clockAt, shiftAt, shiftedIdAt, rowWidth] = [0, 1, 2, 3, 4, 5]
 
 /** Cached shift data for the store's configurations or networks, one row each. */

@@ -51,7 +51,7 @@ export class ValueShapes {
     }
   }
 
-  /** @throws OtherSteps if other nodes are interchangeable in the memory that a checkpoint has restored */
+  /** @throws StepMismatch if other nodes are interchangeable in the memory that a checkpoint has restored */
   restore(): void {
     const { memory } = this.moves
     const address = memory.get(field.symmetry)

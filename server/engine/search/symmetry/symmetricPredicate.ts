@@ -191,8 +191,8 @@ export function truthOf(evaluate: () => unknown): TruthValue {
 }
 
 /**
- * Verifies that the properties, the bound and the conditions of inputs are symmetric. A predicate that names a node or an
- * index can have different values in a state and in its renaming. So each predicate is compared in the states that a
+ * Verifies that the properties, the bound and the conditions of inputs are symmetric. A predicate that names a node or
+ * an index can have different values in a state and in its renaming. So each predicate is compared in the states that a
  * search judges and in all their renamings; see {@link SymmetricPredicate}.
  */
 export class SymmetricProperties {

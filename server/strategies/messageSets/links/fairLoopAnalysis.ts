@@ -175,7 +175,7 @@ export class FairLoopAnalysis {
     return this.#labels.levelOfMessage(message) !== 'none' && graph.accepts(after, message)
   }
 
-  /** Whether strong fairness must deliver a message even if it is always lost behind others; see `Obligations`. */
+  /** Whether strong fairness must deliver a message even if it is always lost behind others; see `FairnessObligations`. */
   #mustArrive(message: number): boolean {
     const { protocol, envelopes } = this.table.model
     const { order, unhandled } = protocol.network

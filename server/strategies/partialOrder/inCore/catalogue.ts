@@ -26,7 +26,7 @@ export interface ListedAmpleSet {
 interface CatalogueEntry extends ListedAmpleSet {
   ample: AmpleSet
   readonly address: number
-  /** Id of the active partition and exhausted budgets for which the ample set is valid; see `ValueSummaries.classOf`. */
+  /** Id of the partition and exhausted budgets under which the set is valid; see `ValueSummaries.classOf`. */
   readonly environment: number
   /** First state that may have used the ample set. */
   readonly since: number

@@ -73,7 +73,7 @@ export class LevelSampler {
     }
   }
 
-  /** Looks for a better ample set in a state of a level, and adds it to the catalogue. @returns `false` if there is none */
+  /** Looks for a smaller ample set in a state, and adds it to the catalogue. @returns `false` if there is none */
   *#improves(state: number, from: number, to: number): Generator<void, boolean> {
     try {
       const known = yield* this.catalogue.ampleSetIn(state)
@@ -91,7 +91,7 @@ export class LevelSampler {
     }
   }
 
-  /** Adds an ample set with fewer than `size` actions, if the state has one. @returns it, with the region that it covers */
+  /** Adds an ample set with fewer than `size` actions, if the state has one. @returns it, with its region */
   #improve(state: number, from: number, to: number, size: number, followed: number): AmpleSet | undefined {
     return unlessFailing(() => {
       const ample = this.#find(state, to, size, followed)

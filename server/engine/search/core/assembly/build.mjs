@@ -1,4 +1,4 @@
-/** Compiles the core: `node build.mjs` writes ../coreBinary.ts, which is committed; `compile()` gives the same text to a test. */
+/** Compiles the core. Running it writes the committed ../coreBinary.ts, which a test compares with `compile()`. */
 import { writeFileSync } from 'node:fs'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { toolFile } from '../../../../../scripts/tools/tools.mjs'

@@ -108,14 +108,16 @@ export function prefetchStates(count: u32): void {
   const end = successorBuffer + count * successorBytes
   const bytes = successorBytes
   for (let at = successorBuffer; at < end; at += bytes) {
-    const isPrefetched = load<u32>(at, successor_isDeferred) === 0 && !(bounded && isOutside(load<u32>(at, successor_flags)))
+    const isPrefetched =
+      load<u32>(at, successor_isDeferred) === 0 && !(bounded && isOutside(load<u32>(at, successor_flags)))
     store<u32>(at, isPrefetched ? firstProbeAddress(table, at) : 0, successor_prefetch)
   }
   prefetchSum = prefetch(end)
   if (isCompact()) return
   for (let at = successorBuffer; at < end; at += bytes) {
     const place = load<u32>(at, successor_prefetch)
-    if (place !== 0) store<u32>(at, firstKeyToCompare(table, load<u32>(at, successor_hash), load<u32>(place)), successor_prefetch)
+    if (place !== 0)
+      store<u32>(at, firstKeyToCompare(table, load<u32>(at, successor_hash), load<u32>(place)), successor_prefetch)
   }
   prefetchSum += prefetch(end)
 }
@@ -277,7 +279,7 @@ function dropOutside(at: u32): void {
   if (getField(field_steps)) judgeTransition(at, unknownId, leavesBound)
 }
 
-/** Judges a transition, unless it is cached. @param mark `leavesBound` if the successor is outside `within`, otherwise 0 */
+/** Judges a transition, unless it is cached. @param mark `leavesBound` if it leaves `within`, otherwise 0 */
 function judgeTransition(at: u32, number: u32, mark: u32): void {
   const parent = load<u32>(at, successor_parent)
   const kind = load<u32>(at, successor_kind)

@@ -18,7 +18,8 @@ export function prepareGrouping(): void {
 
 /** May the next key layout start to store several small components as one number (a group)? */
 export function mayBeginGrouping(): bool {
-  return load<u32>(group, group_savedBytes) === 0 && isWorthGrouping(totalSmallBits()) && size(getField(field_states)) <= maxStatesForGrouping
+  return load<u32>(group, group_savedBytes) === 0 && isWorthGrouping(totalSmallBits()) &&
+    size(getField(field_states)) <= maxStatesForGrouping
 }
 
 /** Chooses the new layout. @param mayBegin whether grouping may start, which needs all keys in the state table */
@@ -30,7 +31,8 @@ export function chooseLayout(mayBegin: bool): void {
   } else if (mayBegin && size(getField(field_states)) <= maxStatesForGrouping) {
     // If all small components together have too many combinations, try only the smallest, then only the mailboxes.
     // Mailboxes are often correlated even if nodes act independently, for example through broadcasts.
-    if (tryGroup(1, smallBits) || tryGroup(1, smallBits >> 1) || tryGroup(getField(field_configuration), smallBits)) return
+    if (tryGroup(1, smallBits) || tryGroup(1, smallBits >> 1) || tryGroup(getField(field_configuration), smallBits))
+      return
   }
   ungroup()
 }

@@ -5,7 +5,7 @@
  * machine or predicate throws then, the callback answers "unknown".
  */
 
-/** Values of `requestKind` in {@link fill}; must match `moveLists.ts`. */
+/** Values of `what` in {@link fill}; must match `moveLists.ts`. */
 export namespace requestKind {
   /** Contents of a node's mailbox. */
   export const contents: u32 = 0
@@ -30,7 +30,7 @@ export declare function fill(what: u32, node: u32, position: u32): bool
 export declare function putIn(mailbox: u32, envelope: u32): u32
 /** Records and returns an observer's state after the observations of a step; -1 if the observer fails. */
 export declare function observe(observer: u32, state: u32, observations: u32): u32
-/** Evaluates the condition of an input in the state in `shown`. @returns an answer of `tables/conditions.ts`; 0 after a failure */
+/** Evaluates an input's `when` in `shown`. @returns a result code from `tables/conditions.ts`; 0 after a failure */
 export declare function judgeCondition(condition: u32): u32
 /** Whether a timer is premature in the state in `shown`. @returns the same as {@link judgeCondition} */
 export declare function isPremature(node: u32, timer: u32): u32

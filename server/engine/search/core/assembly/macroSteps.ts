@@ -107,7 +107,8 @@ function applyForcedMove(nodes: u32, isEverywhere: bool): bool {
       move = lookUpSlice(asked_forcedMove, successor + successor_key, node, nodes)
     }
     if (move === cachedNo) continue
-    if (load<u32>(move) & onlyDropsMessages) setComponent(successor + successor_key, first + node, load<u32>(move, move_mailbox))
+    if (load<u32>(move) & onlyDropsMessages)
+      setComponent(successor + successor_key, first + node, load<u32>(move, move_mailbox))
     else if (!mayBeAnswered(node, nodes)) applyMove(move, node)
     else if (!mustDefer) continue
     return !mustDefer

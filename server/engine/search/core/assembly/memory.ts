@@ -122,7 +122,8 @@ export function allocate(bytes: u32): u32 {
     if (end > (<u64>memory.size()) << 16) {
       const missing = <u32>((end - ((<u64>memory.size()) << 16) + 0xffff) >> 16)
       // Grow by a quarter, up to 128 MiB. If that fails, grow by just the missing pages.
-      if (memory.grow(max(missing, min(memory.size() >> 2, 2048))) === -1 && memory.grow(missing) === -1) trapOutOfMemory()
+      if (memory.grow(max(missing, min(memory.size() >> 2, 2048))) === -1 && memory.grow(missing) === -1)
+        trapOutOfMemory()
     }
     store<u32>(header + field_top, <u32>end - 16)
   }

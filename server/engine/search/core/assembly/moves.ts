@@ -62,7 +62,8 @@ export function beginExpansion(number: u32): void {
   forgetAnswers()
   mustDefer = false
   hasProgress = false
-  configuration = getField(field_steps) ? configurationIdOf(stateKey, isSingleThreaded || !getField(field_bounded)) : unknownId
+  configuration =
+    getField(field_steps) ? configurationIdOf(stateKey, isSingleThreaded || !getField(field_bounded)) : unknownId
   if (mayCallChecker) store<u32>(header + field_mayDefer, 1)
 }
 
@@ -143,7 +144,7 @@ function applyRejections(node: u32, nodes: u32): bool {
   return true
 }
 
-/** @param isCached use the cache of tables/noOpMessages.ts? Must be a constant, so that inlining drops the unused code. */
+/** @param isCached whether to use tables/noOpMessages.ts. Must be a constant, so that inlining drops dead code. */
 @inline
 function applyMailboxes(from: u32, to: u32, nodes: u32, isCached: bool): bool {
   const first = getField(field_configuration)

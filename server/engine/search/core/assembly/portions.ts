@@ -17,7 +17,7 @@ let portion: u32 = 0
 export let portionFrom: u32 = 0
 export let portionTo: u32 = 0
 
-/** Cursors over the portions: this thread's own are taken below index `ownCursor`, and all are taken from `stealCursor` on. */
+/** This thread's own portions are all claimed below `ownCursor`, and everyone's from `stealCursor` on. */
 let ownCursor: u32 = 0
 let stealCursor: u32 = 0
 
@@ -43,7 +43,8 @@ export function openRound(): void {
 
 /** Whether every state of the round is expanded or deferred. The main thread calls it after the workers finish. */
 export function isRoundOver(): bool {
-  for (let index = firstPortion(); index < endOfPortions(); index++) if (load<u32>(markOf(index)) !== claimedMark) return false
+  for (let index = firstPortion(); index < endOfPortions(); index++)
+    if (load<u32>(markOf(index)) !== claimedMark) return false
   return true
 }
 

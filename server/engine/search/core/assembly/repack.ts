@@ -154,6 +154,7 @@ function repackAt(table: u32, from: u32, bytesBefore: u32, to: u32): void {
   const isState = table === getField(field_states)
   if (isState) expandKey(previousGroup, from, bytesBefore, load<u32>(repacking, repacking_words), scratch + 4096)
   else copyKey(from, scratch + 4096, bytesBefore)
-  repackKey(scratch + 4096, getField(isState ? field_components : field_configuration), getField(field_keyWords), scratch)
+  repackKey(scratch + 4096, getField(isState ? field_components : field_configuration), getField(field_keyWords),
+    scratch)
   copyKey(isState ? storedKey(scratch) : scratch, to, load<u32>(table))
 }

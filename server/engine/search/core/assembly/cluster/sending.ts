@@ -71,7 +71,8 @@ function sentCacheSlot(hash: u32): u32 {
 export function prefetchSentCache(count: u32): u32 {
   if (sentLayout !== getField(field_layoutVersion)) clearSentCache()
   let sum: u32 = 0
-  for (let i: u32 = 0; i < count; i++) sum += load<u32>(sentCacheSlot(load<u32>(successorBuffer + i * successorBytes, successor_hash)))
+  for (let i: u32 = 0; i < count; i++)
+    sum += load<u32>(sentCacheSlot(load<u32>(successorBuffer + i * successorBytes, successor_hash)))
   return sum
 }
 

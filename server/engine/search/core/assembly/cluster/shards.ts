@@ -60,7 +60,8 @@ export function writeToShard(parent: u32, key: u32): bool {
   const layout = getField(field_layoutVersion) + 1
   const latest = shard + shard_key
   let end = writeVarint(bytes + length, position - load<u32>(shard, shard_parent))
-  end = load<u32>(shard, shard_layout) === layout ? writeChangedComponents(end, key, latest) : writeAllComponents(end, key, latest)
+  end =
+    load<u32>(shard, shard_layout) === layout ? writeChangedComponents(end, key, latest) : writeAllComponents(end, key, latest)
   store<u32>(shard, end === 0 ? 0 : layout, shard_layout)
   if (end === 0) return false
   store<u8>(end, 0)

@@ -20,7 +20,8 @@ import { any, entry_kind, entry_proviso, entry_local, entry_node, entry_of, entr
 /** Best ample set that postpones an action; 0 if there is none, or if the state must be deferred. */
 export function chooseAmpleSet(): u32 {
   for (let node: u32 = 0; node < getField(field_nodes); node++) {
-    if (mailboxContentsOf(node, getField(field_configuration)) === 0 && !requestMoves(requestKind.contents, node, 0)) return 0
+    if (mailboxContentsOf(node, getField(field_configuration)) === 0 && !requestMoves(requestKind.contents, node, 0))
+      return 0
   }
   for (let ample = bestSoundAmpleSet(0); ample !== 0; ample = bestSoundAmpleSet(rankOf(ample))) {
     if (!hasMoreActions(load<u32>(ample, ample_size))) break
@@ -40,14 +41,15 @@ export function applyAmpleSet(ample: u32): void {
   }
 }
 
-/** The cycle proviso: does the ample set's leading move reach a state outside the current and all earlier levels? */
+/** The cycle proviso: whether the ample set's designated move leads beyond the current and all earlier levels. */
 function satisfiesCycleProviso(ample: u32): bool {
   for (let entry = load<u32>(ample, ample_entries); entry < load<u32>(ample, ample_end); entry += entryBytes) {
     const provisoKind = load<u32>(entry, entry_proviso)
     if (provisoKind === any) continue
     if (!findMoves(entry)) return false
     for (let move = movesFrom; move < movesTo; move = nextMove(move)) {
-      if (kindOf(move) === provisoKind && belongsToEntry(entry, move)) return buildSuccessor(entry, move) && canonicalise() && isSuccessorInLaterLevel()
+      if (kindOf(move) === provisoKind && belongsToEntry(entry, move))
+        return buildSuccessor(entry, move) && canonicalise() && isSuccessorInLaterLevel()
     }
   }
   // An ample set has no leading move if no predicate has to see the postponed actions.
@@ -144,7 +146,8 @@ function buildSuccessor(entry: u32, move: u32): bool {
   const nodes = getField(field_nodes)
   const kind = kindOf(move)
   if (kind === deliver || kind === lose) {
-    const place = messageAt(node, messagePosition) + (kind === deliver ? message_delivered : getField(field_messageBytes) - 4)
+    const place =
+      messageAt(node, messagePosition) + (kind === deliver ? message_delivered : getField(field_messageBytes) - 4)
     if (load<u32>(place) === 0 && !requestMoves(kind === deliver ? requestKind.delivered : requestKind.lost, node, messagePosition)) return false
     beginSuccessor(move, nodes)
     setComponent(successor + successor_key, getField(field_configuration) + node, load<u32>(place) - 1)

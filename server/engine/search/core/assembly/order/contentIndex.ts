@@ -62,7 +62,8 @@ export function selectPossiblePredecessors(from: u32, to: u32, target: u32, hasC
   let count: u32 = 0
   for (let state = from; state < to; state++) {
     readState(state, stateKey)
-    const isNear = getField(field_symmetry) ? mayReachOrbit(target, hasClock) : mayNodeReach(target) || (hasClock && mayTimeReach(target))
+    const isNear =
+      getField(field_symmetry) ? mayReachOrbit(target, hasClock) : mayNodeReach(target) || (hasClock && mayTimeReach(target))
     if (isNear) select(count++, state)
   }
   return count
@@ -88,7 +89,8 @@ function mayTimeReach(target: u32): bool {
   const first = getField(field_configuration)
   for (let node: u32 = 0; node < getField(field_nodes); node++) {
     if (summaryOf(stateKey, node) !== load<u32>(target + node * valueBytes, value_summary)) return false
-    if (load<u32>(target + (first + node) * valueBytes, value_summary) & ~summaryOf(stateKey, first + node)) return false
+    if (load<u32>(target + (first + node) * valueBytes, value_summary) & ~summaryOf(stateKey, first + node))
+      return false
   }
   return true
 }

@@ -56,7 +56,8 @@ export function writeEdges(state: u32, targets: u32, actions: u32, most: u32): i
   prefetchStates(count)
   for (let edge: u32 = 0; edge < count; edge++) {
     const at = successorBuffer + edge * successorBytes
-    store<i32>(targets + (edge << 2), find(getField(field_states), storedKey(at + successor_key), load<u32>(at, successor_hash)))
+    store<i32>(targets + (edge << 2),
+      find(getField(field_states), storedKey(at + successor_key), load<u32>(at, successor_hash)))
     store<u32>(actions + edge * 12, load<u32>(at, successor_kind))
     store<u32>(actions + edge * 12, load<u32>(at, successor_a), 4)
     store<u32>(actions + edge * 12, load<u32>(at, successor_b), 8)

@@ -111,7 +111,8 @@ function hashOfSuccessor(successor: u32): u64 {
 
 @inline
 function mixInKey(hash: u64, key: u32): u64 {
-  for (let at: u32 = 0; at < getField(field_keyWords) << 2; at += 8) hash = mixed(hash, load<u64>(key + at) & ~load<u64>(unreadMask + at))
+  for (let at: u32 = 0; at < getField(field_keyWords) << 2; at += 8)
+    hash = mixed(hash, load<u64>(key + at) & ~load<u64>(unreadMask + at))
   return hash
 }
 

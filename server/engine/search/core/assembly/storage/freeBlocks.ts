@@ -18,7 +18,8 @@ function largestOf(tree: u32): u32 {
 /** Size of all blocks in a tree, in bytes. */
 export function totalBytesOf(tree: u32): u32 {
   if (tree === 0) return 0
-  return totalBytesOf(load<u32>(tree, block_before)) + load<u32>(tree, block_bytes) + totalBytesOf(load<u32>(tree, block_after))
+  return totalBytesOf(load<u32>(tree, block_before)) + load<u32>(tree, block_bytes) +
+    totalBytesOf(load<u32>(tree, block_after))
 }
 
 /** First fit: the lowest-addressed block with at least `bytes` bytes; 0 if there is none. */

@@ -1,8 +1,9 @@
 /**
  * Converts the memory of a checkpoint of version 6, which differs in two things:
  * - The free blocks are a list. Each is [bytes, next].
- * - A chunk of predecessors is a block [base, address of a second block, number of a thread, offsets of 2 bytes from the
- *   base...]. If an offset is {@link inSecondBlock}, the predecessor is in the second block, which has a word for each state.
+ * - A chunk of predecessors is a block [base, address of a second block, number of a thread, offsets of 2 bytes from
+ *   the base...]. If an offset is {@link inSecondBlock}, the predecessor is in the second block, which has a word for
+ *   each state.
  */
 import { field_free, field_states, free, getField, header } from '../memory'
 import { createPredecessors, pushPredecessor } from '../predecessors'

@@ -53,8 +53,8 @@ function append(key: u32, parent: u32): u32 {
 }
 
 /**
- * Sum of the words that {@link addFingerprintsOf} reads to prefetch them. It is exported, because the compiler would remove the
- * reads if nothing used them.
+ * Sum of the words that {@link addFingerprintsOf} reads to prefetch them. It is exported, because the compiler would
+ * remove the reads if nothing used them.
  */
 export let fingerprintPrefetchSum: u32 = 0
 
@@ -63,7 +63,8 @@ export function addFingerprintsOf(first: u32, end: u32): void {
   for (let from = first; from < end; from += prefetchBatchSize) {
     const to = min(from + prefetchBatchSize, end)
     let sum: u32 = 0
-    for (let state = from; state < to; state++) sum += load<u32>(bucketOfFingerprint(fingerprintOfState(keyOfState(state))))
+    for (let state = from; state < to; state++)
+      sum += load<u32>(bucketOfFingerprint(fingerprintOfState(keyOfState(state))))
     fingerprintPrefetchSum = sum
     for (let state = from; state < to; state++) addFingerprint(fingerprintOfState(keyOfState(state)))
   }

@@ -89,7 +89,8 @@ function refined(ranks: u64): u64 {
 function addNeighbourHashes(shape: u32, ranks: u64): void {
   const cells = load<u64>(shape, shape_cells)
   if (cells === 0 || clearFirstNibble(cells) === 0) return
-  for (let rest = cells; rest !== 0; rest = clearFirstNibble(rest)) store<u32>(cellHashes + (nibbleAt(rest, firstNonzeroNibble(rest)) << 2), 0)
+  for (let rest = cells; rest !== 0; rest = clearFirstNibble(rest))
+    store<u32>(cellHashes + (nibbleAt(rest, firstNonzeroNibble(rest)) << 2), 0)
   let all: u32 = 0
   for (let rest = cells; rest !== 0; rest = clearFirstNibble(rest)) {
     const cell = nibbleAt(rest, firstNonzeroNibble(rest))
@@ -98,11 +99,12 @@ function addNeighbourHashes(shape: u32, ranks: u64): void {
     all += hash
   }
   for (let rest = cells; rest !== 0; rest = clearFirstNibble(rest)) {
-    addToSortKey(firstNonzeroNibble(rest), mixed(all ^ mixed(load<u32>(cellHashes + (nibbleAt(rest, firstNonzeroNibble(rest)) << 2)))))
+    addToSortKey(firstNonzeroNibble(rest),
+      mixed(all ^ mixed(load<u32>(cellHashes + (nibbleAt(rest, firstNonzeroNibble(rest)) << 2)))))
   }
 }
 
-/** Breaks the tie at {@link firstTiedRank} by trying each tied node first, skipping nodes that {@link areInterchangeable}. */
+/** Breaks the tie at {@link firstTiedRank} by trying each tied node first, skipping interchangeable ones. */
 function breakTies(ranks: u64): void {
   const open = firstTiedRank(ranks)
   if (open === noRank) {
@@ -110,7 +112,8 @@ function breakTies(ranks: u64): void {
     return
   }
   let tied: u64 = 0
-  for (let node: u32 = 0; node < symmetricNodeCount(); node++) if (nibbleAt(ranks, node) === open) tied |= singleNibble(node, 1)
+  for (let node: u32 = 0; node < symmetricNodeCount(); node++)
+    if (nibbleAt(ranks, node) === open) tied |= singleNibble(node, 1)
   for (let rest = tied; rest !== 0 && !isDataMissing; ) {
     const first = firstNonzeroNibble(rest)
     rest = clearFirstNibble(rest)
@@ -153,7 +156,7 @@ function areInterchangeable(a: u32, b: u32): bool {
   return true
 }
 
-/** Renames the nodes in rank order, and keeps the result if it is the best so far. Needs no {@link firstTiedRank} left. */
+/** Renames the nodes in rank order, and keeps the result if it is the best so far. All ties must be broken. */
 function tryOrder(ranks: u64): void {
   if (isDataMissing) return
   let to: u64 = 0
@@ -198,7 +201,8 @@ function hashOf(vector: u32): u64 {
 /** Resets each node's sort key (mark). The rank is its upper half, so that hashes only order nodes of equal rank. */
 @inline
 function resetSortKeys(ranks: u64): void {
-  for (let node: u32 = 0; node < symmetricNodeCount(); node++) store<u64>(sortKeys + (node << 3), <u64>nibbleAt(ranks, node) << 32)
+  for (let node: u32 = 0; node < symmetricNodeCount(); node++)
+    store<u64>(sortKeys + (node << 3), <u64>nibbleAt(ranks, node) << 32)
 }
 
 @inline

@@ -95,7 +95,7 @@ export function componentOf(node: u32, isMailbox: u32): u32 {
   return load<u32>(getField(field_symmetry) + (node << 3) + (isMailbox << 2), symmetry_components)
 }
 
-/** Allocates `values` and `shapes`. Not part of a thread's setup, whose addresses checkpoints rely on. */
+/** Allocates `values` and `shapes`. Kept out of a thread's setup, whose addresses existing checkpoints rely on. */
 export function prepareShapes(): void {
   values = allocate(getField(field_components) << 2)
   shapes = allocate(getField(field_components) << 2)
@@ -132,7 +132,7 @@ export function renamedComponent(component: u32, to: u64): u32 {
   return owner === noOwner ? component : componentOf(nibbleAt(to, owner), load<u32>(shape, shape_isMailbox))
 }
 
-/** Id of a component's value after a renaming, in the component given by {@link renamedComponent}; or {@link noImage}. */
+/** Id of a component's renamed value, within its {@link renamedComponent}; or {@link noImage}. */
 export function imageOf(component: u32, to: u64): u32 {
   const shape = shapeAt(component)
   const before = load<u64>(shape, shape_cells)

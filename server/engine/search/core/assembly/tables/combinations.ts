@@ -60,7 +60,8 @@ function compressKey(key: u32): u32 {
   const before = load<u64>(key + byte) & (((<u64>1) << bit) - 1)
   const bytes = getField(field_keyBytes)
   for (let i: u32 = 0; i < byte; i += 4) store<u32>(compressedKey + i, load<u32>(key + i))
-  store<u64>(compressedKey + byte, before | (<u64>(number - 1) << bit) | ((load<u64>(key + byte + saved) >> behind) << behind))
+  store<u64>(compressedKey + byte,
+    before | (<u64>(number - 1) << bit) | ((load<u64>(key + byte + saved) >> behind) << behind))
   for (let i = byte + 8; i < bytes; i += 4) store<u32>(compressedKey + i, load<u32>(key + i + saved))
   return compressedKey
 }
@@ -94,7 +95,8 @@ export function expandKey(grouped: u32, at: u32, bytes: u32, words: u32, into: u
 
 @inline
 export function combinationOf(key: u32): u32 {
-  return <u32>(load<u64>(key + load<u32>(group, group_byte)) >> <u64>load<u32>(group, group_bit)) & load<u32>(group, group_mask)
+  return <u32>(load<u64>(key + load<u32>(group, group_byte)) >> <u64>load<u32>(group, group_bit)) &
+    load<u32>(group, group_mask)
 }
 
 /** Id of a combination of values of the grouped components, plus 1; 0 if it has none. */

@@ -15,7 +15,7 @@ export const flag_inside: u32 = 2
 export const flag_dependsOnMessages: u32 = 4
 export const flag_decidesNothing: u32 = 8
 
-/** Stands for a configuration or state number that is not known. */
+/** Sentinel for an unknown configuration id or state number. */
 export const unknownId: u32 = 0xffffffff
 
 let cacheSlots: u32 = 0

@@ -111,7 +111,8 @@ export function enlargeSegments(states: u32): void {
  */
 export function updateStateCapacity(): void {
   let least: u32 = 0xffffffff
-  for (let index: u32 = 0; index < segmentCount; index++) least = min(least, capacityOf(load<u32>(segmentPointer(index))))
+  for (let index: u32 = 0; index < segmentCount; index++)
+    least = min(least, capacityOf(load<u32>(segmentPointer(index))))
   stateCapacity = (usableEntries(least) + (least >> 6) - reservedEntries - getField(field_spareSlots)) << segmentBits
 }
 

@@ -65,13 +65,15 @@ export function slotAt(segment: u32, slot: u32): u32 {
 export function allocateIndex(table: u32): void {
   const segments = allocate(segmentCount << 4)
   store<u32>(table, segments, table_index)
-  for (let i: u32 = 0; i < segmentCount; i++) allocateSegment(table, segments + (i << 4), initialSlots + ((i * initialSlots) >> segmentBits))
+  for (let i: u32 = 0; i < segmentCount; i++)
+    allocateSegment(table, segments + (i << 4), initialSlots + ((i * initialSlots) >> segmentBits))
 }
 
 /** Frees the index of a table. */
 export function freeIndex(table: u32): void {
   const segments = load<u32>(table, table_index)
-  for (let segment = segments; segment < segments + (segmentCount << 4); segment += 16) free(slotAt(segment, 0), load<u32>(segment, segment_slotCount) << 2)
+  for (let segment = segments; segment < segments + (segmentCount << 4); segment += 16)
+    free(slotAt(segment, 0), load<u32>(segment, segment_slotCount) << 2)
   free(segments, segmentCount << 4)
   store<u32>(table, 0, table_index)
 }
@@ -84,7 +86,8 @@ function allocateSegment(table: u32, segment: u32, count: u32): void {
   store<u32>(segment, slots, segment_slots)
   store<u32>(segment, count, segment_slotCount)
   store<u32>(segment, 0, segment_used)
-  store<u32>(segment, <u32>((<u64>1 << (32 - clz<u32>(numbers + (numbers >> 1) + 2 * keyHeadroom))) - 1), segment_numberMask)
+  store<u32>(segment, <u32>((<u64>1 << (32 - clz<u32>(numbers + (numbers >> 1) + 2 * keyHeadroom))) - 1),
+    segment_numberMask)
 }
 
 /**
@@ -139,7 +142,8 @@ function isFull(segment: u32): bool {
 @inline
 function isOverfull(table: u32, segment: u32): bool {
   const count = load<u32>(segment, segment_slotCount)
-  const more = table === getField(field_states) ? load<u32>(localCountAddress(table, segment)) * getField(field_threads) : 0
+  const more =
+    table === getField(field_states) ? load<u32>(localCountAddress(table, segment)) * getField(field_threads) : 0
   return load<u32>(segment, segment_used) + more + max(count >> 4, getField(field_spareSlots)) >= count
 }
 
@@ -343,7 +347,8 @@ function hasBit(bits: u64, index: u32): bool {
  * @param expected number of keys that it is expected to get in the round
  */
 function spareCapacityOf(segment: u32, count: u32, expected: u32): i32 {
-  return count - load<u32>(segment, segment_used) - max(max(count >> 3, 2 * getField(field_spareSlots)), (count >> 4) + expected)
+  return count - load<u32>(segment, segment_used) -
+    max(max(count >> 3, 2 * getField(field_spareSlots)), (count >> 4) + expected)
 }
 
 /**
@@ -355,7 +360,8 @@ function makeRoomIn(table: u32, index: u32, expected: u32, isEarly: bool): void 
   let count = load<u32>(segment, segment_slotCount)
   if (isEarly) count = grownSlotCount(count)
   while (spareCapacityOf(segment, count, expected) <= 0) count = grownSlotCount(count)
-  if (count !== load<u32>(segment, segment_slotCount) || isCrowded(table, segment, size(table), false)) rebuild(table, segment, count)
+  if (count !== load<u32>(segment, segment_slotCount) || isCrowded(table, segment, size(table), false))
+    rebuild(table, segment, count)
 }
 
 /** Address of the index slot that holds a key's id. */

@@ -20,7 +20,8 @@ const component_largest: u32 = 12
 
 @inline
 function read(at: u32, key: u32): u32 {
-  return <u32>(load<u64>(key + load<u32>(at, component_byte)) >> load<u32>(at, component_bit)) & load<u32>(at, component_mask)
+  return <u32>(load<u64>(key + load<u32>(at, component_byte)) >> load<u32>(at, component_bit)) &
+    load<u32>(at, component_mask)
 }
 
 /** Value of the component `index` in a key. May read four bytes past the key. */
@@ -60,7 +61,7 @@ export function copyConfiguration(key: u32, into: u32): void {
 export const smallBits: u32 = 4
 const smallLimit: u32 = (<u32>1) << smallBits
 
-/** First word of an unused key. No real key begins with it. */
+/** Sentinel in the first word of an unused key. No real key begins with it. */
 export const noKey: u32 = 0xffffffff
 
 /**
@@ -84,7 +85,8 @@ export function ungroup(): void {
  * @param maxBits maximum width of a grouped component
  */
 export function groupFrom(first: u32, maxBits: u32): void {
-  for (let i: u32 = 0; i < getField(field_components); i++) store<u8>(groupFlags + i, i >= first && leastBitsOf(i) <= maxBits ? 1 : 0)
+  for (let i: u32 = 0; i < getField(field_components); i++)
+    store<u8>(groupFlags + i, i >= first && leastBitsOf(i) <= maxBits ? 1 : 0)
   sizeGroup()
 }
 
@@ -132,7 +134,8 @@ function fitComponents(least: u32, wanted: u32): u32 {
     setBits(i, leastBitsOf(i))
     room -= leastBitsOf(i)
   }
-  distributeSpareBits(distributeSpareBits(distributeSpareBits(room, 1, 3, 2), smallLimit, 0xffffffff, 27), 4, smallLimit - 1, 27)
+  distributeSpareBits(distributeSpareBits(distributeSpareBits(room, 1, 3, 2), smallLimit, 0xffffffff, 27), 4,
+    smallLimit - 1, 27)
   placeComponents(ofGroup)
   return ofGroup
 }

@@ -95,7 +95,8 @@ export function ownMovesOf(node: u32, nodes: u32): u32 {
 /** Address of the moves behind a gate; 0 if they are not recorded. */
 @inline
 export function gatedMovesOf(node: u32, nodes: u32, gate: u32): u32 {
-  return memoGet(getField(field_own), component(stateKey, node), component(stateKey, nodes), ((gate + 1) << nodesBits) | node)
+  return memoGet(getField(field_own), component(stateKey, node), component(stateKey, nodes),
+    ((gate + 1) << nodesBits) | node)
 }
 
 /** Number of messages that fill a node's queue. The block of the queues is [memo, this number for each node...]. */
@@ -111,7 +112,8 @@ export function queueCapacityOf(node: u32): u32 {
 export function rejectablePositionsOf(node: u32, nodes: u32): u32 {
   const memo = load<u32>(getField(field_queues))
   const stance = memoGet(memo, component(stateKey, node), component(stateKey, nodes), node)
-  return stance === 0 ? 0 : memoGet(memo, component(stateKey, getField(field_configuration) + node), stance, nodes + node)
+  return stance === 0 ? 0 : memoGet(memo, component(stateKey, getField(field_configuration) + node), stance,
+    nodes + node)
 }
 
 @inline

@@ -58,7 +58,8 @@ export function isRecent(key: u32, hash: u32): bool {
   if (!isUsed) return false
   const place = slotAddressOf(hash)
   if (load<u64>(place) !== load<u64>(key)) return false
-  return (getField(field_keyWords) <= 2 || load<u64>(place, 8) === load<u64>(key, 8)) && getField(field_keyWords) <= maxWords && maySkipKnownSuccessors()
+  return (getField(field_keyWords) <= 2 || load<u64>(place, 8) === load<u64>(key, 8)) &&
+    getField(field_keyWords) <= maxWords && maySkipKnownSuccessors()
 }
 
 /** Whether known successors may be skipped early. Not if step properties or a state limit need every transition. */

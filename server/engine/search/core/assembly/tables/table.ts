@@ -1,6 +1,6 @@
 /**
- * Concurrent hash table that interns keys as consecutive ids from 0. `keys.ts` stores the keys, and `hashIndex.ts` is the
- * index.
+ * Concurrent hash table that interns keys as consecutive ids from 0. `keys.ts` stores the keys, and `hashIndex.ts` is
+ * the index.
  * A slot holds a key's id plus 1, with a tag from its hash in the upper bits. The tag avoids most comparisons with
  * other keys, each of which would be a cache miss.
  * A thread writes a key before it claims the slot by compare-and-swap, so any thread that sees the slot also sees the
@@ -188,5 +188,6 @@ export function moveLast(table: u32, to: u32): void {
 /** Changes a key's id in the index. */
 function renumber(table: u32, from: u32, to: u32): void {
   const hash = hashOf(table, keyAddress(table, from))
-  store<u32>(slotOfKey(table, hash, from), tagOf(hash, load<u32>(segmentOf(table, hash), segment_numberMask)) | (to + 1))
+  store<u32>(slotOfKey(table, hash, from),
+    tagOf(hash, load<u32>(segmentOf(table, hash), segment_numberMask)) | (to + 1))
 }
