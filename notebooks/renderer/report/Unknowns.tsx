@@ -15,10 +15,10 @@ export function Unknowns({ report }: { report: CheckReport }) {
   const { followAdvice } = useHost()
   const { names } = headlineOf(report)
   const sections = unknownSummaries(report).map((summary) => {
-    const { code, rung } = summary
+    const { code, triedBound } = summary
     const button = followAdvice && code && (
       <button type="button" class="pn-advice" title={code} onClick={() => followAdvice(report, code)}>
-        {rung ? l10n.t('Use this bound') : l10n.t('Insert and check again')}
+        {triedBound ? l10n.t('Use this bound') : l10n.t('Insert and check again')}
       </button>
     )
     return (
@@ -28,7 +28,7 @@ export function Unknowns({ report }: { report: CheckReport }) {
           {present(termsOf(summary)).flatMap(({ label, text, link }) => [
             label && <dt>{label}</dt>,
             <dd>
-              <Code text={text} link={link} /> {text === (rung ?? summary.step) && button}
+              <Code text={text} link={link} /> {text === (triedBound ?? summary.step) && button}
             </dd>,
           ])}
         </dl>

@@ -27,7 +27,7 @@ export interface TriedBound {
 }
 
 /** Is it a bound under which a faulty version might hold too? */
-export const missesBug = (hint: Hint): boolean => hint.kind === 'tried' && hint.rung?.includesBug === false
+export const missesBug = (hint: Hint): boolean => hint.kind === 'tried' && hint.triedBound?.includesBug === false
 
 /** A report shows the first hint of each kind, so a bound that misses the bug comes last. */
 export const bestFirst = (hints: readonly Hint[]): Hint[] =>
@@ -68,14 +68,14 @@ export type Hint =
   | { readonly kind: 'readIds' }
   /**
    * A short check of the protocol with `code` appended has given the property this verdict. `untaken` lists the
-   * transitions that it never took, if it could tell. `rung` is set if the code only sets a bound.
+   * transitions that it never took, if it could tell. `triedBound` is set if the code only sets a bound.
    */
   | {
       readonly kind: 'tried'
       readonly code: string
       readonly verdict: 'holds' | 'violated'
       readonly untaken?: readonly string[]
-      readonly rung?: TriedBound
+      readonly triedBound?: TriedBound
     }
   /**
    * So many of the random runs of a faulty version have violated the property. `of` is its name, if the option `fixes`

@@ -64,7 +64,9 @@ export function establishedAbout(
   if (!established?.properties.includes(name) || statistics.complete || statistics.hunt) return undefined
   // Runs that never reach the goal are no evidence for it.
   if (suspicions?.some(({ property }) => property === name)) return undefined
-  if (properties[name]?.hints?.some((hint) => hint.kind === 'tried' && hint.rung?.prematureTimeouts !== undefined))
+  if (
+    properties[name]?.hints?.some((hint) => hint.kind === 'tried' && hint.triedBound?.prematureTimeouts !== undefined)
+  )
     return undefined
   return isSampled ? establishedText({ ...established, randomRuns: 0 }) : establishedText(established, growing)
 }

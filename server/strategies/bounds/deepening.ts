@@ -100,8 +100,8 @@ export abstract class BoundDeepening extends Strategy {
     const { earlier } = this.attempt
     const checksFix = earlier?.isNamed || earlier?.versionOf(name)
     const needed = this.#neededBy(trial, name) ?? (checksFix ? { includesBug: false } : {})
-    const rung = { ...bound.facts, ...(anyMessages && { anyMessages }), ...needed }
-    return [hint.verdict === 'holds' ? { ...hint, rung } : hint]
+    const triedBound = { ...bound.facts, ...(anyMessages && { anyMessages }), ...needed }
+    return [hint.verdict === 'holds' ? { ...hint, triedBound } : hint]
   }
 
   async step({ isOpen }: KnownResults): Promise<void> {

@@ -19,8 +19,8 @@ const columns = ['fix', 'the old counterexample', 'a bound that includes it', 'e
 
 function evidenceIn({ report }: CheckProgress): boolean[] {
   const situation = report && situationOf(report, Object.keys(report.properties)[0])
-  const hasRung = situation?.hint('tried')?.rung?.includesBug && boundEvidence(situation)
-  return [report?.fixes, hasRung, situation && sampleEvidence(situation)?.isStrong].map(Boolean)
+  const hasBound = situation?.hint('tried')?.triedBound?.includesBug && boundEvidence(situation)
+  return [report?.fixes, hasBound, situation && sampleEvidence(situation)?.isStrong].map(Boolean)
 }
 
 printHeader('Fixes: CPU time of the kernel since the start of the check, on one thread.', columns)

@@ -36,9 +36,9 @@ function withoutRule(spec: ProtocolSpec, choice: number): ProtocolSpec {
 }
 
 /** @returns the number of rungs */
-async function assertRungsHold(protocol: Protocol, { properties }: CheckReport): Promise<number> {
+async function assertBoundsHold(protocol: Protocol, { properties }: CheckReport): Promise<number> {
   const rungs = Object.entries(properties).flatMap(([name, { hints = [] }]) =>
-    hints.flatMap((hint) => (hint.kind === 'tried' && hint.rung ? { name, code: hint.code } : [])),
+    hints.flatMap((hint) => (hint.kind === 'tried' && hint.triedBound ? { name, code: hint.code } : [])),
   )
   for (const { name, code } of rungs) {
     const plain = await checked(withAdvice(protocol, code), { only: [name], reductions: 'none', states: 3000 })
@@ -54,7 +54,10 @@ async function assertStillThere(faulty: Protocol, bug: CheckReport): Promise<voi
   for (const [name, { trace }] of Object.entries(bug.properties)) {
     if (trace?.purpose !== 'violation' || !(name in faulty.properties)) continue
     const { verdict, hints = [] } = again.properties[name]
-    assert.ok(!hints.some((hint) => hint.kind === 'tried' && hint.rung?.includesBug), `A rung includes "${name}".`)
+    assert.ok(
+      !hints.some((hint) => hint.kind === 'tried' && hint.triedBound?.includesBug),
+      `A bound includes "${name}".`,
+    )
     // A random search has the declared tick, stays inside the bound, and judges the runs of no reduction.
     const isPlain = trace.loop === undefined && !trace.trap && !trace.tick && !faulty.within && !faulty.growing
     if (isPlain) assert.equal(verdict, 'violated', `The old counterexample of "${name}" is lost.`)
@@ -103,7 +106,7 @@ export const fixes: Law = {
       const replayed = await unlessRefused(() => replay(edited, stepsOf(after), { tick: after.tick }))
       assert.notEqual(replayed?.properties[property]?.verdict, 'violated', `"${property}" is not gone.`)
     }
-    if ((await assertRungsHold(edited, report)) > 0) return 'a rung'
+    if ((await assertBoundsHold(edited, report)) > 0) return 'a bound'
     return report.fixes ? 'a fix' : 'verdicts'
   },
 }

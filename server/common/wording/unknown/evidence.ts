@@ -24,12 +24,12 @@ const seconds = { inCi: 10, endless: 120 }
 /** "No violation for `token` ≤ 6, with any number of retries. The counterexample needed 2." */
 export function boundEvidence(situation: Situation): Evidence | undefined {
   const { hint } = situation
-  const { rung, untaken = [] } = hint('tried') ?? {}
-  if (!rung) return undefined
+  const { triedBound, untaken = [] } = hint('tried') ?? {}
+  if (!triedBound) return undefined
   const gap = untaken.length > 0 && l10n.t('That leaves out {0}.', l10n.count(untaken.length, 'transition'))
-  const isStrong = rung.includesBug !== false && !hint('sampled')?.lost
+  const isStrong = triedBound.includesBug !== false && !hint('sampled')?.lost
   return {
-    text: [scopeText(rung), !isBesideBug(situation) && neededText(rung), gap].filter(Boolean).join(' '),
+    text: [scopeText(triedBound), !isBesideBug(situation) && neededText(triedBound), gap].filter(Boolean).join(' '),
     isStrong,
   }
 }
@@ -108,7 +108,7 @@ const lostText = (work: Work): string =>
 export function hasEvidence(situation: Situation): boolean {
   const tried = situation.hint('tried')
   // Another smaller model is advised only if the faulty version is violated in it.
-  const holdsInSmaller = tried?.verdict === 'holds' && !tried.rung && !situation.hint('sampled')?.lost
+  const holdsInSmaller = tried?.verdict === 'holds' && !tried.triedBound && !situation.hint('sampled')?.lost
   return holdsInSmaller || [boundEvidence(situation), sampleEvidence(situation)].some((each) => each?.isStrong)
 }
 
@@ -132,5 +132,5 @@ export function acceptText({ report, names, property, limit, hint }: Situation):
   const expect = `expect: ${report.inTable ? `{ ${keyText(report.protocol)}: ${verdicts} }` : verdicts}`
   const options = hasLimit ? expect : `seconds: ${seconds.inCi}, ${expect}`
   const accept = l10n.t('To accept this in CI, add `{0}`.', options)
-  return hint('tried')?.rung ? accept : `${l10n.t('No smaller model is known.')} ${accept}`
+  return hint('tried')?.triedBound ? accept : `${l10n.t('No smaller model is known.')} ${accept}`
 }

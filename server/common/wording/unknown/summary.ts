@@ -16,7 +16,7 @@ export interface UnknownSummary extends Diagnosis {
   /** The properties that it is about. Empty if the protocol has none. */
   readonly names: readonly string[]
   /** The bound that the check has chosen and searched completely. */
-  readonly rung?: string
+  readonly triedBound?: string
   /** What the searches for bugs have established, if they have run. */
   readonly established?: string
   /** How far the search got. */
@@ -53,22 +53,22 @@ function summaryOf(situation: Situation): UnknownSummary | undefined {
   const { report, name, names } = situation
   const found = diagnose(situation)
   if (!found) return undefined
-  const [rung, sample] = [boundEvidence(situation), sampleEvidence(situation)]
+  const [triedBound, sample] = [boundEvidence(situation), sampleEvidence(situation)]
   const diagnosis: Diagnosis = situation.hint('noEvidence')
     ? { cause: found.cause, ...(found.link && { link: found.link }), step: noEvidenceText(situation) }
     : // A bound is on offer even if another step is better.
-      { ...(rung && { code: triedStep(situation)?.code }), ...found }
+      { ...(triedBound && { code: triedStep(situation)?.code }), ...found }
   const established = name && establishedAbout(report, name, sample !== undefined)
   const extent = extentText(report, names)
   const textsOf = (isStrong: boolean) =>
-    [rung, sample].flatMap((each) => (each?.isStrong === isStrong ? each.text : []))
+    [triedBound, sample].flatMap((each) => (each?.isStrong === isStrong ? each.text : []))
   // A warning that the evidence is weak must not give way to a scope that may be no better.
   const all = [...textsOf(true), ...textsOf(false), ...(established ? [established] : []), extent]
   const hasFix = report.fixes?.some(({ property }) => property === name)
   const evidence = all.slice(0, maxLines - 2 - Number(hasFix === true) - Number(diagnosis.trial !== undefined))
   return {
     names,
-    ...(rung && { rung: rung.text }),
+    ...(triedBound && { triedBound: triedBound.text }),
     ...(established && { established }),
     extent,
     evidence,

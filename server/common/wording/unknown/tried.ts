@@ -16,15 +16,15 @@ export const nextStep = (situation: Situation): Next => triedStep(situation) ?? 
 export function triedStep({ hint }: Situation): Next | undefined {
   const found = hint('tried')
   if (!found || changesKind.test(found.code)) return undefined
-  const { code, rung } = found
+  const { code, triedBound } = found
   // Under such a bound, the faulty version would hold too.
-  if (rung?.includesBug === false) return undefined
+  if (triedBound?.includesBug === false) return undefined
   return {
     step: extendsBound(code)
       ? l10n.t('Check it `{0}`, where `{1}` is the protocol.', code, baseName)
       : l10n.t('Check it `{0}`.', code),
     code,
-    ...(!rung && {
+    ...(!triedBound && {
       trial: found.verdict === 'violated' ? l10n.t('It is violated in that model.') : holdsText(found.untaken),
     }),
   }

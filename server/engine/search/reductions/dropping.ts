@@ -30,7 +30,7 @@ export function obstacleToPaths(protocol: Protocol, property: KnownProperty): st
   if (protocol.network.order === 'fifo' && levels.some((level) => level !== 'weak'))
     return 'under `fifo`, an ignored message may hold up others for ever, unless all deliveries are weakly fair'
   if (levels.includes('strong') && maySplitSteps(protocol))
-    return 'unless `midStep` is false, strong fairness owes an ignored message before it is sent'
+    return 'unless `midStep` is false, strong fairness may require an ignored message before it is sent'
   return undefined
 }
 

@@ -2,7 +2,7 @@
 import { seedOfHandlers, seedOfSyncs } from '../laws.js'
 import { testLaw } from './testLaw.js'
 
-testLaw('fixes', { compared: 80, 'a fix': 10, 'a rung': 3 })
+testLaw('fixes', { compared: 80, 'a fix': 10, 'a bound': 3 })
 // Seed 2 has connections.
 for (const seed of [seedOfSyncs, 2, seedOfHandlers]) testLaw('fixes', { compared: 15 }, seed)
 // In seed 11 a crash has several outcomes. In the others, a lasso or an error ends a random search before its last old

@@ -82,7 +82,7 @@ test('an interrupted check keeps what its progress has shown, and only for the o
   const { properties, mishaps, randomRuns } = report.established!
   assert.deepEqual([shown!.properties, properties], [['natural'], ['natural']])
   assert.ok(mishaps! >= shown!.mishaps! && randomRuns >= shown!.randomRuns)
-  // A rung comes first, if the ladder has had its turn by then.
+  // A bound comes first, if iterative deepening has had its turn by then.
   const [sentence] = linesOf(unknownSummaries(report)[0]).filter((line) => !line.startsWith('No violation for'))
   assert.match(sentence, /^No violation with.* random runs? \(.* timeouts\)\. `epoch` /)
   assert.ok(report.properties.natural.text.startsWith(sentence))

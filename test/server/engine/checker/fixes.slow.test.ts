@@ -29,9 +29,9 @@ const linesIn = (report: CheckReport): string[] => [
 
 test('after an edit, five lines give the old run, a bound that includes it, and both counts of runs', async () => {
   const report = await checkAfter(faulty, fixed, { states: 2000 })
-  const [gone, rung, runs, cause, next, ...rest] = linesIn(report)
+  const [gone, triedBound, runs, cause, next, ...rest] = linesIn(report)
   assert.match(gone, /^The last counterexample is gone: file1 now refuses `write` in step \d+, because /)
-  assert.match(rung, /^No violation with at most \d+ premature timeouts\. .* counterexample needed 1\.$/)
+  assert.match(triedBound, /^No violation with at most \d+ premature timeouts\. .* counterexample needed 1\.$/)
   assert.match(runs, /^Before your edit, [\d,]+ of [\d,]+ random runs violated it\. Now none of [\d,]+ does\.$/)
   assert.match(cause, /`token`/)
   assert.match(next, /^Check it `\.with\(\{ prematureTimeouts: /)

@@ -53,8 +53,8 @@ const summaryOf = (report: CheckReport) => unknownSummaries(report)[0]
 test('a fix gets the widest bound on premature timeouts, under which it holds and the old version does not', async () => {
   const report = await check(attempts(), { ...options, fixes: attempts(2) })
   assert.equal(report.verdict, 'unknown')
-  const { rung, code, established } = summaryOf(report)
-  assert.match(rung!, /^No violation with at most \d+ premature timeouts\. .* counterexample needed 2\.$/)
+  const { triedBound, code, established } = summaryOf(report)
+  assert.match(triedBound!, /^No violation with at most \d+ premature timeouts\. .* counterexample needed 2\.$/)
   assert.equal(established, undefined)
   assert.equal((await check(withAdvice(attempts(), code!))).verdict, 'holds')
   const faulty = await check(withAdvice(attempts(2), code!))
@@ -94,8 +94,8 @@ test('a model that is just too large gets smaller budgets of inputs', async () =
     inputs: { log: ['a', 'b', 'c'].map((type) => ({ event: { type }, max: 5 })) },
     properties: ({ always }) => ({ short: always(({ log }) => log[0].context.text.length <= 15) }),
   }) as unknown as Protocol
-  const { rung, code } = summaryOf(await check(large, options))
-  assert.match(rung!, /^No violation with at most \d of each input\.$/)
+  const { triedBound, code } = summaryOf(await check(large, options))
+  assert.match(triedBound!, /^No violation with at most \d of each input\.$/)
   assert.equal((await check(withAdvice(large, code!))).verdict, 'holds')
 })
 
