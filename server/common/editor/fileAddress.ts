@@ -2,19 +2,15 @@
  * URIs of files in the spelling of VS Code: `file:///c%3A/project/%40acme/lamp.ts`. Node.js's `pathToFileURL` does not
  * encode `@`, `(`, `+`, `:` and others, so that it gives a different string for the same file.
  */
+import { URI } from 'vscode-uri'
 import { unlessThrown } from '../util/errors.js'
 
-/**
- * @param path absolute path of any operating system: `/project/lamp.ts`, `C:\project\lamp.ts`, `c:/project/lamp.ts`,
- *   `\\server\share\lamp.ts`
- */
-export function fileAddress(path: string): string {
-  const isWindows = /^([\\/]?[a-z]:|\\\\|\/\/)/i.test(path)
-  const slashed = isWindows ? path.replaceAll('\\', '/') : path
-  const [, server = '', rest = ''] = /^(?:\/\/([^/]*))?(.*)$/s.exec(slashed) ?? []
-  const rooted = rest.startsWith('/') ? rest : `/${rest}`
-  return `file://${encoded(server.toLowerCase())}${encoded(rooted.replace(/^\/[A-Z]:/, lowered))}`
-}
+/** `URI` converts backslashes only on Windows, but a path may come from another machine. */
+const isOfWindows = (path: string): boolean => /^([\\/]?[a-z]:|\\\\|\/\/)/i.test(path)
+
+/** @param path absolute path of any operating system: `/project/lamp.ts`, `C:\project\lamp.ts`, `\\server\lamp.ts` */
+export const fileAddress = (path: string): string =>
+  URI.file((isOfWindows(path) ? path.replaceAll('\\', '/') : path).toWellFormed()).toString()
 
 /**
  * Returns the path of a file in the spelling of its operating system, with backslashes if the URI has a drive letter or
@@ -22,30 +18,12 @@ export function fileAddress(path: string): string {
  * @returns `undefined` if the URI does not belong to a file, for example that of an unsaved notebook
  */
 export function filePath(address: string): string | undefined {
-  const [, server = '', rest = ''] = /^file:(?:\/\/([^/?#]*))?([^?#]*)/i.exec(address) ?? []
-  if (rest === '') return undefined
-  const path = decoded(rest)
-  if (server !== '' && server !== 'localhost') return `\\\\${decoded(server)}${path.replaceAll('/', '\\')}`
-  return /^\/[a-z]:/i.test(path)
-    ? path
-        .slice(1)
-        .replace(/^[A-Z]:/, lowered)
-        .replaceAll('/', '\\')
-    : path
+  if (!/^file:/i.test(address)) return undefined
+  const uri = parsed(address.replace(/^file:\/\/(localhost(?=\/)|\/\/)/i, 'file://'))
+  return uri && (uri.authority || isOfWindows(uri.path)) ? uri.fsPath.replaceAll('/', '\\') : uri?.path
 }
 
 /** Returns the name of a document: the name of its file, or of the notebook that contains the cell. */
-export const documentName = (address: string): string =>
-  decoded(address.replace(/[?#].*$/s, '').replace(/^.*[/:]/s, ''))
+export const documentName = (address: string): string => (parsed(address)?.path ?? address).replace(/^.*\//s, '')
 
-const lowered = (text: string): string => text.toLowerCase()
-
-/** Encodes all characters except letters, digits, `-`, `.`, `_`, `~` and `/`. */
-const encoded = (text: string): string =>
-  encodeURIComponent(text.replace(/\p{Surrogate}/gu, '\uFFFD'))
-    .replaceAll('%2F', '/')
-    .replace(/[!'()*]/g, (letter) => `%${letter.charCodeAt(0).toString(16).toUpperCase()}`)
-
-/** Decodes percent codes. Codes that are not valid text stay unchanged. */
-const decoded = (text: string): string =>
-  text.replace(/(?:%[0-9a-f]{2})+/gi, (codes) => unlessThrown(() => decodeURIComponent(codes)) ?? codes)
+const parsed = (address: string): URI | undefined => unlessThrown(() => URI.parse(address))

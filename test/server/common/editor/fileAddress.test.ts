@@ -11,7 +11,8 @@ const files = {
   '/project/@acme/C++ (copy 2)/R&D [x].ts': 'file:///project/%40acme/C%2B%2B%20%28copy%202%29/R%26D%20%5Bx%5D.ts',
   "/project/~a!b$c=d;e'f,g*h/100%.ts": 'file:///project/~a%21b%24c%3Dd%3Be%27f%2Cg%2Ah/100%25.ts',
   '/작업/lamp?#.ts': 'file:///%EC%9E%91%EC%97%85/lamp%3F%23.ts',
-  '/project/a\\b.ts': 'file:///project/a%5Cb.ts',
+  // On Windows, no name has a backslash.
+  ...(process.platform !== 'win32' && { '/project/a\\b.ts': 'file:///project/a%5Cb.ts' }),
   'c:\\project\\@acme\\lamp.ts': 'file:///c%3A/project/%40acme/lamp.ts',
   '\\\\server\\share\\lamp.ts': 'file://server/share/lamp.ts',
   '\\\\wsl$\\Ubuntu\\lamp.ts': 'file://wsl%24/Ubuntu/lamp.ts',
