@@ -29,15 +29,13 @@ export const failedCellBefore = (cell: NotebookCell): NotebookCell | undefined =
   cell.notebook.getCells().find(({ document }) => document.uri.toString() === failedCells.get(cell))
 
 export class CellExecution {
-  #onEnd!: () => void
+  readonly #end = Promise.withResolvers<void>()
   /** Has the run ended with an error, so that the kernel never had its variables? */
   hasFailed = false
   /** That of the cell, when it was told to run. */
   readonly text: string
   /** Resolves when VS Code knows that the run has ended. */
-  readonly ended = new Promise<void>((resolve) => {
-    this.#onEnd = resolve
-  })
+  readonly ended = this.#end.promise
   #started = false
   /** Resolves when VS Code has the latest change of the outputs. */
   #sent: Thenable<void> | undefined
@@ -176,7 +174,7 @@ export class CellExecution {
     }
     this.execution.end(success, this.#started ? Date.now() : undefined)
     await Promise.allSettled([this.#sent])
-    this.#onEnd()
+    this.#end.resolve()
   }
 
   #add(items: NotebookCellOutputItem[], inPlaceOfProgress: boolean): NotebookCellOutput {

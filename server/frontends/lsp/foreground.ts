@@ -16,10 +16,8 @@ export class Foreground {
 
   /** Holds later stages back until the returned function is called, but for at most `maxMs`. */
   begin(maxMs: number, stage: Stage = 'output'): () => void {
-    let end = () => {}
-    const wait: Promise<void> = new Promise<void>((resolve) => {
-      end = resolve
-    }).then(() => void this.#waits.delete(wait))
+    const { promise, resolve: end } = Promise.withResolvers<void>()
+    const wait: Promise<void> = promise.then(() => void this.#waits.delete(wait))
     this.#waits.set(wait, { stage, end })
     setTimeout(end, maxMs).unref()
     if (stage === 'output') this.#began.fire()

@@ -283,10 +283,7 @@ export class NotebookSession {
   async #evaluate(cell: LinkedCell, job: Job, exercise: ExerciseRun | undefined): Promise<Ending> {
     const error = syntaxErrorOf(cell)
     if (error) return this.#failed(cell, job, error)
-    let end: (ending: Ending) => void = () => {}
-    const ended = new Promise<Ending>((resolve) => {
-      end = resolve
-    })
+    const { promise: ended, resolve: end } = Promise.withResolvers<Ending>()
     // The process starts while the cell is compiled.
     const kernel = this.#liveKernel()
     const compiled = unlessThrown(() => compileCell(cell), RangeError)

@@ -41,10 +41,7 @@ export class LocalNetwork {
   readonly #links: Topology
   #isOver = false
   /** Messages between nodes are held until all nodes have started. */
-  #begin: () => void = () => {}
-  readonly #begun = new Promise<void>((resolve) => {
-    this.#begin = resolve
-  })
+  readonly #begun = Promise.withResolvers<void>()
 
   constructor(
     readonly protocol: Protocol,
@@ -60,9 +57,9 @@ export class LocalNetwork {
       const program = new Program(place, options.keeper, {
         catchUp() {},
         finished() {},
-        message: (to, body) => void this.#begun.then(() => this.#pass(id, to, body)),
+        message: (to, body) => void this.#begun.promise.then(() => this.#pass(id, to, body)),
         timer: (name, after: number | Span, request) =>
-          void this.#begun.then(() => this.#setTimer(member, name, after, request)),
+          void this.#begun.promise.then(() => this.#setTimer(member, name, after, request)),
         said: (line) => options.said(id, line),
         failed: (reason) => {
           this.kill(id)
@@ -83,7 +80,7 @@ export class LocalNetwork {
       while (first.length > 0 && !this.#isOver) await this.#start(first.shift()!)
     }
     await Promise.all(Array.from({ length: 2 * availableParallelism() }, startNext))
-    this.#begin()
+    this.#begun.resolve()
   }
 
   get nodes(): readonly (NodeOfRole & { readonly presence: Presence })[] {

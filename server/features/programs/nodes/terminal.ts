@@ -18,12 +18,9 @@ export function commandEnd(signal: AbortSignal): {
   readonly reached: Promise<EndCode>
   readonly with: (code: EndCode) => void
 } {
-  let end: (code: EndCode) => void = () => {}
-  const reached = new Promise<EndCode>((resolve) => {
-    end = resolve
-  })
+  const { promise: reached, resolve: end } = Promise.withResolvers<EndCode>()
   signal.addEventListener('abort', () => end(130))
-  return { reached, with: (code) => end(code) }
+  return { reached, with: end }
 }
 
 /** Streams of a command that runs the user's code. */

@@ -49,10 +49,8 @@ export function unexpected(thrown: unknown): Failure {
 
 /** Waits for some work, but only until the signal aborts. The result is then `undefined`. */
 export async function until<T>(signal: AbortSignal | undefined, work: T | Promise<T>): Promise<T | undefined> {
-  let giveUp = () => {}
-  const aborted = new Promise<undefined>((resolve) => {
-    giveUp = () => resolve(undefined)
-  })
+  const { promise: aborted, resolve } = Promise.withResolvers<undefined>()
+  const giveUp = () => resolve(undefined)
   if (signal?.aborted) giveUp()
   signal?.addEventListener('abort', giveUp)
   try {

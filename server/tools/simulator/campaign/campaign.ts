@@ -80,14 +80,12 @@ export class Campaign {
   async report(showsRun: boolean): Promise<SimulationReport> {
     const { signal } = this.options
     if (signal?.aborted) throw new OptionError('The simulation was stopped before its first run.')
-    let stop: () => void = () => {}
-    const stopped = new Promise<void>((resolve) => {
-      stop = () => {
-        // Let the next progress report through at once, because some work continues after the cancellation.
-        this.#reportedAt = Number.NEGATIVE_INFINITY
-        resolve()
-      }
-    })
+    const { promise: stopped, resolve } = Promise.withResolvers<void>()
+    const stop = () => {
+      // Let the next progress report through at once, because some work continues after the cancellation.
+      this.#reportedAt = Number.NEGATIVE_INFINITY
+      resolve()
+    }
     signal?.addEventListener('abort', stop)
     try {
       await this.#all(stopped)

@@ -188,10 +188,8 @@ async function shrunkBy(
 
 /** Waits for the work of other threads. They do not notice a stop, so then it waits only for a moment. */
 async function untilStopped(work: Promise<unknown>, signal: AbortSignal | undefined): Promise<void> {
-  let stop: () => void = () => {}
-  const stopped = new Promise<void>((resolve) => {
-    stop = () => realTimers.setTimeout(resolve, interruptGraceMs)
-  })
+  const { promise: stopped, resolve } = Promise.withResolvers<void>()
+  const stop = () => realTimers.setTimeout(resolve, interruptGraceMs)
   if (signal?.aborted) stop()
   else signal?.addEventListener('abort', stop)
   await Promise.race([work, stopped])
