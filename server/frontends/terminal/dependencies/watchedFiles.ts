@@ -4,10 +4,11 @@
  */
 
 import { type Dirent, readdirSync } from 'node:fs'
-import { dirname, join, resolve, sep } from 'node:path'
-import { getOrMake } from '../../../common/util/collections.js'
+import { dirname, join, resolve } from 'node:path'
+import { memoize } from 'es-toolkit'
 import { unlessThrown } from '../../../common/util/errors.js'
 import { stampOf } from '../../../runtime/language/project/fileStamp.js'
+import { isWithin } from '../../../runtime/language/project/projectFolder.js'
 import { type Dependencies, dependenciesOf } from './dependencies.js'
 
 interface Watched extends Pick<Dependencies, 'mayWrite' | 'written'> {
@@ -57,7 +58,7 @@ export class WatchedFiles {
   withNewCode(notebooks: readonly string[]): string[] {
     const present = new Set(notebooks)
     for (const known of this.#notebooks.keys()) if (!present.has(known)) this.#notebooks.delete(known)
-    const now = remembering(stampOf)
+    const now = memoize(stampOf)
     return notebooks.filter((notebook) => {
       const code = this.#notebooks.get(notebook)?.code
       return !code || [...code].some(([path, stamp]) => now(path) !== stamp)
@@ -108,17 +109,10 @@ export class WatchedFiles {
   }
 }
 
-const isWithin = (path: string, folder: string): boolean => join(path, sep).startsWith(join(folder, sep))
-
 /** Returns a function that collects the change stamps under some files and folders, scanning each only once. */
 function looking(): (places: ReadonlySet<string>) => ReadonlyMap<string, string> {
-  const at = remembering(stampsAt)
+  const at = memoize(stampsAt)
   return (places) => new Map([...places].flatMap((place) => [...at(place)]))
-}
-
-function remembering<T>(find: (path: string) => T): (path: string) => T {
-  const known = new Map<string, T>()
-  return (path) => getOrMake(known, path, () => find(path))
 }
 
 /** Maximum number of entries listed under one folder, breadth first. */
