@@ -1,4 +1,4 @@
-/** How many characters fit into a line of an editor. VS Code tells only the sizes of editor groups, and has no event for them. */
+/** Editor widths in characters. VS Code exposes only the sizes of editor groups, and has no resize event. */
 import { commands, type Disposable, EventEmitter, type TextEditor, window, workspace } from 'vscode'
 import { type GroupLayout, widthsOf } from './groupWidths.js'
 

@@ -32,7 +32,7 @@ export class CellExecution {
   readonly #end = Promise.withResolvers<void>()
   /** Has the run ended with an error, so that the kernel never had its variables? */
   hasFailed = false
-  /** That of the cell, when it was told to run. */
+  /** The cell's text when its execution was requested. */
   readonly text: string
   /** Resolves when VS Code knows that the run has ended. */
   readonly ended = this.#end.promise

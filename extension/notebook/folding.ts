@@ -65,7 +65,7 @@ function showMarks(): void {
   void commands.executeCommand('setContext', 'protocolNotebook.foldedCells', uris)
 }
 
-/** A type error does not stop a run, so it has no output, and collapsed code would hide it behind a green tick. */
+/** A type error does not stop a run, so it has no output, and collapsed code would hide it behind a check mark. */
 function revealTypeErrors(cells: readonly NotebookCell[]): void {
   for (const cell of cells) if (isFolded(cell) && hasTypeError(cell)) void setCollapsed(cell, false)
 }

@@ -17,7 +17,7 @@ export const unsavedPaths = (): string[] => unsavedDocuments().map(({ uri }) => 
 export class UnsavedFiles implements Disposable {
   readonly #changed = new EventEmitter<void>()
   readonly #listening: Disposable
-  /** The paths that the server was last told, in one text. */
+  /** The paths last sent to the server, joined into one string. */
   #reported = ''
   /** Fires when a file gets its first unsaved edit, and when it is saved or reverted. */
   readonly onChange = this.#changed.event

@@ -54,7 +54,7 @@ export const fixedRunsIn = (cell: NotebookCell): ShownTrace[] =>
 
 /** Traces in an output. The objects stay the same as long as the output does not change. */
 function tracesInOutput(output: NotebookCellOutput): readonly ReportedTrace[] {
-  // VS Code replaces the items of an output inside their array, so only an item tells whether they are new.
+  // VS Code replaces the items of an output inside their array, so only an item shows whether they are new.
   const [first] = output.items
   const known = read.get(output)
   if (known && known.first === first) return known.traces

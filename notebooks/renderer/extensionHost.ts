@@ -14,7 +14,7 @@ import type { Host } from './host.js'
 type PostMessage = (message: ViewerMessage) => void
 type Listener = (command: ViewerCommand) => void
 
-/** Nothing tells a view that its request was lost, as when the extension host restarts. */
+/** A view is not notified if its request is lost, for example when the extension host restarts. */
 const liveTimeoutMs = 30_000
 
 export class ExtensionHost {

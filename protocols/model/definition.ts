@@ -154,8 +154,8 @@ export interface Definition<R extends Machines, P extends string, MaxCrashes = n
   }
   /**
    * How often timers may fire in a run, by the name of the timer and counted over all nodes. A check leaves out the runs
-   * in which one fires more often. If such a run still owes its goal, a liveness property cannot hold. Simulations
-   * ignore these budgets. All timers that are not named share the budget `'*'`. Default: any number of times.
+   * in which one fires more often. If its goal is still pending in such a run, a liveness property cannot hold.
+   * Simulations ignore these budgets. All timers that are not named share the budget `'*'`. Default: no limit.
    *
    * @example timers: { electionTimeout: { max: 2 } }
    */

@@ -142,7 +142,7 @@ function withNumericCrashes(faults: { readonly crash?: { readonly max: number | 
 /** Returns the stack frames of the code that called a function. */
 function callers(callee: (...args: never[]) => unknown): string {
   const place: { stack?: string } = {}
-  // Only V8 has this function. Without it, errors point to the kit.
+  // Only V8 has this function. Without it, errors point into the library.
   Error.captureStackTrace?.(place, callee)
   return (place.stack ?? '').split('\n').slice(1).join('\n')
 }

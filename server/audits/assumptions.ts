@@ -57,7 +57,7 @@ function* childBounds({ localStates, nodes }: Model): Iterable<Assumption> {
 }
 
 // Finds declared faults that were never enabled in a complete search, by inspecting the model's tables afterwards. The
-// tables hold at least everything that any thread or worker has met, so a fault that can happen is never reported.
+// tables hold at least everything that any thread or worker has seen, so a fault that can happen is never reported.
 
 /** @param search must be complete */
 function reasonsFrom(search: Search): ImpossibilityReasons {

@@ -15,7 +15,7 @@ export interface Source {
   readonly to: number
   /**
    * @param known see `LiveRequests.show`
-   * @returns `undefined` if the run has ended for good
+   * @returns `undefined` if the run has ended permanently
    */
   frameAt(time: number, known?: number): Frame | Promise<Frame | undefined>
 }

@@ -1,4 +1,4 @@
-/** The state after a step of a run, on the stage. With a walk along that run, the reader can go another way. */
+/** The state after a step of a run, on the stage. With a walk along that run, the reader can branch off. */
 import type { ComponentChildren } from 'preact'
 import { useMemo, useRef } from 'preact/hooks'
 import { traitsOf } from '../../../server/common/report/propertyKinds.js'

@@ -101,7 +101,7 @@ function Viewed(props: ViewedProps & { readonly scheduleOf?: (trace: Trace) => S
   const { reading, step, player } = viewer
   const stage = { protocol, trace: props.trace, run, show, reading, step, player }
   const place = { isBeside: staged === 'beside', breaks: staged === 'broken' }
-  // A hint is about the next step, so the end of its run is told only when the reader gets there.
+  // A hint is about the next step, so the end of its run is shown only when the reader gets there.
   const isAhead = run.isSteered && step < trace.steps.length
   const toggleStage = () => {
     if (isStaged && run.trace !== props.trace) show({ trace: props.trace }, props.trace.steps.length)

@@ -7,7 +7,7 @@ import { type Host, useHost } from '../host.js'
 
 export interface ShownRun {
   readonly trace: Trace
-  /** Has the reader or the checker gone another way than the trace? */
+  /** Has the reader or the checker diverged from the trace? */
   readonly isSteered?: boolean
   /** Set if an edit of the code has changed the run. */
   readonly changed?: Partial<Parting> | undefined

@@ -57,7 +57,7 @@ export class Connection {
 
   /**
    * Opens the connection of a client that connects at its first command.
-   * @returns whether its listeners should be told
+   * @returns whether its listeners should be notified
    */
   openLazily(): boolean {
     if (!this.isShared) return this.#slots.move({ unconnected: 'open' }) === 'unconnected'

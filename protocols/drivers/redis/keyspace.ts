@@ -47,7 +47,7 @@ const lastMoment = 2 ** -10
 export class Keyspace {
   readonly #lifetimes: Lifetimes
 
-  /** @param touch is told each key that is written */
+  /** @param touch is called with each key that is written */
   constructor(
     call: ServiceCall,
     readonly state: Contents,

@@ -67,7 +67,7 @@ function serve(call: ServiceCall, state: State, commands: readonly Command[], en
   return withoutStatus(replies.at(-1) as Reply)
 }
 
-/** Only a script tells a status from a string. */
+/** Only a script can distinguish a status reply from a string. */
 const withoutStatus = (reply: Reply): Reply =>
   Array.isArray(reply) ? reply.map(withoutStatus) : (Object(reply).ok ?? reply)
 

@@ -19,9 +19,9 @@ import { answerTo, type CallEvent } from './machine.js'
 export interface HandlerOptions {
   /** Whether a run begins when the node starts or restarts, with the event `start`. Default: only with `repeatMs`. */
   readonly atStart?: boolean
-  /** Runs the function again, with the same event, so many milliseconds after it has ended. Default: never. */
+  /** Runs the function again, with the same event, this many milliseconds after it has ended. Default: never. */
   readonly repeatMs?: number
-  /** A call without an answer rejects after so many milliseconds. It may still take effect. Default: it waits for ever. */
+  /** An unanswered call rejects after this many milliseconds. It may still take effect. Default: no timeout. */
   readonly timeoutMs?: number
   /**
    * How many calls of each node may fail. A failed call rejects, and takes effect earlier, later or never. In a

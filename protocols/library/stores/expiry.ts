@@ -41,7 +41,7 @@ export function setLifetime(call: ServiceCall, state: Expiring, key: string, ms?
   else call.setTimer(`expiry of ${key}`, ms, 'expiry', key)
 }
 
-/** A crash has cleared the timers, and nothing tells for how long the store was down. */
+/** A crash has cleared the timers, and there is no record of how long the store was down. */
 export function restartLifetimes(call: ServiceCall, state: Expiring, expire: (key: string) => unknown): void {
   const { lifetimesMs, isTimeless } = state
   if (isTimeless) return

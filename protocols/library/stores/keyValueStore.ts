@@ -19,9 +19,9 @@ export interface KeyValueSetOptions {
   readonly NX?: boolean
   /** Only if the key exists. */
   readonly XX?: boolean
-  /** The key expires after so many milliseconds. */
+  /** The key expires after this many milliseconds. */
   readonly PX?: number
-  /** The key expires after so many seconds. */
+  /** The key expires after this many seconds. */
   readonly EX?: number
 }
 
@@ -37,7 +37,7 @@ export interface KeyValueClient {
   incr(key: string): Promise<number>
   /** Like `incr`, with any whole number. */
   incrBy(key: string, amount: number): Promise<number>
-  /** Lets the key expire so many milliseconds from now. Returns 1 if it exists, or else 0. */
+  /** Lets the key expire the given number of milliseconds from now. Returns 1 if it exists, or else 0. */
   pExpire(key: string, ms: number): Promise<number>
   /** Sets the key if it has the expected value, as a Lua script would. On both sides, `null` is a missing key. */
   compareAndSet(

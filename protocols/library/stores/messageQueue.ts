@@ -27,7 +27,7 @@ export interface QueueMessage<Body> {
   readonly body: Body
   /** Deletes the message. If it has been received again in the meantime, this may have no effect. */
   ack(): Promise<void>
-  /** Hides the message for so many milliseconds from now. 0 gives it back. Too late, it rejects or has no effect. */
+  /** Hides the message for this many milliseconds from now; 0 releases it. A late call rejects or has no effect. */
   changeVisibility(ms: number): Promise<void>
 }
 

@@ -1,4 +1,4 @@
-/** What the machines of `fromAsync` and `service` tell a protocol about themselves. */
+/** Metadata that the machines of `fromAsync` and `service` expose to a protocol. */
 import type { AnyStateMachine } from 'xstate'
 import type { Role } from '../definition.js'
 import type { Faults, Network } from '../environment.js'
@@ -39,7 +39,7 @@ export interface StoreTraits<State> {
   readonly show?: (state: State) => object
   /** How a trace writes a request, if not as a call of the method. */
   readonly statement?: (method: string, args: readonly never[]) => ShownStatement | undefined
-  /** The connections that hold or do something, from which a trace tells who waits for whom, and who sees what. */
+  /** The connections that hold or do something, from which a trace works out who waits for whom, and who sees what. */
   readonly sessions?: (state: State) => ShownSession[]
   /** Set if it has `values` with `lifetimesMs`, and its timers `expiry` only delete these keys. */
   readonly hasLifetimes?: true

@@ -63,7 +63,7 @@ export interface SimulationOptions<R extends Machines = Machines, P extends stri
    */
   readonly threads?: number
   /**
-   * Lets other machines share the runs of a notebook's simulation: those that run `protocol-notebook worker` and are
+   * Lets other hosts share the runs of a notebook's simulation: those that run `protocol-notebook worker` and are
    * connected to the same Redis server. The result does not depend on them. Default: false.
    */
   readonly cluster?: boolean

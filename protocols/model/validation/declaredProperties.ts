@@ -50,7 +50,7 @@ export function declaredProperties(
   return properties
 }
 
-/** Without comments. `String` would tell the cache that results depend on them. */
+/** Without comments. Calling `String` would make the cache treat results as dependent on them. */
 const codeOf = (value: object): string =>
   Function.prototype.toString.call(value).replace(/\/\*.*?\*\/|\/\/[^\n]*/gs, '')
 

@@ -75,12 +75,12 @@ export function environment(definition: Declared): Fields<Pick<Declared, Environ
     membership: (value, path, fail) => {
       object(membership(targetsOf(definition)))(value as Membership, path, fail)
       const { byzantine } = definition.faults ?? {}
-      const liar = nodesOf(definition).find(
+      const faulty = nodesOf(definition).find(
         ({ id, role }) =>
           [id, role].some((name) => value.absent?.includes(name as never)) &&
           [id, role].some((name) => byzantine?.nodes.includes(name as never)),
       )
-      if (liar) fail(`${path}.absent names ${liar.id}, which is byzantine. Such a node cannot be absent.`)
+      if (faulty) fail(`${path}.absent names ${faulty.id}, which is byzantine. Such a node cannot be absent.`)
     },
     capacity: (value, path, fail) => {
       const { order, duplication } = definition.network ?? {}

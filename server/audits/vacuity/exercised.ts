@@ -98,7 +98,7 @@ function typesSent({ kind, source, options }: Logic): string[] {
 export function coverageOf(search: Search, complete: boolean): Pick<CheckReport, 'vacuity' | 'exercised'> {
   const { model } = search
   const roles = exercisedBy(search)
-  // Tables that also have steps which no run takes only tell what never happens.
+  // Tables that include steps which no run takes can only show that something never happens.
   const hasOtherSteps = search.reductions?.proofs || search.reductions?.macroSteps || prefixOf(model.protocol)
   const neverFalse = complete && !search.distributedResult ? model.coverage.neverFalse() : []
   const vacuity = search.reductions?.partialOrder

@@ -1,4 +1,4 @@
-/** What one property asks for, and never meets in a search. */
+/** Finds the situations that a property is about, but that never occur in a search. */
 import type { AnyStateMachine } from 'xstate'
 import { otherNames } from '../../../protocols/model/fairness.js'
 import { ProtocolError } from '../../../protocols/model/index.js'
@@ -8,7 +8,7 @@ import { distinctBy } from '../../common/util/collections.js'
 import { unlessThrown } from '../../common/util/errors.js'
 import { sourceOf } from '../../engine/code/functions.js'
 import { pure } from '../../engine/confinement/index.js'
-import { fairnessFor, isOwedAtStart, type KnownProperty } from '../../engine/properties/index.js'
+import { awaitsAtStart, fairnessFor, type KnownProperty } from '../../engine/properties/index.js'
 import type { Search } from '../../engine/search/index.js'
 import { type Model, membersReadBy } from '../../engine/semantics/index.js'
 import { unnamedAmong } from './unnamedEvents.js'
@@ -45,7 +45,7 @@ function restlessTimers({ localStates, timerBudgets }: Model): Untested[] {
 
 function trueAtStart(name: string, property: KnownProperty & { kind: 'eventually' }, search: Search): Untested[] {
   const { states, successors, judge, model } = search
-  if (!pure(() => isOwedAtStart(model, name))) return [{ kind: 'trueInPrefix' }]
+  if (!pure(() => awaitsAtStart(model, name))) return [{ kind: 'trueInPrefix' }]
   const test = judge.predicate(name, property.predicate)
   for (let state = 0; state < states.size && search.isInitial(state); state++) {
     search.load(state)
@@ -80,8 +80,8 @@ function loneRoles(property: KnownProperty, { nodes, envelopes, localStates, pro
   const sent = new Set(envelopes.all.map(({ type }) => type))
   const events = read.flatMap((role) => protocol.nodes[role].machine.events)
   const unsent = new Set(events.filter((type) => !type.startsWith('xstate.'))).difference(sent)
-  const isSpared = unnamedAmong([...unsent], protocol.nodes).size < unsent.size
-  return isSpared ? [] : read.map((role) => ({ kind: 'loneRole', role }))
+  const isExempt = unnamedAmong([...unsent], protocol.nodes).size < unsent.size
+  return isExempt ? [] : read.map((role) => ({ kind: 'loneRole', role }))
 }
 
 /** With more nodes that emit as they start, their orders are too many to compare. */

@@ -6,7 +6,7 @@ import type { Untested } from '../../common/report/untested.js'
 import { unlessThrown } from '../../common/util/errors.js'
 import { valueText } from '../../common/wording/values.js'
 import { pure, stateNodes, transitionsOf } from '../../engine/confinement/index.js'
-import { baselineOf, isOwedAtStart, type KnownProperty, StatePredicate } from '../../engine/properties/index.js'
+import { awaitsAtStart, baselineOf, type KnownProperty, StatePredicate } from '../../engine/properties/index.js'
 import type { Search } from '../../engine/search/index.js'
 import { copyOf, isViolation, type Model, Views } from '../../engine/semantics/index.js'
 import { antecedentOf, type Instrumented, instrumentedOf, type ValueReporter } from '../../engine/traces/index.js'
@@ -44,7 +44,7 @@ export const decisiveAmong = (unmet: readonly Premise[]): Premise[] =>
     return !own || new Set(untested).size === own.count
   })
 
-/** Of a search that is not complete, only so many states are examined. */
+/** Maximum number of states examined from an incomplete search. */
 const maxPartialStates = 100_000
 
 export function premisesOf(name: string, property: KnownProperty): Premise[] {
@@ -85,8 +85,8 @@ export function occurrenceOf(
     absence: { kind: 'condition', text },
     goal: { kind: 'reachable', predicate: condition },
     *occursIn(search, isComplete) {
-      // What the steps of `from` leave owed is judged, although its condition was true only among them.
-      if (property.demand === 'each' && pure(() => isOwedAtStart(search.model, name))) return true
+      // A goal left pending by the steps of `from` is checked, even if its condition held only during those steps.
+      if (property.demand === 'each' && pure(() => awaitsAtStart(search.model, name))) return true
       if (!search.store.isIndexed) return undefined
       const end = Math.min(search.states.size, isComplete ? Number.POSITIVE_INFINITY : maxPartialStates)
       if (yield* isEverTrue(testIn(new Views(search.model)), search, end)) return true
@@ -106,7 +106,7 @@ const noticed = (text: string, absence: Untested, hasOccurred: (search: Search) 
   },
 })
 
-/** A resumed search does not know whether an earlier one has met a stuck state, so absence takes a check of its own. */
+/** A resumed search does not know whether an earlier one reached a stuck state, so absence takes a check of its own. */
 const quiescence: Premise = {
   text: 'a state is quiescent',
   absence: { kind: 'noQuiescence' },

@@ -16,7 +16,7 @@ import { monitorTags } from '../../engine/semantics/index.js'
 import { functionsOf } from '../../engine/traces/index.js'
 import { callbacksOf, isTestOrList } from './declared.js'
 
-/** The candidates are sorted, because the order in which a search meets them depends on its threads. */
+/** The candidates are sorted, because the order in which a search finds them depends on its threads. */
 export const meantBy = (name: string, candidates: Iterable<string>): string | undefined =>
   nearest(name, [...candidates].sort())
 

@@ -28,7 +28,7 @@ const openIn = ({ properties }: CheckReport): string[] =>
 export const seekTraps: FollowUp = async (report, attempt) =>
   searchAllSteps(attempt, await proveReturns(attempt, report))
 
-/** With retries, the graph of all steps is endless. But if every fair run meets the predicate again, there is no trap. */
+/** With retries, the full graph is infinite. But there is no trap if every fair run satisfies the predicate again. */
 async function proveReturns(attempt: Attempt, report: CheckReport): Promise<CheckReport> {
   const names = openIn(report).filter((name) => report.properties[name].anyMessages)
   const returns = propertiesOf(attempt.protocol).flatMap(([name, property]) =>

@@ -56,8 +56,8 @@ function partialIsolation({ protocol, nodes, partitions }: Model): Untested[] {
   const { shape, nodes: names } = protocol.faults.partition ?? {}
   const targets = nodes.filter((node) => mayHit(names, node))
   if (partitions.length === 0 || ![shape].flat().includes('isolate') || targets.length < 2) return []
-  const spared = nodes.find((node) => !targets.includes(node) && targets.some(({ role }) => role === node.role))
-  return spared ? [{ kind: 'partialIsolation', name: spared.id }] : []
+  const exempt = nodes.find((node) => !targets.includes(node) && targets.some(({ role }) => role === node.role))
+  return exempt ? [{ kind: 'partialIsolation', name: exempt.id }] : []
 }
 
 /** The inputs that no transition ever takes. One payload that passes, at one node, is enough. */
@@ -125,7 +125,7 @@ function lostMessages(model: Model): Untested[] {
   return lost.map((name) => {
     const receivers = envelopes.all.filter(({ event }) => event.type === name).map(({ to }) => nodes[to].role)
     const awaited = unsent.filter((type) => receivers.some((role) => known.get(role)?.includes(type)))
-    // After given steps, the awaited type may be missing only because these have gone another way.
+    // After given steps, the awaited type may be missing only because those steps took another path.
     const meant = meantBy(name, awaited) ?? (prefixOf(protocol) ? undefined : awaited[0])
     return meant === undefined ? { kind: 'lostMessage', name } : { kind: 'unmatchedMessage', name, awaited: meant }
   })

@@ -55,7 +55,7 @@ export function written(
   }
 }
 
-/** What tells a file that {@link written} has made from another one of its format. */
+/** Distinguishes a file made by {@link written} from other files of the same format. */
 export const writtenPatterns: { readonly [Format in TextFormat]: RegExp } = {
   html: pagePattern,
   svg: /^<svg [^>]*role="img"[^>]*><title>(Counterexample|Witness|Log)\b/,

@@ -8,7 +8,7 @@ import { type Recorded, recordedStart } from './recorded.js'
 
 /**
  * Text of a cell that replays the trace. That of a counterexample fails until the bug is fixed.
- * @param name of the test, which stands in the first line; line breaks become spaces
+ * @param name of the test, which goes on the first line; line breaks become spaces
  * @param protocol name of the protocol in the notebook, or an expression for it
  * @param imports whether the cell has to import `replay`
  * @throws Error if the steps of the trace do not repeat its run
@@ -47,7 +47,7 @@ export function regressionCell(trace: Trace, name: string, protocol: string, imp
 /** The first line of a cell, which names it as a test. */
 export const titleOf = (name: string): string => `// ${name.replace(/\s+/g, ' ').trim()}`
 
-/** The field `simulated` of a trace. In reports up to release 0.7.0, only its times and its stall tell. */
+/** The field `simulated` of a trace. For reports up to release 0.7.0, it is inferred from the times and the stall. */
 export const replayabilityIn = ({ simulated, steps, stall }: Trace): Trace['simulated'] =>
   simulated ?? (steps.every(({ time }) => time === undefined) ? undefined : stall ? 'unreplayable' : 'approximate')
 

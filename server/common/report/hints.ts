@@ -78,7 +78,7 @@ export type Hint =
       readonly triedBound?: TriedBound
     }
   /**
-   * So many of the random runs of a faulty version have violated the property. `of` is its name, if the option `fixes`
+   * Number of random runs of a faulty version that violated the property. `of` is its name, if the option `fixes`
    * has given it. `Established.sample` counts the same runs of the checked version. `lost` is what the faulty version
    * does in harmless runs, and the checked one never does.
    */
@@ -97,7 +97,7 @@ export type Hint =
   | { readonly kind: 'violatedWithoutBound' }
   /** The network may be made a set. Only stored reports of earlier releases have it, and it is not shown. */
   | { readonly kind: 'setNetwork' }
-  /** Messages pile up at a node that has crashed for good. */
+  /** Messages pile up at a node that has crashed permanently. */
   | { readonly kind: 'deadLetters'; readonly node: string }
   /** The initial states were too many to list, so the runs began in a sample of them. */
   | { readonly kind: 'drawnStarts' }

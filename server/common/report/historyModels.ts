@@ -1,4 +1,4 @@
-/** Names by which `judgeHistory` and the command `history` are told how to judge a history. */
+/** Names of the models against which `judgeHistory` and the `history` command check a history. */
 
 export const historyModels = [
   'register',

@@ -46,7 +46,7 @@ export type ProofFact = {
       readonly kind: 'needs'
       readonly messages: readonly string[]
       readonly senders: number
-      /** Set if so many senders are the smallest majority `of` the nodes of their role. */
+      /** Set if `senders` is the smallest majority `of` the nodes of their role. */
       readonly majority?: { readonly of: number; readonly withItself: boolean }
       readonly budgets: readonly { readonly name: string; readonly uses: number }[]
     }

@@ -1,6 +1,6 @@
 /**
- * Counts of the work that this thread has done. Unlike times, they do not depend on the machine, so a test can notice a
- * feature that makes every check dearer: see test/notebooks/gallery/ceilings.ts.
+ * Counts of the work that this thread has done. Unlike times, they do not depend on the hardware, so a test can catch a
+ * feature that makes every check more expensive: see test/notebooks/gallery/ceilings.ts.
  */
 const nothing = {
   models: 0,

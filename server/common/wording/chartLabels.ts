@@ -14,6 +14,6 @@ export function combinedLabel(operator: string, operands: readonly string[]): st
   return operator === 'not' ? `not ${texts[0]}` : texts.join(` ${operator} `)
 }
 
-/** @param keys the assigned keys, with `undefined` for those that the syntax does not tell */
+/** @param keys the assigned keys, with `undefined` for those that the syntax does not reveal */
 export const assignLabel = (keys: readonly (string | undefined)[]): string =>
   keys.some(Boolean) ? `assign {${[...new Set(keys)].map((key) => key ?? '…').join(', ')}}` : 'assign'

@@ -29,10 +29,10 @@ export function growthClause(growing: Growing): string {
 function brieflyNamed(all: readonly Growing[]): string[] {
   const values = all.filter(({ unit }) => unit !== 'messages')
   const keys = [...new Set(values.map(({ of, site }) => `\`${site?.path.split(/[.[]/)[0] || of}\``))]
-  const pile = all.find(({ unit }) => unit === 'messages')
+  const backlog = all.find(({ unit }) => unit === 'messages')
   return [
     ...(keys.length > 0 ? [`${listed(keys)} ${keys.length > 1 ? 'keep' : 'keeps'} growing`] : []),
-    ...(pile ? [pile.timer ? `timer \`${pile.timer}\` piles up messages` : 'messages pile up'] : []),
+    ...(backlog ? [backlog.timer ? `timer \`${backlog.timer}\` piles up messages` : 'messages pile up'] : []),
   ]
 }
 

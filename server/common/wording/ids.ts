@@ -1,5 +1,5 @@
 /**
- * Shortens the UUIDs that a model generates. They end in check digits, which tell them from those of a user or a log:
+ * Shortens the UUIDs that a model generates. They end in check digits, which set them apart from a user's or a log's:
  * these may differ in any one place, so they are shown whole.
  */
 

@@ -27,7 +27,7 @@ export function checkingText({ searches = [], stage }: CheckProgress, states: st
   return l10n.t('trying {0}; {1}', names.length > 0 ? l10n.t('{0} and {1}', names.join(', '), last) : last, state)
 }
 
-/** Says when a long check will end, or that nothing tells. `undefined` for a short one, and after its last search. */
+/** Says when a long check will end, or that this is unknown. `undefined` for a short one, and after its last search. */
 export function endingText({ endsBy, estimate, searches = [], queue, stage }: CheckProgress): string | undefined {
   if (!endsBy) return undefined
   const { seconds, states, givingUp } = endsBy

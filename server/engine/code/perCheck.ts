@@ -1,6 +1,6 @@
 /** What is known of the user's code holds for one check only: between two, the user may change what a function captures. */
 
-/** Numbers of the calls of {@link asOneCheck}: all so far, those that have not ended, and those that met no other. */
+/** Numbers of the calls of {@link asOneCheck}: all so far, those still running, and those that overlapped no other. */
 const checks = { begun: 0, running: 0, begunAlone: 0 }
 
 /** Runs a check, a simulation or other long work, which begins with nothing known. */

@@ -11,7 +11,7 @@ import { type AnyFunction, sourceOf, syntaxOf } from './functions.js'
 import { closureOf, sourceOfScript, urlOf } from './inspector.js'
 import { childrenOf, memoize } from './syntax.js'
 
-/** URLs of the cells' scripts, which tell the notebook's own code from imported code. Empty in a Node program. */
+/** URLs of the cells' scripts, to distinguish the notebook's code from imported code. Empty in a Node program. */
 export const cellScripts = new Set<string>()
 
 /** The latest compiled code of each cell and imported file, by the name of its script. Empty in a Node program. */

@@ -42,7 +42,7 @@ function mayEvade(node: AnyNode): boolean {
 const scripts = new Map<string, { readonly strict: readonly AnyNode[]; readonly text: string }>()
 
 /**
- * Tells whether a function is strict code. Neither its object nor its own source shows that.
+ * Determines whether a function is strict code. Neither its object nor its own source shows that.
  * Only `true` is conclusive. Reading a script is slow, so that is the last resort.
  */
 function isStrict(value: AnyFunction, { isInModule, script }: Closure): boolean {

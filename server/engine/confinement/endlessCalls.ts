@@ -53,7 +53,7 @@ export function watchedCall<T>(work: () => T, input: StepStart | undefined, brie
   }
 }
 
-/** The limits once a call has been endless: a search meets many like it, and an explanation repeats each many times. */
+/** The limits once a call has been endless: a search hits many like it, and an explanation repeats each many times. */
 const suspectMs = { first: 300, again: 25 }
 
 function suspectCall<T>(work: () => T, input: StepStart | undefined, briefly: Briefly): T {

@@ -154,7 +154,7 @@ export async function withLastingPatches<T>(work: () => Promise<T>): Promise<T> 
 /** Like {@link withLastingPatches}, for work that counts as one check. */
 export const holdingPatches = <T>(work: () => Promise<T>): Promise<T> => withLastingPatches(() => asOneCheck(work))
 
-/** Installs the patches for good. For a process or a thread of our own. */
+/** Installs the patches permanently. Only for a process or thread of our own. */
 export function keepPatches(): void {
   areKept = true
   holds++

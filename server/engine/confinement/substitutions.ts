@@ -95,7 +95,7 @@ interface Machines {
  * The substitutions that a model's nodes and properties have used, with repetitions. Sorted, so that the order of the
  * search does not show.
  *
- * @param steps only so many of the first local steps count, besides those of traces
+ * @param steps number of initial local steps to consider, besides those of traces
  */
 export function substitutionsOf(
   { protocol, nodes, coverage, unwatchedSources }: Machines,

@@ -8,7 +8,7 @@ import { commandHooks } from '../code/inspector.js'
 import { type StepStart, watchedCall } from './endlessCalls.js'
 import { swap } from './patches.js'
 
-/** The present moment, in milliseconds. The argument tells these calls from the user's: see values/keptSources.ts. */
+/** The present moment, in milliseconds. The argument marks these calls as not the user's: see values/keptSources.ts. */
 export const now: () => number = Function.prototype.bind.call(performance.now, performance, 'engine')
 
 /** Time between two pauses of long work, in milliseconds. */

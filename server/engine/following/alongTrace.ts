@@ -93,7 +93,7 @@ function prefixRunOf(space: StateSpace, { states, actions }: Branch, goals: Pend
     return copyOf(successors)
   })
   const { start } = successors.initialiseAt(() => isSameState(successors, pairs[0]))
-  return { start, actions, states: pairs, owes: (property, instance) => goals.owes(states, property, instance) }
+  return { start, actions, states: pairs, awaits: (property, instance) => goals.awaits(states, property, instance) }
 }
 
 interface Scored {

@@ -11,7 +11,7 @@ import { lanesOf } from '../traces/index.js'
 import { Replay, withStepConditions } from '../traces/writer.js'
 import { candidatesFor, type GivenRun } from './alongTrace.js'
 import { narrowStartsToTraces, startsOf } from './likeTrace.js'
-import { asRunStep, nearestRun, told } from './nearest.js'
+import { asGivenRun, asRunStep, nearestRun } from './nearest.js'
 
 export interface EditedRun {
   /** The steps that were possible. Those that were not are left out. */
@@ -72,7 +72,7 @@ export function nearestViolation(edited: Protocol, before: Trace): Trace | undef
   const model = modelFor(edited, before)
   const written = before.steps.map((step) => asRunStep(step, before, true))
   const run = runToEnd(nearestRun(model, written, maxWorkBeforeCheck))
-  return run.isViolation ? traceIn(model, before, told(run)) : undefined
+  return run.isViolation ? traceIn(model, before, asGivenRun(run)) : undefined
 }
 
 function modelFor(edited: Protocol, before: Trace): Model {

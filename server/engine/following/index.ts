@@ -8,6 +8,6 @@ export { Followed, type FollowedRun, type Following, type Middle, type TakenStep
 export { type FirstSteps, firstStepsOf, startingFrom } from './from.js'
 export { type HiddenSteps, hiddenStepsOf, unnoticed } from './hiddenSteps.js'
 export { keyOf, keyOfStep, narrowStartsToSteps, narrowStartsToTraces, startsOf } from './likeTrace.js'
-export { asRunStep, type NearestRun, nearestRun, told } from './nearest.js'
+export { asGivenRun, asRunStep, type NearestRun, nearestRun } from './nearest.js'
 export { Surplus, type Unneeded } from './surplus.js'
 export { faultOf, fromFields, refuseFaults, runStep, writtenStepText } from './writtenSteps.js'

@@ -60,8 +60,8 @@ export function* nearestRun(model: Model, written: readonly RunStep[], maxWork: 
   return { space, start: chain[0].state, seen: fitting.length > 0 ? seen : [], moves, isViolation }
 }
 
-/** The run as a trace tells it. */
-export function told({ space, start, moves }: NearestRun): GivenRun {
+/** The run in the form in which a trace describes it. */
+export function asGivenRun({ space, start, moves }: NearestRun): GivenRun {
   const replay = new Replay(space, '')
   return { initial: replay.initial(start), steps: moves.map(({ from, action, end }) => replay.step(from, action, end)) }
 }

@@ -1,6 +1,6 @@
 /**
- * What a run owes to `eventually` and `leadsTo`. Unlike observers, these keep nothing in a state, so two runs that meet
- * in one may still differ in their future verdicts.
+ * The pending `eventually` and `leadsTo` goals of a run. Unlike observers, these are not part of the state, so two runs
+ * that reach the same state may still differ in their future verdicts.
  */
 import { instancesOf } from '../../../protocols/model/forEach.js'
 import { type KnownProperty, propertiesOf, type StateSpace } from '../properties/index.js'
@@ -21,21 +21,21 @@ export class PendingGoals {
     for (const [name, property] of propertiesOf(space.model.protocol)) {
       if (property.demand !== 'once' && property.demand !== 'each') continue
       const tests = instancesOf(property).map((instance) => {
-        const isPaid = testOf(space, name, instance.predicate)
-        const isAsked = instance.demand === 'each' && testOf(space, name, instance.antecedent)
+        const isGoal = testOf(space, name, instance.predicate)
+        const isTrigger = instance.demand === 'each' && testOf(space, name, instance.antecedent)
         return (states: States) => {
-          const paid = states.findLastIndex(isPaid)
-          return isAsked ? states.slice(paid + 1).some(isAsked) : paid < 0
+          const reached = states.findLastIndex(isGoal)
+          return isTrigger ? states.slice(reached + 1).some(isTrigger) : reached < 0
         }
       })
       this.#tests.set(name, tests)
     }
   }
 
-  /** Does a run still owe the predicate of a property at its end? @param instance default: any */
-  owes(states: States, name: string, instance?: number): boolean {
+  /** Is a property's goal still pending at the end of a run? @param instance default: any */
+  awaits(states: States, name: string, instance?: number): boolean {
     const tests = this.#tests.get(name) ?? []
-    return tests.some((owes, index) => (instance ?? index) === index && owes(states))
+    return tests.some((test, index) => (instance ?? index) === index && test(states))
   }
 
   /** Keeps the first of the runs that end in the same state with the same pending goals. */
@@ -43,10 +43,10 @@ export class PendingGoals {
     const pendingIn = ({ states }: Run) =>
       [...this.#tests.values()]
         .flat()
-        .map((owes) => owes(states))
+        .map((test) => test(states))
         .join()
-    return [...Map.groupBy(runs, ({ states }) => states.at(-1)).values()].flatMap((meeting) =>
-      meeting.length === 1 ? meeting : [...Map.groupBy(meeting, pendingIn).values()].map(([first]) => first),
+    return [...Map.groupBy(runs, ({ states }) => states.at(-1)).values()].flatMap((sameEnd) =>
+      sameEnd.length === 1 ? sameEnd : [...Map.groupBy(sameEnd, pendingIn).values()].map(([first]) => first),
     )
   }
 }

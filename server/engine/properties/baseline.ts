@@ -26,7 +26,7 @@ export interface Baseline {
   prepare(protocol: Protocol): void
   /** The keys of a context that are compared. */
   keysOf(machine: AnyStateMachine): string[]
-  /** What some state has to meet, or else the comparison says nothing. */
+  /** A condition that some state must satisfy, or else the comparison is vacuous. */
   readonly premise: { readonly text: string; readonly condition: (state: never) => boolean }
   /** What the comparison cannot see in this protocol. */
   untested(protocol: Protocol): Untested[]

@@ -10,7 +10,7 @@ export {
   withImpliedProperty,
 } from './implied.js'
 export { codeOf, Judge } from './judge.js'
-export { type Finding, isOwedAtStart, JudgedStates, prefixRunsByEnd, type ReplayableStates } from './judgedStates.js'
+export { awaitsAtStart, type Finding, JudgedStates, prefixRunsByEnd, type ReplayableStates } from './judgedStates.js'
 export {
   brokenText,
   fairnessFor,

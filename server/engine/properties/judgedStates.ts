@@ -185,15 +185,15 @@ export abstract class JudgedStates {
 
 // Connects the states in which a search begins with the runs of its prefix. Several may end in one state.
 
-/** Does any run owe the predicate of a property when the search begins? */
-export const isOwedAtStart = ({ prefixRuns, protocol }: Model, name: string): boolean =>
-  prefixRuns?.some((run) => run.owes(name)) ?? propertyOf(protocol, name)!.demand === 'once'
+/** Is a property's goal pending in any run when the search begins? */
+export const awaitsAtStart = ({ prefixRuns, protocol }: Model, name: string): boolean =>
+  prefixRuns?.some((run) => run.awaits(name)) ?? propertyOf(protocol, name)!.demand === 'once'
 
 /**
  * One run of the prefix for each state in which a search begins, by the id of that state.
  *
- * @param name of a property. A run that owes its predicate is preferred, because the others may not violate it.
- * @param instance see `PrefixRun.owes`
+ * @param name of a property. A run in which its goal is pending is preferred, because the others may not violate it.
+ * @param instance see `PrefixRun.awaits`
  */
 export function prefixRunsByEnd(space: ReplayableStates, name = '', instance?: number): Map<number, PrefixRun> {
   const found = new Map<number, PrefixRun>()
@@ -201,7 +201,7 @@ export function prefixRunsByEnd(space: ReplayableStates, name = '', instance?: n
     // The stored state may differ from this one in absolute times, or in numbers that only grow.
     const end = space.numberOf(run.states.at(-1)!)
     const known = found.get(end)
-    if (!known || (!known.owes(name, instance) && run.owes(name, instance))) found.set(end, run)
+    if (!known || (!known.awaits(name, instance) && run.awaits(name, instance))) found.set(end, run)
   }
   return found
 }

@@ -6,7 +6,7 @@ import {
   changeTimers,
   computedDistribution,
   firstRange,
-  isDownForGood,
+  isDownForever,
   type Model,
   noChange,
   nowhere,
@@ -161,7 +161,7 @@ export class Agenda {
 
   #isDeadLetter(envelope: number, { configuration }: VectorPair): boolean {
     const { to, order } = this.model.envelopes.all[envelope]
-    return !order && isDownForGood(this.model, configuration[to])
+    return !order && isDownForever(this.model, configuration[to])
   }
 
   #durationOf(delay: number, node: number): number {

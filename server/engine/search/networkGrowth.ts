@@ -1,7 +1,7 @@
 /** Heuristics that detect whether messages in flight make a full search large or infinite. */
 import { countIn, sumOf } from '../../common/util/collections.js'
 import { areEqual, mix } from '../interning/index.js'
-import { isDownForGood, type Model, type VectorPair } from '../semantics/index.js'
+import { isDownForever, type Model, type VectorPair } from '../semantics/index.js'
 import type { Search } from './search.js'
 import { envelopesIn, pairOf } from './vectorPairs.js'
 
@@ -108,7 +108,7 @@ export function nodeWithDeadLetters(search: Search): string | undefined {
   for (let state = start; state < states.size; state++) {
     const { configuration, network } = pairOf(search, state)
     for (const [node, mailbox] of network.entries()) {
-      if (seen.has(mailbox) || !isDownForGood(model, configuration[node])) continue
+      if (seen.has(mailbox) || !isDownForever(model, configuration[node])) continue
       seen.add(mailbox)
       if (hasBacklog(mailbox)) backlogged.add(node)
     }

@@ -366,7 +366,7 @@ export class Questions {
     return getOrMake(this.askers, json, () => new Set())
   }
 
-  /** The questions are sorted, because the order in which a search meets them depends on its threads. */
+  /** The questions are sorted, because the order in which a search finds them depends on its threads. */
   askedBy(isAsker: (name: string) => boolean): Question[] {
     const asked = [...this.askers.keys()].filter((json) => [...this.askersOf(json)].some(isAsker))
     return asked.sort().map((json) => JSON.parse(json))

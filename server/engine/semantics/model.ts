@@ -205,7 +205,7 @@ const disciplineOf = ({ network }: Protocol): Discipline =>
   network.order === 'fifo' ? 'fifo' : network.duplication === 'unbounded' ? 'set' : 'multiset'
 
 /** Is a local state that of a crashed node that cannot restart? Only an order to `boot` or `retire` still reaches it. */
-export const isDownForGood = ({ protocol, localStates }: Model, local: number): boolean =>
+export const isDownForever = ({ protocol, localStates }: Model, local: number): boolean =>
   protocol.faults.crash?.restart === false && !localStates.all[local].isReachable
 
 /** Variants of a protocol that number ids or calls in another way. A run that `model` cannot follow may be of one. */

@@ -18,7 +18,7 @@ export interface PrefixRun {
    *
    * @param instance index of an instance of `forEach`. Default: any
    */
-  owes(property: string, instance?: number): boolean
+  awaits(property: string, instance?: number): boolean
 }
 
 /** @typeParam Model each has numbers of its own, so it follows the steps itself */

@@ -92,7 +92,7 @@ export class Successors extends NodeActions {
 
   /**
    * Passes the next step of time to the sink, if the model has a clock. The vectors show only how it changes the
-   * surroundings; {@link timeOf} says how it changes the nodes.
+   * environment's state; {@link timeOf} says how it changes the nodes.
    */
   expandTime(sink: SuccessorSink): boolean {
     if (this.#passing === undefined) return true

@@ -83,7 +83,7 @@ function falseGuardText(machine: AnyStateMachine, node: InnerNodeView, id: strin
 const frameWithoutScript = /^\s+at (?:[^(\n]*\()?<anonymous>:\d+:\d+\)?$/m
 
 /**
- * The failure with the place of its `throw`, where the error does not tell: it was made elsewhere, or is no `Error`.
+ * The failure with the place of its `throw`, if the error does not show it: it was made elsewhere, or is no `Error`.
  * @param repeat takes the failed step again
  */
 export function located(failure: Failure, repeat: () => void): Failure {

@@ -32,7 +32,7 @@ import {
   indexIn,
   isAboutMessage,
   isAboutNode,
-  isDownForGood,
+  isDownForever,
   loadedVectors,
   localEventOf,
   type Model,
@@ -67,11 +67,11 @@ import { clockChange, clocksIn, clocksText, relatedChoices, startText } from './
 import { withStuckMessages } from './stuckMessages.js'
 import { isUnexplained } from './unexplained.js'
 
-/** A trace that is late shows only so many of its last steps. */
+/** A trace that is late shows only this many of its last steps. */
 const stepsWhenLate = 50
 /** A longer trace is cut even if it is written by then, because printing it would take too long. */
 const maxStepsWhenLate = 2000
-/** The machines repeat so many steps at each end of a run. Between them they repeat one in 16, as in a large search. */
+/** Number of steps that the machines repeat at each end of a run. In between it is one in 16, as in a large search. */
 const repeatedAtEnds = 1000
 
 /** A step from a stored state. It needs an action, or the state to which it leads, or both. */
@@ -170,7 +170,7 @@ export function* lassoTraceOf(
   const raised = keys.length > 0 && { raised: keys }
   if (rest.length > 0) return { ...(yield* endOf(replay, trace, rest)), ...raised }
   const states = replay.states.slice(-loop.length - 1)
-  const staysDown = (node: number) => states.every(({ locals }) => isDownForGood(search.model, locals[node]))
+  const staysDown = (node: number) => states.every(({ locals }) => isDownForever(search.model, locals[node]))
   const mayPileUp = (node: number) => recurrence?.backlogs.includes(node) ?? staysDown(node)
   const renewed = replay.messages.renewed(start, mayPileUp, rising?.numbers)
   // With dead letters, the loop ends in another state, whose messages have just been compared.
@@ -274,13 +274,13 @@ export function withHistory({ model, property, observed }: Replay, trace: Trace)
 
 /** The trace with its causal cone, explanation, reason, and the deviations and data that decide it, if time allows. */
 export function* explained(replay: Replay, trace: Trace): Hurriable<Trace> {
-  const told = (yield* unlessLate(withExplanations(replay, trace))) ?? trace
-  const start = replay.startText(relatedChoices(told))
-  return withGivenSteps(replay, start ? { ...told, text: `${told.text} ${start}` } : told)
+  const result = (yield* unlessLate(withExplanations(replay, trace))) ?? trace
+  const start = replay.startText(relatedChoices(result))
+  return withGivenSteps(replay, start ? { ...result, text: `${result.text} ${start}` } : result)
 }
 
 function* withExplanations(replay: Replay, trace: Trace): Generator<undefined, Trace> {
-  if (isUnexplained(replay.model.protocol)) return yield* replay.told(trace)
+  if (isUnexplained(replay.model.protocol)) return yield* replay.withReason(trace)
   const { inside, ...cone } = yield* coneOf(trace, replay)
   const steps = trace.steps.map((step, index) => ({ ...step, inCone: inside.has(index) }))
   yield
@@ -288,9 +288,9 @@ function* withExplanations(replay: Replay, trace: Trace): Generator<undefined, T
   yield
   const blamed = yield* withBlame({ ...trace, steps, cone, ...(explanation && { explanation }) }, replay)
   yield
-  const told = yield* replay.told(blamed)
+  const result = yield* replay.withReason(blamed)
   yield
-  return withDecidingData(told, replay)
+  return withDecidingData(result, replay)
 }
 
 /** A search has only chosen the steps after the prefix, so a run without the prefix may be smaller. */
@@ -346,7 +346,7 @@ export class Replay implements Replayed {
    * Adds the reason to a trace. If a node has failed in the last state, adds its error too, because an error often
    * explains the violation of other properties.
    */
-  *told(replayed: Trace): Generator<undefined, Trace> {
+  *withReason(replayed: Trace): Generator<undefined, Trace> {
     const steps = replayed.steps.map((step) => this.#annotator?.updated(step) ?? step)
     const trace = withStuckMessages({ ...replayed, steps }, this)
     const { locals, network } = this.states[this.states.length - 1]

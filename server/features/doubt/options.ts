@@ -8,7 +8,7 @@ export interface DoubtOptions<P extends string = string>
   extends Pick<CheckOptions<P>, 'only' | 'reductions' | 'memory' | 'signal' | 'progress'> {
   /**
    * Limit on the wall time, in seconds. What is left is `undecided`. Default: 20 times as long as the check takes, and
-   * at least 20 seconds; none with `expect`, so that a slow machine gives the same result.
+   * at least 20 seconds; none with `expect`, so that a slow computer gives the same result.
    */
   readonly seconds?: number
   /** Limit on the states of each changed protocol. Default: three times those of the check, and at least 30,000. */

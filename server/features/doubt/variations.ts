@@ -129,7 +129,7 @@ interface MovedBound {
 
 /**
  * Two copies for each constant that `within` compares with. In the first, the comparison itself is true more often.
- * The syntax does not tell which way a constant has to move, because the comparison may be negated anywhere. So it
+ * The syntax does not show which way a constant has to move, because the comparison may be negated anywhere. So it
  * moves both ways, and the search shows which of them admits more states.
  */
 function movedBounds(within: Within): MovedBound[][] {

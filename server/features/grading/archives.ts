@@ -74,7 +74,7 @@ const portable = (name: string): string => name.normalize().replace(/[\p{Cc}:*?"
 
 const damaged = (error: unknown): Error => new Error(`it is damaged (${errorMessage(error).replace(/\.$/, '')})`)
 
-/** The first bytes tell the format, because people rename archives. */
+/** The first bytes determine the format, because people rename archives. */
 async function* entriesOf(archive: string): AsyncGenerator<Entry> {
   const [first = Buffer.alloc(0)] = await createReadStream(archive, { end: 511 }).toArray()
   const start = first.toString('latin1')

@@ -80,7 +80,7 @@ export class Wanted {
     return this.#contentOf(file.path) !== this.#contentOf(chosen.path)
   }
 
-  /** @returns the files that may be the student's work; more than one only if nothing tells which it is */
+  /** @returns the files that may be the student's work; more than one only if the choice is ambiguous */
   candidatesIn(files: readonly HandedIn[]): HandedIn[] {
     const nameOf = ({ name, upload }: HandedIn) => plainName(upload ? withoutUploadNumber(name) : name)
     const depthOf = ({ name }: HandedIn) => name.split('/').length

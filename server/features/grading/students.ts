@@ -79,7 +79,7 @@ function rosterOf(entries: readonly string[], wanted: Wanted): Roster {
   const students = new Map<string, Student>()
   const ignored: Ignored[] = []
   const names = entries.map((path) => nameOf(path).toLowerCase())
-  // A file keeps its ending if nothing else tells it from another entry.
+  // A file keeps its ending if nothing else distinguishes it from another entry.
   const uniqueName = (path: string, index: number) =>
     isRepeated(names[index], names) ? basename(path).normalize() : nameOf(path)
   const siblings = entries.map((path) => basename(path))

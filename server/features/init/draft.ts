@@ -18,7 +18,7 @@ export interface Source {
 /** Fields of an object whose values are not tried in all combinations. */
 export interface Sparse {
   readonly keys: readonly string[]
-  /** Any so many of the fields still occur in all their combinations. */
+  /** Every set of this many fields still occurs in all its combinations. */
   readonly together: number
 }
 
@@ -108,7 +108,7 @@ export interface Draft {
   /** True if an initial state is computed, perhaps from an argument of the factory. */
   readonly hasComputedStart: boolean
   readonly bounds: readonly Bound[]
-  /** True if a final state must stay within reach. `undecided` if the bound keeps a check from telling. */
+  /** True if a final state must stay within reach. `undecided` if the bound keeps a check from deciding. */
   readonly finishes: boolean | 'undecided'
 
   // Only a trial sets the rest.

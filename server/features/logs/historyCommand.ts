@@ -46,7 +46,7 @@ export function historyText(
     const leftOut = earlier > 0 ? [`After ${plural(earlier, 'earlier operation')}, which --json lists:`] : []
     return [`${headline}. ${text}`, ...leftOut, ...conflict.slice(-maxOperations).map(placeOf)].join('\n')
   }
-  // The sentences number the transactions in the order in which the cycle meets them.
+  // The sentences number the transactions in the order in which the cycle visits them.
   const met = [...new Set(cycle.map(({ from }) => from))]
   return [
     `${headline}: ${anomaly}.`,

@@ -30,7 +30,7 @@ interface Candidate {
   /** Indices of the events that the machine has not handled yet. */
   readonly waiting: readonly number[]
   /** Messages that the machine has sent but the program has not yet, sorted. */
-  readonly owed: readonly string[]
+  readonly due: readonly string[]
 }
 
 /** The machine's step on a waiting event; `index` is the event's index in `events`. */
@@ -47,7 +47,7 @@ const maxSilent = 8
 const maxWaiting = 64
 const maxInstead = 4
 
-const nameOf = ({ local, waiting, owed }: Candidate): string => `${local}|${waiting.join()}|${owed.join('\n')}`
+const nameOf = ({ local, waiting, due }: Candidate): string => `${local}|${waiting.join()}|${due.join('\n')}`
 
 /** Index of the first number that is not below `least`, in an ascending list. */
 function lowerBound(least: number, numbers: readonly number[]): number {
@@ -114,7 +114,7 @@ class Comparing {
     }
     const { localStates } = model
     const starts = localStates.nodes[node].inputs.flatMap((_, input) => outcomesOf(localStates.initial(node, input)))
-    this.#candidates = starts.map(({ next, sent }) => ({ local: next, waiting: [], owed: this.#owing([], sent) }))
+    this.#candidates = starts.map(({ next, sent }) => ({ local: next, waiting: [], due: this.#addDue([], sent) }))
   }
 
   result(count = this.events.length): Comparison {
@@ -136,7 +136,7 @@ class Comparing {
       this.#candidates = this.#candidates.map((candidate) => ({
         ...candidate,
         waiting: [...candidate.waiting, at],
-        owed: [],
+        due: [],
       }))
       if (!this.#mayBeSilent()) return { at, instead: this.#instead() }
     }
@@ -171,7 +171,7 @@ class Comparing {
       case 'restarted':
         return this.#candidates
           .flatMap(({ local }) => outcomesOf(localStates.restart(local)))
-          .map(({ next, sent }) => ({ local: next, waiting: [], owed: this.#owing([], sent) }))
+          .map(({ next, sent }) => ({ local: next, waiting: [], due: this.#addDue([], sent) }))
       case 'crashed': {
         // It is unknown how much the program has done since its last message. A timer may have fired just before the
         // crash.
@@ -180,13 +180,13 @@ class Comparing {
           ...this.#onTimers(local).map(({ next }) => next),
         ])
         const locals = before && new Set(before.flatMap((local) => localStates.crashes(local)))
-        return locals && [...locals].map((local) => ({ local, waiting: [], owed: [] }))
+        return locals && [...locals].map((local) => ({ local, waiting: [], due: [] }))
       }
       case 'sent':
         return this.#reached((candidate) => {
-          const word = this.#words[at].find((word) => candidate.owed.includes(word))
+          const word = this.#words[at].find((word) => candidate.due.includes(word))
           if (word === undefined) return undefined
-          return { ...candidate, owed: candidate.owed.toSpliced(candidate.owed.indexOf(word), 1) }
+          return { ...candidate, due: candidate.due.toSpliced(candidate.due.indexOf(word), 1) }
         })?.found
     }
   }
@@ -232,13 +232,13 @@ class Comparing {
 
   /** Candidate states after one step of the machine. */
   *#steps(candidate: Candidate): Iterable<Candidate> {
-    const { local, waiting, owed } = candidate
+    const { local, waiting, due } = candidate
     for (const handled of this.#handled(candidate)) yield this.#afterHandling(candidate, handled)
     for (const step of this.#onTimers(local)) {
-      const after = this.#owing(owed, step.sent)
+      const after = this.#addDue(due, step.sent)
       // Keep a timer step only if it changes the state silently, or sends a message that the program really sends.
-      if (step.sent.length === 0 ? step.next !== local : after.length > owed.length) {
-        yield { local: step.next, waiting, owed: after }
+      if (step.sent.length === 0 ? step.next !== local : after.length > due.length) {
+        yield { local: step.next, waiting, due: after }
       }
     }
   }
@@ -247,11 +247,11 @@ class Comparing {
     return this.model.localStates.onTimers(local).flatMap((step) => (step ? outcomesOf(step) : []))
   }
 
-  #afterHandling({ waiting, owed }: Candidate, { index, step }: Handled): Candidate {
+  #afterHandling({ waiting, due }: Candidate, { index, step }: Handled): Candidate {
     return {
       local: step.next,
       waiting: waiting.filter((each) => each !== index),
-      owed: this.#owing(owed, step.sent),
+      due: this.#addDue(due, step.sent),
     }
   }
 
@@ -279,8 +279,8 @@ class Comparing {
    * Adds messages to those that the program is still expected to send. A message that the program does not send before
    * its next crash is left out: it may be late, or the network may have lost it.
    */
-  #owing(owed: readonly string[], sent: readonly number[]): readonly string[] {
-    const all = [...owed]
+  #addDue(due: readonly string[], sent: readonly number[]): readonly string[] {
+    const all = [...due]
     for (const envelope of sent) {
       const { to, sent: message } = this.model.envelopes.all[envelope]
       const word = addressed(to, wordOf(message))
@@ -288,7 +288,7 @@ class Comparing {
       const left = lowerBound(this.#lifeEnds[this.#at] ?? this.events.length, shown) - lowerBound(this.#at, shown)
       if (all.filter((each) => each === word).length < left) all.push(word)
     }
-    return all.length > owed.length ? all.sort() : owed
+    return all.length > due.length ? all.sort() : due
   }
 
   /** Texts of messages that the machine could have sent in place of the impossible one. */

@@ -80,7 +80,7 @@ export class NeedsN0 extends Error {}
  * Adds the services that a partition does not name to all its groups, and to the group of the remaining nodes. A
  * partition that chooses nodes during the run stays as it is, because the remaining nodes are not known before.
  */
-export function sparingServices(entry: Entry, protocol: Protocol): Entry {
+export function keepingServices(entry: Entry, protocol: Protocol): Entry {
   const { command } = entry
   if (command.kind !== 'partition') return entry
   const nodes = nodesOf(protocol)
@@ -88,7 +88,7 @@ export function sparingServices(entry: Entry, protocol: Protocol): Entry {
   const named = given.flat()
   if (!named.every((who) => nodes.some(({ id, role }) => who === id || who === role))) return entry
   const unnamed = nodes.filter(({ id, role }) => !named.includes(id) && !named.includes(role))
-  const spared = unnamed.flatMap(({ id, role }) => (services.includes(role) ? [id] : []))
-  const groups = (given.some(Array.isArray) ? given : [given]).map((group) => [group, spared].flat() as string[])
+  const shared = unnamed.flatMap(({ id, role }) => (services.includes(role) ? [id] : []))
+  const groups = (given.some(Array.isArray) ? given : [given]).map((group) => [group, shared].flat() as string[])
   return { ...entry, command: { ...command, groups: [...groups, unnamed.map(({ id }) => id)] } }
 }

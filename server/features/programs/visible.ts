@@ -9,7 +9,7 @@ import { type Entry, measuredBy, type Property, type Protocol, ProtocolError } f
 import { type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
 import { withNodes } from '../../engine/semantics/index.js'
 import type { Options } from '../../tools/simulator/index.js'
-import { isWorkload, sparingServices } from './names.js'
+import { isWorkload, keepingServices } from './names.js'
 
 /**
  * Stub machine for a program's node in the simulated network. It changes on every message, so that none looks
@@ -123,7 +123,7 @@ export class Visible {
     ])
     const script = typeof timeline === 'function' ? (timeline as unknown as (script: unknown) => Entry[]) : undefined
     const entries = (all: readonly Entry[]) =>
-      isWorkload(this.given) ? all.map((entry) => sparingServices(entry, this.given)) : all
+      isWorkload(this.given) ? all.map((entry) => keepingServices(entry, this.given)) : all
     const parts = {
       ...(script && {
         timeline: ((tools: unknown) => this.#refusingAll('the timeline', entries(script(tools)))) as never,

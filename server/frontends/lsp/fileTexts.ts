@@ -18,7 +18,7 @@ export class FileTexts {
   readonly #changed = new Emitter<'disk' | 'editor'>()
   #edits = 0
 
-  /** Fires when any file may have changed, and tells whether on disk or in an editor. */
+  /** Fires when any file may have changed, and reports whether on disk or in an editor. */
   readonly onChange: Event<'disk' | 'editor'> = this.#changed.event
 
   /** @param document document of the file in an editor; `undefined` if no editor has the file open */

@@ -12,7 +12,7 @@ import { notebooksNear } from '../../runtime/language/importers.js'
 import { importsFrom } from '../../runtime/language/project/importGraph.js'
 import { isInstalled } from '../../runtime/language/project/tsconfigs.js'
 
-/** A cheap test that spares most files of a project the search. */
+/** A cheap test that lets the search skip most files of a project. */
 const mayBeOfProtocol = (text: string): boolean => /xstate|protocol-notebook|createMachine/.test(text)
 
 interface Search {

@@ -1,4 +1,4 @@
-/** Underlines the errors that a check while typing has met. */
+/** Underlines the errors that a check while typing has hit. */
 import ts from 'typescript'
 import { DiagnosticSeverity, type Range, uinteger } from 'vscode-languageserver/node'
 import type { SourcePosition } from '../../common/report/sourcePosition.js'

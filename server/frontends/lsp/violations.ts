@@ -34,7 +34,7 @@ export function violationsIn(
 ): Map<string, Found[]> {
   const { index } = machines.of(notebook)
   const found = new Map<string, Found[]>()
-  // Several checks may meet the same error.
+  // Several checks may hit the same error.
   const addOnce = ({ uri, diagnostic }: { uri: string; diagnostic: Found }) => {
     const isSame = ({ code, range }: Found) =>
       code === diagnostic.code && range.start.line === diagnostic.range.start.line

@@ -61,7 +61,7 @@ interface Start {
 const start = takenStart()
 
 /**
- * Simulates a protocol in virtual time: many nodes, latencies, load, and faults by script or by chance. The nodes
+ * Simulates a protocol in virtual time: many nodes, latencies, load, and scripted or random faults. The nodes
  * behave as in `check`. A simulation follows some of their possible runs, judges the properties and measures how well
  * the protocol works.
  *

@@ -1,4 +1,4 @@
-/** Tells the files that a command has written, and may replace, from those of the user. */
+/** Distinguishes the files that a command has written, and may replace, from those of the user. */
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { EncodingError, readText } from '../../../notebooks/format/encoding.js'

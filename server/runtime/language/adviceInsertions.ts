@@ -34,7 +34,7 @@ function keepingName({ code, row }: AdvisedCheck): string {
 
 /**
  * A bound belongs in the declaration of the protocol, so that its lenses and all other calls have it too. A check of only
- * some properties keeps it to itself, because it may cut the runs that decide the others.
+ * some properties keeps it to itself, because it may truncate the runs that decide the others.
  */
 function intoDeclaration(cells: NotebookSource['cells'], advised: AdvisedCheck): Insertion[] | undefined {
   const subject = reportedSubject(advised)

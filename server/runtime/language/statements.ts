@@ -1,4 +1,4 @@
-/** Which top-level statements use which, judged by names alone. Tells whether one error may follow from another. */
+/** Which top-level statements use which, judged by names alone. Shows whether one error may follow from another. */
 import ts from 'typescript'
 import { namesDeclaredBy } from './scopes.js'
 import { bySyntax, isReference, nodesIn } from './syntax.js'

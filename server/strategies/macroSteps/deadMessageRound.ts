@@ -13,7 +13,7 @@ import {
   copyOf,
   declaredLosses,
   emptyMailbox,
-  isDownForGood,
+  isDownForever,
   isSameState,
   type Model,
   type SuccessorSink,
@@ -176,7 +176,7 @@ export class DeadLetters implements Reduction {
     const { configuration, network } = state
     let result = state
     for (let node = 0; node < network.length; node++) {
-      if (network[node] === emptyMailbox || !isDownForGood(this.search.model, configuration[node])) continue
+      if (network[node] === emptyMailbox || !isDownForever(this.search.model, configuration[node])) continue
       if (result === state) {
         // Keep the state in which `from` ends unchanged: its pending goals are looked up by that state.
         if (this.search.model.prefixRuns?.some(({ states }) => isSameState(states.at(-1)!, state))) return state
@@ -192,7 +192,7 @@ export class DeadLetters implements Reduction {
   expand(): boolean {
     const { model, successors } = this.search
     const { configuration: locals, network } = successors
-    if (this.#stepProperties.length === 0 || !model.nodes.some((_, node) => isDownForGood(model, locals[node])))
+    if (this.#stepProperties.length === 0 || !model.nodes.some((_, node) => isDownForever(model, locals[node])))
       return false
     for (const property of this.#stepProperties) {
       const refuse = () => {

@@ -12,7 +12,7 @@ import {
   anyStep,
   type CodedAction,
   copyOf,
-  isDownForGood,
+  isDownForever,
   isLike,
   isSameState,
   type Successor,
@@ -73,7 +73,7 @@ export class RealPaths {
   #isLoop(states: RealRun): boolean {
     const [first, last] = [states[0], states.at(-1)!]
     const staysDown = (node: number) =>
-      states.every(({ configuration }) => isDownForGood(this.search.model, configuration[node]))
+      states.every(({ configuration }) => isDownForever(this.search.model, configuration[node]))
     return (
       areEqual(first.configuration, last.configuration) &&
       first.network.every((mailbox, node) => mailbox === last.network[node] || staysDown(node))

@@ -69,7 +69,7 @@ export class Reach {
     return this.#states.size
   }
 
-  /** Searches until the goal is reached, no states are left, a limit is met, or the search is aborted. */
+  /** Searches until the goal is reached, no states are left, a limit is hit, or the search is aborted. */
   async search(signal?: AbortSignal): Promise<void> {
     await new Slices().run(this.#run(signal))
   }

@@ -1,6 +1,6 @@
 /** Writes the nearest equivalent of a regression test's steps as steps, so that the same replay judges both. */
 import type { Protocol, RunStep } from '../../../protocols/model/index.js'
-import { asRunStep, type NearestRun, nearestRun, told } from '../../engine/following/index.js'
+import { asGivenRun, asRunStep, type NearestRun, nearestRun } from '../../engine/following/index.js'
 import { withImpliedProperty } from '../../engine/properties/index.js'
 import { type Fitted, Model, TickTooLong, vectorsOf } from '../../engine/semantics/index.js'
 import { inSlices } from './slices.js'
@@ -27,7 +27,7 @@ function* search(protocol: Protocol, written: readonly RunStep[]): Generator<voi
   const run = yield* nearestRun(new Model(withImpliedProperty(protocol)), written, maxWork)
   const { seen, isViolation } = run
   const moves = isViolation ? run.moves : movesInside(run)
-  const trace = told({ ...run, moves })
+  const trace = asGivenRun({ ...run, moves })
   // Without a violation, a search after the steps tries every choice that they leave open.
   const steps = moves.map(({ isExact, written }, at) =>
     isExact ? written! : asRunStep(trace.steps[at], trace, isViolation),

@@ -34,7 +34,7 @@ export function refuseMissingNames(states: StateSpace, untaken: readonly LoggedS
   }
 }
 
-/** Lets the model meet more messages and timers. A message may be sent, although no machine handles it. */
+/** Lets the model encounter more messages and timers. A message may be sent, although no machine handles it. */
 function expandNearby(space: StateSpace): void {
   for (let state = 0; state < Math.min(space.states.size, maxExpandedStates); state++) {
     space.load(state)

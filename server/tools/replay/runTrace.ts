@@ -64,10 +64,10 @@ export function* traceSteps(
   if (shown.length === steps.length && earlier === 0)
     return caption.property in protocol.properties ? yield* explained(replay, withHistory(replay, trace)) : trace
   const [before, of] = [earlier + first, earlier + steps.length]
-  const told = yield* replay.told(trace)
-  if (isUncut) return { ...told, initial, steps: [...passed, ...told.steps] }
-  const text = `${told.text} Of ${plural(of, 'step')} the ${before > 0 ? 'last' : 'first'} ${number(shown.length)} are shown.`
-  return { ...told, text, part: { before, of } }
+  const result = yield* replay.withReason(trace)
+  if (isUncut) return { ...result, initial, steps: [...passed, ...result.steps] }
+  const text = `${result.text} Of ${plural(of, 'step')} the ${before > 0 ? 'last' : 'first'} ${number(shown.length)} are shown.`
+  return { ...result, text, part: { before, of } }
 }
 
 /** The part of a long violation that explains its stall, or else its end. */

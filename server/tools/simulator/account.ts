@@ -25,13 +25,13 @@ export class Account {
   }
 
   /** The phrase for a part of the scenario; none if it had no effect. @param missed why not, if it was due */
-  told(subject: Subject, text: string, missed = 'when it was due, it applied to no node or link'): string[] {
+  text(subject: Subject, text: string, missed = 'when it was due, it applied to no node or link'): string[] {
     const { effects, count, early } = this.tally
     const { due, hits, runs } = effects.of(subject)
     const isLoad = subject.startsWith('workload')
     if (hits > 0) {
       if (runs < count - early) return [`${text} (in ${number(runs)} of ${plural(count, 'run')})`]
-      // The figures tell what became of a workload's requests.
+      // The figures show what became of a workload's requests.
       return [hits < due && !isLoad ? `${text} (${number(hits)} of ${number(due)} times)` : text]
     }
     if (due === 0 && early === count) this.#unreached.push(text)

@@ -28,7 +28,7 @@ export interface RecordedRun extends RunRecord {
    * All faults of the run, scripted and random. To repeat them, give this list to `simulate` as `timeline`, with the
    * same seed and without `chaos`. You can leave out, move or add faults.
    *
-   * @example simulate(raft, { ...calm, seed: 4, timeline: stormy.run.timeline.filter(({ fault }) => fault !==
+   * @example simulate(raft, { ...options, seed: 4, timeline: failed.run.timeline.filter(({ fault }) => fault !==
    * 'clockJump') })
    */
   readonly timeline: readonly TimedFault[]
@@ -39,7 +39,7 @@ export interface EmbeddingOptions {
   readonly progress?: (progress: SimulationProgress) => void
   /** Other threads that share the work. @param point in a sweep, the index of the parameter's value */
   readonly threadPool?: (point?: number) => ThreadPool
-  /** Other machines that share the work, if the option `cluster` asks for them. @param point as for `threadPool` */
+  /** Other hosts that share the work, if the option `cluster` asks for them. @param point as for `threadPool` */
   readonly machines?: (point?: number) => Promise<OtherMachines | undefined>
 }
 

@@ -44,14 +44,14 @@ export function worldOf(setting: Setting, tally: Tally): Record<'phrases' | 'war
     ...delayTexts(delays),
     ...actorAssumptions(protocol).map(assumptionText),
     ...([workload ?? []].flat() as Workload[]).flatMap((each, index) =>
-      account.told(`workload ${index}`, workloadText(account.asRun(each), setting), 'no node took any of its requests'),
+      account.text(`workload ${index}`, workloadText(account.asRun(each), setting), 'no node took any of its requests'),
     ),
     ...timelineTexts(setting.entries, account),
     ...account.recorded(),
     ...Object.entries(chaos).flatMap(([kind, value]) =>
       chaosTexts({ [kind]: value })
         .map((text) => text + periodText(chaos))
-        .flatMap((text) => (typeof value === 'number' ? text : account.told(`chaos ${kind}`, text))),
+        .flatMap((text) => (typeof value === 'number' ? text : account.text(`chaos ${kind}`, text))),
     ),
     ...(account.hasHappened('fault slow') ? ['the messages that a slow node sends also travel that much longer'] : []),
     ...(options.goal === undefined ? [] : [`a run ends when “${options.goal}” is reached`]),
@@ -129,7 +129,7 @@ function timelineTexts(entries: readonly Entry[], account: Account): string[] {
   return entries.flatMap((entry, index) => {
     const text = entryText(account.asDone(entry))
     const missed = entry.command.kind === 'input' ? 'no node took the event' : undefined
-    return shared.get(index) ?? account.told(`entry ${index}`, text, missed)
+    return shared.get(index) ?? account.text(`entry ${index}`, text, missed)
   })
 }
 

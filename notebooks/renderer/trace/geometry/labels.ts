@@ -38,7 +38,7 @@ interface Scene extends Lanes {
 
 /** Number of rows whose labels are placed together. */
 const blockRows = 32
-/** How far a label may be outside of its block. Less than half a block, so that it meets only the next one's labels. */
+/** How far a label may be outside of its block. Less than half a block, so it can only touch the next one's labels. */
 const overhangPx = 400
 /** No text reaches further above or below its subject. */
 const furthestPx = 160

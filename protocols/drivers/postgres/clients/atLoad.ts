@@ -20,7 +20,7 @@ class StatementsAtLoad extends Statements {
 
 /**
  * @param rows the first rows of each table
- * @param onWrite is told of the error, which the application may catch
+ * @param onWrite is called with the error, which the application may catch
  */
 export function connectorAtLoad(
   { database }: Statements,

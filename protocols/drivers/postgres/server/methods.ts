@@ -39,7 +39,7 @@ export interface Envelope {
   readonly now?: number | 'server'
 }
 
-/** Like a result, an error tells whether the connection still holds something. */
+/** Like a result, an error reports whether the connection still holds something. */
 export type Status = Internal<{ readonly holds: boolean }>
 
 /** The session of a statement that has just come. */

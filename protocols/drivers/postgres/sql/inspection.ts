@@ -40,7 +40,7 @@ export const timeWords = /^\s*(now|today|tomorrow|yesterday)\b/i
 
 const harmlessVolatile = /^(pg_notify|clock_timestamp|timeofday)$/
 
-/** These would tell about PGlite, or read tables that they get as names. */
+/** These would reveal details of PGlite, or read tables whose names they take as arguments. */
 const aboutServer = /^(pg_(?!typeof|notify)|txid_|inet_(client|server))|_to_xml/
 
 const systemColumns = ['ctid', 'xmin', 'xmax', 'cmin', 'cmax', 'tableoid']

@@ -97,7 +97,7 @@ export function parametersOf(schema: readonly SchemaStatement[]): Parameter[] {
     else values.delete(set.name)
   }
   const given = [...scopes].flatMap(([scope, values]) =>
-    // Nothing tells as which role the application connects.
+    // The role that the application connects as is unknown.
     [...values].map(([name, value]): Parameter => (scope.startsWith('of ') ? [`${name} ${scope}`] : [name, value])),
   )
   return [...given, ...computed]

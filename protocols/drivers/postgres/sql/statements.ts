@@ -1,4 +1,4 @@
-/** Tells the statements that control a transaction from those that use tables, and remembers both by their texts. */
+/** Classifies statements as transaction control or table access, and caches the result by statement text. */
 import type { Settings } from '../../../library/stores/transactions/state.js'
 import { refuse } from '../../driver.js'
 import type { Database } from './database.js'

@@ -7,7 +7,7 @@ type Operation = readonly [type: 'r' | 'w' | 'append', key: number, value: unkno
 
 const keys = 5
 const maxOperations = 4
-/** The keys of lists change after about so many requests, because every read returns a whole list. */
+/** The keys of lists change after about this many requests, because every read returns a whole list. */
 const requestsPerKeys = 100
 
 const isLike =

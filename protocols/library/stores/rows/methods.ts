@@ -43,7 +43,7 @@ function takeOutcome(state: State, session: Session): Row[] {
   throw databaseError(outcome.code as ErrorCode)
 }
 
-/** Chooses so many of the rows. Each subset has one sequence of choices. */
+/** Chooses the given number of rows. Each subset has one sequence of choices. */
 function anyOf(rows: readonly Row[], count: number): Row[] {
   if (count === 0 || rows.length <= count) return rows.slice(0, count)
   const ids = rows.slice(0, rows.length - count + 1).map(({ id }) => id)

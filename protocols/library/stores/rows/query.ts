@@ -24,7 +24,7 @@ export interface SelectOptions<Row> {
   readonly orderBy?: keyof Row & string
   /** Reverses the order. */
   readonly descending?: boolean
-  /** Returns at most so many rows. Without `orderBy` or `descending`, they may be any that match. Default: all. */
+  /** Returns at most this many rows. Without `orderBy` or `descending`, they may be any that match. Default: all. */
   readonly limit?: number
   /** Locks the rows until the transaction ends. With `'skip locked'`, it leaves out those that it would wait for. */
   readonly forUpdate?: boolean | 'skip locked'

@@ -71,7 +71,7 @@ export interface Evaluator {
   cellsIn(table: IndexedTable, text: Content, columns: readonly string[]): unknown[]
   /** Which of the other rows conflict with this one in an index. */
   conflictsIn(table: IndexedTable, index: number, text: Content, others: readonly Content[]): Conflicts
-  /** Is told of each row that has been written. @returns what the foreign keys have to do */
+  /** Called for each row that has been written. @returns what the foreign keys have to do */
   wrote(table: IndexedTable, change: Change): Iterable<[KeyEvent, isDeferred: boolean]>
   /** The rows that a table is about to have, as properties read them. */
   objectsOf(table: IndexedTable, rows: readonly RowVersion[], state: State): readonly object[]

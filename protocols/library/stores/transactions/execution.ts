@@ -118,7 +118,7 @@ export class Execution {
 
   #commit(): void {
     const { locks, writes } = this.#step.transaction.work
-    // Others can meet the locks of a single statement, too, and overtake its number of a sequence.
+    // Other sessions can run into the locks of a single statement too, and overtake its sequence number.
     if (locks.size + writes.length > 0) this.#step.act()
     if (!commit(this.state, this.session, this.evaluator)) unserializable()
   }

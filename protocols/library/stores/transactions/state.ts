@@ -178,7 +178,7 @@ export interface Progress {
     readonly id: RowId
     readonly old: Content | undefined
     readonly returned: readonly Cell[]
-    /** Set once it has met a row in an arbiter. It still enters the other indexes, and may fail there. */
+    /** Set once it has hit a conflict in an arbiter index. It still enters the other indexes, and may fail there. */
     readonly hasLost?: true
   }
 }

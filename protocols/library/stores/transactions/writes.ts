@@ -51,7 +51,7 @@ export function beginWrite(step: Step, table: IndexedTable, pending: Pending, te
   if (table.indexes[0]?.isExclusion && needsEntries(step, table, pending.old, text)) throw pause
 }
 
-/** @returns what RETURNING gives, or `undefined` if it has met a row in one of the arbiters, and is undone */
+/** @returns what RETURNING gives, or `undefined` if it hit a conflict in an arbiter index and was undone */
 export function finishWrite(
   step: Step,
   table: IndexedTable,
@@ -125,7 +125,7 @@ export function conflictIn(step: Step, table: IndexedTable, at: number, text: Co
   const found = positions.map((position) => candidates[position]).filter(({ entered = least }) => entered >= least)
   const row = found.find(({ writer }) => !writer)
   const writers = found.flatMap(({ writer }) => writer ?? [])
-  // The order of the index decides whether PostgreSQL first meets the conflicting row or a writer.
+  // The order of the index decides whether PostgreSQL first finds the conflicting row or a writer.
   const waits = writers.length > 0 && (!row || chooseAmong(['conflicts', 'waits']) === 'waits')
   return waits ? { writers } : { row, writers: [], violation: row && violation }
 }

@@ -72,7 +72,7 @@ export type HandlerUntested =
   | { readonly kind: 'timedWaits'; readonly name: string }
   /** A handler or a method has read a global or a member of a client that does not exist. */
   | { readonly kind: 'missingGlobals'; readonly name: string }
-  /** `asIfSerial` holds only because a run that meets another may fail or refuse, without a change. */
+  /** `asIfSerial` holds only because a run that overlaps another may fail or refuse, without a change. */
   | { readonly kind: 'excusedRun'; readonly threw?: string; readonly returned?: string }
   /** Only some orders of a table's rows, or of the reply to a Redis command, were tried. */
   | { readonly kind: 'sortedRows'; readonly name: string }

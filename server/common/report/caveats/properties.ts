@@ -30,7 +30,7 @@ export type PropertyUntested =
   | { readonly kind: 'selfComparison'; readonly name: string }
   /** The operations of a type were invoked, and never got a result. */
   | { readonly kind: 'unansweredOperation'; readonly name: string }
-  /** `quiescent` has met no state in which nothing can happen. */
+  /** `quiescent` found no state in which nothing can happen. */
   | { readonly kind: 'noQuiescence' }
   /** A timer leads back to the same state. While it is set, no state is a deadlock. */
   | { readonly kind: 'restlessTimer'; readonly name: string }

@@ -191,7 +191,7 @@ export type WalkAnswer =
       readonly map?: StateMap
       /** The counterexample that `break` has found. */
       readonly found?: Trace
-      /** Set if the run that `adapt` was given goes another way now, or no longer violates its property. */
+      /** Set if the run given to `adapt` has diverged, or no longer violates its property. */
       readonly changed?: Partial<Parting>
     }
   /** The request is not valid. `fault` says why. */

@@ -26,7 +26,7 @@ export interface WordedRow {
   readonly footnotes: readonly number[]
   /** By column: the verdict, `pending` if the row has yet to decide it, or `undefined` if it has no such property. */
   readonly cells: readonly (ShortVerdict | 'pending' | undefined)[]
-  /** Stands in place of the cells, if the row has thrown or has no properties. */
+  /** Shown instead of the cells if the row has thrown or has no properties. */
   readonly whole?: ShortVerdict
 }
 

@@ -50,7 +50,7 @@ const freeSaving: Rule = ({ report: { large } }) => {
 function isWorthRaising({ limit, value = 0 }: LimitReport, { report, hint, property }: Situation): boolean {
   const { statistics } = report
   if (hint('tried')?.triedBound?.includesBug || (property?.expected === 'unknown' && hint('sampled'))) return false
-  // A search that was stopped has met no limit at all.
+  // A search that was stopped has not hit any limit.
   if (limit === 'cancelled' && statistics.seconds < modest.seconds) return true
   if (statistics.complete || hint('memory')) return true
   return (limit === 'states' || limit === 'seconds') && value < modest[limit] && !report.large

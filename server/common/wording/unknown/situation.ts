@@ -25,7 +25,7 @@ export interface Situation {
   /** All properties that share its lines. */
   readonly names: readonly string[]
   readonly property: PropertyReport | undefined
-  /** A bound leaves a liveness property unknown if it cuts a run that owes something, as most bounds do. */
+  /** A bound leaves a liveness property unknown if it truncates a run with a pending goal, as most bounds do. */
   readonly isLiveness: boolean
   /** The first of these limits that was reached. */
   limit(...kinds: LimitReport['limit'][]): LimitReport | undefined

@@ -1,6 +1,6 @@
 /** What methods and the functions of Node's modules, XState and the library do. For globals, see util/globals.ts. */
 import * as xstate from 'xstate'
-import * as kit from '../../../../protocols/model/index.js'
+import * as library from '../../../../protocols/model/index.js'
 import { knownGlobals } from '../../../common/util/globals.js'
 import { wrapperNames } from '../standIns.js'
 
@@ -43,7 +43,7 @@ let ours: ReadonlyMap<unknown, string> | undefined
 
 /** Name of a function that XState or the library exports. */
 export function exportedName(value: object): string | undefined {
-  ours ??= new Map([...Object.entries(xstate), ...Object.entries(kit)].map(([name, each]) => [each, name]))
+  ours ??= new Map([...Object.entries(xstate), ...Object.entries(library)].map(([name, each]) => [each, name]))
   return ours.get(value)
 }
 

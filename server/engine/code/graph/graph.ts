@@ -1,6 +1,6 @@
 /**
  * All that the user's code can get hold of, as one graph for each check. An analysis is a query on it, which chooses the
- * edges to follow. Where a query meets the limit, it is told so, and gives its cautious answer.
+ * edges to follow. A query that hits the limit is notified, and answers conservatively.
  */
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { getOrMake } from '../../../common/util/collections.js'
@@ -71,7 +71,7 @@ export class CodeGraph {
           if (vertex.isUnreadable) unread.push({ name: isFunction(value) ? value.name || 'this' : 'an object', way })
         }
         if (step !== queue.at(-1) || arrows.length === 0) continue
-        // These come last, because the `this` of an arrow function is most often among the objects that were met.
+        // These come last, because the `this` of an arrow function is most often among the objects already visited.
         const asked = arrows.splice(0)
         const found = receiversOf(
           asked.map((each) => (each.value as ThisOf).arrow),

@@ -1,4 +1,4 @@
-/** Tells who has written a function. */
+/** Determines who wrote a function. */
 import { givenTo } from '../../../../protocols/model/actions/action.js'
 import { getOrMake } from '../../../common/util/collections.js'
 import { exportedName } from '../effects/builtins.js'

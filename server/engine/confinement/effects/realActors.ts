@@ -1,6 +1,6 @@
 /**
  * Guards the application's own actors, which a step may reach through a variable, an input or its context. An event or a
- * listener that they got in one explored run would stay for good. Reading their snapshots is harmless.
+ * listener that they got in one explored run would stay attached. Reading their snapshots is harmless.
  */
 import { types } from 'node:util'
 import { engineName } from '../../code/standIns.js'

@@ -8,7 +8,7 @@ import { hiddenField } from '../../../../protocols/model/hiddenField.js'
 
 export class Scheduled {
   /**
-   * Nothing tells whether a pending promise will ever settle. So all resources share one token, which the garbage
+   * It is unknown whether a pending promise will ever settle. So all resources share one token, which the garbage
    * collector frees together with the last of them.
    */
   readonly #tokens = hiddenField<object>()

@@ -69,7 +69,7 @@ const connecting = /^node:(net|tls|_tls_wrap|dgram|child_process|internal\/(tls\
 const harmless = /^(is|get|set|create(Server|SecureContext))|^exec|Sync$|Server$/
 
 export class ClientSearch {
-  /** The functions of the user that the search has met. */
+  /** The user's functions that the search has encountered. */
   readonly functions = new Set<AnyFunction>()
   #found: RealClient | undefined
 

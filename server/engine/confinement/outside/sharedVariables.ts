@@ -33,7 +33,7 @@ export class SharedVariables {
    * Takes steps again, with the first and with the latest contents of the variables. Neither matters for the cache of
    * a pure function, or for a log.
    *
-   * @param repetitions each takes a step again, and tells whether the result is the same
+   * @param repetitions each takes a step again, and returns whether the result is the same
    */
   *probe(repetitions: readonly (() => boolean)[]): Iterable<void> {
     const cells = repetitions.length === 0 || this.#areCaches === false ? [] : pure(() => this.#changedCells())

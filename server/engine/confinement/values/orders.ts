@@ -306,7 +306,7 @@ let areCollectionsWatched = false
 
 /**
  * Adds the patches of the methods that read collections. This waits until a protocol needs them, because V8 gives up its
- * fast iteration of Sets and Maps for good once an iterator method has been replaced.
+ * fast iteration of Sets and Maps permanently once an iterator method has been replaced.
  */
 export function watchCollections(): void {
   if (areCollectionsWatched) return

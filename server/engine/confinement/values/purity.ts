@@ -155,7 +155,7 @@ function serveGlobalTemporal(): void {
 }
 
 /**
- * Patches the built-ins for good, in a process of our own. Packages keep functions when they are loaded, so this should
+ * Patches the built-ins permanently, in a process of our own. Packages capture functions as they load, so this should
  * happen before user code runs.
  */
 export function patchProcess(): void {

@@ -156,7 +156,7 @@ export interface Sources {
   bytes(count: number): Buffer
   /** For `randomInt` in a role without `random`: a number from 0 to 1 that picks one of `count` results. */
   share(count: number): number
-  /** Should `structuredClone` copy an object that it meets again? Equal objects are one in a state, but not in XState. */
+  /** Should `structuredClone` copy a repeated object again? Equal objects are one in a state, but not in XState. */
   clonesAgain(object: object): boolean
   /** Like `Date.now()`; `undefined` if the role does not say what that returns. */
   now(): number | undefined

@@ -1,4 +1,4 @@
-/** Names the anomaly that a finding shows, and tells it in sentences. */
+/** Names the anomaly that a finding shows, and describes it in sentences. */
 
 import type { TraceCycle } from '../../../common/report/trace/trace.js'
 import { operationText, valueText } from '../../../common/wording/values.js'
@@ -42,8 +42,8 @@ const anomalyOfFault = {
   torn: 'incompatible order',
 } as const
 
-/** A cycle with more transactions is told only in part. */
-const maxToldEdges = 8
+/** A cycle with more transactions is described only in part. */
+const maxShownEdges = 8
 
 /** @param single specification of the single operations */
 export function anomalyOf(
@@ -56,29 +56,29 @@ export function anomalyOf(
       0,
     )
     const arrows = [...finding.cycle.slice(first), ...finding.cycle.slice(0, first)]
-    const teller = new Teller(single, [...new Set(arrows.map(({ from }) => from))])
+    const writer = new AnomalyWriter(single, [...new Set(arrows.map(({ from }) => from))])
     const cycle = arrows.map((arrow) => {
       const { from, to, kind } = arrow
-      const text = `${teller.name(from)} comes before ${teller.name(to)}: ${teller.reason(arrow)}.`
+      const text = `${writer.name(from)} comes before ${writer.name(to)}: ${writer.reason(arrow)}.`
       return { from: from.recorded, to: to.recorded, kind, text }
     })
-    const told = cycle.slice(0, maxToldEdges).map(({ text }) => text)
-    if (told.length < cycle.length) told.push(`${cycle.length - told.length} more dependencies lead back to T1.`)
+    const texts = cycle.slice(0, maxShownEdges).map(({ text }) => text)
+    if (texts.length < cycle.length) texts.push(`${cycle.length - texts.length} more dependencies lead back to T1.`)
     const anomaly = anomalyOfCycle(arrows)
     const edges = arrows.map((arrow) => ({
-      ...teller.described(arrow.from),
+      ...writer.described(arrow.from),
       kind: arrow.kind,
-      reason: `${teller.reason(arrow)}.`,
+      reason: `${writer.reason(arrow)}.`,
     }))
-    return { ...teller.report(anomaly, told.join(' ')), cycle, drawn: { anomaly, edges } }
+    return { ...writer.report(anomaly, texts.join(' ')), cycle, drawn: { anomaly, edges } }
   }
   if ('malformed' in finding) {
     const text = `T1 returned ${valueText(finding.malformed.recorded.result)}, not a list with one result for each operation.`
-    return new Teller(single, [finding.malformed]).report('wrong result', text)
+    return new AnomalyWriter(single, [finding.malformed]).report('wrong result', text)
   }
   const steps = 'other' in finding ? [finding.other, finding.step] : [finding.step]
-  const teller = new Teller(single, [...new Set(steps.map(({ transaction }) => transaction))])
-  return teller.report(anomalyOfFault[finding.fault], `${teller.returned(finding.step)}, ${teller.fault(finding)}.`)
+  const writer = new AnomalyWriter(single, [...new Set(steps.map(({ transaction }) => transaction))])
+  return writer.report(anomalyOfFault[finding.fault], `${writer.returned(finding.step)}, ${writer.fault(finding)}.`)
 }
 
 function anomalyOfCycle(cycle: readonly Arrow[]): Anomaly {
@@ -92,8 +92,8 @@ function anomalyOfCycle(cycle: readonly Arrow[]): Anomaly {
   return areAdjacent ? 'write skew' : 'long fork'
 }
 
-/** Tells about a few transactions, which it calls T1, T2, and so on. */
-class Teller {
+/** Describes a few transactions, which it calls T1, T2, and so on. */
+class AnomalyWriter {
   readonly #names: ReadonlyMap<Transaction, string>
 
   constructor(
@@ -104,7 +104,7 @@ class Teller {
   }
 
   report(anomaly: Anomaly, sentences: string): { anomaly: Anomaly; text: string; conflict: Operation[] } {
-    const legend = this.transactions.slice(0, maxToldEdges + 1).map((transaction) => {
+    const legend = this.transactions.slice(0, maxShownEdges + 1).map((transaction) => {
       const { name, transaction: text, place } = this.described(transaction)
       return `${name} is ${text}${place ? ` (${place})` : ''}.`
     })

@@ -3,7 +3,7 @@ import { otherNames } from '../../../../protocols/model/fairness.js'
 import type { Fairness, FairnessLevel } from '../../../../protocols/model/index.js'
 import { actionNames, actionTraits } from '../../../common/report/actionKinds.js'
 import { getOrMake } from '../../../common/util/collections.js'
-import { ActionKind, isAboutMessage, isOwed, type Model, timerIdentity } from '../../semantics/index.js'
+import { ActionKind, isAboutMessage, isFair, type Model, timerIdentity } from '../../semantics/index.js'
 import { type FairnessLabels, LabelLevel } from './fairGraph.js'
 
 /** The kinds of actions whose fairness can be configured. */
@@ -111,8 +111,8 @@ export class FairLabels implements FairnessLabels {
     const normalised = own?.(timer.event)
     const name = `timer ${node} ${timerIdentity({ ...timer, event: normalised?.event ?? timer.event }, this.model.values)}`
     // A promise settles regardless of the timers' fairness.
-    const isFair = timer.outcome ? isOwed(timer.outcome) : this.declaredFor('timers', timer.name) !== 'none'
-    const level = isFair ? 'weak' : 'none'
+    const isWeak = timer.outcome ? isFair(timer.outcome) : this.declaredFor('timers', timer.name) !== 'none'
+    const level = isWeak ? 'weak' : 'none'
     const labels = this.#timed(name, level, timer.left?.latest === 0, normalised)
     known[key] = labels
     return labels

@@ -54,7 +54,7 @@ export const mustHoldForever = ({ forbidden }: LivenessGoal): boolean => forbidd
 export function pendingAtStart({ prefixRuns }: Model, goals: readonly LivenessGoal[], start: number): number[] {
   const prefix = prefixRuns?.[start]
   return goals.flatMap(({ property, instance, isPendingAtStart }, index) =>
-    (prefix?.owes(property, instance) ?? isPendingAtStart) ? index : [],
+    (prefix?.awaits(property, instance) ?? isPendingAtStart) ? index : [],
   )
 }
 

@@ -4,8 +4,8 @@ import { instancesOf } from '../../../../protocols/model/forEach.js'
 import type { Fairness } from '../../../../protocols/model/index.js'
 import { getOrMake } from '../../../common/util/collections.js'
 import {
+  awaitsAtStart,
   fairnessFor,
-  isOwedAtStart,
   type KnownProperty,
   prefixRunsByEnd,
   propertiesOf,
@@ -166,7 +166,7 @@ export class Liveness {
     const truncated = yield* pendingAtBounds(graph, forbidden)
     // A bound on the message count always counts as truncating: beyond it, the `leadsTo` trigger may occur again.
     if (propertyOf(model.protocol, name)!.demand === 'each') truncated.isOutside ||= yield* isCutByCount(graph)
-    if (search.hasStartOutside && isOwedAtStart(model, name)) truncated.isOutside = true
+    if (search.hasStartOutside && awaitsAtStart(model, name)) truncated.isOutside = true
     // A `forEach` is truncated with a pending goal if any of its instances is.
     const { isOutside = false, timers = [] } = this.pendingAtBounds.get(name) ?? {}
     this.pendingAtBounds.set(name, {
@@ -236,7 +236,7 @@ const forbiddenPaths = (search: Search): ForbiddenPath[] =>
 function pendingFromStart(search: Search, name: string, { demand }: KnownProperty, instance: number): StateTest {
   if (!search.model.prefixRuns) return (state) => demand === 'once' && search.isInitial(state)
   let runs: ReadonlyMap<number, PrefixRun> | undefined
-  return (state) => (runs ??= prefixRunsByEnd(search, name, instance)).get(state)?.owes(name, instance) ?? false
+  return (state) => (runs ??= prefixRunsByEnd(search, name, instance)).get(state)?.awaits(name, instance) ?? false
 }
 
 /** Adapts a function of the state to take a state number. @param known its value, if the configuration decides it */

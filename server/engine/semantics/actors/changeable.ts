@@ -104,7 +104,7 @@ export function withAliasing(inPlace: InPlace, { snapshot, timers }: OwnData): A
   const aliasing = inPlace.aliasingOf(dataOf(snapshot, sharing), (object, top) => {
     if (isStoredRef(object)) return 'separate'
     if (object === snapshot.context || !inPlace.isConstant(object)) return undefined
-    // A state holds the canonical form of a constant, which only the record tells from a declared event.
+    // A state holds the canonical form of a constant, which only the record distinguishes from a declared event.
     if (inPlace.kept.has(object)) return 'fixed'
     // Each timer has its own copy of an event that the machine declares.
     return top === '$timers' && (isEvent(object) || !inPlace.constants.has(object)) ? 'separate' : 'fixed'

@@ -102,7 +102,7 @@ export class Names {
     return number
   }
 
-  /** Marks all generated names that leave the node in this step as used for good, so that they are never reused. */
+  /** Marks all generated names that leave the node in this step as permanently used, so that they are never reused. */
   giveAway(values: unknown): void {
     if (this.prefixes.size === 0) return
     const texts = textsIn(values)

@@ -69,7 +69,7 @@ export class EnvironmentStates {
   /** Slot of the number of further nodes that may be down, if `maxDown` is declared. */
   readonly downSlot: number | undefined
   /**
-   * By node, the slot that is 1 while it is down, if crashes lose messages. The local states tell the same, but moves
+   * By node, the slot that is 1 while it is down, if crashes lose messages. The local states show this too, but moves
    * are cached by the environment state and the receiver alone, and a loss also depends on the sender.
    */
   readonly nodeSlots: readonly number[]
@@ -92,7 +92,7 @@ export class EnvironmentStates {
     this.initial = this.#intern(Int32Array.from(budgets, (max) => (max > largestBudget ? unbounded : max)))
   }
 
-  /** All components. Their hash assigns states to the machines of a cluster, and chooses among equally short runs. */
+  /** All components. Their hash assigns states to the workers of a cluster, and chooses among equally short runs. */
   contentOf(environment: number): number[] {
     return [...this.#all[environment]]
   }

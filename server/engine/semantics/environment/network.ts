@@ -333,7 +333,7 @@ export class Mailboxes {
     const replaced: number[] = []
     for (let position = 0; position < this.count(mailbox); position++)
       replaced.push(replace(this.at(mailbox, position)))
-    // Each insertion interns a mailbox, which is costly for the pile in front of a node that is down.
+    // Each insertion interns a mailbox, which is costly for the backlog of a node that is down.
     if (replaced.every((envelope, position) => envelope === this.at(mailbox, position))) return mailbox
     let result = emptyMailbox
     for (const envelope of replaced) if (envelope !== nowhere) result = this.#insert(result, envelope)

@@ -142,7 +142,7 @@ export class OwnedDisk {
 
   /** An equal version moves on to the later readings, so that the journal can forget the earlier ones. */
   #versionOf(sources: readonly Reading[]): Version {
-    // Only interning tells whether a torn write equals another version, because it has fewer aliases.
+    // Only interning shows whether a torn write equals another version, because it has fewer aliases.
     const isTorn = sources.some((source) => source !== sources[0])
     const name = isTorn ? sources.map(({ moment }) => moment).join() : (sources[0]?.name ?? '')
     return Object.assign(

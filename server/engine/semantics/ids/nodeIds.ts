@@ -4,7 +4,7 @@
  *
  * An id is *reusable* while the node has only copied and compared it. To find out, each step that holds or makes such
  * ids runs again with substitutes for them. If the results differ in more than the ids themselves, as with a hash, or
- * if an id leaves the node, the node's *floor* rises above it for good: see actors/names.ts.
+ * if an id leaves the node, the node's *floor* rises above it permanently: see actors/names.ts.
  */
 import { isDeepStrictEqual } from 'node:util'
 import { withCleanup } from '../../../../protocols/model/cleanups.js'

@@ -38,7 +38,7 @@ export class Sequential {
   readonly #keys = new Map<string, unknown>()
   /** Results of `accessOf`, by operation. */
   readonly #accesses = new Map<number, 'read' | 'write' | undefined>()
-  /** Cached outcomes, by operation id and then by state id. In a long history, an operation meets few of the states. */
+  /** Cached outcomes, by operation id and then by state id. In a long history, an operation sees few of the states. */
   readonly #outcomes: Map<number, readonly NumberedOutcome[]>[] = []
 
   constructor(

@@ -197,7 +197,7 @@ export class Identities {
 
 const maxKept = 1000
 
-/** Copies of contexts and events in which no object occurs twice. Recent ones are kept, because a check meets them again. */
+/** Copies of contexts and events in which no object occurs twice. Recent ones are cached, because they recur. */
 class Copies {
   /** True once `isSpecial` was true for an object in a context or an event. */
   hasMetSpecial = false

@@ -55,7 +55,7 @@ const maxWithLasting = 2000
 export class IdentityChecks {
   readonly #byNode: readonly Identities[]
   #withLasting = 0
-  readonly #hasLiars: boolean
+  readonly #hasByzantine: boolean
 
   constructor(
     readonly table: LocalStateTable,
@@ -63,7 +63,7 @@ export class IdentityChecks {
     readonly maker: Maker,
   ) {
     this.#byNode = table.nodes.map(({ constants, aliases }) => new Identities(constants, aliases, table.values))
-    this.#hasLiars = table.nodes.some(({ byzantine }) => byzantine)
+    this.#hasByzantine = table.nodes.some(({ byzantine }) => byzantine)
     const own = table.nodes.map(({ stepper }) => stepper.node)
     const { nodes } = own[0]
     table.values.lasting = new LastingObjects([nodes, ...Object.values(nodes), ...own.map(({ peers }) => peers)])
@@ -139,7 +139,7 @@ export class IdentityChecks {
     const { runs } = this
     if (runs.computed > runs.twice || this.#withLasting > maxWithLasting) return true
     // Inputs and Byzantine messages do not come from a machine, so `LastingObjects` has not seen their objects.
-    return (source === 'input' || this.#hasLiars) && partsOf(event).some(isObject)
+    return (source === 'input' || this.#hasByzantine) && partsOf(event).some(isObject)
   }
 
   #areAlike(one: Step, other: Step): boolean {

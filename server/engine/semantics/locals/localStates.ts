@@ -1,6 +1,6 @@
 /**
  * Local states of all nodes, and their steps. Steps are cached, so a machine runs only for pairs of local state and
- * event that the search has not met before. A step that makes choices is a fork: see choices/outcomes.ts.
+ * event that the search has not seen before. A step that makes choices is a fork: see choices/outcomes.ts.
  */
 
 import type { AnyMachineSnapshot, EventObject } from 'xstate'
@@ -50,7 +50,7 @@ const maxRepetitions = 2000
 export class LocalStates {
   /** Empty in a simulation. */
   readonly asyncSteps: AsyncStep[] = []
-  /** Each takes one of the first steps of machines again, and tells whether the result is the same. */
+  /** Each takes one of the first steps of machines again, and returns whether the result is the same. */
   readonly repetitions: (() => boolean)[] = []
   readonly nodes: readonly Node[]
   readonly table: LocalStateTable

@@ -147,7 +147,7 @@ export class OwnedNode {
   /**
    * Takes the step on an input.
    *
-   * @param isTrial if true, the step is undone, and tells only whether it is `handled` and `silent`
+   * @param isTrial if true, the step is undone, and reports only whether it is `handled` and `silent`
    */
   give(before: number, event: EventObject, isTrial = false): Step {
     if (ignores(this.#snapshot, event)) return new Step(before, ignoring)
@@ -295,9 +295,9 @@ export class OwnedNode {
   }
 
   #keepTimers(pending: readonly Pending[], { clock, turned }: Pick<TimerList, 'clock' | 'turned'>): Step['timers'] {
-    const isSameFace = clock === this.#timers.clock && turned === this.#timers.turned
+    const isSameTime = clock === this.#timers.clock && turned === this.#timers.turned
     // The order of several timers may depend on their events, which a step can change.
-    if (isSameFace && pending.length <= 1 && pending[0] === this.#pending[0] && this.#pending.length <= 1)
+    if (isSameTime && pending.length <= 1 && pending[0] === this.#pending[0] && this.#pending.length <= 1)
       return noChange
     const inOrder = this.#order.arranged(pending, this.maker.values)
     const change = timerChange(this.#pending.length, inOrder)

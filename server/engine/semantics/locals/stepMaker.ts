@@ -472,20 +472,20 @@ export class StepMaker {
   }
 
   /** Sets the time that the machine of a node reads. */
-  setClock(node: number, face: ClockReading): void {
-    this.nodes[node].stepper.time = this.clocks ? this.clocks(node) + face.clock / 1000 : this.table.timeAt(face)
+  setClock(node: number, reading: ClockReading): void {
+    this.nodes[node].stepper.time = this.clocks ? this.clocks(node) + reading.clock / 1000 : this.table.timeAt(reading)
   }
 
   /** A clock after its machine has adjusted it. @param by microseconds */
-  turned(face: ClockReading, by: number): ClockReading {
-    if (by === 0) return face
-    const clock = face.clock + by
+  turned(reading: ClockReading, by: number): ClockReading {
+    if (by === 0) return reading
+    const clock = reading.clock + by
     if (!isTime(clockStart + clock / 1000)) {
       throw new Error(
         `it adjusts its clock too far, by ${number(by / 1000)} ms. A clock can show times within 115 days of its start.`,
       )
     }
-    return { clock, turned: this.table.timerLists.clock?.drifts ? face.turned + by : 0 }
+    return { clock, turned: this.table.timerLists.clock?.drifts ? reading.turned + by : 0 }
   }
 
   /** Describes a node's state and the trigger of its step, for error messages. */

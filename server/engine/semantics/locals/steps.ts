@@ -161,7 +161,7 @@ export class AllEffects {
     return this.#known.size
   }
 
-  /** One list for all equal lists of transitions. @param coverage is told of those that are new */
+  /** One list for all equal lists of transitions. @param coverage is notified of those that are new */
   sharedList(
     transitions: readonly AnyTransition[],
     coverage: { took(transitions: readonly AnyTransition[]): void },

@@ -9,7 +9,7 @@ import { isActor } from '../../confinement/values/instances/opaque.js'
 import { wasEqual, wasSame } from '../../confinement/values/journal/comparison.js'
 import { Journal } from '../../confinement/values/journal/journal.js'
 import { Past } from '../../confinement/values/journal/past.js'
-import { faceOf } from '../../confinement/values/journal/watched.js'
+import { proxyOf } from '../../confinement/values/journal/watched.js'
 import { type OwnData, rootsOf, withRoots } from '../actors/changeable.js'
 import { isStoredRef, treeOf } from '../actors/tree.js'
 import { OwnedDisk } from '../environment/ownedDisk.js'
@@ -91,10 +91,10 @@ export class TrackedData implements Owner {
   settled(data: OwnData): OwnData {
     this.#present = this.#journal.settle(rootsOf(data))
     const timers = data.timers.map((pending) => {
-      const event = faceOf(pending.timer.event)
+      const event = proxyOf(pending.timer.event)
       return event === pending.timer.event ? pending : { ...pending, timer: { ...pending.timer, event } }
     })
-    return { snapshot: withRoots(data.snapshot, faceOf), timers }
+    return { snapshot: withRoots(data.snapshot, proxyOf), timers }
   }
 
   /** A snapshot from before the latest step, with the data that it had then. It is valid until the next step. */

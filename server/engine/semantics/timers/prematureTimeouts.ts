@@ -9,8 +9,8 @@
  * 3. its own round adds no message to a link on which one already waits.
  *
  * Any other timeout is premature, and spends the budget. That depends on the state alone, and on no id of a table, so
- * all models of a protocol agree on it. Fairness owes a timer that the spent budget holds back. Thus the budget only
- * removes runs, and never causes a counterexample.
+ * all models of a protocol agree on it. A timer that the spent budget holds back still counts as enabled for fairness.
+ * Thus the budget only removes runs, and never causes a counterexample.
  */
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import { unlessThrown } from '../../../common/util/errors.js'
@@ -29,7 +29,7 @@ import { durationsOf } from './clock.js'
 import type { Overdrawn } from './timerBudgets.js'
 import { changeTimers, isTimeout, type NamedTimer } from './timers.js'
 
-/** A round that has not come to rest ends after so many steps. */
+/** A round that has not come to rest ends after this many steps. */
 const longestRound = 200
 
 /** Numbers count by their size, so the order stays the same if all terms shift. */
@@ -138,7 +138,7 @@ export class PrematureTimeouts {
     for (const { node, place, min, max } of timeouts.sort((one, other) => one.max - other.max)) {
       if (rounds.some((shorter) => shorter.max < min && !shorter.kept[node].includes(place))) continue
       const kept = nodes.map((_, each) => [...localStates.all[state.configuration[each]].timers.keys()])
-      // If the user's code fails in the round, the timer has to fire, so that the search meets that failure itself.
+      // If the user's code fails in the round, the timer has to fire, so that the search hits that failure itself.
       const pilesUp = unlessThrown(() => this.#pilesUp(state, this.#round(state, node, place, kept)), ProtocolError)
       if (!pilesUp) rounds.push({ node, place, max, kept })
     }

@@ -1,7 +1,7 @@
 /**
  * Budgets of timers (`timers`). A timer whose budget is spent is *overdrawn* when it could fire: the run in which it does
- * is left out. The timer stays pending, so its state is no deadlock, fairness still owes it, and time waits for it.
- * Thus a budget only removes runs, and never causes a counterexample.
+ * is left out. The timer stays pending, so its state is not a deadlock, it counts as enabled for fairness, and time
+ * waits for it. Thus a budget only removes runs, and never causes a counterexample.
  */
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { type EnvironmentStates, slot } from '../environment/environmentStates.js'

@@ -70,7 +70,7 @@ export class TimerLists {
   readonly #numbers = new SequenceTable()
   readonly #lists: TimerList[] = [noTimers]
   /** Id of each distinct clock reading. */
-  readonly #faces = new Map<number | string, number>()
+  readonly #times = new Map<number | string, number>()
   #scratch = new Int32Array(16)
   /** Total length of all lists. */
   #listed = 0
@@ -99,8 +99,8 @@ export class TimerLists {
    *
    * @param pending timers that are pending after a step. New ones do not have `left` yet.
    */
-  arranged(node: Node, pending: readonly Pending[], face: ClockReading): Arranged {
-    if (pending.length === 0) return isAtStart(face) ? nothingPending : { list: this.#list([], face), pending }
+  arranged(node: Node, pending: readonly Pending[], time: ClockReading): Arranged {
+    if (pending.length === 0) return isAtStart(time) ? nothingPending : { list: this.#list([], time), pending }
     const timers = pending.map(({ timer }) => this.#known(node, timer))
     if (this.clock) {
       for (let place = 0; place < pending.length; place++) {
@@ -110,7 +110,7 @@ export class TimerLists {
     }
     const inOrder = pending.slice()
     sortTimers(timers, byContent, inOrder)
-    return { list: this.#list(timers, face), pending: inOrder }
+    return { list: this.#list(timers, time), pending: inOrder }
   }
 
   /**
@@ -139,25 +139,25 @@ export class TimerLists {
     )
   }
 
-  #list(timers: readonly Known[], face: ClockReading): TimerList {
+  #list(timers: readonly Known[], time: ClockReading): TimerList {
     const { length } = timers
     if (length >= this.#scratch.length) this.#scratch = new Int32Array(2 * length + 1)
     for (let i = 0; i < length; i++) this.#scratch[i] = timers[i].timer.number
     // Append the clock reading as a negative number, which cannot collide with a timer's id.
-    const isEarly = isAtStart(face)
-    if (!isEarly) this.#scratch[length] = -1 - this.#numberOfFace(face)
+    const isEarly = isAtStart(time)
+    if (!isEarly) this.#scratch[length] = -1 - this.#numberOfTime(time)
     const number = this.#numbers.intern(this.#scratch, isEarly ? length : length + 1)
     if (!this.#lists[number]) {
       const own = timers.map(({ timer }) => timer)
-      this.#lists[number] = { number, clock: face.clock, turned: face.turned, timers: own, nextHeld: nextHeld(own) }
+      this.#lists[number] = { number, clock: time.clock, turned: time.turned, timers: own, nextHeld: nextHeld(own) }
       this.#listed += length
     }
     return this.#lists[number]
   }
 
-  #numberOfFace({ clock, turned }: ClockReading): number {
+  #numberOfTime({ clock, turned }: ClockReading): number {
     const key = turned === 0 ? clock : `${clock} ${turned}`
-    return numberIn(this.#faces, key)
+    return numberIn(this.#times, key)
   }
 
   #known(node: Node, timer: Timer): Known {

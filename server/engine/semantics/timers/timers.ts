@@ -11,7 +11,7 @@ import { inPresentPhase, phaseOf } from './ties.js'
  */
 export type ActorEnding = 'resolves' | 'rejects' | 'hangs' | 'sends' | 'completes' | 'fails'
 
-export const isOwed = (outcome: ActorEnding): boolean => ['resolves', 'rejects', 'hangs'].includes(outcome)
+export const isFair = (outcome: ActorEnding): boolean => ['resolves', 'rejects', 'hangs'].includes(outcome)
 
 /** The failure of a call or a stream is a fault: it may happen, but it is no progress, and no way out of a trap. */
 export const isFailure = (timer: Timer | undefined): boolean => timer?.outcome === 'fails'
@@ -118,7 +118,7 @@ function drawnDelay(after: readonly Pending[], place: number): number {
   const { timer } = after[place]
   if (after.findIndex((other) => areRivals(timer, other.timer)) < place) return anyTime
   if (timer.delay !== anyTime) return timer.delay
-  const longest = timer.outcome === 'sends' ? 1000 : isOwed(timer.outcome as ActorEnding) ? 100 : 10_000
+  const longest = timer.outcome === 'sends' ? 1000 : isFair(timer.outcome as ActorEnding) ? 100 : 10_000
   return numberOfRange('takes', uniform(0, longest))
 }
 

@@ -50,8 +50,8 @@ export class Ways {
     protocol: Protocol,
     readonly tick: number,
   ) {
-    const liars = protocol.faults.byzantine?.nodes ?? []
-    this.#drifts = nodesOf(protocol).map((node) => (mayHit(liars, node) ? undefined : driftOf(protocol, node)))
+    const byzantine = protocol.faults.byzantine?.nodes ?? []
+    this.#drifts = nodesOf(protocol).map((node) => (mayHit(byzantine, node) ? undefined : driftOf(protocol, node)))
     let spacing = 1000 * Math.max(1, Math.floor(tick / 1000 / tickSubdivisions))
     while (spacing > 1000 && tick % spacing !== 0) spacing -= 1000
     this.#spacing = spacing

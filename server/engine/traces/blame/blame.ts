@@ -73,7 +73,7 @@ function* findCulprits(trace: Trace, experiments: Experiments, blamed: Suspect[]
   const { coded } = experiments.replayed
   const excused: Suspect[] = []
   const tried: TraceMessage[] = []
-  const isGoneInGoodWeather = ({ at, instead }: Suspect) => !experiments.run(at, instead).isViolated
+  const isGoneWithoutFaults = ({ at, instead }: Suspect) => !experiments.run(at, instead).isViolated
   for (const suspect of suspectsOf(trace, experiments)) {
     const { at, instead, dropped, step, late, timing } = suspect
     if (timing && blamed.some((other) => other.step === step)) continue
@@ -84,9 +84,9 @@ function* findCulprits(trace: Trace, experiments: Experiments, blamed: Suspect[]
     }
     const kept = coded.filter((_, index) => index >= at && !dropped.includes(index))
     if (kept.length > 0 && experiments.run(at, instead, kept).isViolated) excused.push(suspect)
-    else if (isGoneInGoodWeather(suspect)) blamed.push(suspect)
+    else if (isGoneWithoutFaults(suspect)) blamed.push(suspect)
     yield
   }
-  const last = blamed.length === 0 ? excused.find((each) => each.isSure && isGoneInGoodWeather(each)) : undefined
+  const last = blamed.length === 0 ? excused.find((each) => each.isSure && isGoneWithoutFaults(each)) : undefined
   if (last) blamed.push(last)
 }

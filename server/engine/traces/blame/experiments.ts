@@ -72,8 +72,8 @@ export class Experiments {
         if (next && violates(next)) return violation
         if (!next && isGiven(action)) given.push(action)
       }
-      const calm = this.#calm(moments, given)
-      for (let next = calm.next(); ; next = calm.next()) {
+      const faultFree = this.#faultFree(moments, given)
+      for (let next = faultFree.next(); ; next = faultFree.next()) {
         if (next.done) return { ...this.#judged(moments, next.value), moments }
         if (violates(next.value)) return violation
       }
@@ -86,7 +86,7 @@ export class Experiments {
    *
    * @returns the index of the moment from which the run repeats; `undefined` if it was cut off
    */
-  *#calm(moments: readonly Moment[], given: CodedAction[]): Generator<Moment, number | undefined> {
+  *#faultFree(moments: readonly Moment[], given: CodedAction[]): Generator<Moment, number | undefined> {
     const { sideSteps } = this
     const seen = new Map<string, number>()
     const times = timesLongestTimer[isAboutPaths(decidedIn(this.replayed)!) ? 'liveness' : 'safety']
@@ -128,7 +128,7 @@ export class Experiments {
     return decidedBy !== 'path' && variants.isDecidedBy({ path: [before, after], taken: [after.trail] }, 0)
   }
 
-  /** Judges a run in which no step violates the property. @param loop see {@link #calm} */
+  /** Judges a run in which no step violates the property. @param loop see {@link #faultFree} */
   #judged(moments: readonly Moment[], loop: number | undefined): Omit<ExperimentResult, 'moments'> {
     const { test, successors, store } = this.#variants
     const property = decidedIn(this.replayed)!

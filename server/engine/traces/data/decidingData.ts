@@ -1,4 +1,4 @@
-/** Marks the data and the rules that have decided a counterexample, and abridges a long one to the steps that tell its story. */
+/** Marks the data and rules that decided a counterexample, and abridges a long one to its essential steps. */
 import { actsOn, mapMessages, messagesOf } from '../../../common/report/trace/actions.js'
 import type { Change, Trace, TraceMessage, TraceStep } from '../../../common/report/trace/trace.js'
 import { evidenceOf } from '../../../common/wording/trace/notes/evidence.js'
@@ -61,7 +61,7 @@ function withLineage(trace: Trace, lineage: Lineage): Trace {
   return mapMessages(marked, (message) => markedMessage(message, trace, lineage))
 }
 
-/** Of a whole and its part, the part tells more. The length of a list tells nothing beside the list. */
+/** Prefers a part to the whole that contains it, but a list to its own length. */
 function innermost(all: readonly string[]): string[] {
   const paths = all.filter((path) => !all.includes(path.replace(/\.length$/, '')) || !path.endsWith('.length'))
   return paths.filter((path) => !paths.some((other) => other !== path && isInside(other, path)))

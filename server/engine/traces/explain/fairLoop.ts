@@ -14,7 +14,7 @@ export function isFairLoop(
   const fairness = fairnessFor(model.protocol, property)
   const obligations = new FairnessObligations(successors, new FairLabels(model, fairness))
   const settled = new Set<number>()
-  const owed: (readonly number[])[] = []
+  const enabled: (readonly number[])[] = []
   for (let at = start; at < Math.max(start + 1, taken.length); at++) {
     copyInto(successors, path[at])
     let wanted = taken.at(at)
@@ -23,9 +23,9 @@ export function isFairLoop(
       for (const label of labels) settled.add(label)
       wanted = undefined
     })
-    owed.push(obligations.enabled)
+    enabled.push(obligations.enabled)
   }
   const isUnfair = (label: number) =>
-    obligations.labels.levelOf(label) === LabelLevel.strong || owed.every((labels) => labels.includes(label))
-  return !owed.flat().some((label) => !settled.has(label) && isUnfair(label))
+    obligations.labels.levelOf(label) === LabelLevel.strong || enabled.every((labels) => labels.includes(label))
+  return !enabled.flat().some((label) => !settled.has(label) && isUnfair(label))
 }

@@ -27,7 +27,7 @@ export function forbiddenAmong(
     // Configurations are not interned here, so the state's index serves as the cache key.
     return (state: number) => values.at(state, states[state].configuration, states[state].network)
   }
-  // A run is whole, with any given steps, so only `eventually` is owed from its start.
+  // The run includes any given steps, so only an `eventually` goal is pending at its start.
   return violatingPathsOf(property, holds, numberOf, observed, (state) => state === 0 && property.demand === 'once')
 }
 

@@ -153,7 +153,7 @@ export class StateProxies {
   }
 }
 
-/** The keys of a long record are listed in order to read its members, as by `Object.values`. Those tell more than all of it. */
+/** A long record's keys are listed to read its members, as by `Object.values`. Members say more than the whole. */
 const isOpenable = (object: object): boolean => !Array.isArray(object) && isLong(object)
 
 /** True for values to split into one fact per member: plain objects, and arrays too long to show whole. */

@@ -6,7 +6,7 @@ import type { KnownProperty } from '../../properties/index.js'
 import { clausesOf } from './clauses.js'
 import type { Predicate } from './deciding.js'
 import { type Fact, isSameIn, keyOf, nodeIn, type StateView } from './facts.js'
-import type { Story, Told } from './story.js'
+import type { Reason, Story } from './story.js'
 import { code, few, groupsOf, namesIn, placeKey } from './words.js'
 
 type Liveness = Exclude<Extract<KnownProperty, { decidedBy: 'path' }>, { demand: 'possible' }>
@@ -15,7 +15,7 @@ type Liveness = Exclude<Extract<KnownProperty, { decidedBy: 'path' }>, { demand:
 export const hasValue = (value: unknown): boolean => value !== undefined && value !== null && value !== false
 
 /** What goes wrong for ever, as the body of a sentence. @param loop number of the first state of the loop */
-export function neverTrue(story: Story, property: Liveness, loop: number): Told | undefined {
+export function neverTrue(story: Story, property: Liveness, loop: number): Reason | undefined {
   if (property.kind === 'settles') return unsettled(story, property.value, loop)
   const { states } = story
   const at = states.findLastIndex((state) => !property.predicate(state as never))
@@ -38,15 +38,15 @@ export function neverTrue(story: Story, property: Liveness, loop: number): Told 
   }
 }
 
-interface Lasting extends Told {
+interface Lasting extends Reason {
   /** Index of the state from which the statement stays true; `undefined` if it is only true infinitely often. */
   readonly since: number | undefined
 }
 
-function withStart(told: Lasting): Told {
-  const { since, text } = told
+function withStart(why: Lasting): Reason {
+  const { since, text } = why
   const start = since === undefined ? 'again and again, ' : since > 0 ? `from step ${since} on, ` : ''
-  return { ...told, text: `${start}${text}`, steps: [since ?? 0] }
+  return { ...why, text: `${start}${text}`, steps: [since ?? 0] }
 }
 
 function lasting(story: Story, predicate: Predicate, at: number, loop: number): Lasting | undefined {
@@ -73,7 +73,7 @@ function lasting(story: Story, predicate: Predicate, at: number, loop: number): 
 
 const noValue = ' (`undefined`, `null` and `false` count as no value)'
 
-function unsettled(story: Story, value: (state: never) => unknown, loop: number): Told | undefined {
+function unsettled(story: Story, value: (state: never) => unknown, loop: number): Reason | undefined {
   const values = story.states.map((state, index) => (index < loop ? undefined : value(state as never)))
   const first = values.findIndex(hasValue)
   if (first < 0) {

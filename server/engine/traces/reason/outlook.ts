@@ -41,7 +41,7 @@ export interface Outlook {
   readonly way: readonly LoopStep[]
 }
 
-/** So many states are expanded along fair steps, and as many again along all steps. */
+/** This many states are expanded along fair steps, and as many again along all steps. */
 const maxStates = 300
 
 interface KnownStep {
@@ -127,7 +127,7 @@ interface Edge {
 /** Stores its edges. States are numbered in the order of their content, so threads do not change the result. */
 class LocalGraph implements FairGraph {
   readonly states: VectorPair[] = []
-  readonly expanded = new Map<number, { readonly edges: readonly Edge[]; readonly owed: readonly number[] }>()
+  readonly expanded = new Map<number, { readonly edges: readonly Edge[]; readonly enabled: readonly number[] }>()
   /** Has `within` excluded a successor? */
   isCut = false
   targets = new Int32Array()
@@ -175,7 +175,7 @@ class LocalGraph implements FairGraph {
         if (!isFair && !this.habits.has(habitOf(action))) return []
         return { action, settled: settled[place], isFair, target: this.#targetOf(state, action, end) }
       })
-      return { edges, owed: this.#obligations.enabled }
+      return { edges, enabled: this.#obligations.enabled }
     }).edges
   }
 
@@ -195,10 +195,10 @@ class LocalGraph implements FairGraph {
   }
 
   expand(state: number): number {
-    const { edges = [], owed = [] } = this.expanded.get(state) ?? {}
+    const { edges = [], enabled = [] } = this.expanded.get(state) ?? {}
     this.targets = Int32Array.from(edges, ({ target }) => target)
     this.discharged = edges.map(({ settled }) => settled)
-    this.enabled = owed
+    this.enabled = enabled
     return edges.length
   }
 

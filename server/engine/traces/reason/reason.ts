@@ -19,7 +19,7 @@ import { clausesOf } from './clauses.js'
 import { apart, type Predicate } from './deciding.js'
 import { nodeIn, placesIn } from './facts.js'
 import { hasValue, neverTrue, repeatedText } from './forEver.js'
-import { Story, type Told } from './story.js'
+import { type Reason, Story } from './story.js'
 import { unfairText } from './unfair.js'
 import { code, differingIn, few, groupsOf, keyWithValue, placeKey, placeText } from './words.js'
 
@@ -42,20 +42,20 @@ export function* withReason(
   const unfair = loop === undefined ? undefined : apart(() => unfairText(story, property, loop))
   // The advice on fairness already says what could still happen.
   const repeated = loop === undefined || (unfair && loop === story.last) ? '' : ` ${repeatedText(story, loop)}`
-  const told = isAboutErrors ? undefined : apart(() => derived(story, property, repeated))
+  const why = isAboutErrors ? undefined : apart(() => derived(story, property, repeated))
   // Properties without a predicate already have an informative text, so use its first sentence as a fallback.
   const caption = property.judges === undefined ? sentencesOf(trace.text)[0] : undefined
-  const own = told?.text ?? caption
+  const own = why?.text ?? caption
   const withError = own && failure && `${sentencesOf(own)[0]} ${sentencesOf(failure)[0]}`
-  const { reason: written, fault } = authored(story, property, declared.because, told?.state)
+  const { reason: written, fault } = authored(story, property, declared.because, why?.state)
   const misreported = lastMisreported(trace)
   const more = [unfair, misreported?.text]
   const lead = withError ?? own ?? failure
   const plain = written ?? (lead && joined(lead, stuckText(trace), waitsText(replayed), ...more))
   const reason = label ? naming(label, plain ?? sentencesOf(trace.text)[0]) : plain
-  const reasonSteps = written || !lead ? [] : [...(told?.steps ?? []), misreported?.step ?? 0].filter(Boolean)
+  const reasonSteps = written || !lead ? [] : [...(why?.steps ?? []), misreported?.step ?? 0].filter(Boolean)
   return {
-    ...(yield* withCauses(trace, story, told?.facts ?? [])),
+    ...(yield* withCauses(trace, story, why?.facts ?? [])),
     text: joined(trace.text, fault, ...(written || !lead ? more : [])),
     ...(reason && { reason }),
     ...(reasonSteps.length > 0 && { reasonSteps }),
@@ -107,34 +107,34 @@ export function* withDeadlineReason(
   awaited: Predicate,
 ): Generator<undefined, Trace> {
   const story = new Story(trace, replayed)
-  const told = apart(() => overdue(story, awaited))
-  return told ? { ...omit(yield* withCauses(trace, story, told.facts), ['reasonSteps']), reason: told.text } : trace
+  const why = apart(() => overdue(story, awaited))
+  return why ? { ...omit(yield* withCauses(trace, story, why.facts), ['reasonSteps']), reason: why.text } : trace
 }
 
 /** The time limit that a simulated run has missed, and what is wrong in its last state. */
-function overdue(story: Story, awaited: Predicate): Told | undefined {
-  const told = awaited(story.states[story.last] as never) ? undefined : story.why(awaited, story.last)
-  return told && { ...told, text: `${sentencesOf(story.trace.text)[0]} At the end, ${told.text}.` }
+function overdue(story: Story, awaited: Predicate): Reason | undefined {
+  const why = awaited(story.states[story.last] as never) ? undefined : story.why(awaited, story.last)
+  return why && { ...why, text: `${sentencesOf(story.trace.text)[0]} At the end, ${why.text}.` }
 }
 
 /** The step that puts the goal of `alwaysPossible` out of reach, and what is wrong after it. */
-function trapped(story: Story, goal: Predicate): Told {
+function trapped(story: Story, goal: Predicate): Reason {
   const { text, steps } = story.trace
   const step = steps.length > 0 ? `: ${shortened(steps.at(-1)!.text, maxStepChars)}` : ''
-  const told = story.why(goal, story.last)
+  const why = story.why(goal, story.last)
   const lead = `${sentencesOf(text)[0].slice(0, -1)}${step}.`
-  return { facts: [], ...told, text: told ? `${lead} In that state, ${told.text}.` : lead }
+  return { facts: [], ...why, text: why ? `${lead} In that state, ${why.text}.` : lead }
 }
 
 /**
  * The reason as whole sentences; `undefined` if nothing is known beyond the text of the trace.
  * @param repeated sentence about the loop, after a space
  */
-function derived(story: Story, property: KnownProperty, repeated: string): Told | undefined {
+function derived(story: Story, property: KnownProperty, repeated: string): Reason | undefined {
   const { trace, states, last } = story
   const { loop } = trace
-  const said = (told: Told | undefined, before = '', after = '') =>
-    told && { ...told, text: `${story.sentence(`${before}${told.text}`)}${after}` }
+  const said = (why: Reason | undefined, before = '', after = '') =>
+    why && { ...why, text: `${story.sentence(`${before}${why.text}`)}${after}` }
   if (property.kind === 'monitor') {
     const text = monitorText(story)
     const found = story.replayed.model.observers.of(trace.property, story.replayed.states[last].locals)
@@ -174,7 +174,7 @@ function brokenPair({ replayed: { model, property, states }, last }: Story): rea
 
 const maxStepChars = 100
 
-function lastStep(story: Story, predicate: Extract<KnownProperty, { kind: 'step' }>['predicate']): Told | undefined {
+function lastStep(story: Story, predicate: Extract<KnownProperty, { kind: 'step' }>['predicate']): Reason | undefined {
   const { trace, replayed, states, last } = story
   if (last === 0) return undefined
   let isActionRead = false

@@ -31,13 +31,13 @@ export class StepTrials {
     readonly relevant: RelevantValues,
   ) {}
 
-  /** Takes the step as it is. Call this first. @returns false if that is refused, so that trials would tell nothing */
+  /** Takes the step as it is. Call this first. @returns false if that is refused, which makes trials meaningless */
   isPossible(): boolean {
     this.#actual = this.#outcome({}, this.event)
     return this.#actual !== undefined
   }
 
-  /** A key from another moment may not fit the rest of the context, so an error tells nothing. */
+  /** A key from another moment may not fit the rest of the context, so an error proves nothing. */
   turnsWithKey(key: string, value: unknown): boolean {
     return ![undefined, fails, this.#actual].includes(this.#outcome({ [key]: value }, this.event))
   }

@@ -11,7 +11,7 @@ import { type Decision, decisionOf, type Predicate } from './deciding.js'
 import { type Fact, isSameIn, type NodePlace, nodeIn, placesIn, type StateView } from './facts.js'
 
 /** A reason, or a part of one, with the facts that it states. */
-export interface Told {
+export interface Reason {
   readonly text: string
   readonly facts: readonly Fact[]
   /** Index of the trace state that the text describes. Default: the last state. */
@@ -60,7 +60,7 @@ export class Story {
   }
 
   /** Why a predicate has its value in a state, as the body of a sentence; `undefined` if that is not known. */
-  why(predicate: Predicate, state: number): Told | undefined {
+  why(predicate: Predicate, state: number): Reason | undefined {
     const decision = this.decision(predicate, [state])
     if (!decision) return undefined
     const { facts } = decision

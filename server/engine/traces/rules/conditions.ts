@@ -13,7 +13,7 @@ import { changesText, itemText } from '../../../common/wording/values.js'
 import type { Operand, Written } from './reporting.js'
 import type { ExaminedSteps } from './stepRules.js'
 
-/** About so much fits on a screen, in lines of so many characters. */
+/** Approximate size of a screen, in lines and characters per line. */
 const screen = { lines: 22, width: 100 }
 /** What a step's line takes beside its conditions, and a condition beside its text. */
 const overheadChars = { step: 35, condition: 12 }

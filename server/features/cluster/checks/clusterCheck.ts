@@ -153,7 +153,7 @@ class ClusterCheck {
   readonly #localSteps: number[]
   /** Workers for the partitions that no other computer takes. */
   readonly #own: PartitionWorker[] = []
-  /** Stops the search. Its reason is the limit that was met. */
+  /** Stops the search. Its reason is the limit that was hit. */
   readonly #stop = new AbortController()
   readonly #stopped = new Promise<undefined>((resolve) =>
     this.#stop.signal.addEventListener('abort', () => resolve(undefined)),

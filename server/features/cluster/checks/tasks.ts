@@ -1,4 +1,4 @@
-/** What the computer with the notebook and the workers of a check tell each other. */
+/** Messages between the computer that runs the notebook and the workers of a check. */
 
 import type { IgnoredOrders } from '../../../engine/checker/attempts/orders.js'
 import type { Incident, OrderMatters } from '../../../engine/confinement/index.js'
@@ -169,7 +169,7 @@ export interface ChoiceResult extends Pick<Stage, 'orderMatters'> {
   readonly answers: readonly Answer[] | undefined
 }
 
-/** What the properties have met in a partition. The computer with the notebook judges few states, and needs it for its notes. */
+/** What the properties have seen in a partition. The notebook's host judges few states, and needs this for notes. */
 interface Judging {
   readonly operations: readonly (readonly [type: string, hasResult: boolean])[]
   readonly questions: readonly (readonly [json: string, askers: readonly string[]])[]

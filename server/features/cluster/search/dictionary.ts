@@ -1,6 +1,6 @@
 /**
  * The dictionary of a check on many computers. Each model numbers local states, messages and mailboxes in the order in
- * which it meets them. So shards name contents by *entries*: numbers that are the same on every computer.
+ * which it sees them. So shards name contents by *entries*: numbers that are the same on every computer.
  *
  * The dictionary begins with the initial states. In each level, each partition adds a *page* with the contents that
  * were new to it. Several entries may mean the same. A page is a sequence of:

@@ -161,7 +161,7 @@ class PageWriter {
 
 // A shard is a list of states that one partition has found for another one. States that follow each other are mostly
 // alike, so a state is written as a difference: the change of the parent's position, the entry in the dictionary of each
-// changed component plus 1, and 0. An entry tells its component. The first state has all components.
+// changed component plus 1, and 0. An entry identifies its component. The first state has all components.
 //
 // The core writes and reads shards (core/assembly/cluster). This reader follows runs through them.
 

@@ -101,7 +101,7 @@ export class CodeGraph {
     for (const key of Object.keys(value)) add(key, Object.getOwnPropertyDescriptor(value, key)!.value)
   }
 
-  /** @returns false if the function cannot be compiled apart from its surroundings */
+  /** @returns false if the function cannot be compiled outside its enclosing scope */
   #readFunction(value: AnyFunction, part: GraphNode, add: AddChild): boolean {
     const source = sourceOf(value)
     const node = syntaxOf(value)

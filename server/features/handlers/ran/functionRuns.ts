@@ -57,7 +57,7 @@ export class FunctionRuns {
     // Nobody needs every method, and a helper that is never called shows where it would be.
     const called = new Set([...handlers, ...statements.flatMap(({ unit, hasRun }) => (hasRun ? unit : []))])
     const gaps = gapsIn(statements.filter((each) => called.has(each.unit) && !isLoopUpdate(each)))
-    // Without failures, a `catch` gets only errors that no retry would mend.
+    // Without failures, a `catch` gets only errors that no retry would fix.
     const failing = report.assumed?.flatMap((each) => (each.kind === 'failedCalls' && each.max ? each.role : [])) ?? []
     const retrying = new Set([...failing, ...this.#failing.keys()].flatMap((role) => code.get(role) ?? []))
     const retries = [...retrying].flatMap((owner) => idleRetriesIn(owner, statements))

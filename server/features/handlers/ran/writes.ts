@@ -67,7 +67,7 @@ export function writesIn({ nodes }: Protocol) {
   return { code, writes, repeatsWrite, isWrittenOnError }
 }
 
-/** Tells `await cache.set(...)` from `seen.set(...)`. */
+/** Distinguishes `await cache.set(...)` from `seen.set(...)`. */
 const isAsynchronous = (node: AnyNode): boolean =>
   /^(CallExpression|ReturnStatement)$/.test(node.type) ||
   descendantsOf(node).some(({ type }) => type === 'AwaitExpression')

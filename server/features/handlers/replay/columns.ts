@@ -15,7 +15,7 @@ export type PlacedUse = ColumnUse & { readonly stack: string }
 export interface ColumnFault {
   readonly message: string
   readonly stack: string
-  /** Could a row that has not been met show that all is well? Otherwise a sample of the runs is enough to warn of it. */
+  /** Could an unseen row show that all is well? Otherwise a sample of the runs is enough to warn of it. */
   readonly needsAllRows: boolean
   /** Absent if the statement does what it says, even if that was not meant. */
   readonly untested?: Untested
@@ -119,7 +119,7 @@ class TableUses {
       const meant = alike.find((other) => !this.#isOwnColumn(column, other, given.includes(other)))
       if (!meant) return undefined
       const message = `A statement sets ${this.#name}.${column}; did you mean "${meant}"? If it is a column of its own, ${declareIt}.`
-      // One letter also tells `sentAt` from `sendAt`.
+      // One letter also separates `sentAt` from `sendAt`.
       const untested = plain(meant) === plain(column) ? this.#misused(column) : undefined
       return { message, stack: this.#of(column, 'sets')[0]?.stack ?? '', needsAllRows: false, untested }
     }

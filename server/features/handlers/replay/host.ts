@@ -22,12 +22,12 @@ export interface Guest {
   readonly execution: Execution
   /** Has it come to the end of its history? */
   readonly isLive: boolean
-  /** Is told of each new promise, tick, timer and request. */
+  /** Called for each new promise, tick, timer and request. */
   noteResource(resource: object): void
   /** Returns the recorded value of a source, or records a new one. @param asked the function that its code has called */
   draw<T>(source: string, fresh: () => T, asked?: AnyFunction): T
   sleep(sleep: Sleep): void
-  /** Does a new timer never fire? @param hook the function that Node.js has told about it */
+  /** Does a new timer never fire? @param hook the function that Node.js notified about it */
   leavesOut(sleep: Sleep, hook: AnyFunction): boolean
   /** Ends the step with an error that the function cannot catch. */
   abort(error: unknown): void
@@ -177,7 +177,7 @@ const outsideError = (what: string): Error =>
 /** Resources for which nothing waits beyond the step. The last four are those of the standard output. */
 const harmless = new Set(['TickObject', 'INSPECTORJSBINDING', 'WRITEWRAP', 'PIPEWRAP', 'TTYWRAP', 'SIGNALWRAP'])
 
-/** Only `inspect` tells the state of a promise at once. */
+/** Only `inspect` reveals the state of a promise synchronously. */
 const isPending = (promise: object): boolean =>
   /^[^{]*\{\s*<pending>/.test(inspect(promise, { depth: 0, customInspect: false, colors: false }))
 

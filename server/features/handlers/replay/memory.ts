@@ -80,7 +80,7 @@ function findReached(cells: readonly Cell[], functions: readonly unknown[]): Cel
   )
   return cells.find((cell) => {
     if (cell.name === '' || cell.name.startsWith('#')) return reached.has(cell.owner)
-    // A variable may have a namesake, or another name where it is imported. Only a change tells.
+    // A variable may have a namesake, or another name where it is imported. Only a change identifies it.
     const mark = [{}]
     const suspects = uses.filter(({ value }) => Object.is(value, cell.first[0]))
     cell.set(mark)

@@ -1,6 +1,6 @@
 /**
  * Memory as plain data: the cells that differ from how the check has found them, and the new objects that these lead to.
- * Objects are numbered as they are met, so equal memories give equal data, with the same aliases and cycles.
+ * Objects are numbered in visiting order, so equal memories give equal data, with the same aliases and cycles.
  */
 import { types } from 'node:util'
 import type { SavedMemory, SavedPart } from '../../../../protocols/model/roles/asyncRuntime.js'

@@ -103,7 +103,7 @@ export function excuseOf({ end }: Run): Excuse {
   return { kind: 'excusedRun', returned: brief(typeof status === 'number' && headers ? { status } : end.value) }
 }
 
-/** By its event or its node, if that tells it from the others. */
+/** By its event or its node, if that distinguishes it from the others. */
 function nameOf(run: Run, all: readonly Run[]): string | undefined {
   const isOnly = (keyOf: (each: Run) => string) => all.every((each) => each === run || keyOf(each) !== keyOf(run))
   if (all.length > 1 && isOnly(({ node }) => node)) return run.node

@@ -1,11 +1,11 @@
-/** Tells generated ids and the numbers of sequences from other data. What it does not recognise must be equal. */
+/** Distinguishes generated ids and sequence numbers from other data. What it does not recognise must be equal. */
 import type { NumberedColumns } from '../../../../protocols/model/roles/asyncRoles.js'
 import { distinctRandom, generateId, type Model } from '../../../engine/semantics/index.js'
 import { compound, constant, type Leaves, type Term, variable } from './terms.js'
 
-/** A run that meets another may make more ids than any serial one, as when it tries again. */
+/** A run that overlaps another may make more ids than any serial one, as when it tries again. */
 const spareIds = 32
-/** Of the distinct random numbers of a node, so many are known as ids. */
+/** Number of a node's distinct random numbers that are recognised as ids. */
 const randomIds = 64
 /** A shorter text may be part of another by chance. */
 const minIdChars = 6

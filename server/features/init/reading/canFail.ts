@@ -1,4 +1,4 @@
-/** Tells whether the body of an actor can fail. */
+/** Determines whether the body of an actor can fail. */
 import ts from 'typescript'
 import { argumentOf, type Value } from '../../../runtime/language/machines/reading/follow.js'
 import { childrenOf, containsName, isLiteralFunction } from '../../../runtime/language/syntax.js'

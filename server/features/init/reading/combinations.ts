@@ -26,7 +26,7 @@ const has = (row: Row, choices: readonly Choice[]): boolean => choices.every(([f
 
 /**
  * One object with each field's first value, then those that differ from it in one field. Then all other combinations if
- * there are few, and otherwise enough for each pair of values to meet.
+ * there are few, and otherwise enough for each pair of values to occur together.
  */
 export function combined(fields: readonly Field[]): { samples: string[]; sparse?: Sparse } {
   const first: Row = fields.map(() => 0)

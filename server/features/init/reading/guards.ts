@@ -1,5 +1,5 @@
 /**
- * What the guards of a machine depend on. If a guard never passes, that tells whether the machine is at fault, or
+ * What the guards of a machine depend on. If a guard never passes, that shows whether the machine is at fault, or
  * perhaps only the made-up values.
  */
 import ts from 'typescript'

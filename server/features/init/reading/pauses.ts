@@ -1,4 +1,4 @@
-/** Tells how long an actor takes whose code only waits for timers. */
+/** Determines how long an actor takes if its code only waits for timers. */
 import ts from 'typescript'
 import { argumentOf, type Value } from '../../../runtime/language/machines/reading/follow.js'
 import { childrenOf, liesIn, namesakesOf, returnsOf, unwrapped } from '../../../runtime/language/syntax.js'

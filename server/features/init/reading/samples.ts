@@ -50,7 +50,7 @@ export class Samples {
   /** Enums of the machine's file that the samples use. */
   readonly enums = new Set<string>()
   readonly sparse: Sparse[] = []
-  /** The literal members of the unions that were met so far, in order. */
+  /** The literal members of the unions seen so far, in order. */
   readonly #members: string[] = []
   /** The members in the type of a whole value, by its first sample. */
   readonly #membersBySample = new Map<string, readonly string[]>()

@@ -1,4 +1,4 @@
-/** Tells whether the order of a machine's timers, or the time on its clock, may matter. */
+/** Determines whether the order of a machine's timers, or the time on its clock, may matter. */
 import ts from 'typescript'
 import { greatestCommonDivisor } from '../../../common/util/divisors.js'
 import { argumentOf, type Value } from '../../../runtime/language/machines/reading/follow.js'

@@ -1,4 +1,4 @@
-/** The fields of a context, and the conditions with which a bound tells that they have changed. */
+/** The fields of a context, and the conditions with which a bound detects that they have changed. */
 import type { JsonValue } from '../../../common/util/json.js'
 import { isIdentifier } from '../../../runtime/language/syntax.js'
 import { written } from '../reading/code.js'

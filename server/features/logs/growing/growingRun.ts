@@ -188,7 +188,7 @@ export class GrowingRun {
     await inSlices(runs.follow(entries.length), undefined)
     this.#maxLocals = Math.max(this.#leastLocals, 2 * this.model.localStates.all.length)
     if (runs.count < entries.length) {
-      // Some value of the protocol cannot be copied to the fresh model, so keep the old model for good.
+      // Some value of the protocol cannot be copied to the fresh model, so keep the old model permanently.
       this.#states = old
       this.#paths = oldPaths
       this.#maxLocals = Number.POSITIVE_INFINITY

@@ -13,7 +13,7 @@ import { type Body, lineOf, messageIn, quoted, readLines } from './lines.js'
 
 export interface ProgramOptions {
   readonly id: string
-  /** What the program is told that it is called. Default: `id`. */
+  /** The node name that the program is given. Default: `id`. */
   readonly name?: string
   /** A second name of the driver, under which it sends `init`. */
   readonly initSender?: string | undefined

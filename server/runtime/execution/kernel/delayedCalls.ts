@@ -11,8 +11,8 @@ import { objectsInheriting } from '../../../engine/code/inspector.js'
 import { authorsCode, cellScripts, parseScript } from '../../../engine/code/scripts.js'
 import { type AnyNode, childrenOf, nameOf } from '../../../engine/code/syntax.js'
 
-/** For so long after the last cell or call, any pending work is awaited. */
-const patienceMs = 5000
+/** How long to wait for any pending work after the last cell or call. */
+const graceMs = 5000
 const pollMs = 10
 
 interface Timer extends NodeJS.Timeout {
@@ -26,14 +26,13 @@ export async function awaitDelayedCall(isOver: () => boolean): Promise<void> {
   const waitWhile = async (isPending: () => boolean) => {
     while (!isOver() && isPending()) await sleep(pollMs, undefined, { ref: false })
   }
-  const bePatient = (end = performance.now() + patienceMs) =>
-    waitWhile(() => hasPendingWork() && performance.now() < end)
-  await bePatient()
+  const awaitGrace = (end = performance.now() + graceMs) => waitWhile(() => hasPendingWork() && performance.now() < end)
+  await awaitGrace()
   const timers = isOver() || !hasPendingWork() ? [] : pendingTimers().filter(mayLeadToCall)
   if (timers.length > 0) {
     console.warn('Waiting for a timer that may start a check. If it does not, clear it, or call its `unref()`.')
     await waitWhile(() => timers.some(isPending))
-    await bePatient()
+    await awaitGrace()
   }
   if (!isOver() && hasPendingWork())
     console.warn('The notebook has left work running, which ends now. If that should start a check, `await` it.')

@@ -11,7 +11,7 @@ const maxRuns = { known: 200, awake: 4 }
 export class LiveRuns {
   /** The one that was used last comes last. */
   readonly #all = new Map<string, LiveRun>()
-  /** Tells the ids of this kernel from those in a stored output. */
+  /** Distinguishes the ids of this kernel from those in a stored output. */
   readonly #kernel = `${process.pid.toString(36)}${Date.now().toString(36)}`
   #count = 0
 

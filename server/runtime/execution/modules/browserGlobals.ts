@@ -116,7 +116,7 @@ export const isMissingBrowserGlobal = (name: string): boolean => Object.hasOwn(g
 
 /**
  * The scope for a `with` statement around the code of a file; `undefined` if it needs none.
- * @param note is told of each use
+ * @param note is called for each use
  */
 export function createBrowserScope(needed: readonly string[], note: (name: string) => void): object | undefined {
   const names = needed.filter((name) => name === 'console' || Object.hasOwn(globals, name))

@@ -27,7 +27,7 @@ export const typeOf = (value: unknown): unknown =>
 /** The id that the author has given to a machine. */
 export const idOf = ({ config }: AnyStateMachine): string | undefined => config.id
 
-/** For each type of the library's data: its name, and the fields that tell it from others. */
+/** For each type of the library's data: its name, and the fields that distinguish it from others. */
 const kinds = new Map<unknown, readonly [name: string, subject: string, result?: string]>([
   ['check', ['Check', 'protocol', 'verdict']],
   ['frontier', ['Frontier', 'protocol']],

@@ -134,7 +134,7 @@ function dependencyOf(api: PnpApi, owner: string, name: string): string {
   return unlessThrown(ask) ?? ''
 }
 
-/** The folder as Node.js must be told it to find packages. Yarn knows its folders only by their real paths. */
+/** The folder path to give Node.js for resolving packages. Yarn knows its folders only by their real paths. */
 export const importingFolder = (folder: string): string =>
   (process.versions.pnp && unlessThrown(() => realpathSync(folder))) || folder
 

@@ -2,8 +2,8 @@
 import { instancesOf } from '../../../../protocols/model/forEach.js'
 import { getOrMake } from '../../../common/util/collections.js'
 import {
+  awaitsAtStart,
   fairnessFor,
-  isOwedAtStart,
   type KnownProperty,
   propertiesOf,
   StatePredicate,
@@ -90,7 +90,7 @@ export class LinkLiveness {
         isPending: (state) => model.observers.pending(observer, store.all[state].configuration.vector),
         mistake: (state) => model.observers.mistake(observer, store.all[state].configuration.vector),
       },
-      (state) => starts.has(state) && isOwedAtStart(model, name),
+      (state) => starts.has(state) && awaitsAtStart(model, name),
     )
   }
 
@@ -99,7 +99,7 @@ export class LinkLiveness {
     const { model, hasStartOutside } = this.expander.search
     const { timerBudgets } = model
     const debts = getOrMake(this.debts, name, () => ({
-      isOutside: hasStartOutside && isOwedAtStart(model, name),
+      isOutside: hasStartOutside && awaitsAtStart(model, name),
       timers: new Set<string>(),
     }))
     for (const { configuration, edges } of pending) {

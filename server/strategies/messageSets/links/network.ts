@@ -1,6 +1,6 @@
 /** A network of links, and what a step does to it. */
 import { envelopesIn } from '../../../engine/search/vectorPairs.js'
-import { ActionKind, isDownForGood, type LinkQueues, type Model } from '../../../engine/semantics/index.js'
+import { ActionKind, isDownForever, type LinkQueues, type Model } from '../../../engine/semantics/index.js'
 import type { LinkPrecision } from '../task.js'
 import type { LinkMove } from './configurations.js'
 import { type Channel, type Link, LinkTable } from './links.js'
@@ -105,7 +105,7 @@ export class NetworkBuilder implements LinkQueues {
   #end(): LinkNetwork {
     const { model } = this
     if (model.connections || model.protocol.faults.crash?.restart !== false) return this.#links
-    return this.#links.map((link) => (isDownForGood(model, this.#configuration[link.channel.to]) ? link.asStar : link))
+    return this.#links.map((link) => (isDownForever(model, this.#configuration[link.channel.to]) ? link.asStar : link))
   }
 
   #get(channel: Channel): Link {

@@ -216,7 +216,7 @@ export class RunCoverage {
     if (!isLive && memory === this.#memory && this.#steps.has(step)) return
     this.#useMemory(memory)
     if (counts) this.#local(step.next)
-    // The shape of a live local state does not tell its timers.
+    // The shape of a live local state does not reveal its timers.
     const cause = kind === ActionKind.timer && !isLive ? b : eventOf(memory, before, kind, a, b)
     const key = step.transitions.length > 0 || isLive ? step.transitions : step.effects
     let known = this.#knownSteps.get(key)

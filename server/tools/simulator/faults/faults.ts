@@ -67,11 +67,11 @@ export class Faults {
         return fault.links.length > 0
       case 'mend':
       case 'cure':
-        this.#mend(fault, [fault.id])
+        this.#restore(fault, [fault.id])
         break
       case 'heal': {
         const { ids } = this.run.traffic.links
-        this.#mend(fault, ids)
+        this.#restore(fault, ids)
         return ids.length > 0
       }
       case 'slow':
@@ -175,9 +175,9 @@ export class Faults {
   }
 
   /** Ends link cuts and toxics (faults on a link, as in Toxiproxy). @param ids their ids */
-  #mend(fault: FaultOf<'mend' | 'cure' | 'heal'>, ids: readonly string[]): void {
+  #restore(fault: FaultOf<'mend' | 'cure' | 'heal'>, ids: readonly string[]): void {
     for (const id of ids) {
-      this.run.traffic.links.mend(id)
+      this.run.traffic.links.restore(id)
       const band = this.#open.get(id)
       // The run itself records when cut links are healed.
       if (band?.fault === 'poison') this.#recordChange(band.nodes[0], `${band.text} is over`)

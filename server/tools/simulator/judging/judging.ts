@@ -62,7 +62,7 @@ export class Judging {
   #live: LiveState | undefined
   readonly #trust = new Map<string, Trust>()
   readonly #declared = new Map<object, StatePredicate>()
-  /** Number of the configurations that this run was the first to meet. */
+  /** Number of the configurations that this run was the first to reach. */
   #newConfigurations = 0
   readonly #judges: boolean
   readonly #hasConditions: boolean

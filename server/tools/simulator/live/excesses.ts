@@ -24,7 +24,7 @@ export function excessesOf(
   const doCutsCount = declaredLosses(setting.protocol).byPartition || timed.some(({ fault }) => fault === 'cut')
   const losses = count('lose') && traffic.interceptions
   const crashed = new Set(interventions.flatMap((each) => (each.fault === 'crash' ? each.node : [])))
-  const isSpared = (id: string) => crash?.nodes?.every((name) => name !== id && name !== roleOf(id))
+  const isExempt = (id: string) => crash?.nodes?.every((name) => name !== id && name !== roleOf(id))
   const given = timeline.flatMap((each) =>
     each.fault === 'input' ? { role: roleOf(each.node), type: each.event.type } : [],
   )
@@ -32,7 +32,7 @@ export function excessesOf(
   const all: Excess[] = [
     { kind: 'crashes', count: count('crash'), max: crash?.max ?? 0 },
     { kind: 'down', count: crashed.size && mostDownIn(timeline), max: crash?.maxDown ?? Number.POSITIVE_INFINITY },
-    ...[...crashed].filter(isSpared).map((of): Excess => ({ kind: 'crash of', of, count: 1, max: 0 })),
+    ...[...crashed].filter(isExempt).map((of): Excess => ({ kind: 'crash of', of, count: 1, max: 0 })),
     { kind: 'restarts', count: crash?.restart === false ? count('restart') : 0, max: 0 },
     { kind: 'losses', count: losses, max: maxOf(network.loss) + maxOf(network.connections?.breaks) },
     { kind: 'cuts', count: doCutsCount ? count('cut') : 0, max: maxOf(partition) },

@@ -27,7 +27,7 @@ const endless = 100 * 24 * 60 * 60 * 1000
 const sliceMs = 200
 /** Steps for shrinking a violation while the reader waits. */
 const shrink = 200_000
-/** The checker goes on from a run of at most so many actions. A longer one keeps only that many and its latest one. */
+/** Maximum length of a run that the checker continues. A longer one keeps only that many actions and its latest. */
 const maxRecorded = 1000
 
 export class LiveRun {

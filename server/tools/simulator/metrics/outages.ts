@@ -110,7 +110,7 @@ export class Outages {
     this.#awaited = undefined
   }
 
-  /** Only the whole run tells what is usual, so outages are found at its end. */
+  /** Only the whole run shows what is usual, so outages are found at its end. */
   end(now: number, bands: readonly FaultBand[], { hasLostMessages, isCutShort, longestFlight }: RunEnd): Downtime {
     const isFaultFree = bands.length === 0 && !hasLostMessages
     const waited = now - this.#firstUnserved

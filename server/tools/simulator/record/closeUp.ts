@@ -1,6 +1,6 @@
 /**
  * A closer look at the run that a report shows: samples of the time in which something happens, the steps of a short
- * run, and the pictures of nodes that own their data. Only the end of a run tells whether it needs them, so it is repeated.
+ * run, and the pictures of nodes that own their data. Only its end shows if a run needs them, so it is repeated.
  */
 
 import { ProtocolError } from '../../../../protocols/model/index.js'

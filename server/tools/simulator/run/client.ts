@@ -15,7 +15,7 @@ export interface PreparedRequest {
 interface Load {
   readonly from: number
   readonly until: number
-  readonly patience: number | undefined
+  readonly timeout: number | undefined
   think(): number
   request(): PreparedRequest
 }
@@ -65,7 +65,7 @@ export class Client {
   moved(): void {
     const { run, node } = this
     for (const wait of this.#waits) {
-      if (wait.load.patience !== undefined || wait.isRefused || (wait.machine === 'ready' && run.isUp(node))) continue
+      if (wait.load.timeout !== undefined || wait.isRefused || (wait.machine === 'ready' && run.isUp(node))) continue
       if (!wait.ticket.isTaken) continue
       if (!run.takes(node, wait.event)) wait.machine = 'busy'
       else if (wait.machine === 'busy') this.#giveUp(wait)
@@ -76,8 +76,8 @@ export class Client {
 
   /** Has a request without a timeout blocked a tenth of its workload's time, far longer than usual, and in no queue? */
   isStalled(queued: ReadonlySet<Ticket | undefined>, usualWait: number): boolean {
-    return this.#waits.some(({ load: { from, until, patience }, ticket }) => {
-      if (patience !== undefined || !ticket.isTaken || queued.has(ticket)) return false
+    return this.#waits.some(({ load: { from, until, timeout }, ticket }) => {
+      if (timeout !== undefined || !ticket.isTaken || queued.has(ticket)) return false
       // Without any operation or answer, the workload has only started its nodes.
       if (!ticket.operation && usualWait === 0) return false
       const waited = Math.min(this.run.now, until) - ticket.arrival
@@ -108,7 +108,7 @@ export class Client {
     const wait: Wait = { load, event, ticket }
     this.#waits = [...this.#waits, wait]
     give(ticket)
-    if (load.patience !== undefined && !wait.isRefused) run.later(run.now + load.patience, () => this.#giveUp(wait))
+    if (load.timeout !== undefined && !wait.isRefused) run.later(run.now + load.timeout, () => this.#giveUp(wait))
   }
 
   #giveUp(wait: Wait): void {

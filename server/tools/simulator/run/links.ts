@@ -14,7 +14,7 @@ import { toMicros } from './time.js'
 /** Behaviour of a link that stays the same for the whole run. */
 interface LinkKind {
   /** The same link before `chaos.from` and after `chaos.until`; `undefined` if neither is set. */
-  readonly calm: LinkKind | undefined
+  readonly noChaos: LinkKind | undefined
   readonly rules: LinkOptions
   readonly latency: Sampler
   readonly jitter: Sampler | undefined
@@ -92,7 +92,7 @@ export class Links {
   /** Options of a link, with the default latency and the probabilities that always apply to every link. */
   rulesOf(from: number, to: number): LinkOptions {
     const kind = this.#common ?? this.#between(from, to)
-    return (kind.calm ?? kind).rules
+    return (kind.noChaos ?? kind).rules
   }
 
   /** Draws whether a second copy of a message arrives. */
@@ -151,7 +151,7 @@ export class Links {
   }
 
   /** Ends the link cut or link fault (toxic) with this id. */
-  mend(id: string): void {
+  restore(id: string): void {
     for (const state of this.#states.values()) {
       state.cuts.delete(id)
       const at = state.poisons.findIndex((poison) => poison.id === id)
@@ -245,9 +245,9 @@ export class Links {
 
   #kindAt(from: number, to: number, now: number): LinkKind {
     const kind = this.#common ?? this.#between(from, to)
-    if (!kind.calm) return kind
+    if (!kind.noChaos) return kind
     const { from: start = 0, until = Number.POSITIVE_INFINITY } = this.setting.options.chaos ?? {}
-    return now < toMicros(start) || now > toMicros(until) ? kind.calm : kind
+    return now < toMicros(start) || now > toMicros(until) ? kind.noChaos : kind
   }
 
   /** @param everywhere its probabilities apply to every link, in addition to the link's own */
@@ -260,7 +260,7 @@ export class Links {
       reordering: either(own.reordering, everywhere.reordering),
     }
     return {
-      calm: everywhere.from || everywhere.until !== undefined ? this.#kind(own, {}) : undefined,
+      noChaos: everywhere.from || everywhere.until !== undefined ? this.#kind(own, {}) : undefined,
       latency: samplerOf(latency ?? this.setting.latency),
       jitter: jitter === undefined ? undefined : samplerOf(jitter),
       perByte: perByteOf(bandwidth),

@@ -172,7 +172,7 @@ export const joined = (list: readonly number[], more: readonly number[]): readon
   list.length === 0 ? more : [...list, ...more]
 
 /**
- * Views of a run's state. The messages are those in `flights`; the last id of the state tells whether the network is
+ * Views of a run's state. The messages are those in `flights`; the last id of the state shows whether the network is
  * stable.
  */
 export class RunViews extends Views {

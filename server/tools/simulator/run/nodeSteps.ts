@@ -121,7 +121,7 @@ export class NodeSteps {
     return this.#cached(node, (local) => this.#onMessage(local, envelope))
   }
 
-  /** Like {@link onMessage}, but it tells only whether the step is `silent`, and leaves the node as it is. */
+  /** Like {@link onMessage}, but it reports only whether the step is `silent`, and leaves the node as it is. */
   tryMessage(node: number, envelope: number): Step {
     const owned = this.#owner(node)
     if (owned?.isTracked && this.#isForMachine(envelope)) return this.#received(node, owned, envelope, true)

@@ -86,7 +86,7 @@ export class Workloads {
     const think = samplerOf(workload.think ?? 0)
     const from = toMicros(workload.from ?? 0)
     const until = toMicros(workload.until ?? Number.POSITIVE_INFINITY)
-    const patience = workload.patience === undefined ? undefined : toMicros(workload.patience)
+    const timeout = workload.patience === undefined ? undefined : toMicros(workload.patience)
     for (const node of all.slice(0, workload.clients)) {
       const known = this.clients[node]
       // Each loop has its own random numbers, so that its requests do not change the others.
@@ -94,7 +94,7 @@ export class Workloads {
       const request = this.#requests(workload, place, own)
       const client = known ?? new Client(run, node)
       if (!known) this.#clientsInOrder.push((this.clients[node] = client))
-      client.think({ from, until, patience, think: () => toMicros(think(own)), request: () => request(node) })
+      client.think({ from, until, timeout, think: () => toMicros(think(own)), request: () => request(node) })
     }
   }
 

@@ -363,7 +363,7 @@ export interface Recorded {
   readonly text: string
 }
 
-/** The run is tested for its violation after so many batches of events. */
+/** The run is tested for its violation after this many batches of events. */
 const batchesPerTest = 32
 
 /**

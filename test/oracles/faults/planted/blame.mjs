@@ -5,7 +5,7 @@ const trap = 'test/server/engine/traces/deviations.test.ts'
 export const blame = {
   blamesWithoutExperiment: {
     file: 'server/engine/traces/blame/blame.ts',
-    replace: 'else if (isGoneInGoodWeather(suspect)) blamed.push(suspect)',
+    replace: 'else if (isGoneWithoutFaults(suspect)) blamed.push(suspect)',
     by: 'if (suspect.isSure) blamed.push(suspect)',
     trap,
     test: 'a given fault that does not matter is not blamed',

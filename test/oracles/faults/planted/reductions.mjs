@@ -102,8 +102,8 @@ export const reductions = {
   },
   liveLettersAreDropped: {
     file: 'server/strategies/macroSteps/deadMessageRound.ts',
-    replace: '!isDownForGood(this.search.model, configuration[node])',
-    by: '!configuration.slice(0, network.length).some((local) => isDownForGood(this.search.model, local))',
+    replace: '!isDownForever(this.search.model, configuration[node])',
+    by: '!configuration.slice(0, network.length).some((local) => isDownForever(this.search.model, local))',
     trap: 'test/server/strategies/reductions/pathTraps.test.ts',
     test: 'is no dead letter',
   },

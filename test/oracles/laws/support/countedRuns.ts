@@ -18,7 +18,7 @@ import {
   copyOf,
   firstRange,
   indexIn,
-  isDownForGood,
+  isDownForever,
   isFailure,
   type Model,
   type Step,
@@ -295,7 +295,7 @@ export class CountedRuns {
     const { model } = this
     const waiting = [...state.network]
       .flatMap((mailbox) => envelopesIn(model, mailbox).map((id) => model.envelopes.all[id]))
-      .filter(({ arrived, to, order }) => !arrived && (order || !isDownForGood(model, state.configuration[to])))
+      .filter(({ arrived, to, order }) => !arrived && (order || !isDownForever(model, state.configuration[to])))
       .map(({ content }) => content)
     const hidesArrivals = model.mailboxes.discipline === 'set' && !model.mailboxes.marksArrivals
     const newer = [...sent, ...(hidesArrivals ? [] : waiting)].map((content) => ({ content, isLate: false }))

@@ -24,7 +24,7 @@ const reasons = ['undone', 'judged', 'besideJudged', 'deciding', 'guessed'] as c
 type Reason = (typeof reasons)[number]
 
 const maxPerStep = 2
-/** Only so many of the last steps get notes. Ranking all of a very long run would hold up its report for seconds. */
+/** Only this many final steps get notes. Ranking every step of a very long run would delay its report by seconds. */
 const maxNotedSteps = 10_000
 /** The budget of a diagram, in characters of notes. */
 const budgetChars = { base: 40, perStep: 11 }
@@ -61,7 +61,7 @@ const roleKeyOf = (trace: Trace, { node, key }: Candidate): string => `${peersOf
 
 const isLoss = ({ step: { action }, node }: Candidate): boolean => action.type === 'crash' && action.node === node
 
-/** Does a step empty a list by sending its items? Then the arrows tell it, and nothing is lost. */
+/** Does a step empty a list by sending its items? Then the arrows show it, and nothing is lost. */
 const isFlush = ({ before, after, step }: Candidate): boolean =>
   Array.isArray(before) &&
   itemText(after) === '[]' &&

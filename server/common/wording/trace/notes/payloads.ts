@@ -60,7 +60,7 @@ function choiceOf(trace: Trace, message: TraceMessage): Choice {
       if (fields.length < maxFields && charsOf([...fields, field]) <= maxChars) fields.push(field)
     return fields
   }
-  // The best field tells which message this is, even if it tells nothing else.
+  // The best field identifies the message, even if it explains nothing else.
   const traced = all.filter((field) => isAmong(message.traced, field)).slice(0, maxFields - 1)
   const telling = filled(
     traced.length > 0 ? traced : ranked.slice(0, 1),
@@ -76,7 +76,7 @@ function choiceOf(trace: Trace, message: TraceMessage): Choice {
 interface Rating {
   /** False if the field has the same value in all messages of its type, or is blank in the only one. */
   readonly isNovel: boolean
-  /** How well the field tells this run from a good one. */
+  /** How well the field distinguishes this run from a correct one. */
   readonly weight: number
 }
 

@@ -194,7 +194,7 @@ class Scheduler {
     return beginsApart ? arrives : ends
   }
 
-  /** Does another statement meet its locks before it ends, or overtake its number of a sequence? */
+  /** Does another statement run into its locks before it ends, or overtake its sequence number? */
   #isInTheWay(call: Call, ends: number): boolean {
     if (ends === call.arrives) return false
     return this.#calls.some((other) => {
@@ -252,7 +252,7 @@ class Scheduler {
       )
   }
 
-  /** For the first write of a run after a commit has outdated what it last read of a table. No commit is told twice. */
+  /** For a run's first write after a commit has outdated its last read of a table. No commit is reported twice. */
   #staleReadNotes(write: Call, ends: number): Sentence[] {
     if (!isWrite(write)) return []
     const own = this.#earlierCallsOf(write)

@@ -19,7 +19,7 @@ import { type Definition, Scope } from './scope.js'
 import { Statements } from './statements.js'
 import { giveUp, isPrimitive, isUnknown, unknown, type Values } from './values.js'
 
-/** The value of the rest of a chain after `?.` has met a nullish value. */
+/** The value of the rest of a chain after `?.` has hit a nullish value. */
 const shortCircuit = Symbol('short circuit')
 
 export class Expressions {

@@ -19,7 +19,7 @@ export class Aliases {
   readonly #shared = new Set<string>()
   /** Kinds whose aliasing a step relied on, each with the error to throw if that turns out to be wrong. */
   readonly #relied = new Map<string, Error>()
-  /** Number of sharings that were met, by the type of the event: see `sharingsOf`. */
+  /** Number of sharings seen, by the type of the event: see `sharingsOf`. */
   readonly #sharings = new Map<unknown, number>()
 
   /** Has every sharing of every step on such an event been tried? */
@@ -111,7 +111,7 @@ const none: readonly never[] = []
 export class LastingObjects {
   /** Number of objects that were found. */
   count = 0
-  /** The run in which each object was met first; -1 if it needs no further attention. */
+  /** The run in which each object was first seen; -1 if it needs no further attention. */
   readonly #runs = new WeakMap<object, number>()
   readonly #byRepresentative = new Map<unknown, object[]>()
 

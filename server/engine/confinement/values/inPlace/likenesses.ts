@@ -18,9 +18,9 @@ class Likeness {
   ) {}
 }
 
-/** Tells which objects are equal, up to the order of their keys and of the items of Sets and Maps. */
+/** Determines which objects are equal, up to the order of their keys and of the items of Sets and Maps. */
 export class Likenesses {
-  /** The likenesses that were met more than once. */
+  /** The likenesses that were seen more than once. */
   readonly repeated = new Set<unknown>()
   readonly #byHash = new Map<number, Likeness[]>()
 

@@ -1,5 +1,5 @@
 /**
- * Tells from its source whether a machine changes objects that it is given. The answer only chooses how its steps run,
+ * Infers from its source whether a machine mutates the objects it is given. The answer only chooses how its steps run,
  * and either way is sound: see inPlace.ts.
  */
 import type { AnyStateMachine } from 'xstate'

@@ -56,7 +56,7 @@ const temporal: DataClass = {
 
 const units = 'years months weeks days hours minutes seconds milliseconds microseconds nanoseconds'.split(' ')
 
-/** A duration is stored by its units, because its text would not tell 1,000 milliseconds from a second. */
+/** A duration is stored by its units, because its text would not distinguish 1,000 milliseconds from a second. */
 const duration: DataClass = {
   fieldsOf: (instance) =>
     Object.fromEntries(units.map((unit) => [unit, Reflect.get(instance, unit)]).filter(([, count]) => count !== 0)),

@@ -3,7 +3,7 @@ import { isObject, partsOf } from '../identity/parts.js'
 import { isActor } from '../instances/opaque.js'
 import { contentsAt, firstSince, Past } from './past.js'
 import { isKeyed, keysOf, valueAt } from './slots.js'
-import { faceOf, type Watched, watchedOf } from './watched.js'
+import { proxyOf, type Watched, watchedOf } from './watched.js'
 
 type IsSame = (one: unknown, other: unknown) => boolean
 
@@ -35,7 +35,7 @@ class Comparison {
     if (!isObject(old) || !isObject(value) || isActor(old)) return Object.is(old, value)
     const watched = watchedOf(old)
     const hasChanged = watched !== undefined && watched.changedAt > this.moment
-    if (faceOf(old) === faceOf(value)) {
+    if (proxyOf(old) === proxyOf(value)) {
       const answer = hasChanged ? this.#byChanges(watched) : true
       if (answer !== undefined) return answer
     } else this.hasReplacedAlias ||= mayBeAlias(old) || mayBeAlias(value)
@@ -44,7 +44,7 @@ class Comparison {
     return sizeOf(contents) === sizeOf(value) && hasSameSlots(contents, value, this.isEqual)
   }
 
-  /** @returns `undefined` if the changes alone do not tell */
+  /** @returns `undefined` if the changes alone are inconclusive */
   #byChanges(watched: Watched): boolean | undefined {
     if (watched.isDropped) return undefined
     const { changes, object } = watched

@@ -14,7 +14,7 @@ import { unchangedMembers } from '../memberLists.js'
 import { hasSameSlots } from './comparison.js'
 import { contentsAt, writesSince } from './past.js'
 import { isKeyed, keysOf, overwrite, put, valueAt } from './slots.js'
-import { type Change, faceOf, Watched, type Write, watchedOf } from './watched.js'
+import { type Change, proxyOf, Watched, type Write, watchedOf } from './watched.js'
 
 export interface Rules {
   /** Is the object an actor, or the ref of one? */
@@ -64,7 +64,7 @@ export class Journal {
     return moment
   }
 
-  /** Ends a step. The caller must replace each root by its {@link faceOf face}. @returns the present moment */
+  /** Ends a step. The caller must replace each root by its {@link proxyOf proxy}. @returns the present moment */
   settle(roots: readonly unknown[]): number {
     for (const root of roots) this.#link(root, this.#top)
     const moment = this.#update([])
@@ -83,8 +83,8 @@ export class Journal {
   rewind(moment: number): number {
     for (const watched of new Set(this.#writes.map(([written]) => written))) {
       const writes = writesSince(watched, moment)
-      if (writes.some(({ rank }) => rank !== undefined)) overwrite(watched.face, contentsAt(watched, moment))
-      else for (const { key, old } of writes.reverse()) put(watched.face, key, old)
+      if (writes.some(({ rank }) => rank !== undefined)) overwrite(watched.proxy, contentsAt(watched, moment))
+      else for (const { key, old } of writes.reverse()) put(watched.proxy, key, old)
     }
     return this.settle(this.#roots)
   }
@@ -215,14 +215,14 @@ export class Journal {
     // An object that is not watched may hold a new one, too, which would then have two identities.
     if (!this.isComplete) return
     for (const watched of fresh) watched.guard()
-    for (const { object } of fresh) for (const key of keysOf(object)) showFace(object, key)
-    for (const [{ object }, { key }] of this.#writes) showFace(object, key)
+    for (const { object } of fresh) for (const key of keysOf(object)) putProxy(object, key)
+    for (const [{ object }, { key }] of this.#writes) putProxy(object, key)
   }
 }
 
-function showFace(object: object, key: unknown): void {
+function putProxy(object: object, key: unknown): void {
   const value = valueAt(object, key)
-  if (isObject(value) && faceOf(value) !== value) put(object, key, faceOf(value))
+  if (isObject(value) && proxyOf(value) !== value) put(object, key, proxyOf(value))
 }
 
 function noteActorIn(watched: Watched): void {

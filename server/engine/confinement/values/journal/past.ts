@@ -2,7 +2,7 @@
 import { bisect, getOrMake } from '../../../../common/util/collections.js'
 import { copyOf } from '../inPlace/copies.js'
 import { absent, isKeyed, keysOf, overwrite, put, valueAt } from './slots.js'
-import { type Change, faceOf, type Watched, type Write, watchedOf } from './watched.js'
+import { type Change, proxyOf, type Watched, type Write, watchedOf } from './watched.js'
 
 /** Index of the first change after a moment. */
 export const firstSince = ({ changes }: Watched, moment: number): number =>
@@ -48,7 +48,7 @@ export class Past {
   /** An object in which nothing has changed is its own view. */
   readonly of = <T>(value: T): T => {
     const watched = watchedOf(value)
-    if (!watched || watched.changedAt <= this.moment) return faceOf(value)
+    if (!watched || watched.changedAt <= this.moment) return proxyOf(value)
     return getOrMake(this.#views, watched, () => this.#viewOf(watched)) as T
   }
 

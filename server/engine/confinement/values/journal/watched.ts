@@ -37,14 +37,14 @@ export const areObjectsWatched = (): boolean => areUsed
 export const watchedOf = (value: unknown): Watched | undefined =>
   areUsed && typeof value === 'object' && value !== null ? all.get(value) : undefined
 
-/** What code gets in place of a value. */
-export const faceOf = <T>(value: T): T => (watchedOf(value)?.face as T | undefined) ?? value
+/** The proxy that user code gets in place of a value, or the value itself if it has none. */
+export const proxyOf = <T>(value: T): T => (watchedOf(value)?.proxy as T | undefined) ?? value
 
 /** Is it certain that the value holds no actor and no ref of one? It is valid between two steps, and after a mark. */
 export const holdsNoActor = (value: unknown): boolean => watchedOf(value)?.mayHoldActor === false
 
 export class Watched {
-  face: object
+  proxy: object
   /** The objects that hold this one, each with the number of its keys that do. */
   readonly holders = new Map<Watched, number>()
   /** Oldest first. */
@@ -54,7 +54,7 @@ export class Watched {
   mayHoldActor = false
   /** Has it been held twice at some moment? */
   mayBeAlias = false
-  /** The order of the keys, from the first deletion on. Nothing else tells where a deleted key has been. */
+  /** The order of the keys, from the first deletion on. Nothing else records where a deleted key was. */
   ranks: Map<unknown, number> | undefined
   #nextRank = 0
 
@@ -62,7 +62,7 @@ export class Watched {
     readonly object: object,
     readonly recorder: Recorder,
   ) {
-    this.face = object
+    this.proxy = object
     areUsed = true
     all.set(object, this)
   }
@@ -76,10 +76,10 @@ export class Watched {
     return this.changedAt === Number.POSITIVE_INFINITY
   }
 
-  /** From now on, writes to {@link face} are recorded. */
+  /** From now on, writes to {@link proxy} are recorded. */
   guard(): void {
     const { object } = this
-    if (!isKeyed(object)) all.set((this.face = new Proxy(object, traps)), this)
+    if (!isKeyed(object)) all.set((this.proxy = new Proxy(object, traps)), this)
     else for (const name in methods) if (name in object) Object.defineProperty(object, name, { value: methods[name] })
   }
 
@@ -98,7 +98,7 @@ export class Watched {
   }
 
   #record(key: unknown, old: unknown, value: unknown): void {
-    if (Object.is(faceOf(old), faceOf(value))) return
+    if (Object.is(proxyOf(old), proxyOf(value))) return
     const rank = value === absent ? this.ranks?.get(key) : undefined
     if (value === absent) this.ranks?.delete(key)
     else if (old === absent) this.ranks?.set(key, this.#nextRank++)

@@ -1,4 +1,4 @@
-/** Tells whether a callback has side effects. If it has none, the order of its calls cannot matter. */
+/** Determines whether a callback has side effects. If it has none, the order of its calls cannot matter. */
 import { getOrMake } from '../../../../common/util/collections.js'
 import { type AnyFunction, isFunction, sourceOf, syntaxOf } from '../../../code/functions.js'
 import { callersOf, expressionAt } from '../../../code/scripts.js'

@@ -46,7 +46,7 @@ export class Moves {
    * The moves of a transaction. The last one is its commit, which comes after the others. Those read keys that the
    * transaction has not written yet: all from one snapshot, or under read committed each at a moment of its own.
    *
-   * @throws ProtocolError if the level needs to know the write set, and the specification does not tell it
+   * @throws ProtocolError if the level needs to know the write set, and the specification does not provide it
    */
   of(steps: readonly Step[]): AtomicSteps[] {
     const { level } = this

@@ -22,7 +22,7 @@ const demanding =
   /^(require|ensure|assert|verify|validate|check|has)\w*(user|admin|role|permission|access|token|signature|key)$/i
 const writing = /^(create|insert|add|save|store|update|set|delete|remove|revoke|invalidate|register|rotate|consume)/
 
-/** Does an export only tell who calls, and whether they may? */
+/** Does an export only authenticate or authorise the caller? */
 const isGuard = (path: string, key = ''): boolean =>
   !writing.test(key) && (aboutSessions.test(`${basename(path)} ${key}`) || demanding.test(key))
 

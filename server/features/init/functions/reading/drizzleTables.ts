@@ -15,7 +15,7 @@ function chainOf(given: ts.Node): Chain {
 
 const literal = (text: string): string => `'${text.replaceAll("'", "''")}'`
 
-/** @returns an empty text if the files have no table, or one that their syntax does not tell in full */
+/** @returns an empty text if the files have no table, or one that their syntax does not describe in full */
 export function drizzleTables(files: readonly ts.SourceFile[], isSnakeCase: boolean): string {
   const declared = files.flatMap((file) => nodesIn(file).filter(ts.isVariableDeclaration))
   const values = new Map(

@@ -188,7 +188,7 @@ function waitingFunctionIn(value: ts.Node, isWrapped = false): ts.SignatureDecla
   return !isWrapped && (isTagged || (callee && ts.isPropertyAccessExpression(callee))) ? node : undefined
 }
 
-/** Through so many files of the project an import may lead to a client. */
+/** Maximum number of project files through which an import is followed to a client. */
 const maxDepth = 4
 
 /** Many files take only the types of rows and the enums from Prisma, and need no database for that. */

@@ -1,4 +1,4 @@
-/** Follows a value through variables and calls, to learn what the code expects of it where its type does not tell. */
+/** Follows a value through variables and calls, to learn what the code expects of it where its type does not say. */
 import ts from 'typescript'
 import { getOrMake } from '../../../../common/util/collections.js'
 import { isWrapper, operatorOf } from '../../../../runtime/language/syntax.js'

@@ -1,4 +1,4 @@
-/** Runs the function of a draft once, alone, inside a check, and tells what it has asked of its stores. */
+/** Runs the function of a draft once, alone, inside a check, and reports what it has asked of its stores. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

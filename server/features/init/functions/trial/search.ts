@@ -8,7 +8,7 @@ import type { Command, Run, Runs } from './runs.js'
 import type { Schema } from './schema.js'
 
 const maxRuns = 40
-/** For refusals that only two runs meet. */
+/** For refusals that it takes two runs to hit. */
 const maxCures = 4
 
 /**

@@ -260,9 +260,9 @@ export function crashesUpTo(reader: Reader, options: Value, { crash }: DeclaredP
 export function crashesOfSimulation(reader: Reader, options: Value): DeclaredCrash[] {
   const chaos = reader.follower.part(options, 'chaos')
   const members = reader.members(reader.follower.part(chaos, 'crash'), 'crash')
-  const byChance = members ? [{ restarts: !!members.get('down'), ...nodesIn(reader, members) }] : []
+  const random = members ? [{ restarts: !!members.get('down'), ...nodesIn(reader, members) }] : []
   const timeline = reader.follower.part(options, 'timeline')
-  return [...byChance, ...(timeline ? crashesOfTimeline(reader, reader.follower.follow(timeline).node) : [])]
+  return [...random, ...(timeline ? crashesOfTimeline(reader, reader.follower.follow(timeline).node) : [])]
 }
 
 /**

@@ -8,7 +8,7 @@ import { actionsOf, transitionsOf } from '../messages.js'
 import type { Occurrences } from '../names/occurrences.js'
 import type { DeclaredProtocol } from '../reading/declaredProtocol.js'
 import { isAt } from '../reading/place.js'
-import { type Contexts, KitFlow } from './kit.js'
+import { type Contexts, LibraryFlow } from './libraryFlow.js'
 import { type Mention, type Mentioned, ownersIn, renamedMentions } from './mentions.js'
 import { Shape } from './shape.js'
 
@@ -30,8 +30,8 @@ export function contextKeyAt(
   const nodes = [...files.values()].flatMap(nodesIn)
   const roles = protocols.flatMap(({ roles }) => roles)
   const contexts = contextsIn(index)
-  const kit = new KitFlow(nodes, reader.follower, [...new Set(roles.map((role) => role.name.name))], contexts)
-  const { flow } = kit
+  const library = new LibraryFlow(nodes, reader.follower, [...new Set(roles.map((role) => role.name.name))], contexts)
+  const { flow } = library
   const words = nodes.filter(spelling(name)).flatMap((node) => {
     const place = reader.place(node)
     const quote = ts.isIdentifier(node) ? 0 : 1

@@ -8,7 +8,7 @@ import type { Occurrences } from '../names/occurrences.js'
 import type { DeclaredProtocol } from '../reading/declaredProtocol.js'
 import { type Code, isAt, type Place } from '../reading/place.js'
 import { bindingOf, type NameDeclaration } from '../reading/scopes.js'
-import { KitFlow } from './kit.js'
+import { LibraryFlow } from './libraryFlow.js'
 
 /** A word that names a role, a node or a key. A node's range is that of its role: `server` in `'server2'`. */
 export interface Mention extends Code {
@@ -81,8 +81,8 @@ export function roleAt(
 function mentionsOf(index: MachineIndex, occurrences: Occurrences, name: string, names: readonly string[]): Mention[] {
   const { reader, protocols, machines } = index
   const nodes = [...index.files.values()].flatMap(nodesIn)
-  const kit = new KitFlow(nodes, reader.follower, names)
-  const { flow, node: ofNode, target } = kit
+  const library = new LibraryFlow(nodes, reader.follower, names)
+  const { flow, node: ofNode, target } = library
   const declared = protocols.flatMap(({ roles, base }) => (base ? [] : roles.map((role) => role.name)))
   const others = [
     ...occurrences.all.map((each) => each.name),
@@ -102,7 +102,7 @@ function mentionsOf(index: MachineIndex, occurrences: Occurrences, name: string,
     const isRole = textOf(node) === name && !whole
     const declares = declared.some((each) => isAt(each, mention))
     const isKnown = declares || shape.is(target) || (!isRole && shape.is(ofNode))
-    const isOther = isLabel(node) || (isRole && owner !== undefined && kit.isData(owner))
+    const isOther = isLabel(node) || (isRole && owner !== undefined && library.isData(owner))
     return isKnown || !isOther ? [{ ...mention, declares, isKnown }] : []
   })
   const inPatterns = nodes.filter(ts.isRegularExpressionLiteral).flatMap((node) => {
@@ -145,7 +145,7 @@ function roleOf(node: ts.Node, names: readonly string[]): string | undefined {
 }
 
 /**
- * Tells which protocols a piece of code belongs to, because two protocols may have roles of the same name.
+ * Determines which protocols a piece of code belongs to, because two protocols may have roles of the same name.
  * Returns a function that finds the protocols to which a syntax node belongs. It takes the first non-empty group of:
  * the protocols that enclose the node, those that use its statement, those that its statement uses, and those that are
  * used together with its statement.

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { wasEqual, wasSame } from '../../../../../server/engine/confinement/values/journal/comparison.js'
 import { Journal } from '../../../../../server/engine/confinement/values/journal/journal.js'
 import { Past } from '../../../../../server/engine/confinement/values/journal/past.js'
-import { faceOf, holdsNoActor, watchedOf } from '../../../../../server/engine/confinement/values/journal/watched.js'
+import { holdsNoActor, proxyOf, watchedOf } from '../../../../../server/engine/confinement/values/journal/watched.js'
 import { Random } from '../../../../../server/engine/search/index.js'
 import { effort, scaledTest, test } from '../../../../effort.js'
 import { Counts } from '../../../../seeded.js'
@@ -14,7 +14,7 @@ const newJournal = (mayEvade = false) =>
 
 function tracked<T extends object>(first: T, journal = newJournal()) {
   const moment = journal.settle([first])
-  return { journal, moment, data: faceOf(first) }
+  return { journal, moment, data: proxyOf(first) }
 }
 
 /** Also tells which objects are one. */
@@ -59,7 +59,7 @@ scaledTest('each earlier moment can be read, compared and restored', () => {
       } else {
         const aliases = aliasesOf(data)
         start = journal.settle([data])
-        data = faceOf(data)
+        data = proxyOf(data)
         assert.equal(aliasesOf(data), aliases, `seed ${seed}`)
       }
       compare(start)
@@ -87,7 +87,7 @@ test('replaced contexts and forgotten moments take no memory', () => {
     data.log.push(step)
     data = { ...data }
     journal.forget(journal.settle([data]))
-    data = faceOf(data)
+    data = proxyOf(data)
   }
   const { holders, changes } = watchedOf(data.log)!
   assert.deepEqual([holders.size, changes.length], [1, 0])

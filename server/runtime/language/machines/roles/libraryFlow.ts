@@ -35,7 +35,7 @@ export interface Contexts {
   ofRoles(code: ts.Node): (role: string) => Shape
 }
 
-export class KitFlow {
+export class LibraryFlow {
   readonly flow: Flow
   /** The data-flow class of all values that name a node. */
   readonly node = new Shape()
