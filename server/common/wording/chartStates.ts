@@ -1,9 +1,6 @@
 /** The states and transitions of a machine, with the keys and words by which a chart knows them. */
-import { type Keyed } from '../report/chart/chart.js'
-import { type Located } from '../report/chart/chart.js'
-import { transitionKey } from '../report/chart/chart.js'
-import { type StateOutline } from '../report/outline.js'
-import { type TransitionOutline } from '../report/outline.js'
+import { type Keyed, type Located, transitionKey } from '../report/chart/chart.js'
+import type { StateOutline, TransitionOutline } from '../report/outline.js'
 import { transitionText } from './transitions.js'
 
 /** Returns the transitions of a state in order, with their keys. */

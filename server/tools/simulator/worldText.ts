@@ -160,7 +160,7 @@ function commandText(command: Entry['command']): string {
     case 'cut':
       return `${whoText(command.from)} ↛ ${whoText(command.to ?? others)}`
     case 'heal':
-      return 'links mended'
+      return 'links restored'
     case 'slow':
       return `${whoText(command.who)} ${command.factor} times slower`
     case 'clockJump':

@@ -2,7 +2,7 @@
 import { isSelected, settings } from './arguments.js'
 import { quantile, runsOf } from './runs.js'
 import { foundText, printHeader, printRow, timeText, verdictText } from './table.js'
-import { bugs, checked, fixed, atRandom } from './workloads.js'
+import { atRandom, bugs, checked, fixed } from './workloads.js'
 
 const { seeds = 10, seconds = 3 } = settings
 

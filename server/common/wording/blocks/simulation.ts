@@ -109,7 +109,7 @@ function seedsText({ seeds, count }: Cause): string {
 export const causesTitle = (name: string, { causes, compared }: SimulatedProperty): string =>
   l10n.t('{0}: {1} in {2}', name, l10n.count(causes.length, 'cause'), l10n.count(compared, 'run'))
 
-/** `Cause 2: 5 of 17 runs that were compared (seeds 3, 9, …). Seed 9 at 1.2 s. By chance: 3% of messages lost.` */
+/** `Cause 2: 5 of 17 runs that were compared (seeds 3, 9, …). Seed 9 at 1.2 s. Random faults: 3% of messages lost.` */
 export function causeLine({ causes, compared }: SimulatedProperty, index: number): Line {
   const cause = causes[index]
   const seeds = l10n.t(new Set(cause.seeds).size > 1 ? 'seeds {0}' : 'seed {0}', seedsText(cause))
@@ -117,7 +117,7 @@ export function causeLine({ causes, compared }: SimulatedProperty, index: number
     causes.length > 1 && l10n.t('Cause {0}:', index + 1),
     compared > 1 && l10n.t('{0} of {1} runs that were compared ({2}).', number(cause.count), number(compared), seeds),
     runText(cause),
-    cause.chance && l10n.t('By chance: {0}.', cause.chance),
+    cause.chance && l10n.t('Random faults: {0}.', cause.chance),
   ]
   return muted(present(parts).join(' '))
 }

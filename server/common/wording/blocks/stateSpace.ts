@@ -105,7 +105,7 @@ function reductionNotes(reductions: ReductionReport): Some<string> {
     symmetry && l10n.t('symmetry of {0}: {1} renamings', symmetry.roles.join(', '), number(symmetry.renamings)),
     messageSets && l10n.t('only the largest sets of messages were kept'),
     macroSteps && l10n.t('macro steps skipped what no property can notice'),
-    proofs && l10n.t('proofs from {0} spared the other states', l10n.count(proofs.localStates, 'local state')),
+    proofs && l10n.t('proofs from {0} cover the other states', l10n.count(proofs.localStates, 'local state')),
     partialOrder && partialOrderText(partialOrder),
     full && l10n.t('without reductions {0}, the same verdicts', sizeText(full.distinct, full.generated)),
     !!fullAbove && l10n.t('the search without reductions was stopped at {0}', l10n.count(fullAbove, 'state')),
