@@ -10,12 +10,12 @@ import { alsoHoldsText, moreMessagesText } from '../../engine/checker/sentences.
 import { TimedOut } from '../../engine/confinement/index.js'
 import { isImplied } from '../../engine/properties/index.js'
 import { MessageBound, type SearchOptions, workOf } from '../../engine/search/index.js'
-import { noteForSetsAndProofs } from './scope.js'
+import { noteSharedObstacle } from './scope.js'
 import type { CoveringTask } from './task.js'
 
 export class CoveringAttempt {
   readonly turns: Turns
-  /** The bound whose limit on messages this search ignores; `undefined` if its runs stay inside `within`. */
+  /** The `within` whose limit on messages this search ignores; `undefined` if `within` applies in full. */
   readonly #liftedBound: MessageBound | undefined
 
   constructor(
@@ -45,7 +45,7 @@ export class CoveringAttempt {
     // Reports omit an unknown implied property, so `holds` would pass the check although a node may fail.
     const mayFail = [...abandoned].some((name) => isImplied(this.attempt.protocol.properties[name]))
     const coversAll = report?.statistics.complete && !mayFail && !mayHaveMissedStates
-    // `within` may first read a message's contents only after its bound was lifted.
+    // The first read of a message's contents by `within` may come after the limit on messages was lifted.
     const areRunsValid =
       !this.#liftedBound || !(this.#liftedBound.hasReadContents || this.attempt.evidence.borders.read === 'contents')
     return Object.fromEntries(
@@ -55,9 +55,9 @@ export class CoveringAttempt {
     )
   }
 
-  /** See `Strategy.merge`. @param decided some of its {@link verdicts} */
+  /** See `Strategy.merge`. @param decided the subset of {@link verdicts} to merge into `report` */
   merge(report: CheckReport, isReplaced: boolean, decided = this.verdicts): CheckReport {
-    // A run to an error may have been lost in a restart, or leave the bound. Then no property may be said to hold.
+    // A trace to a node's error may have been lost in a restart, or lie outside `within`. Then report no `holds`.
     const mayFail = Object.entries(this.attempt.protocol.properties).some(
       ([name, property]) => isImplied(property) && !decided[name] && report.properties[name].verdict === 'unknown',
     )
@@ -87,7 +87,7 @@ export class CoveringAttempt {
 /**
  * Extra turns without the bound on messages, if that bound truncated an otherwise complete search.
  *
- * @param scope the properties that the strategy may still decide
+ * @param scope returns the names of the properties that the strategy may still give a verdict
  */
 export function turnsWithoutBound(
   { evidence, thresholds }: Attempt,
@@ -104,5 +104,5 @@ export function turnsWithoutBound(
 /** Records a failure as an obstacle: a machine may fail on a duplicate that the declared network never makes. */
 export function noteFailure(attempt: Attempt, error: unknown): void {
   const failure = error instanceof TimedOut ? error.message : 'the check fails'
-  noteForSetsAndProofs(attempt, `${failure} if messages may arrive any number of times`)
+  noteSharedObstacle(attempt, `${failure} if messages may arrive any number of times`)
 }

@@ -17,8 +17,8 @@ import { obstacleToProofs } from './proofs/scope.js'
 import { obstacleToSets } from './scope.js'
 
 /**
- * Default limits on states, which may be infinite without the bound. Proofs decide many such models with many nodes,
- * but their budget is a share of the full search's work, so they need a higher limit.
+ * Default state limits, since the state space may be infinite without the bound. Inductive proofs settle many models
+ * with many nodes, but their budget is a share of the full search's work, so they need a higher limit.
  */
 const maxStates = { withProofs: 5_000_000, withoutProofs: 100_000 }
 
@@ -27,7 +27,7 @@ export const ignoreMessageBound: FollowUp = async (report, attempt) => {
   const bound = (judged.length > 0 ? judged : [report]).map(tooTightBound).find(Boolean)
   if (!bound || (attempt.options.untilViolation && report.verdict === 'violated')) return report
   const cuts = alwaysCutsText(bound)
-  const wider = await searchWithout(attempt, report)
+  const wider = await searchUnbounded(attempt, report)
   if (!wider) return markUnknown(report, `${cuts}, so the check has left out a part of the protocol. Raise that bound.`)
   const verdicts = Object.entries(wider.properties).flatMap(([name, found]) => {
     const known: PropertyReport | undefined = report.properties[name]
@@ -42,8 +42,8 @@ export const ignoreMessageBound: FollowUp = async (report, attempt) => {
 const tooTightBound = ({ bounds }: { readonly bounds?: readonly BoundReport[] }): BoundReport | undefined =>
   bounds?.find(({ kind, alwaysCuts }) => kind === 'messages' && alwaysCuts)
 
-/** @returns `undefined` if `within` reads message contents, because then no counterexample may leave it */
-async function searchWithout(attempt: Attempt, { properties }: CheckReport): Promise<CheckReport | undefined> {
+/** @returns `undefined` if `within` reads message contents: a counterexample must then satisfy all of `within` */
+async function searchUnbounded(attempt: Attempt, { properties }: CheckReport): Promise<CheckReport | undefined> {
   const { protocol, declared, options, evidence } = attempt
   if (evidence.borders.read === 'contents') return undefined
   const asked = unprepared(protocol)

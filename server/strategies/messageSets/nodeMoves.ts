@@ -15,7 +15,7 @@ export interface NodeMove extends CodedAction {
   readonly after: Int32Array
 }
 
-/** Heals any partition that the steps of `from` leave behind. A partition only prevents steps, so this is sound. */
+/** Heals any partition left by the scripted prefix (`from`). A partition only prevents steps, so this is sound. */
 export function withoutPartition({ nodes, environment }: Model, configuration: Int32Array): Int32Array {
   const now = configuration[nodes.length]
   const isPartitioned = environment.at(now, slot.partition) !== 0
@@ -29,11 +29,11 @@ export class NodeMoves extends Successors {
     return this.views.networkRead
   }
 
-  /** The actions that need no message. */
-  own(configuration: Int32Array): NodeMove[] {
-    const moves = this.#load(configuration)
+  /** The actions that nodes can take without receiving a message, such as timeouts and inputs. */
+  localMoves(configuration: Int32Array): NodeMove[] {
+    const moves = this.#loadWithEmptyNetwork(configuration)
     for (let node = 0; node < this.nodeCount; node++) {
-      const sink = this.#sinkInto(moves, node)
+      const sink = this.#sinkCollectingInto(moves, node)
       this.expandOwn(node, sink)
       if (this.model.lies.length > 0) this.expandLies(node, sink)
     }
@@ -42,20 +42,20 @@ export class NodeMoves extends Successors {
 
   /** @param withDuplicates `true` to include the deliveries that spend the budget of duplicates */
   deliveries(configuration: Int32Array, envelope: number, withDuplicates = false): NodeMove[] {
-    const moves = this.#load(configuration)
+    const moves = this.#loadWithEmptyNetwork(configuration)
     const { to } = this.model.envelopes.all[envelope]
     this.network[to] = this.model.mailboxes.with(emptyMailbox, envelope)
-    this.expandMessage(to, 0, this.#sinkInto(moves, to, withDuplicates))
+    this.expandMessage(to, 0, this.#sinkCollectingInto(moves, to, withDuplicates))
     return moves
   }
 
-  #load(configuration: Int32Array): NodeMove[] {
+  #loadWithEmptyNetwork(configuration: Int32Array): NodeMove[] {
     for (let i = 0; i < configuration.length; i++) this.configuration[i] = configuration[i]
     for (let node = 0; node < this.nodeCount; node++) this.network[node] = emptyMailbox
     return []
   }
 
-  #sinkInto(moves: NodeMove[], node: number, withDuplicates = false) {
+  #sinkCollectingInto(moves: NodeMove[], node: number, withDuplicates = false) {
     return {
       successor: (kind: number, a: number, b: number, step: Step | undefined) => {
         if (kind !== ActionKind.lose && (withDuplicates || kind !== ActionKind.duplicate))

@@ -7,14 +7,14 @@ import { mergeVerdicts } from '../../engine/checker/attempts/merge.js'
 import { alsoHoldsText } from '../../engine/checker/sentences.js'
 import { pure } from '../../engine/confinement/index.js'
 import { isImplied, propertiesOf } from '../../engine/properties/index.js'
-import { obstacleToLinks, scopeOfSetsOrLinks } from './scope.js'
+import { obstacleToLinks, propertiesForSetsOrLinks } from './scope.js'
 
-/** Adds to each property that holds under a bound on messages what is known about it without that bound. */
+/** For each property that holds under a bound on messages, reports whether it also holds without that bound. */
 export const noteMessageBound: FollowUp = (report, { protocol, options, evidence }) => {
   if (!evidence.borders.read) return report
   const properties = { ...report.properties }
   let scope: readonly string[] | undefined
-  const isInScope = (name: string) => (scope ??= pure(() => scopeOfSetsOrLinks(protocol))).includes(name)
+  const isInScope = (name: string) => (scope ??= pure(() => propertiesForSetsOrLinks(protocol))).includes(name)
   const bounded = new Map<AnyMessagesObstacle | undefined, string[]>()
   for (const [name, property] of propertiesOf(protocol)) {
     const known = properties[name]

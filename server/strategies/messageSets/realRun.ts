@@ -1,4 +1,4 @@
-/** Turns a path through message sets into a run of the declared network, where each delivery needs a copy of its own. */
+/** Turns a path of the message-set search into a run of the declared network, where each delivery consumes a copy. */
 import { areEqual, TupleTree } from '../../engine/interning/index.js'
 import { codeOf, Judge } from '../../engine/properties/index.js'
 import { RunEndings } from '../../engine/search/contentRuns/endings.js'
@@ -8,7 +8,7 @@ import type { Search } from '../../engine/search/search.js'
 import { envelopesIn, pathTo } from '../../engine/search/vectorPairs.js'
 import { ActionKind, anyStep, type CodedAction, type Successor, type VectorPair } from '../../engine/semantics/index.js'
 import type { SetEdges } from './edges.js'
-import { emptySet } from './messageBits.js'
+import { emptyMessageSet } from './messageBits.js'
 import { type NodeMove, type NodeMoves, withoutPartition } from './nodeMoves.js'
 import type { SetStore } from './setStore.js'
 
@@ -24,7 +24,7 @@ interface PlannedMove {
   readonly delivered: MessageCopy | undefined
 }
 
-/** @returns the run, if it decides the property, and the message types of which the path needs duplicates */
+/** @returns the run, if it is a counterexample or witness, and the message types that the path must duplicate */
 export function realRun(
   search: Search,
   moves: NodeMoves,
@@ -38,7 +38,7 @@ export function realRun(
     deliveries > 1 && !isSet ? model.envelopes.all[envelope].event.type : [],
   )
   const endings = new RunEndings(model, limits, property)
-  const states = follow(search, path.start, steps, (before, next) =>
+  const states = followPlan(search, path.start, steps, (before, next) =>
     endings.judge(endings.numbered(before), next.action, next),
   )
   const last = endings.from(states.at(-1)!)?.last
@@ -54,13 +54,13 @@ export function realRun(
 export function statesAlong(search: Search, moves: NodeMoves, path: StagedPath): VectorPair[] {
   const bound = new Judge(search.model)
   const configurations = new TupleTree(search.model.width)
-  return follow(search, path.start, new DeliveryPlanner(moves, path).steps, (_, { configuration, network }) =>
+  return followPlan(search, path.start, new DeliveryPlanner(moves, path).steps, (_, { configuration, network }) =>
     bound.inside(configurations.intern(configuration), configuration, network) ? 'harmless' : undefined,
   )
 }
 
-/** Takes the planned steps. @returns the states before the first step that decides the property */
-function follow(
+/** Takes the planned steps. @returns the states before the first step that violates or witnesses the property */
+function followPlan(
   { model, successors }: Search,
   start: VectorPair,
   steps: readonly PlannedMove[][],
@@ -79,7 +79,7 @@ function follow(
     )
     const judged = next && judge(before, next)
     if (judged === 'decides') break
-    // Skip a step that is not enabled, because the finding may not depend on it.
+    // Skip a step that is not enabled, because the violation or witness may not depend on that step.
     if (judged) states.push(next)
   }
   return states
@@ -90,22 +90,22 @@ class DeliveryPlanner {
   /** The planned steps of each stage. */
   readonly steps: PlannedMove[][] = []
   readonly copies: MessageCopy[] = []
-  /** By stage: the moves that leave its configuration as it is. */
-  readonly #senders: NodeMove[][] = []
+  /** For each stage of the path: the moves that change no node, and so can only send messages. */
+  readonly #sendOnlyMovesByStage: NodeMove[][] = []
 
   constructor(
     readonly moves: NodeMoves,
     { start, stages }: StagedPath,
   ) {
-    for (const mailbox of start.network) this.#send(envelopesIn(moves.model, mailbox), 0)
-    const main = stages.map((stage, at) => this.#plan(stage, at))
+    for (const mailbox of start.network) this.#addCopies(envelopesIn(moves.model, mailbox), 0)
+    const main = stages.map((stage, at) => this.#planStage(stage, at))
     for (const [at, planned] of main.entries()) this.steps[at].push(planned)
   }
 
-  #plan({ configuration, messages, cause, sent, after }: PathStage, at: number): PlannedMove {
-    const own = this.moves.own(configuration)
+  #planStage({ configuration, messages, cause, sent, after }: PathStage, at: number): PlannedMove {
+    const own = this.moves.localMoves(configuration)
     const all = [...own, ...messages.flatMap((envelope) => this.moves.deliveries(configuration, envelope))]
-    this.#senders.push(all.filter((move) => areEqual(move.after, configuration)))
+    this.#sendOnlyMovesByStage.push(all.filter((move) => areEqual(move.after, configuration)))
     this.steps.push([])
     const move = (cause === undefined ? own : this.moves.deliveries(configuration, cause, true)).find(
       (each) => areEqual(each.after, after) && sent.every((envelope) => each.step?.sent.includes(envelope)),
@@ -113,8 +113,8 @@ class DeliveryPlanner {
     const delivered =
       cause === undefined
         ? undefined
-        : (this.#take(cause, at, false, new Map()) ?? this.#take(cause, at, true, new Map()))
-    this.#send(sent, at + 1)
+        : (this.#claimCopy(cause, at, false, new Map()) ?? this.#claimCopy(cause, at, true, new Map()))
+    this.#addCopies(sent, at + 1)
     return { move, delivered }
   }
 
@@ -124,19 +124,19 @@ class DeliveryPlanner {
    * @param mayReuse whether a copy may be delivered again, as a last resort
    * @param sought the latest stage for which each message was sought, to stop cyclic chains of replies
    */
-  #take(envelope: number, stage: number, mayReuse: boolean, sought: Map<number, number>): MessageCopy | undefined {
+  #claimCopy(envelope: number, stage: number, mayReuse: boolean, sought: Map<number, number>): MessageCopy | undefined {
     if ((sought.get(envelope) ?? -1) >= stage) return undefined
     sought.set(envelope, stage)
     const find = () =>
       this.copies.find((each) => each.envelope === envelope && each.since <= stage && (mayReuse || !each.deliveries))
     for (let at = stage; at >= 0 && !find(); at--) {
-      for (const move of this.#senders[at]) {
+      for (const move of this.#sendOnlyMovesByStage[at]) {
         if (!move.step?.sent.includes(envelope)) continue
         const isReply = move.kind === ActionKind.deliver
-        const delivered = isReply ? this.#take(move.a, at, mayReuse, sought) : undefined
+        const delivered = isReply ? this.#claimCopy(move.a, at, mayReuse, sought) : undefined
         if (isReply && !delivered) continue
         this.steps[at].push({ move, delivered })
-        this.#send(move.step.sent, at)
+        this.#addCopies(move.step.sent, at)
         break
       }
     }
@@ -145,7 +145,7 @@ class DeliveryPlanner {
     return copy
   }
 
-  #send(sent: readonly number[], since: number): void {
+  #addCopies(sent: readonly number[], since: number): void {
     for (const envelope of sent) this.copies.push({ envelope, since, deliveries: 0 })
   }
 }
@@ -164,30 +164,30 @@ export interface StagedPath {
   readonly stages: readonly PathStage[]
 }
 
-/** The path to a state, followed by the edge `last` unless that is 0. Nodes keep their initial names. */
+/** The path to a state, extended by the edge `last` unless that is 0. Symmetry renamings of nodes are undone. */
 export function stagesTo(store: SetStore, edges: SetEdges, state: number, last: number): StagedPath {
   const { bits, symmetry } = edges
   const path = pathTo(store, state)
   const start = store.starts[path[0]]
-  const taken = [...path.slice(1).map((each) => store.edge(each)), ...(last ? [last] : [])]
-  const set = emptySet()
+  const taken = [...path.slice(1).map((each) => store.incomingEdge(each)), ...(last ? [last] : [])]
+  const set = emptyMessageSet()
   let names = bits.model.nodes.map((_, node) => node)
   const envelopeOf = (bit: number) =>
-    symmetry?.proofs.renaming.envelope(bits.envelopes[bit], names) ?? bits.envelopes[bit]
+    symmetry?.nodeSymmetry.renaming.envelope(bits.envelopes[bit], names) ?? bits.envelopes[bit]
   const stages: PathStage[] = []
   for (const [at, edge] of taken.entries()) {
     const configuration = stages.at(-1)?.after ?? withoutPartition(bits.model, start.configuration)
     store.sets.read(path[at], set, bits.width)
-    const messages = bits.in(set).map(envelopeOf)
-    const cause = edges.cause(edge) < 0 ? undefined : envelopeOf(edges.cause(edge))
+    const messages = bits.bitsIn(set).map(envelopeOf)
+    const cause = edges.deliveredBit(edge) < 0 ? undefined : envelopeOf(edges.deliveredBit(edge))
     const after = configuration.slice()
     store.configurations.read(edges.target(edge), after)
     if (symmetry) {
-      const to = symmetry.permutations[edges.renaming(edge)]
+      const to = symmetry.permutations[edges.renamingId(edge)]
       names = names.map((_, node, before) => before[to.indexOf(node)])
-      symmetry.proofs.canonical.imageOfConfiguration(after.slice(), names, { ...start, configuration: after })
+      symmetry.nodeSymmetry.canonical.imageOfConfiguration(after.slice(), names, { ...start, configuration: after })
     }
-    stages.push({ configuration, messages, cause, sent: bits.lists[edges.sent(edge)].map(envelopeOf), after })
+    stages.push({ configuration, messages, cause, sent: bits.lists[edges.sentListId(edge)].map(envelopeOf), after })
   }
   return { start, stages }
 }

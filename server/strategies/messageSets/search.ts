@@ -38,13 +38,13 @@ const statesPerYield = 16
 
 /**
  * Expands message sets breadth-first, assuming that messages are dead until a step shows otherwise. When no state is
- * left, it updates the live messages and repeats the affected comparisons. It is done when that adds no state.
+ * left, updates the live messages and repeats the affected subsumption checks, until those add no state.
  */
 class SetSchedule implements Schedule {
   readonly kind = 'other'
   depth = 0
   #isDone = false
-  readonly #steps = this.#run()
+  readonly #searchLoop = this.#run()
 
   constructor(readonly expander: SetExpander) {}
 
@@ -54,12 +54,12 @@ class SetSchedule implements Schedule {
 
   get work(): number {
     const { search, store, edges, messages, task } = this.expander
-    const generated = 2 * edges.applied + 10 * edges.size + (store.comparisons + messages.visits) / 16
+    const generated = 2 * edges.appliedCount + 10 * edges.size + (store.comparisonCount + messages.visitCount) / 16
     return task.earlierWork + workOf({ generated, localSteps: search.model.localStates.computed })
   }
 
   advance(): void {
-    this.#steps.next()
+    this.#searchLoop.next()
   }
 
   *#run(): Generator<void, void> {

@@ -16,7 +16,7 @@ import {
 } from '../../engine/semantics/index.js'
 import { SetEdges, SetSymmetry } from './edges.js'
 import { LiveMessages } from './liveMessages.js'
-import { activeReaction, emptySet, MessageBits, noReaction } from './messageBits.js'
+import { activeReaction, emptyMessageSet, MessageBits, noReaction } from './messageBits.js'
 import { type NodeMove, NodeMoves, withoutPartition } from './nodeMoves.js'
 import { realRun, stagesTo } from './realRun.js'
 import { hasBit, IntRows, lowestBit } from './rows.js'
@@ -24,8 +24,8 @@ import { SetJudge } from './setJudge.js'
 import type { SetStore } from './setStore.js'
 import type { SetTask } from './task.js'
 
-/** A configuration is `entered` once it is checked and has its repeated messages, `expanded` once it has edges. */
-const phase = { new: 0, entered: 1, expanded: 2 } as const
+/** `entered`: a configuration's properties are checked and its resent messages known. `expanded`: it has edges. */
+const configurationPhase = { new: 0, entered: 1, expanded: 2 } as const
 const outside = -1
 
 /** Expands states whose network is a set of messages. Each step between configurations is computed only once. */
@@ -37,17 +37,17 @@ export class SetExpander implements Expander {
   readonly #moves: NodeMoves
   readonly #bits: MessageBits
   readonly #judge: SetJudge
-  /** The configurations after steps. For each, `#targets` has its representative plus 1 or `outside`, and the renaming. */
-  readonly #reached: TupleTree
-  readonly #targets = new IntRows(2)
+  /** Configurations before symmetry reduction. `#canonicalIds` gives each its canonical id + 1, or `outside`. */
+  readonly #rawVectors: TupleTree
+  readonly #canonicalIds = new IntRows(2)
   readonly #phases = new IntRows()
-  /** By configuration: the messages whose edges are known. */
-  readonly #tried = new IntRows()
-  readonly #runs = new Map<string, ShownRun>()
-  readonly #set = emptySet()
-  readonly #successor = emptySet()
+  /** For each configuration: the set of messages whose deliveries already have edges. */
+  readonly #triedMessages = new IntRows()
+  readonly #runsByProperty = new Map<string, ShownRun>()
+  readonly #currentSet = emptyMessageSet()
+  readonly #successorSet = emptyMessageSet()
   readonly #locals: Int32Array
-  readonly #empty: Int32Array
+  readonly #emptyNetwork: Int32Array
 
   constructor(
     readonly search: Search,
@@ -61,29 +61,30 @@ export class SetExpander implements Expander {
     this.edges = new SetEdges(store.configurations, this.#bits, symmetry && new SetSymmetry(symmetry, this.#bits))
     this.messages = new LiveMessages(this.edges)
     this.#judge = new SetJudge(search, task)
-    this.#reached = new TupleTree(model.width)
+    this.#rawVectors = new TupleTree(model.width)
     this.#locals = new Int32Array(model.width)
-    this.#empty = new Int32Array(model.nodes.length)
+    this.#emptyNetwork = new Int32Array(model.nodes.length)
   }
 
   get bytes(): number {
-    const tables = [this.edges, this.messages, this.#bits, this.#reached, this.#targets, this.#phases, this.#tried]
+    const rows = [this.#canonicalIds, this.#phases, this.#triedMessages]
+    const tables = [this.edges, this.messages, this.#bits, this.#rawVectors, ...rows]
     return tables.reduce((sum, { bytes }) => sum + bytes, this.symmetry?.bytes ?? 0)
   }
 
   begin(): void {
     const { search, store } = this
-    // From here on, the border identifies configurations by their numbers in `#reached`.
+    // From here on, `search.border` identifies configurations by their ids in `#rawVectors`.
     search.border.forget()
-    for (const { property } of search.findings) this.#judge.skip(property)
+    for (const { property } of search.findings) this.#judge.stopChecking(property)
     for (const [state, { configuration: given, network }] of store.starts.entries()) {
       const locals = withoutPartition(search.model, given)
       const configuration = store.configuration(state)
       const sent = [...network].flatMap((mailbox) => envelopesIn(search.model, mailbox))
-      this.#enter({ configuration, locals, network: this.#empty }, state, 0)
-      this.edges.start(configuration, this.#bits.listOf(sent), this.#set)
-      this.messages.note(configuration, this.#set)
-      store.sets.write(state, this.#set, this.#bits.width)
+      this.#enterConfiguration({ configuration, locals, network: this.#emptyNetwork }, state, 0)
+      this.edges.computeInitialSet(configuration, this.#bits.listIdOf(sent), this.#currentSet)
+      this.messages.addPossibleMessages(configuration, this.#currentSet)
+      store.sets.write(state, this.#currentSet, this.#bits.width)
     }
   }
 
@@ -99,16 +100,16 @@ export class SetExpander implements Expander {
     const { search, store, edges, messages } = this
     if (!store.isKept(state)) return
     const configuration = store.configuration(state)
-    const [set, successor] = [this.#set, this.#successor]
+    const [set, successor] = [this.#currentSet, this.#successorSet]
     store.sets.read(state, set, this.#bits.width)
     if (!isRevisit) this.#addEdges(state, configuration)
-    for (let edge = edges.first(configuration); edge && !search.stopped; edge = edges.next(edge)) {
-      const cause = edges.cause(edge)
+    for (let edge = edges.firstEdgeOf(configuration); edge && !search.stopped; edge = edges.nextEdge(edge)) {
+      const cause = edges.deliveredBit(edge)
       const target = edges.target(edge)
-      if ((cause >= 0 && !hasBit(set, cause)) || (isRevisit && !messages.isRevived(target))) continue
+      if ((cause >= 0 && !hasBit(set, cause)) || (isRevisit && !messages.hasNewlyLiveMessage(target))) continue
       search.generated++
-      edges.apply(edge, set, successor)
-      messages.note(target, successor)
+      edges.applyToSet(edge, set, successor)
+      messages.addPossibleMessages(target, successor)
       const { width } = this.#bits
       if (!store.covers(target, successor, messages.live, width) && search.hasRoom())
         store.sets.write(store.append(target, state, edge), successor, width)
@@ -116,55 +117,55 @@ export class SetExpander implements Expander {
   }
 
   runTo(finding: Finding): ShownRun {
-    return this.#runs.get(finding.property) ?? runOf(this.search, [this.store.starts[finding.state]], finding)
+    return this.#runsByProperty.get(finding.property) ?? runOf(this.search, [this.store.starts[finding.state]], finding)
   }
 
   #addEdges(state: number, configuration: number): void {
     const [bits, locals] = [this.#bits, this.#locals]
     this.store.configurations.read(configuration, locals)
-    if (this.#phases.get(configuration) !== phase.expanded) {
-      this.#phases.set(configuration, 0, phase.expanded)
-      for (const move of this.#moves.own(locals)) {
+    if (this.#phases.get(configuration) !== configurationPhase.expanded) {
+      this.#phases.set(configuration, 0, configurationPhase.expanded)
+      for (const move of this.#moves.localMoves(locals)) {
         if (move.step?.observations) this.symmetry?.observers.verify(locals, move.step.observations)
         if (!areEqual(move.after, locals)) this.#addEdge(state, move, -1)
       }
     }
     const { width } = bits
-    const at = this.#tried.at(configuration, width)
-    const { words } = this.#tried
+    const at = this.#triedMessages.offsetOfRow(configuration, width)
+    const { words } = this.#triedMessages
     for (let i = 0; i < width; i++) {
-      for (let fresh = this.#set[i] & ~words[at + i]; fresh; fresh &= fresh - 1) {
+      for (let fresh = this.#currentSet[i] & ~words[at + i]; fresh; fresh &= fresh - 1) {
         const bit = lowestBit(fresh, i)
         const envelope = bits.envelopes[bit]
-        if (bits.reaction(locals, bit) !== activeReaction || bits.of(envelope) !== bit) continue
+        if (bits.reaction(locals, bit) !== activeReaction || bits.bitOf(envelope) !== bit) continue
         for (const move of this.#moves.deliveries(locals, envelope, bits.isCounted[bit])) {
           if (move.step?.observations) this.symmetry?.observers.verify(locals, move.step.observations)
           this.#addEdge(state, move, bit)
         }
       }
-      words[at + i] |= this.#set[i]
+      words[at + i] |= this.#currentSet[i]
     }
   }
 
   #addEdge(state: number, move: NodeMove, cause: number): void {
     const { search, store, edges } = this
     if (search.stopped) return
-    const reached = this.#reached.intern(move.after)
-    if (this.#targets.get(reached) === 0) this.#checkBound(reached, move)
-    if (this.#targets.get(reached) === outside) {
+    const reached = this.#rawVectors.intern(move.after)
+    if (this.#canonicalIds.get(reached) === 0) this.#checkWithin(reached, move)
+    if (this.#canonicalIds.get(reached) === outside) {
       search.outside++
       if (search.judge.judgesSteps)
-        search.border.judgeStep(this.#pair(this.#locals), move, this.#pair(move.after), false)
+        search.border.judgeStep(this.#asState(this.#locals), move, this.#asState(move.after), false)
       return
     }
     const source = store.configuration(state)
-    const target = this.#targets.get(reached) - 1
-    const renaming = this.#targets.get(reached, 1)
-    const list = this.#bits.listOf(move.step?.sent)
-    const sent = renaming ? edges.symmetry!.list(list, renaming) : list
+    const target = this.#canonicalIds.get(reached) - 1
+    const renaming = this.#canonicalIds.get(reached, 1)
+    const list = this.#bits.listIdOf(move.step?.sent)
+    const sent = renaming ? edges.symmetry!.renameList(list, renaming) : list
     const consumes = move.kind === ActionKind.deliver && this.#bits.isCounted[cause]
     const locals = this.#locals
-    const network = this.#empty
+    const network = this.#emptyNetwork
     const { node } = move
     edges.add(source, { target, cause, consumes, node, before: locals[node], after: move.after[node], sent, renaming })
     this.messages.noteChange(source)
@@ -173,59 +174,59 @@ export class SetExpander implements Expander {
       !(move.kind === ActionKind.timer && continuesStep(actionOf(search.model, move, locals[node])))
     ) {
       const after = { configuration: target, locals: move.after, network }
-      this.#judgeStep({ configuration: source, locals, network }, after, state, edges.size)
+      this.#checkStepProperties({ configuration: source, locals, network }, after, state, edges.size)
     }
-    if (this.#phases.get(target) !== phase.new) return
+    if (this.#phases.get(target) !== configurationPhase.new) return
     store.configurations.read(target, move.after)
-    this.#enter({ configuration: target, locals: move.after, network }, state, edges.size)
+    this.#enterConfiguration({ configuration: target, locals: move.after, network }, state, edges.size)
   }
 
-  #checkBound(reached: number, { after }: NodeMove): void {
+  #checkWithin(reached: number, { after }: NodeMove): void {
     const { model, border } = this.search
-    if (this.#judge.isInside(after, this.#empty)) {
-      const represented = this.edges.symmetry?.represent(this.#pair(after))
-      this.#targets.set(reached, 0, this.store.configurations.intern(represented?.configuration ?? after) + 1)
-      this.#targets.set(reached, 1, represented?.renaming ?? 0)
+    if (this.#judge.isInside(after, this.#emptyNetwork)) {
+      const represented = this.edges.symmetry?.canonicalise(this.#asState(after))
+      this.#canonicalIds.set(reached, 0, this.store.configurations.intern(represented?.configuration ?? after) + 1)
+      this.#canonicalIds.set(reached, 1, represented?.renaming ?? 0)
     } else {
       const properties = this.symmetry?.properties
-      properties?.compareOne(properties.indexOf(model.protocol.within), this.#pair(after))
-      border.judge(this.#pair(after), reached)
-      this.#targets.set(reached, 0, outside)
+      properties?.compareOne(properties.indexOf(model.protocol.within), this.#asState(after))
+      border.judge(this.#asState(after), reached)
+      this.#canonicalIds.set(reached, 0, outside)
     }
   }
 
-  /** Checks a new configuration, reached by an edge from a state, and finds its repeated messages. */
-  #enter(entered: StateVectors, state: number, edge: number): void {
+  /** Evaluates the properties in a new configuration, and finds the messages that it can resend forever. */
+  #enterConfiguration(entered: StateVectors, state: number, edge: number): void {
     const { configuration, locals } = entered
     const { symmetry, search } = this
-    this.#phases.set(configuration, 0, phase.entered)
-    symmetry?.properties.compare(configuration, this.#pair(locals))
-    for (const name of this.#judge.decided('state', entered, entered)) this.#confirm(name, state, edge)
+    this.#phases.set(configuration, 0, configurationPhase.entered)
+    symmetry?.properties.compare(configuration, this.#asState(locals))
+    for (const name of this.#judge.settledBy('state', entered, entered)) this.#confirmFinding(name, state, edge)
     // This stuttering step stands for all steps that change no node, such as losses and ignored messages.
-    if (search.judge.judgesSteps) this.#judgeStep(entered, entered, state, edge)
+    if (search.judge.judgesSteps) this.#checkStepProperties(entered, entered, state, edge)
     if (search.stopped) return
-    symmetry?.equivariance.verify(locals, this.#empty)
+    symmetry?.equivariance.verify(locals, this.#emptyNetwork)
     let repeated = noReaction
-    for (const { after, step } of this.#moves.own(locals))
-      if (areEqual(after, locals)) repeated = this.#bits.joined(repeated, this.#bits.listOf(step?.sent))
-    this.edges.setRepeated(configuration, repeated)
+    for (const { after, step } of this.#moves.localMoves(locals))
+      if (areEqual(after, locals)) repeated = this.#bits.concatenateLists(repeated, this.#bits.listIdOf(step?.sent))
+    this.edges.setRepeatedMessages(configuration, repeated)
     if (this.#moves.hasReadMessages) throw new ProtocolError('The condition of an input reads `messages`.')
   }
 
-  #judgeStep(before: StateVectors, after: StateVectors, state: number, edge: number): void {
+  #checkStepProperties(before: StateVectors, after: StateVectors, state: number, edge: number): void {
     const unread = { kind: ActionKind.heal, a: 0, b: 0 }
-    this.symmetry?.properties.compareStep(this.#pair(before.locals), unread, this.#pair(after.locals))
-    for (const name of this.#judge.decided('step', before, after)) this.#confirm(name, state, edge)
+    this.symmetry?.properties.compareStep(this.#asState(before.locals), unread, this.#asState(after.locals))
+    for (const name of this.#judge.settledBy('step', before, after)) this.#confirmFinding(name, state, edge)
   }
 
-  /** Accepts a finding if the declared network has a run to it. @throws Restart if that run needs extra copies */
-  #confirm(property: string, state: number, edge: number): void {
+  /** Reports a violation or witness if a real run reaches it. @throws Restart to count more messages' copies */
+  #confirmFinding(property: string, state: number, edge: number): void {
     const { search, store, task } = this
     const { run, overused } = realRun(search, this.#moves, property, stagesTo(store, this.edges, state, edge))
     if (run) {
-      this.#runs.set(property, run)
+      this.#runsByProperty.set(property, run)
       search.findings.push({ property, state, ...(run.finding.last && { last: run.finding.last }) })
-      this.#judge.decide(property)
+      this.#judge.markSettled(property)
     } else if (overused.every((type) => task.counted.has(type))) this.#judge.abandon(property)
     else {
       for (const type of overused) task.counted.add(type)
@@ -234,7 +235,7 @@ export class SetExpander implements Expander {
     }
   }
 
-  #pair(configuration: Int32Array): VectorPair {
-    return { configuration, network: this.#empty }
+  #asState(configuration: Int32Array): VectorPair {
+    return { configuration, network: this.#emptyNetwork }
   }
 }

@@ -22,15 +22,15 @@ class ViewsWithoutHeldMessages extends Views {
 }
 
 /**
- * Checks configurations, and the steps between them. It abandons a property that reads the messages in flight or the
- * action of a step, because the search knows neither the real network nor all actions.
+ * Evaluates properties on configurations and on the steps between them. A property that reads the messages in flight or
+ * the action of a step is abandoned, because the search knows neither the real network nor all actions.
  */
 export class SetJudge {
-  #tests: readonly PropertyTest[]
-  readonly #closed = new Set<string>()
+  #openPropertyTests: readonly PropertyTest[]
+  readonly #finishedProperties = new Set<string>()
   readonly #views: Views
   readonly #within: StateFunction<boolean> | undefined
-  readonly #isCertainCut: ((state: object) => boolean) | undefined
+  readonly #isExcludedWithAnyMessages: ((state: object) => boolean) | undefined
 
   constructor(
     readonly search: Search,
@@ -40,33 +40,33 @@ export class SetJudge {
     this.#views = new ViewsWithoutHeldMessages(model)
     this.#within = task.within && new StateFunction(this.#views, task.within, truthOf)
     const declared = unprepared(model.protocol).within
-    this.#isCertainCut = declared && excludesWithAnyMessages(declared)
-    this.#tests = propertiesOf(model.protocol).flatMap(([name, property]) => {
+    this.#isExcludedWithAnyMessages = declared && excludesWithAnyMessages(declared)
+    this.#openPropertyTests = propertiesOf(model.protocol).flatMap(([name, property]) => {
       const { decidedBy } = property
       if (decidedBy === 'path') return []
       const of = decidedBy === 'observations' ? 'state' : decidedBy
-      return { name, of, decides: testOf(model, this.#views, name, property) }
+      return { name, of, decides: propertyTest(model, this.#views, name, property) }
     })
   }
 
-  /** Whether `within` admits a configuration with an empty network. If so, sets admit it with any messages. */
+  /** Whether `within` admits a configuration with an empty network. If so, any message set is admitted with it. */
   isInside(locals: Int32Array, empty: Int32Array): boolean {
     const within = this.#within
     this.#views.forget()
     if (!within || evaluate('within', () => within.at(locals, empty))) return true
-    if (this.#views.networkRead && !this.#isCertainCut?.(this.#views.of(locals, empty)))
+    if (this.#views.networkRead && !this.#isExcludedWithAnyMessages?.(this.#views.of(locals, empty)))
       this.task.mayHaveMissedStates = true
     return false
   }
 
   isOpen(name: string): boolean {
-    return !this.#closed.has(name)
+    return !this.#finishedProperties.has(name)
   }
 
-  /** Names of the open properties that are decided by a step, by the state after it, or by a deadlock there. */
-  decided(by: PropertyTest['of'], before: StateVectors, after: StateVectors): string[] {
+  /** Names of the unresolved properties that a step, the state after it, or a deadlock violates or witnesses. */
+  settledBy(by: PropertyTest['of'], before: StateVectors, after: StateVectors): string[] {
     const found: string[] = []
-    for (const { name, of, decides } of this.#tests) {
+    for (const { name, of, decides } of this.#openPropertyTests) {
       if (of !== by) continue
       this.#views.forget()
       const isDecided = decides(before, after)
@@ -78,22 +78,22 @@ export class SetJudge {
 
   abandon(name: string): void {
     this.task.abandoned.add(name)
-    this.decide(name)
+    this.markSettled(name)
   }
 
-  decide(name: string): void {
-    this.skip(name)
+  markSettled(name: string): void {
+    this.stopChecking(name)
     this.search.judge.decide([name])
     this.search.stopIfDecided()
   }
 
-  skip(name: string): void {
-    this.#closed.add(name)
-    this.#tests = this.#tests.filter((test) => test.name !== name)
+  stopChecking(name: string): void {
+    this.#finishedProperties.add(name)
+    this.#openPropertyTests = this.#openPropertyTests.filter((test) => test.name !== name)
   }
 }
 
-function testOf(model: Model, views: Views, name: string, property: KnownProperty): PropertyTest['decides'] {
+function propertyTest(model: Model, views: Views, name: string, property: KnownProperty): PropertyTest['decides'] {
   if (property.kind === 'noDeadlock') return () => true
   if (property.decidedBy === 'state' || property.kind === 'quiescent') {
     const predicate = new StateFunction(views, property.predicate, truthOf)

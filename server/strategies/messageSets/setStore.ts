@@ -5,7 +5,7 @@ import { copyOf, emptyMailbox, type Model, type VectorPair } from '../../engine/
 import { withoutPartition } from './nodeMoves.js'
 import { IntRows } from './rows.js'
 
-/** `next`: the next kept state of the same configuration plus 1, or {@link covered}. */
+/** Columns of a state's row. `next` is the id + 1 of the configuration's next state, or {@link covered}. */
 const column = { configuration: 0, predecessor: 1, edge: 2, next: 3 } as const
 const covered = -1
 
@@ -20,39 +20,37 @@ export class SetStore implements StateStore {
   readonly mayMiss = false
   readonly fingerprintBytes = 0
   readonly configurations: TupleTree
-  /** The real initial states, which have the first numbers. */
+  /** The initial states with their real networks. They have the lowest state ids. */
   readonly starts: VectorPair[] = []
   readonly sets = new IntRows()
   size = 0
-  /** Number of comparisons of two sets. */
-  comparisons = 0
-  readonly #states = new IntRows(4)
-  /** By configuration: the first state of its list, plus 1. */
-  readonly #heads = new IntRows()
+  comparisonCount = 0
+  readonly #stateRows = new IntRows(4)
+  /** For each configuration: the id + 1 of the first state in its linked list of states. */
+  readonly #listHeadByConfiguration = new IntRows()
 
   constructor(readonly model: Model) {
     this.configurations = new TupleTree(model.width)
   }
 
   get bytes(): number {
-    return this.configurations.bytes + this.sets.bytes + this.#states.bytes + this.#heads.bytes
+    return this.configurations.bytes + this.sets.bytes + this.#stateRows.bytes + this.#listHeadByConfiguration.bytes
   }
 
   configuration(state: number): number {
-    return this.#states.get(state, column.configuration)
+    return this.#stateRows.get(state, column.configuration)
   }
 
   predecessor(state: number): number {
-    return this.#states.get(state, column.predecessor)
+    return this.#stateRows.get(state, column.predecessor)
   }
 
-  /** The edge by which a state was reached. */
-  edge(state: number): number {
-    return this.#states.get(state, column.edge)
+  incomingEdge(state: number): number {
+    return this.#stateRows.get(state, column.edge)
   }
 
   isKept(state: number): boolean {
-    return this.#states.get(state, column.next) !== covered
+    return this.#stateRows.get(state, column.next) !== covered
   }
 
   numberOf(): number {
@@ -69,23 +67,23 @@ export class SetStore implements StateStore {
     this.append(this.configurations.intern(withoutPartition(this.model, state.configuration)), -1, 0)
   }
 
-  /** Adds a state, whose set the caller writes. @returns its number */
+  /** Adds a state. The caller must write its message set to {@link sets}. @returns the state's id */
   append(configuration: number, predecessor: number, edge: number): number {
     const state = this.size++
-    this.#states.set(state, column.configuration, configuration)
-    this.#states.set(state, column.predecessor, predecessor)
-    this.#states.set(state, column.edge, edge)
-    this.#states.set(state, column.next, this.#heads.get(configuration))
-    this.#heads.set(configuration, 0, state + 1)
+    this.#stateRows.set(state, column.configuration, configuration)
+    this.#stateRows.set(state, column.predecessor, predecessor)
+    this.#stateRows.set(state, column.edge, edge)
+    this.#stateRows.set(state, column.next, this.#listHeadByConfiguration.get(configuration))
+    this.#listHeadByConfiguration.set(configuration, 0, state + 1)
     return state
   }
 
   /** Whether a stored state has all live messages of a set. Drops states whose live messages are a strict subset. */
   covers(configuration: number, set: Int32Array, live: IntRows, width: number): boolean {
-    const mask = live.at(configuration, width)
+    const mask = live.offsetOfRow(configuration, width)
     let previous = -1
-    for (let state = this.#heads.get(configuration) - 1; state >= 0;) {
-      const at = this.sets.at(state, width)
+    for (let state = this.#listHeadByConfiguration.get(configuration) - 1; state >= 0;) {
+      const at = this.sets.offsetOfRow(state, width)
       const { words } = this.sets
       let lacked = 0
       let extra = 0
@@ -94,22 +92,22 @@ export class SetStore implements StateStore {
         lacked |= different & set[i]
         extra |= different & ~set[i]
       }
-      this.comparisons++
+      this.comparisonCount++
       if (!lacked) return true
-      const next = this.#states.get(state, column.next)
+      const next = this.#stateRows.get(state, column.next)
       // An initial state stays, because no step would bring it back if one of its messages turns out to be live.
       if (extra || state < this.starts.length) previous = state
       else {
-        this.#states.set(state, column.next, covered)
-        if (previous < 0) this.#heads.set(configuration, 0, next)
-        else this.#states.set(previous, column.next, next)
+        this.#stateRows.set(state, column.next, covered)
+        if (previous < 0) this.#listHeadByConfiguration.set(configuration, 0, next)
+        else this.#stateRows.set(previous, column.next, next)
       }
       state = next - 1
     }
     return false
   }
 
-  /** Sets are compared bit by bit, so they stay in memory. */
+  /** Does nothing: message sets are compared bit by bit, so they must stay in memory. */
   *compact(): Generator<number, void> {}
 
   spill(): void {}

@@ -1,16 +1,16 @@
-/** The settings of `growing` that a check tries in turn for counters that it has seen rising. */
+/** Candidate settings of `growing`, which a check tries in turn when it has seen counters rise without bound. */
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { RisingCounters } from '../../engine/search/growth/growthFindings.js'
 import { mayIgnoreDeadLetters } from '../../engine/search/reductions/dropping.js'
 import type { Counters } from '../../engine/semantics/index.js'
 import type { GrowingRefused } from './shiftInvariance.js'
 
-/** Gaps between counters of at least this width are treated alike. It doubles whenever a search is inconclusive. */
+/** Gaps between counters at or above a threshold are treated alike. It doubles after each inconclusive search. */
 const gapWidths = { first: 4, last: 32 }
 
 export class CounterGuesses {
-  #keys: readonly string[]
-  #width = gapWidths.first
+  #counterKeys: readonly string[]
+  #minWideGap = gapWidths.first
   #ignoresDeadLetters: boolean
   /** The remaining candidates for `period` and `countsFromZero`, the current one first. */
   readonly #candidates: Omit<Counters, 'keys'>[]
@@ -20,7 +20,7 @@ export class CounterGuesses {
     readonly counters: RisingCounters,
   ) {
     const { keys, hasZero } = counters
-    this.#keys = keys
+    this.#counterKeys = keys
     this.#ignoresDeadLetters = mayIgnoreDeadLetters(protocol)
     const zeros = hasZero ? [true, false] : [false]
     // A leader may rotate among the nodes of a role.
@@ -34,11 +34,11 @@ export class CounterGuesses {
   }
 
   /** The current guess, as a fresh object, because the search writes into it. */
-  next(): Counters {
-    const gaps = { width: this.#width, hasCut: false }
+  current(): Counters {
+    const gaps = { width: this.#minWideGap, hasCut: false }
     const ignoresDeadLetters = this.#ignoresDeadLetters
     return {
-      keys: this.#keys,
+      keys: this.#counterKeys,
       ...this.#candidates[0],
       gaps,
       ignoresDeadLetters,
@@ -47,9 +47,9 @@ export class CounterGuesses {
   }
 
   /** Doubles the gap width. @returns `false` if that exceeds the maximum */
-  widen(): boolean {
-    this.#width *= 2
-    return this.#width <= gapWidths.last
+  doubleGapWidth(): boolean {
+    this.#minWideGap *= 2
+    return this.#minWideGap <= gapWidths.last
   }
 
   /** Stops ignoring dead letters. @returns `false` if they were already kept */
@@ -59,17 +59,17 @@ export class CounterGuesses {
     return wereIgnored
   }
 
-  /** Adjusts the guess to a refusal, say by adding keys that counters are copied to. @returns whether it could */
+  /** Adapts the guess after a `GrowingRefused`, say by adding keys that hold copies. @returns whether to retry */
   adjustTo({ copiedTo = [], isAboutGap = false, needsDeadLetters }: GrowingRefused['facts']): boolean {
     if (needsDeadLetters) return this.keepDeadLetters()
-    const more = copiedTo.filter((key) => !this.#keys.includes(key))
-    this.#keys = [...this.#keys, ...more].sort()
-    return more.length > 0 || (isAboutGap && this.widen())
+    const more = copiedTo.filter((key) => !this.#counterKeys.includes(key))
+    this.#counterKeys = [...this.#counterKeys, ...more].sort()
+    return more.length > 0 || (isAboutGap && this.doubleGapWidth())
   }
 
   /** Moves on to the next candidate. @returns `false` if none is left */
-  reject(): boolean {
-    this.#width = gapWidths.first
+  tryNextCandidate(): boolean {
+    this.#minWideGap = gapWidths.first
     this.#candidates.shift()
     return this.#candidates.length > 0
   }

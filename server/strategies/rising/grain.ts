@@ -38,14 +38,14 @@ import { LinearPiece } from './linearPiece.js'
 import { inBatches, ProbeSites } from './probeSites.js'
 import { statesOnGrain } from './relativeReduction.js'
 
-/** Maximum runs of the author's code for steps, and again for properties, in one pass over the states. */
+/** Maximum runs of the user's code in one pass over the states. Steps and properties have separate passes. */
 const maxTries = 100_000
 /**
  * How many offsets are tried within the common divisor of the time constants (the grain): this many evenly spaced ones,
  * and this many that numbers in the code suggest.
  */
 const maxOffsets = 12
-/** States are visited in strides of this prime, so that the tries reach all depths. */
+/** States are visited in strides of this prime, so that a limited number of probes samples all depths. */
 const scatterStride = 1_000_003
 
 /** Numbers that depend on time: times themselves, or the durations that machines keep under one key. */
@@ -63,9 +63,9 @@ export class TimeGrain {
   readonly #views: Views
   /** Quantities by the key that holds the duration; the empty key stands for times themselves. */
   readonly #quantities = new Map<string, TimeQuantity>()
-  readonly #offsets = new Map<number, readonly number[]>()
+  readonly #offsetsByGrain = new Map<number, readonly number[]>()
   #numbersInCode: readonly number[] | undefined
-  #tries = 0
+  #probeRunCount = 0
 
   /**
    * @param properties names of the properties that are probed
@@ -81,38 +81,38 @@ export class TimeGrain {
     this.#addQuantity('', search.model.times!.parts, 1)
   }
 
-  /** Probes the states until it learns nothing new. Yields often. */
+  /** Probes the states until neither `ms` nor the set of known durations changes. Yields often. */
   *probe(): Generator<void, void> {
     // Stop once the common divisor of the time constants is 2 ms or less: that needs the finest tick anyway.
     for (let known = ''; known !== this.#progressKey && this.ms > 2;) {
       known = this.#progressKey
-      const starts = pure(() => this.#probeStarts())
+      const starts = pure(() => this.#probeInitialStates())
       const states = yield* statesOnGrain(this.search, starts, this.ms)
       const sites = new ProbeSites(this.#model, this.properties)
       const settled = new Set<string>()
-      yield* this.#visit(states, (state) =>
-        sites.newSteps(state, (local, cause) => this.#probeStep(sites, local, cause)),
+      yield* this.#probeStates(states, (state) =>
+        sites.forEachNewStep(state, (local, cause) => this.#probeStep(sites, local, cause)),
       )
-      if (sites.functions.length > 0) {
-        yield* this.#visit(states, (state) => this.#probeFunctions(sites, state, settled))
+      if (sites.stateFunctions.length > 0) {
+        yield* this.#probeStates(states, (state) => this.#probeFunctions(sites, state, settled))
       }
       if (sites.transitions.length > 0 || this.#observersSeeTime) {
-        yield* this.#visit(states, (state) => this.#probeTransitions(sites, state))
+        yield* this.#probeStates(states, (state) => this.#probeTransitions(sites, state))
       }
     }
   }
 
   /** Probes states until {@link maxTries} is used up. */
-  #visit(states: readonly number[], probe: (state: VectorPair) => void): Generator<void, void> {
-    this.#tries = 0
+  #probeStates(states: readonly number[], probe: (state: VectorPair) => void): Generator<void, void> {
+    this.#probeRunCount = 0
     return inBatches(states.keys(), (index) => {
-      if (this.#tries >= maxTries || this.ms <= 2) return false
-      probe(this.#stateAt(states[(index * scatterStride) % states.length]))
+      if (this.#probeRunCount >= maxTries || this.ms <= 2) return false
+      probe(this.#normalisedStateAt(states[(index * scatterStride) % states.length]))
       return true
     })
   }
 
-  /** Whether an observer starts with a time or duration, or has been shown one by a step. */
+  /** Whether an observer's initial state, or any event that steps pass to observers, holds a time or duration. */
   get #observersSeeTime(): boolean {
     const { observers, observations } = this.#model
     return [...this.#quantities.values()].some(
@@ -122,8 +122,8 @@ export class TimeGrain {
     )
   }
 
-  /** Reached local states, with times and durations erased. If a finer tick adds one, the tick was too coarse. */
-  outlines(): Set<string> {
+  /** The reached local states, with times and durations erased. If a finer tick adds any, this tick was too coarse. */
+  untimedStates(): Set<string> {
     const { localStates, values, nodes } = this.#model
     const erased = (value: unknown) =>
       [...this.#quantities.values()].reduce((rest, { parts }) => parts.numbers.moved(rest, (number) => -number), value)
@@ -148,8 +148,8 @@ export class TimeGrain {
     this.#quantities.set(key, { parts, rate, steps: new DisplacedSteps(this.#model, parts.numbers) })
   }
 
-  /** A state in the normal form in which the search compared it. Valid until the next call. */
-  #stateAt(number: number): VectorPair {
+  /** Loads a state in the normal form that the search uses to detect duplicates. Valid until the next call. */
+  #normalisedStateAt(number: number): VectorPair {
     const { search } = this
     const normal = search.store instanceof TableStore ? search.store.normal : undefined
     search.load(number)
@@ -166,23 +166,23 @@ export class TimeGrain {
     return this.#areOnGrain(this.#model.times!.parts.ofState(state))
   }
 
-  #refineBy(constants: readonly number[]): void {
+  #refineGrainBy(constants: readonly number[]): void {
     for (const constant of constants) {
       this.ms = Number.isInteger(constant) ? greatestCommonDivisor(this.ms, Math.abs(constant)) : 1
     }
   }
 
   /** Probes the nodes' first steps. @returns the initial states whose clocks differ by multiples of `this.ms` */
-  #probeStarts(): number[] {
+  #probeInitialStates(): number[] {
     const { times, localStates, nodes, clock } = this.#model
     const { states } = this.search
     const starts: number[] = []
     for (let number = 0; number < states.size && states.predecessor(number) < 0; number++) {
-      const state = this.#stateAt(number)
+      const state = this.#normalisedStateAt(number)
       const lists = nodes.map((_, node) => localStates.all[state.configuration[node]].timerList)
       if (number > 0 && !this.#areOnGrain(lists.map((list) => list.clock / 1000))) continue
       const exact = lists.flatMap(({ timers }) => timers).filter(({ left }) => left!.turn !== undefined)
-      this.#refineBy([...times!.parts.ofState(state), ...exact.map(({ left }) => left!.latest * clock!.tick)])
+      this.#refineGrainBy([...times!.parts.ofState(state), ...exact.map(({ left }) => left!.latest * clock!.tick)])
       starts.push(number)
     }
     return starts
@@ -194,9 +194,9 @@ export class TimeGrain {
     const times = this.#quantities.get('')!
     if (!this.#areOnGrain(seen(times))) return
     const outcomes = times.steps.take(local, cause)
-    if (outcomes) this.#refineBy(times.parts.numbers.in(times.steps.run(local, cause)))
+    if (outcomes) this.#refineGrainBy(times.parts.numbers.in(times.steps.run(local, cause)))
     for (const { turned, timersSet } of outcomes ?? []) {
-      this.#refineBy([turned / 1000, ...timersSet.flatMap(({ delay }) => endsOf(delay))])
+      this.#refineGrainBy([turned / 1000, ...timersSet.flatMap(({ delay }) => delayBoundsMs(delay))])
     }
     for (const { piece, steps, by } of this.#probeShifts(seen, ({ steps }, by) => steps.run(local, cause, by))) {
       this.isStrict ||=
@@ -204,7 +204,7 @@ export class TimeGrain {
     }
   }
 
-  /** @param settled configurations in which no function has read the network */
+  /** @param settled configurations already probed, which need no repeat because no function read the network */
   #probeFunctions(sites: ProbeSites, state: VectorPair, settled: Set<string>): void {
     const configuration = state.configuration.join()
     if (settled.has(configuration)) return
@@ -215,7 +215,7 @@ export class TimeGrain {
       ({ parts }) => parts.ofState(state),
       ({ parts }, by) => {
         const moved = displacedView(view, parts.numbers, by) as never
-        return sites.functions.map(([name, of]) => sites.outcomeOf(name, () => of(moved)))
+        return sites.stateFunctions.map(([name, of]) => sites.outcomeOf(name, () => of(moved)))
       },
     )
     if (!this.#views.networkRead) settled.add(configuration)
@@ -252,7 +252,7 @@ export class TimeGrain {
     for (const [index, observer] of observers.all.entries()) {
       const state = configuration[observers.first + index]
       if (!this.properties.includes(observer.property)) continue
-      this.#refineBy(times!.parts.ofObserver(index, observers.after(index, state, observations)))
+      this.#refineGrainBy(times!.parts.ofObserver(index, observers.after(index, state, observations)))
       const moves = this.#probeShifts(
         ({ parts }) => [...parts.ofObserver(index, state), ...parts.ofObserved(observations)],
         ({ parts }, by) => {
@@ -272,9 +272,9 @@ export class TimeGrain {
   /**
    * Shifts each number that some code sees by up to `this.ms`. If the code's behaviour changes on the way, it compares
    * with a constant, and `this.ms` is reduced to a divisor of that constant.
-   * @param seen numbers of a quantity that the code sees
-   * @param run result of the code with moved numbers
-   * @returns the moves without a threshold
+   * @param seen returns the times or durations that the code can read
+   * @param run runs the code with shifted numbers
+   * @returns the shifts during which the code's behaviour did not change
    */
   #probeShifts(seen: (of: TimeQuantity) => readonly number[], run: (of: TimeQuantity, by: Displacement) => unknown) {
     const whole = []
@@ -283,10 +283,10 @@ export class TimeGrain {
         if (this.ms <= 2) return []
         const by = (later: number) => (other: number) => (other === number ? later * quantity.rate : 0)
         const piece = new LinearPiece((later) => {
-          this.#tries++
+          this.#probeRunCount++
           return run(quantity, by(later))
         })
-        const end = piece.endAmong(this.#offsetsInGrain())
+        const end = piece.lastLinearOffset(this.#offsetsInGrain())
         // Clocks show whole milliseconds, so `<= 24` equals `< 25`. Take the constant that gives the larger common
         // divisor.
         if (end) this.ms = Math.max(greatestCommonDivisor(this.ms, end), greatestCommonDivisor(this.ms, end + 1))
@@ -301,12 +301,12 @@ export class TimeGrain {
 
   /** Whether the code behaves differently at offset 0 or `this.ms` than in between, as a strict comparison does. */
   #isStrictAtEnds(piece: LinearPiece): boolean {
-    return !piece.has(0) || !piece.has(this.ms)
+    return !piece.isLinearAt(0) || !piece.isLinearAt(this.ms)
   }
 
-  /** Tracks as a duration each number that varies with a time but is not one, because later code may compare it. */
+  /** Tracks each non-time number that varies with a time as a duration, because later code may compare it. */
   #noteDurations(piece: LinearPiece): void {
-    for (const { key, value, slope } of piece.changing()) {
+    for (const { key, value, slope } of piece.varyingNumbers()) {
       if (isTime(value) || this.#quantities.has(key)) continue
       const numbers = new MovableNumbers((number) => !isTime(number), 0, new Set([key]))
       this.#addQuantity(key, new MovedParts(this.#model, numbers, false), Math.abs(slope))
@@ -316,7 +316,7 @@ export class TimeGrain {
   /** The time offsets at which code is tried: at least 3 ms, and less than `this.ms`. */
   #offsetsInGrain(): readonly number[] {
     const { ms } = this
-    return getOrMake(this.#offsets, ms, () => {
+    return getOrMake(this.#offsetsByGrain, ms, () => {
       const even = Array.from({ length: maxOffsets }, (_, index) => Math.ceil(((index + 1) * (ms - 1)) / maxOffsets))
       const all = new Set([...even, ...(ms > maxOffsets ? this.#offsetsFromCode() : [])])
       return [...all].filter((offset) => offset > 2 && offset < ms).sort((a, b) => a - b)
@@ -332,8 +332,8 @@ export class TimeGrain {
   }
 }
 
-/** Milliseconds in a delay from XState. The delays that a protocol declares are known without probing. */
-function endsOf(delay: number): number[] {
+/** The constants, in ms, in an XState delay. Delays that the protocol declares are already known, and give none. */
+function delayBoundsMs(delay: number): number[] {
   const range = computedRange(delay)
   return range ? [range.min, range.max].filter(Number.isFinite) : delay < firstRange ? [delay] : []
 }
@@ -343,7 +343,7 @@ function endsOf(delay: number): number[] {
  * clocks agree, only the steps of exact timers read them or set timers, and no property reads them.
  *
  * @param search a finished search of a model with clocks
- * @param properties names of the properties that count
+ * @param properties names of the properties to consider
  */
 export function readsOnTicksOnly(search: Search, properties: readonly string[]): boolean {
   const { model, successors } = search
@@ -358,7 +358,7 @@ export function readsOnTicksOnly(search: Search, properties: readonly string[]):
   for (let state = 0; state < search.states.size && !isBetween; state++) {
     search.load(state)
     pure(() => {
-      sites.newSteps(successors, (local, cause) => {
+      sites.forEachNewStep(successors, (local, cause) => {
         if (typeof cause === 'number') return
         const before = clockLooks()
         const outcomes = steps.take(local, cause)
@@ -371,7 +371,7 @@ export function readsOnTicksOnly(search: Search, properties: readonly string[]):
         return 0
       })
       const ofContexts = moves
-      for (const [name, of] of sites.functions) sites.outcomeOf(name, () => of(view as never))
+      for (const [name, of] of sites.stateFunctions) sites.outcomeOf(name, () => of(view as never))
       isBetween ||= moves > ofContexts
     })
   }

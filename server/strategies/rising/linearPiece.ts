@@ -7,7 +7,7 @@ import { opaqueName } from '../../common/util/instances.js'
 import { fieldsOf, keysIn } from '../../engine/confinement/index.js'
 import { entriesIn, itemsIn } from '../../engine/semantics/index.js'
 
-/** A plain value, split into its numbers and the rest. */
+/** A plain value, split into its numbers and a string (`shape`) that encodes everything else. */
 interface SplitValue {
   shape: string
   readonly numbers: number[]
@@ -20,48 +20,48 @@ const toleranceMs = 1e-3
 
 /** The linear piece of a function of time that begins at an offset of 1 ms. */
 export class LinearPiece {
-  readonly #first: SplitValue
-  readonly #second: SplitValue
+  readonly #resultAt1Ms: SplitValue
+  readonly #resultAt2Ms: SplitValue
 
   /** @param at result of the function when one time is moved `later` whole milliseconds forward */
   constructor(readonly at: (later: number) => unknown) {
-    this.#first = splitValue(at(1))
-    this.#second = splitValue(at(2))
+    this.#resultAt1Ms = splitValue(at(1))
+    this.#resultAt2Ms = splitValue(at(2))
   }
 
   /**
    * The last offset at which the function is still linear; `undefined` if it is linear at all of `offsets`.
    * @param offsets the offsets to try, ascending from 3
    */
-  endAmong(offsets: readonly number[]): number | undefined {
-    if (this.#second.shape !== this.#first.shape) return 1
-    const index = offsets.findIndex((offset) => !this.has(offset))
+  lastLinearOffset(offsets: readonly number[]): number | undefined {
+    if (this.#resultAt2Ms.shape !== this.#resultAt1Ms.shape) return 1
+    const index = offsets.findIndex((offset) => !this.isLinearAt(offset))
     if (index < 0) return undefined
     let [inside, outside] = [offsets[index - 1] ?? 2, offsets[index]]
     while (outside - inside > 1) {
       const middle = Math.floor((inside + outside) / 2)
-      if (this.has(middle)) inside = middle
+      if (this.isLinearAt(middle)) inside = middle
       else outside = middle
     }
     return inside
   }
 
-  /** Numbers that change along the piece: their keys, their values at its beginning, and their change in 1 ms. */
-  *changing(): Iterable<{ readonly key: string; readonly value: number; readonly slope: number }> {
-    const { numbers, keys } = this.#first
+  /** The numbers in the result that vary with the offset: their keys, their values at 1 ms, and their slopes per ms. */
+  *varyingNumbers(): Iterable<{ readonly key: string; readonly value: number; readonly slope: number }> {
+    const { numbers, keys } = this.#resultAt1Ms
     for (const [index, value] of numbers.entries()) {
-      const slope = this.#second.numbers[index] - value
+      const slope = this.#resultAt2Ms.numbers[index] - value
       if (Math.abs(slope) > toleranceMs) yield { key: keys[index], value, slope }
     }
   }
 
-  /** Whether the function's result at this offset is still on the line. */
-  has(offset: number): boolean {
+  /** Whether the function's result at this offset equals the linear extrapolation from offsets 1 and 2. */
+  isLinearAt(offset: number): boolean {
     const { shape, numbers } = splitValue(this.at(offset))
     const isOnLine = (first: number, index: number) =>
-      Math.abs(first + (offset - 1) * (this.#second.numbers[index] - first) - numbers[index]) <=
+      Math.abs(first + (offset - 1) * (this.#resultAt2Ms.numbers[index] - first) - numbers[index]) <=
       (1 + offset) * toleranceMs
-    return shape === this.#first.shape && this.#first.numbers.every(isOnLine)
+    return shape === this.#resultAt1Ms.shape && this.#resultAt1Ms.numbers.every(isOnLine)
   }
 }
 

@@ -18,22 +18,22 @@ type StateFunction = (state: never) => unknown
 type StepFunction = (before: never, after: never, action: Action) => unknown
 type Named<T> = readonly [name: string, of: T]
 
-const recentPairs = 1 << 13
+const recentCacheSize = 1 << 13
 
 export class ProbeSites {
-  /** `within`, the conditions of inputs, and the functions that properties have of a state. */
-  readonly functions: readonly Named<StateFunction>[]
+  /** The user's functions of one state: `within`, the conditions of inputs, and those in properties. */
+  readonly stateFunctions: readonly Named<StateFunction>[]
   /** Predicates of `step` properties. */
   readonly transitions: readonly Named<StepFunction>[]
   /** The steps visited so far, keyed by the ids of the machine's state and of the step's trigger. */
-  readonly #known = new PairMemo()
-  /** Pairs of a local state and a mailbox whose steps were all visited. New pairs replace old ones. */
-  readonly #recent = new Int32Array(2 * recentPairs).fill(-1)
-  /** For each local state, an id of the part that its machine can see; see `#machineOf`. */
-  readonly #machines: number[] = []
-  readonly #texts = new NumberedTexts()
+  readonly #visitedSteps = new PairMemo()
+  /** A direct-mapped cache of the (local state, mailbox) pairs whose steps have all been visited. */
+  readonly #recentlyVisited = new Int32Array(2 * recentCacheSize).fill(-1)
+  /** Cache of `#machineStateIdOf`, indexed by local state. */
+  readonly #machineStateIds: number[] = []
+  readonly #textIds = new NumberedTexts()
 
-  /** @param names properties whose functions count. Default: all */
+  /** @param names the properties whose functions are probed. Default: all */
   constructor(
     readonly model: Model,
     names: readonly string[] = Object.keys(model.protocol.properties),
@@ -42,10 +42,10 @@ export class ProbeSites {
     const all = names.flatMap((name) =>
       instancesOf<Property<never>>(properties[name]).map((each) => [name, each] as const),
     )
-    this.functions = [
+    this.stateFunctions = [
       ...(within ? [['within', within as StateFunction] as const] : []),
       ...model.conditions.all.map(({ input, predicate }) => [model.inputs[input].event.type, predicate] as const),
-      ...all.flatMap(([name, property]) => functionsOf(property).map((of) => [name, of] as const)),
+      ...all.flatMap(([name, property]) => stateFunctionsOf(property).map((of) => [name, of] as const)),
     ]
     this.transitions = all.flatMap(([name, property]) =>
       property.kind === 'step' ? [[name, property.predicate] as const] : [],
@@ -53,23 +53,23 @@ export class ProbeSites {
   }
 
   /** Visits the steps that machines may take in a state, except those that an earlier call has visited. */
-  newSteps(state: VectorPair, visit: (local: number, cause: Cause) => void): void {
+  forEachNewStep(state: VectorPair, visit: (local: number, cause: Cause) => void): void {
     const { configuration, network } = state
     const { nodes, localStates } = this.model
     for (let node = 0; node < nodes.length; node++) {
       if (nodes[node].byzantine) continue
       const local = configuration[node]
-      const place = 2 * (mixPair(local, network[node]) & (recentPairs - 1))
-      if (this.#recent[place] === local && this.#recent[place + 1] === network[node]) continue
+      const place = 2 * (mixPair(local, network[node]) & (recentCacheSize - 1))
+      if (this.#recentlyVisited[place] === local && this.#recentlyVisited[place + 1] === network[node]) continue
       if (!localStates.all[local].up && !this.#mayStart(node, state)) continue
-      const machine = this.#machineOf(local)
+      const machine = this.#machineStateIdOf(local)
       this.#forEachTrigger(local, network[node], (cause, number) => {
-        if (this.#known.get(machine, number) >= 0) return
-        this.#known.add(machine, number, 0)
+        if (this.#visitedSteps.get(machine, number) >= 0) return
+        this.#visitedSteps.add(machine, number, 0)
         visit(local, cause)
       })
-      this.#recent[place] = local
-      this.#recent[place + 1] = network[node]
+      this.#recentlyVisited[place] = local
+      this.#recentlyVisited[place + 1] = network[node]
     }
   }
 
@@ -78,7 +78,7 @@ export class ProbeSites {
     return typeof cause === 'number' ? this.model.localStates.all[local].timers[cause].event : cause
   }
 
-  /** Calls one of the author's functions. An error counts as a value: the search may never check this state. */
+  /** Calls a user's function. An error is returned as a value, since the search may never reach the probed state. */
   outcomeOf(name: string, run: () => unknown): unknown {
     try {
       return evaluate(name, run, () => true)
@@ -122,25 +122,25 @@ export class ProbeSites {
     const isExact = protocol.timing.kind === 'synchronous'
     for (const [index, { to, held, left, event, id }] of timers.entries()) {
       if (to !== undefined || held !== undefined || (isExact && left!.earliest > 0)) continue
-      visit(index, -2 - inputs.length - this.#texts.of(`${id} ${values.of(event).name}`))
+      visit(index, -2 - inputs.length - this.#textIds.of(`${id} ${values.of(event).name}`))
     }
   }
 
   /** Id of the part of a local state that its machine can see: node, states, context, clock and input. */
-  #machineOf(local: number): number {
-    let number = this.#machines[local]
+  #machineStateIdOf(local: number): number {
+    let number = this.#machineStateIds[local]
     if (number === undefined) {
       const { node, chart, context, timerList, shape } = this.model.localStates.all[local]
       const { values } = this.model
       const states = chart && [statesText(chart._nodes), chart.status, values.of(beyondContext(chart)).name]
-      number = this.#texts.of(`${node} ${states} ${values.of(context).name} ${timerList.clock} ${shape.input}`)
-      this.#machines[local] = number
+      number = this.#textIds.of(`${node} ${states} ${values.of(context).name} ${timerList.clock} ${shape.input}`)
+      this.#machineStateIds[local] = number
     }
     return number
   }
 }
 
-function functionsOf(property: Property<never>): StateFunction[] {
+function stateFunctionsOf(property: Property<never>): StateFunction[] {
   const found: StateFunction[] = []
   if ('antecedent' in property) found.push(property.antecedent)
   if ('value' in property) found.push(property.value)

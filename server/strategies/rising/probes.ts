@@ -4,7 +4,7 @@ import { type Counters, coarsestTick } from '../../engine/semantics/index.js'
 import { readsOnTicksOnly, TimeGrain } from './grain.js'
 import { untakenBranchIn } from './untakenBranch.js'
 
-/** What a probe needs of the `SearchRunner`. */
+/** The members of `SearchRunner` that probing for time constants needs. */
 interface ProbeRunner {
   readonly search: Search
   complete(
@@ -32,7 +32,7 @@ export async function probeNumbers(
   const declared = coarsestTick(model.protocol, timing)
   const grain = new TimeGrain(search, open, knownGrain ?? (declared > 0 && declared % tick === 0 ? declared : tick))
   const cut = tick > 1 && (await probeGrain(runner, grain, speculate))
-  return { grain: cut ? 1 : grain.ms, isStrict: grain.isStrict, outlines: tick > 1 ? grain.outlines() : undefined }
+  return { grain: cut ? 1 : grain.ms, isStrict: grain.isStrict, outlines: tick > 1 ? grain.untimedStates() : undefined }
 }
 
 /** @returns whether the probe was cut short, by a limit or because the user's code hangs with other times */

@@ -8,8 +8,8 @@ import type { Search } from '../../engine/search/search.js'
 import { pairOf } from '../../engine/search/vectorPairs.js'
 import { actorOf, copyInto, copyOf, isSameState, Successors, type VectorPair } from '../../engine/semantics/index.js'
 
-/** Yields often. @returns the round in which the steps change or reach the goal; `undefined` if the loop persists */
-export function* lastRoundOf(
+/** Yields often. @returns the iteration in which the loop diverges or reaches the goal; `undefined` if none does */
+export function* roundInWhichLoopBreaks(
   search: Search,
   { property, instance, loop }: ViolatingLoop,
 ): Generator<void, number | undefined> {
@@ -18,7 +18,7 @@ export function* lastRoundOf(
   const [successors, goals] = [new Successors(model), new GoalTracker(search)]
   const goal = goals.all.find((each) => each.property === property && each.instance === instance)!
 
-  function after(state: VectorPair, { action, to }: LoopStep): VectorPair | undefined {
+  function stateAfter(state: VectorPair, { action, to }: LoopStep): VectorPair | undefined {
     const node = actorOf(model, action.kind, action.a)
     let next: VectorPair | undefined
     const successor = () => {
@@ -37,7 +37,7 @@ export function* lastRoundOf(
   for (let round = 1; round <= rounds; round++) {
     const states = [start]
     for (const step of loop) {
-      const next = unlessThrown(() => after(states.at(-1)!, step), ProtocolError)
+      const next = unlessThrown(() => stateAfter(states.at(-1)!, step), ProtocolError)
       if (!next) return round
       states.push(next)
       yield

@@ -14,7 +14,7 @@ import {
   type VectorPair,
 } from '../../engine/semantics/index.js'
 import { inBatches } from './probeSites.js'
-import { lastRoundOf } from './realLoop.js'
+import { roundInWhichLoopBreaks } from './realLoop.js'
 import { GrowingRefused, ShiftInvariance } from './shiftInvariance.js'
 
 export const relativeNumbers: SearchExtension = {
@@ -31,31 +31,31 @@ export const relativeNumbers: SearchExtension = {
  */
 class RelativeReduction implements Reduction, SuccessorSink {
   readonly shiftsNumbers = true
-  /** The expanded state, for comparing observers. */
-  readonly #before: VectorPair
+  /** A copy of the state being expanded, kept to test the observers for shift invariance. */
+  readonly #expandedState: VectorPair
   #sink: SuccessorSink | undefined
-  #known: ShiftInvariance | undefined
+  #cachedInvariance: ShiftInvariance | undefined
 
   constructor(
     readonly search: Search,
     readonly normal: NormalForms,
   ) {
-    this.#before = copyOf(search.successors)
+    this.#expandedState = copyOf(search.successors)
     // Double-run only a few steps to detect hidden state: `ShiftInvariance` repeats steps, and so detects it too.
     search.model.localStates.runs.twice = 500
   }
 
-  /** Created on demand: if the initial states decide all properties, nothing is assumed. */
+  /** Created lazily: if the initial states settle all properties, shift invariance need not be assumed or tested. */
   get #invariance(): ShiftInvariance {
-    this.#known ??= new ShiftInvariance(this.search.model, this.search.states)
-    return this.#known
+    this.#cachedInvariance ??= new ShiftInvariance(this.search.model, this.search.states)
+    return this.#cachedInvariance
   }
 
   verifyState(state: VectorPair, number: number): void {
-    if (this.search.model.observers.all.length > 0) copyInto(this.#before, state)
+    if (this.search.model.observers.all.length > 0) copyInto(this.#expandedState, state)
     this.normal.relative.gaps?.note(state)
     this.normal.load(state, number)
-    this.#invariance.compare(this.normal.loaded, this.normal.loadedConfiguration)
+    this.#invariance.compareState(this.normal.loaded, this.normal.loadedConfiguration)
   }
 
   verifyStep(before: VectorPair, action: CodedAction, after: VectorPair): boolean {
@@ -68,12 +68,12 @@ class RelativeReduction implements Reduction, SuccessorSink {
   }
 
   verifyCut(state: VectorPair): void {
-    this.#invariance.compareCut(state)
+    this.#invariance.compareExcludedState(state)
   }
 
   *verifyLoop(violation: ViolatingLoop): Generator<void, void> {
     const { protocol } = this.search.model
-    const round = protocol.growing && (yield* lastRoundOf(this.search, violation))
+    const round = protocol.growing && (yield* roundInWhichLoopBreaks(this.search, violation))
     if (!round) return
     const { property } = violation
     const what = `a loop that seems to violate “${property}” ends in round ${round}`
@@ -91,7 +91,7 @@ class RelativeReduction implements Reduction, SuccessorSink {
 
   successor(kind: number, a: number, b: number, step: Step | undefined): boolean {
     const { search } = this
-    if (step?.observations) this.#invariance.compareObservers(this.#before, step.observations)
+    if (step?.observations) this.#invariance.compareObservers(this.#expandedState, step.observations)
     const { relative } = this.normal
     const isInside = relative.isInside(search.successors)
     if (isInside && !relative.gaps?.cuts(search.successors)) return this.#sink!.successor(kind, a, b, step)

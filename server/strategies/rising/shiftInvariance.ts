@@ -41,18 +41,18 @@ export interface ShiftDependence {
   readonly what: string
   /** The property or condition that shows this behaviour. */
   readonly property?: string | undefined
-  /** The keys to which that step copies one of the numbers. */
+  /** The context or message keys to which the offending step copies a growing number. */
   readonly copiedTo?: readonly string[] | undefined
-  /** Whether it depends only on the width of a gap; see `WideGaps`. */
+  /** Whether the behaviour depends only on the width of a gap between two counters; see `WideGaps`. */
   readonly isAboutGap?: boolean
   /** Whether the only problem is that dead letters are ignored. */
   readonly needsDeadLetters?: boolean
 }
 
-/** A step or a function that behaves differently after a displacement. */
+/** A step or function that behaves differently once times or growing numbers are shifted. */
 interface DependentCode extends Pick<ShiftDependence, 'property' | 'copiedTo'> {
   readonly subject: string
-  /** What it does differently, as a verb phrase. */
+  /** What the step or function does differently, as a verb phrase for the error message. */
   readonly does: string
 }
 
@@ -60,15 +60,15 @@ interface DependentCode extends Pick<ShiftDependence, 'property' | 'copiedTo'> {
 const largeShift = 2 ** 20
 
 /**
- * Number of displacements tried for a step, or a function of the state, that resembles an earlier one: `earlyTries` at
- * first, and `lateTries` after {@link maxTries}.
+ * Number of shifts tried for a step or state function that resembles an earlier one: `shiftsBeforeLimit` at first, and
+ * `shiftsAfterLimit` once {@link maxTries} is reached.
  */
-const earlyTries = { steps: 16, functions: 2 }
-const lateTries = { steps: 2, functions: 1 }
-/** After this many tries, even new kinds of steps and states get only a few displacements. Tests lower it. */
+const shiftsBeforeLimit = { steps: 16, functions: 2 }
+const shiftsAfterLimit = { steps: 2, functions: 1 }
+/** After this many shifts in total, even new kinds of steps and states get only a few shifts. Tests lower it. */
 export const maxTries = { steps: 40_000, functions: 10_000 }
 /** After {@link maxTries}, only every 8th transition is tried. */
-const transitionSampling = 8
+const transitionStride = 8
 
 const toZero: Displacement = (number) => -number
 const unmoved: Displacement = () => 0
@@ -92,9 +92,9 @@ class ClockWatchingViews extends RoleViews {
 }
 
 export class ShiftInvariance {
-  readonly #tried = { steps: 0, functions: 0, stepsAndCuts: 0 }
-  /** Number of transitions since {@link maxTries}. */
-  #skipped = 0
+  readonly #shiftsTried = { steps: 0, functions: 0, stepsAndCuts: 0 }
+  /** Number of transitions seen since {@link maxTries} was reached, for sampling them. */
+  #lateTransitions = 0
   readonly #relative: Relative
   readonly #numbers: MovableNumbers
   readonly #shiftValues: ShiftValues
@@ -102,13 +102,13 @@ export class ShiftInvariance {
   readonly #views: ClockWatchingViews
   readonly #sites: ProbeSites
   readonly #speculation = new Speculation()
-  readonly #erasedLocals: string[] = []
+  readonly #erasedLocalTexts: string[] = []
   /** Kinds of steps and states already tried with all displacements. A kind ignores times, growing numbers and ids. */
-  readonly #kinds = new Set<string>()
-  /** By configuration: whether its functions were verified without reading the network, and so need no repeat. */
-  readonly #settled: boolean[] = []
-  /** Pairs of a state and observations that were compared, by observer. */
-  readonly #observed: readonly PairMemo[]
+  readonly #fullyTestedKinds = new Set<string>()
+  /** For each configuration: whether the state functions passed without reading the network, so need no retest. */
+  readonly #isVerifiedAt: boolean[] = []
+  /** For each observer: the pairs of an observer state and a step's observations that were already tested. */
+  readonly #testedObservations: readonly PairMemo[]
 
   constructor(
     readonly model: Model,
@@ -119,40 +119,40 @@ export class ShiftInvariance {
     this.#shiftValues = new ShiftValues(model)
     this.#steps = new DisplacedSteps(model, this.#numbers)
     this.#views = new ClockWatchingViews(model)
-    this.#observed = model.observers.all.map(() => new PairMemo())
+    this.#testedObservations = model.observers.all.map(() => new PairMemo())
     this.#sites = new ProbeSites(model)
-    this.#verifyConstants()
+    this.#verifyExternalEvents()
   }
 
   /** Fails if an input or a Byzantine message holds a time or growing number, which would not shift with the rest. */
-  #verifyConstants(): void {
+  #verifyExternalEvents(): void {
     const { lies, inputs, envelopes } = this.model
     const events = [...lies.map(({ envelope }) => envelopes.all[envelope].sent), ...inputs.map(({ event }) => event)]
     for (const event of events) {
       if (this.#numbers.in(event).length > 0)
-        this.#fail({ what: `"${event.type}" comes from outside with one of them` })
+        this.#rejectReduction({ what: `"${event.type}" comes from outside with one of them` })
     }
   }
 
-  #fail(dependence: ShiftDependence): never {
+  #rejectReduction(dependence: ShiftDependence): never {
     const { protocol, times } = this.model
     throw times ? new Restart({ kind: 'dates' }) : new GrowingRefused(protocol, dependence)
   }
 
-  /** Fails if a function has read the messages, although states with different dead letters count as one. */
+  /** Fails if a function reads `messages` while states that differ only in dead letters are being merged. */
   #verifyReads(): void {
     if (this.#relative.parts.ignoresDeadLetters && this.#views.networkRead)
-      this.#fail({ what: 'a function reads `messages`', needsDeadLetters: true })
+      this.#rejectReduction({ what: 'a function reads `messages`', needsDeadLetters: true })
   }
 
-  /** Fails if a step produces a number that may lie beyond a wide gap in one state, and inside it in another. */
+  /** Fails if a step lowers a counter, or raises it so far that the result depends on the exact width of a gap. */
   #verifyRises(given: readonly number[], results: readonly number[], property?: string): void {
     if (this.#relative.gaps?.mayLeap(given, results))
-      this.#fail({ what: 'a step lowers one of them, or raises it by too much', property, isAboutGap: true })
+      this.#rejectReduction({ what: 'a step lowers one of them, or raises it by too much', property, isAboutGap: true })
   }
 
   /** Fails if code behaves differently after one of the displacements. */
-  #verify(
+  #verifySameBehaviour(
     trial: ProbedCode,
     displacements: Iterable<Displacement>,
     describe: (by: Displacement) => DependentCode,
@@ -165,10 +165,10 @@ export class ShiftInvariance {
       if (onAge) throw new Restart({ kind: 'dates', shortHorizon: { ...onAge, subject, states: this.states.size } })
       const isAboutGap = by(Number.NEGATIVE_INFINITY) !== by(Number.POSITIVE_INFINITY)
       const change = isAboutGap ? 'two of them are further apart' : `all of them are ${by(1)} larger`
-      this.#fail({ what: `${subject} ${does} if ${change}`, isAboutGap, ...more })
+      this.#rejectReduction({ what: `${subject} ${does} if ${change}`, isAboutGap, ...more })
     } catch (error) {
       if (!(error instanceof TimedOut && error.isStuck)) throw error
-      this.#fail({ what: `${error.message} if all of them are larger` })
+      this.#rejectReduction({ what: `${error.message} if all of them are larger` })
     }
   }
 
@@ -176,12 +176,12 @@ export class ShiftInvariance {
    * Verifies that machines and properties behave the same in a state if its times or growing numbers are shifted.
    *
    * @param state normal form of a state
-   * @param number number of its configuration
+   * @param number id of the state's configuration
    * @throws Restart, or ProtocolError
    */
-  compare(state: VectorPair, number: number): void {
-    this.#sites.newSteps(state, (local, cause) => this.#compareStep(local, cause))
-    if (this.#sites.functions.length > 0 && !this.#settled[number]) this.#compareFunctions(state, number)
+  compareState(state: VectorPair, number: number): void {
+    this.#sites.forEachNewStep(state, (local, cause) => this.#compareStep(local, cause))
+    if (this.#sites.stateFunctions.length > 0 && !this.#isVerifiedAt[number]) this.#compareFunctions(state, number)
   }
 
   #compareStep(local: number, cause: Cause): void {
@@ -193,8 +193,9 @@ export class ShiftInvariance {
     const hasNone = !this.#holdsNumbers(local) && clockReads() === reads && this.#numbers.in(expected).length === 0
     if (hasNone && this.#numbers.in(event).length === 0) return
     const readsNoNumbers = hasNone && typeof cause === 'object' && !this.#steps.readsNumbersOf(local, cause)
-    const displacements = this.#shiftsToTry('steps', () => `${this.#erased(local)} ${this.#erasedText(event)}`, own)
-    this.#verify(
+    const kind = () => `${this.#erasedLocal(local)} ${this.#erasedText(event)}`
+    const displacements = this.#shiftsToTry('steps', kind, own)
+    this.#verifySameBehaviour(
       {
         own,
         differs: (by) => !this.#numbers.isMoved(expected, this.#steps.run(local, cause, by), by),
@@ -204,14 +205,14 @@ export class ShiftInvariance {
       () => ({
         subject: `${this.#describeStep(local, cause)}, the machine`,
         does: 'does something else',
-        copiedTo: this.#relative.gaps && this.#keysThatFollow(local, cause, expected),
+        copiedTo: this.#relative.gaps && this.#keysShiftedWithCounters(local, cause, expected),
       }),
     )
     this.#verifyRises(own, this.#numbers.in(expected))
   }
 
   /** The keys in a step's result whose numbers shift along with the growing numbers. */
-  #keysThatFollow(local: number, cause: Cause, expected: unknown): string[] {
+  #keysShiftedWithCounters(local: number, cause: Cause, expected: unknown): string[] {
     const distance = largeShift * (this.model.protocol.growing!.period ?? 1)
     const moved = this.#speculation.run(() => this.#steps.run(local, cause, () => distance))
     const before = largestByKey(this.model, expected)
@@ -238,13 +239,13 @@ export class ShiftInvariance {
   }
 
   /** Text of a local state, with times, growing numbers and node ids erased. */
-  #erased(local: number): string {
-    let text = this.#erasedLocals[local]
+  #erasedLocal(local: number): string {
+    let text = this.#erasedLocalTexts[local]
     if (text === undefined) {
       const { node, chart, context } = this.model.localStates.all[local]
       const { role } = this.model.nodes[node]
       text = `${role} ${chart && statesText(chart._nodes)} ${this.#erasedText([context, beyondContext(chart)])}`
-      this.#erasedLocals[local] = text
+      this.#erasedLocalTexts[local] = text
     }
     return text
   }
@@ -267,56 +268,56 @@ export class ShiftInvariance {
    */
   *#shiftsToTry(of: 'steps' | 'functions', kindOf: () => string, own: readonly number[]): Iterable<Displacement> {
     const shifts = this.#shiftValues.shiftsOf(own, 0)
-    const isEarly = this.#tried[of] < maxTries[of]
-    // A comparison that fails between 15 and 16 shows only in a step that has two different numbers.
+    const isEarly = this.#shiftsTried[of] < maxTries[of]
+    // The kind includes how many distinct numbers the code sees: a faulty comparison shows only with two.
     const spread = this.model.times ? shifts.ages.length : `${new Set(own).size} ${shifts.ages.length}`
     const kind = isEarly ? `${spread} ${kindOf()}` : ''
-    const isNew = isEarly && !this.#kinds.has(kind)
-    if (isNew) this.#kinds.add(kind)
-    const count = (isEarly ? earlyTries : lateTries)[of]
-    for (const by of isNew ? this.#shiftValues.every(shifts) : this.#shiftValues.some(count, shifts)) {
-      this.#tried[of]++
+    const isNew = isEarly && !this.#fullyTestedKinds.has(kind)
+    if (isNew) this.#fullyTestedKinds.add(kind)
+    const count = (isEarly ? shiftsBeforeLimit : shiftsAfterLimit)[of]
+    for (const by of isNew ? this.#shiftValues.allShifts(shifts) : this.#shiftValues.nextShifts(count, shifts)) {
+      this.#shiftsTried[of]++
       yield by
     }
   }
 
   /**
-   * Yields all shifts for a new kind of transition or excluded state. These have their own count and do not advance the
-   * rotation, so that they do not change the shifts of {@link #shiftsToTry}.
+   * Yields all shifts for a new kind of transition or excluded state. These are counted apart and leave the cursor of
+   * `ShiftValues` alone, so that they do not change the shifts of {@link #shiftsToTry}.
    */
   *#shiftsIfNew(kindOf: () => string, own: readonly number[], now: number): Iterable<Displacement> {
-    if (this.#tried.stepsAndCuts >= maxTries.functions) return
+    if (this.#shiftsTried.stepsAndCuts >= maxTries.functions) return
     const kind = `${this.#relative.gaps?.among(own).length} ${kindOf()}`
-    if (this.#kinds.has(kind)) return
-    this.#kinds.add(kind)
-    for (const by of this.#shiftValues.every(this.#shiftValues.shiftsOf(own, now))) {
-      this.#tried.stepsAndCuts++
+    if (this.#fullyTestedKinds.has(kind)) return
+    this.#fullyTestedKinds.add(kind)
+    for (const by of this.#shiftValues.allShifts(this.#shiftValues.shiftsOf(own, now))) {
+      this.#shiftsTried.stepsAndCuts++
       yield by
     }
   }
 
   /** Text of the nodes of a state, with times, growing numbers and node ids erased. */
-  #erasedNodes({ configuration }: VectorPair): string {
-    return this.model.nodes.map((_, node) => this.#erased(configuration[node])).join()
+  #erasedNodesText({ configuration }: VectorPair): string {
+    return this.model.nodes.map((_, node) => this.#erasedLocal(configuration[node])).join()
   }
 
   /** Verifies that `within` also excludes the shifted forms of a state. @throws Restart, or ProtocolError */
-  compareCut(state: VectorPair): void {
+  compareExcludedState(state: VectorPair): void {
     const within = this.model.protocol.within!
     const own = this.#relative.parts.ofState(state)
     const valuesAt = (by: Displacement, numbers: MovableNumbers) => [
-      this.#valueOf('within', () => Boolean(within(displacedView(this.#viewOf(state), numbers, by) as never))),
+      this.#internedResultOf('within', () => Boolean(within(displacedView(this.#viewOf(state), numbers, by) as never))),
     ]
-    const displacements = this.#shiftsIfNew(() => `cut ${this.#erasedNodes(state)}`, own, this.#relative.now(state))
-    this.#compareValues([['within']], own, valuesAt(unmoved, this.#numbers), valuesAt, displacements)
+    const displacements = this.#shiftsIfNew(() => `cut ${this.#erasedNodesText(state)}`, own, this.#relative.now(state))
+    this.#compareFunctionResults([['within']], own, valuesAt(unmoved, this.#numbers), valuesAt, displacements)
   }
 
   #compareFunctions(state: VectorPair, number: number): void {
     this.#views.forget()
     const view = this.#viewOf(state)
-    const expected = this.#valuesIn(view)
+    const expected = this.#resultsIn(view)
     const { networkRead, isClockRead, unread } = this.#views
-    this.#settled[number] = !networkRead
+    this.#isVerifiedAt[number] = !networkRead
     const { nodes, mailboxes } = this.model
     const readsNoNumbers =
       !networkRead &&
@@ -325,19 +326,19 @@ export class ShiftInvariance {
     const kind = () =>
       nodes.map((_, node) => {
         const messages = networkRead ? mailboxes.count(state.network[node]) : 0
-        return `${this.#erased(state.configuration[node])} ${messages}`
+        return `${this.#erasedLocal(state.configuration[node])} ${messages}`
       })
     const own = this.#relative.parts.ofState(state)
-    const valuesAt = (by: Displacement, numbers: MovableNumbers) => this.#valuesIn(displacedView(view, numbers, by))
+    const valuesAt = (by: Displacement, numbers: MovableNumbers) => this.#resultsIn(displacedView(view, numbers, by))
     const displacements = unlessIndependent(
       readsNoNumbers,
       this.#shiftsToTry('functions', () => kind().join(), own),
     )
-    this.#compareValues(this.#sites.functions, own, expected, valuesAt, displacements)
+    this.#compareFunctionResults(this.#sites.stateFunctions, own, expected, valuesAt, displacements)
   }
 
   /** @param valuesAt the values of the functions after a displacement, in the order of `expected` */
-  #compareValues(
+  #compareFunctionResults(
     functions: readonly (readonly [name: string, ...unknown[]])[],
     own: readonly number[],
     expected: readonly unknown[],
@@ -346,7 +347,7 @@ export class ShiftInvariance {
   ): void {
     const otherAt = (by: Displacement) =>
       valuesAt(by, this.#numbers).findIndex((value, index) => value !== expected[index])
-    this.#verify(
+    this.#verifySameBehaviour(
       { own, differs: (by) => otherAt(by) >= 0, run: (numbers, by) => valuesAt(by, numbers) },
       displacements,
       (by) => {
@@ -357,19 +358,19 @@ export class ShiftInvariance {
     this.#verifyReads()
   }
 
-  #valuesIn(view: object): unknown[] {
-    return this.#sites.functions.map(([name, of]) => this.#valueOf(name, () => of(view as never)))
+  #resultsIn(view: object): unknown[] {
+    return this.#sites.stateFunctions.map(([name, of]) => this.#internedResultOf(name, () => of(view as never)))
   }
 
   /** Verifies that `step` properties are unaffected by shifted numbers. @throws Restart, or ProtocolError */
   compareTransition(before: VectorPair, after: VectorPair, action: Action): void {
     if (this.#sites.transitions.length === 0) return
-    if (this.#tried.functions >= maxTries.functions && ++this.#skipped % transitionSampling !== 0) return
+    if (this.#shiftsTried.functions >= maxTries.functions && ++this.#lateTransitions % transitionStride !== 0) return
     const [was, is] = [this.#viewOf(before), this.#viewOf(after)]
     const valuesAt = (by: Displacement, numbers: MovableNumbers) => {
       const [from, to] = [was, is].map((view) => displacedView(view, numbers, by) as never)
       return this.#sites.transitions.map(([name, of]) =>
-        this.#valueOf(name, () => of(from, to, numbers.moved(action, by))),
+        this.#internedResultOf(name, () => of(from, to, numbers.moved(action, by))),
       )
     }
     const { parts } = this.#relative
@@ -377,20 +378,20 @@ export class ShiftInvariance {
     const now = this.#relative.now(before)
     const shifts = this.#shiftValues.shiftsOf(own, now)
     const expected = valuesAt(unmoved, this.#numbers)
-    this.#tried.functions += earlyTries.functions
-    const kind = () => `${this.#erasedNodes(before)} ${action.type} ${this.#erasedNodes(after)}`
+    this.#shiftsTried.functions += shiftsBeforeLimit.functions
+    const kind = () => `${this.#erasedNodesText(before)} ${action.type} ${this.#erasedNodesText(after)}`
     for (const displacements of [
-      this.#shiftValues.some(earlyTries.functions, shifts),
+      this.#shiftValues.nextShifts(shiftsBeforeLimit.functions, shifts),
       this.#shiftsIfNew(kind, own, now),
     ])
-      this.#compareValues(this.#sites.transitions, own, expected, valuesAt, displacements)
+      this.#compareFunctionResults(this.#sites.transitions, own, expected, valuesAt, displacements)
   }
 
   /**
    * Verifies that observers treat a step's observations the same if times or growing numbers are shifted.
    *
    * @param before state before the step
-   * @param observations number of the observations
+   * @param observations id of the step's observations
    * @throws Restart, or ProtocolError
    */
   compareObservers(before: VectorPair, observations: number): void {
@@ -398,7 +399,7 @@ export class ShiftInvariance {
     const { parts } = this.#relative
     const toNormal = this.#relative.toNormal(before)
     const observed = parts.observed(observations, toNormal)
-    for (const [index, known] of this.#observed.entries()) {
+    for (const [index, known] of this.#testedObservations.entries()) {
       const state = parts.observer(index, before.configuration[observers.first + index], toNormal)
       if (known.get(state, observed) >= 0) continue
       known.add(state, observed, 0)
@@ -414,13 +415,13 @@ export class ShiftInvariance {
       }
       const { property } = observers.all[index]
       const dependent = { subject: `"${property}"`, does: 'judges otherwise', property }
-      this.#verify({ own, differs }, this.#shiftsToTry('steps', kind, own), () => dependent)
+      this.#verifySameBehaviour({ own, differs }, this.#shiftsToTry('steps', kind, own), () => dependent)
       this.#verifyRises(own, parts.ofObserver(index, after), property)
     }
   }
 
   /** The result of one of the author's functions, interned so that `===` compares it. */
-  #valueOf(name: string, run: () => unknown): unknown {
+  #internedResultOf(name: string, run: () => unknown): unknown {
     const value = this.#sites.outcomeOf(name, run)
     return typeof value === 'object' && value !== null ? this.model.values.of(value) : value
   }

@@ -12,13 +12,13 @@ import { blocksOf, type Displacement, type Model, type Relative } from '../../en
 
 const hourMs = 3_600_000
 const timeUnitsMs = [1000, 60_000, hourMs, 24 * hourMs, 7 * 24 * hourMs]
-/** Number of consecutive numbers that are tried, because short cycles repeat among them. */
+/** Number of consecutive values that are tried, to cover every remainder of a short period. */
 const consecutiveValueCount = 100
 const randomValueCount = 100
 /** How many of {@link ValueRange.lengths} are tried at all, and how many are combined as period and remainder. */
-const maxLengths = { all: 100, combined: 16 }
+const maxThresholds = { all: 100, combined: 16 }
 
-/** Range of the numbers that are tried. */
+/** The range from which test values for times or counters are drawn. */
 interface ValueRange {
   /** Thresholds and periods that the code may use, the most probable first. */
   readonly lengths: readonly number[]
@@ -41,12 +41,12 @@ interface Shifts {
 
 export class ShiftValues {
   /** All values to try, in random order. */
-  readonly #all: readonly number[]
+  readonly #targetValues: readonly number[]
   readonly #horizon: number
   /** Unit of displacements, as in the normal forms of the states. */
   readonly #unit: number
   readonly #gaps: Relative['gaps']
-  #turn = 0
+  #nextValueCursor = 0
 
   constructor({ protocol, clock, times, relative }: Model) {
     this.#gaps = relative?.gaps
@@ -54,15 +54,15 @@ export class ShiftValues {
     this.#unit = timing ? clock!.unit : (protocol.growing?.period ?? 1)
     this.#horizon = timing?.horizon ?? Number.POSITIVE_INFINITY
     const random = new Random(1, 'numbers')
-    const all = numbersNear(timing ? datesIn(protocol, clock!.tick) : countsIn(protocol), random)
-    this.#all = random.shuffled(all.length).map((index) => all[index])
+    const all = valuesToTry(timing ? timeRangeOf(protocol, clock!.tick) : counterRangeOf(protocol), random)
+    this.#targetValues = random.shuffled(all.length).map((index) => all[index])
   }
 
   /**
    * Ways to shift the times or growing numbers of a step.
    *
-   * @param numbers numbers that the step can see, the most important first
-   * @param now see `Relative.now`: how far they can move down
+   * @param numbers the times or counters that the step can read, the most important first
+   * @param now see `Relative.now`: the largest distance by which the numbers can be shifted down
    */
   shiftsOf(numbers: readonly number[], now: number): Shifts {
     const together = (numbers.length > 0 ? numbers : [now]).map(
@@ -73,7 +73,7 @@ export class ShiftValues {
         },
     )
     const ages = blocksOf(numbers, now, this.#horizon).flatMap(({ latest, gap }) =>
-      // The age counts from the present, or from the next time that is remembered.
+      // A time's age is measured from the present, or from the next later time in the state.
       (latest === now - gap ? [gap] : [now - latest, gap]).map(
         (age): Shift =>
           (to) => {
@@ -95,22 +95,22 @@ export class ShiftValues {
     return { together, ages: [...ages, ...wider] }
   }
 
-  /** Displacements to every value, by the first shift and by each of `ages`. The other shifts take turns. */
-  *every({ together: [first, ...others], ages }: Shifts): Iterable<Displacement> {
-    for (const [index, to] of this.#all.entries()) {
+  /** Yields shifts to every test value, using the first of `together`, one other in rotation, and each of `ages`. */
+  *allShifts({ together: [first, ...others], ages }: Shifts): Iterable<Displacement> {
+    for (const [index, to] of this.#targetValues.entries()) {
       yield first(to)
       if (others.length > 0) yield others[index % others.length](to)
       for (const age of ages) yield age(to)
     }
   }
 
-  /** Displacements to the next `count` values; each call continues where the last one ended. */
-  *some(count: number, { together, ages }: Shifts): Iterable<Displacement> {
+  /** Yields shifts to the next `count` test values. Each call continues where the previous call ended. */
+  *nextShifts(count: number, { together, ages }: Shifts): Iterable<Displacement> {
     const shifts = [...together, ...ages]
     for (let i = 0; i < count; i++) {
-      const turn = this.#turn++
-      const lap = Math.floor(turn / this.#all.length)
-      yield shifts[(turn + lap) % shifts.length](this.#all[turn % this.#all.length])
+      const turn = this.#nextValueCursor++
+      const lap = Math.floor(turn / this.#targetValues.length)
+      yield shifts[(turn + lap) % shifts.length](this.#targetValues[turn % this.#targetValues.length])
     }
   }
 
@@ -120,24 +120,24 @@ export class ShiftValues {
 }
 
 /** The dates that a protocol's functions may test for, in ms, up to 30 years after the start. */
-const datesIn = (protocol: Protocol, tick: number): ValueRange => ({
-  lengths: lengthsIn(protocol, timeUnitsMs),
+const timeRangeOf = (protocol: Protocol, tick: number): ValueRange => ({
+  lengths: likelyThresholdsIn(protocol, timeUnitsMs),
   max: 30 * 365 * 24 * hourMs,
   step: tick,
   start: clockStart,
 })
 
-/** Typed arrays and bitwise operators wrap at these, although the code does not name them. */
-const wordSizes = [7, 8, 15, 16, 31, 32].map((bits) => 2 ** bits)
+/** Typed arrays and bitwise operators wrap around at these values, which need not appear in the user's code. */
+const integerWrapPoints = [7, 8, 15, 16, 31, 32].map((bits) => 2 ** bits)
 
-const countsIn = (protocol: Protocol): ValueRange => ({
-  lengths: lengthsIn(protocol, []).toSpliced(maxLengths.combined, 0, ...wordSizes),
+const counterRangeOf = (protocol: Protocol): ValueRange => ({
+  lengths: likelyThresholdsIn(protocol, []).toSpliced(maxThresholds.combined, 0, ...integerWrapPoints),
   max: 2 ** 33,
   step: 1,
   start: 0,
 })
 
-function lengthsIn({ nodes, properties, within, inputs }: Protocol, timeUnitsMs: readonly number[]): number[] {
+function likelyThresholdsIn({ nodes, properties, within, inputs }: Protocol, timeUnitsMs: readonly number[]): number[] {
   const numbers = numbersIn([nodes, properties, within, inputs])
     .map(Math.abs)
     .filter((number) => Number.isInteger(number) && number > 1)
@@ -148,8 +148,8 @@ function lengthsIn({ nodes, properties, within, inputs }: Protocol, timeUnitsMs:
 }
 
 /** Values to try: near each threshold and near multiples of each period, plus consecutive and random ones. */
-function numbersNear({ lengths: known, max, step, start }: ValueRange, random: Random): number[] {
-  const lengths = known.filter((length) => length <= max).slice(0, maxLengths.all)
+function valuesToTry({ lengths: known, max, step, start }: ValueRange, random: Random): number[] {
+  const lengths = known.filter((length) => length <= max).slice(0, maxThresholds.all)
   const all = new Set<number>()
   const near = (number: number) => {
     for (const each of [number - step, number, number + step]) all.add(each)
@@ -163,7 +163,7 @@ function numbersNear({ lengths: known, max, step, start }: ValueRange, random: R
     near(length)
     near(inCycle(length, 0))
   }
-  const first = lengths.slice(0, maxLengths.combined)
+  const first = lengths.slice(0, maxThresholds.combined)
   for (const length of first) {
     for (const other of first) if (other < length) all.add(inCycle(length, other))
   }

@@ -3,22 +3,22 @@ import { numbersIn } from '../../engine/code/digest.js'
 import type { ShortHorizon } from '../../engine/confinement/index.js'
 import { type Displacement, type Model, MovableNumbers } from '../../engine/semantics/index.js'
 
-/** A piece of the author's code in one situation, which can be rerun with other times. */
+/** One call of the user's code (a step or a predicate), which can be rerun with shifted times. */
 export interface ProbedCode {
-  /** The times that it can see, a node's own clock first. */
+  /** The times that the code can read, a node's own clock first. */
   readonly own: readonly number[]
-  /** Whether it behaves differently after a displacement. */
+  /** Whether the code behaves differently when times are shifted by `by`. */
   differs(by: Displacement): boolean
-  /** Runs it with times that `numbers` has moved. */
+  /** Runs the code with times shifted by `by`, using `numbers` to find and replace them. */
   run?(numbers: MovableNumbers, by: Displacement): unknown
 }
 
-/** A step seldom uses an old time in more places than this, and a report names only the first few. */
-const maxStacks = 8
+/** Maximum stack traces kept for uses of an old time. A step seldom has more, and a report shows only a few. */
+const maxStackTraces = 8
 
 /**
  * @param by a displacement after which the code behaves differently
- * @returns `undefined` if the date is the reason
+ * @returns `undefined` if the behaviour depends on the absolute date, not on the age of a time
  */
 export function dependenceOnAge(
   model: Model,
@@ -34,13 +34,13 @@ export function dependenceOnAge(
   const stacks = stacksOfUses(model, trial, olderBy(1))
   // A comparison flips in only one direction, so a change in both means that the age itself is used.
   if (trial.differs(olderBy(1)) && trial.differs(olderBy(-1))) return { age: ages[0], isCompared: false, stacks }
-  const ends = flipWithin(-by(latest), (distance) => trial.differs(olderBy(distance)))
+  const ends = bisectBehaviourChange(-by(latest), (distance) => trial.differs(olderBy(distance)))
   const candidates = ages.flatMap((age) => ends.map((end) => age + end))
   return { age: likeliestAge(model, candidates), isCompared: true, stacks }
 }
 
 /** Bisects for two adjacent distances between 0 and `far`, lower first, of which only one changes the behaviour. */
-function flipWithin(far: number, differs: (distance: number) => boolean): number[] {
+function bisectBehaviourChange(far: number, differs: (distance: number) => boolean): number[] {
   let [same, other] = [0, far]
   while (Math.abs(other - same) > 1) {
     const middle = Math.round((same + other) / 2)
@@ -67,7 +67,7 @@ function stacksOfUses({ times }: Model, trial: ProbedCode, by: Displacement): st
   } catch {
     // The code may throw on objects in place of numbers. Its uses up to that point are recorded.
   }
-  return [...watched.stacks].slice(0, maxStacks)
+  return [...watched.stacks].slice(0, maxStackTraces)
 }
 
 /** Replaces shifted times with objects that record a stack trace wherever they are converted to numbers. */

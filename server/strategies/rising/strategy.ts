@@ -1,7 +1,7 @@
 /**
- * Checks with a guessed `growing`, alongside a search that rising counters make infinite. A bound on them decides
- * safety but truncates every endless election, so this runs only for liveness properties, and then decides the others
- * too.
+ * Checks with a guessed `growing`, alongside a search that rising counters make infinite. Bounding the counters
+ * suffices for safety, but truncates every endless election. So this strategy starts only for liveness properties, and
+ * then checks the other properties too.
  */
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport, PropertyReport } from '../../common/report/report.js'
@@ -46,28 +46,27 @@ import { CounterGuesses } from './counterGuesses.js'
 import { GrowingRefused } from './shiftInvariance.js'
 
 /** With `growing` declared, a gap is taken to widen forever once two counters are this far apart. */
-const endlessGap = 8
+const minDivergingGap = 8
 
-/** A search that will be large within this many more levels is taken to be far from finishing. */
+/** A search predicted to exceed `thresholds.large` states within this many BFS levels is not expected to finish. */
 const lookaheadLevels = 4
 
-/** Work that the probe may spend looking for counters after the full search has ended. */
-const lastProbeWork = 100_000
+/** Work that the growth probe may spend looking for counters after the full search has ended. */
+const finalProbeWork = 100_000
 
 export class RelativeCounters extends Strategy {
   override readonly proves = true
   override readonly shiftsCounters = true
-  /** The check's own growth probe, replaced when this strategy drops the bound. */
+  /** The check's shared growth probe, replaced by a new probe when this strategy starts to ignore `within`. */
   #probe = this.attempt.evidence.probe
   #guesses: CounterGuesses | undefined
   #hasEnded = false
-  /** Whether the search has shown a sign of rising counters. */
-  #suspectsCounters = false
-  /** Whether it searches without the declared `within`, which truncated an otherwise complete search. */
-  #isBeyondBound = false
-  /** Properties that depend on the size of the counters. */
-  readonly #refused = new Set<string>()
-  readonly #checked: CheckedVariant[] = []
+  #hasSeenRisingCounters = false
+  /** Whether this strategy ignores the declared `within`, which truncated an otherwise complete search. */
+  #ignoresWithin = false
+  /** Properties that depend on the absolute values of the counters, so that this strategy cannot check them. */
+  readonly #refusedNames = new Set<string>()
+  readonly #checkedVariants: CheckedVariant[] = []
 
   static override isRuledOut({ protocol, options, turns, evidence }: Attempt): boolean {
     if (turns || obstacleInOptions(options) || !propertiesOf(protocol).some(([, { demand }]) => demand)) return true
@@ -81,7 +80,7 @@ export class RelativeCounters extends Strategy {
     return this.#guesses?.counters ?? (growing ? { keys: growing.keys, hasZero: false } : this.#probe.rises.counters)
   }
 
-  /** False if its levels multiply so fast that it will neither finish nor get deep enough to find a loop. */
+  /** False if the BFS levels grow so fast that the search will neither finish nor get deep enough to find a loop. */
   override get mayFinish(): boolean {
     const { few, large } = this.attempt.thresholds
     const search = this.turns.at(-1)?.search
@@ -90,7 +89,7 @@ export class RelativeCounters extends Strategy {
   }
 
   get verdicts(): CheckReport['properties'] {
-    return Object.assign({}, ...this.#checked.map(({ report }) => report.properties))
+    return Object.assign({}, ...this.#checkedVariants.map(({ report }) => report.properties))
   }
 
   override isGuess({ trace }: PropertyReport): boolean {
@@ -100,22 +99,22 @@ export class RelativeCounters extends Strategy {
 
   appliesTo({ search, awaits }: CheckStatus): boolean {
     const awaitsPaths = (name: string) => isOfPathsIn(search.model, name) && !isFound(search, name)
-    const names = this.#scope
+    const names = this.#propertyNames
     if (!names.some(awaitsPaths)) return false
-    this.#suspectsCounters ||= search.store.isIndexed && pure(() => showsRisingCounters(search))
-    return this.#suspectsCounters && this.#counters !== undefined && awaits(names)
+    this.#hasSeenRisingCounters ||= search.store.isIndexed && pure(() => showsRisingCounters(search))
+    return this.#hasSeenRisingCounters && this.#counters !== undefined && awaits(names)
   }
 
   async step({ isOpen }: KnownResults): Promise<void> {
     const counters = this.#counters
     if (!counters) return await this.#probe.step(this.attempt.clock, this.attempt.thresholds.portion)
     this.#guesses ??= new CounterGuesses(this.attempt.protocol, counters)
-    const turns = currentOrNew(this.turns, () => this.#begin(this.#scope.filter(isOpen)))
+    const turns = currentOrNew(this.turns, () => this.#startSearch(this.#propertyNames.filter(isOpen)))
     await turns.runTurn()
     if (!turns.report) return
     this.#keepVerdicts(turns)
     const mayWiden = turns.report.statistics.complete && countersOf(turns).gaps!.hasCut
-    this.#hasEnded = !(mayWiden && this.#guesses.widen())
+    this.#hasEnded = !(mayWiden && this.#guesses.doubleGapWidth())
   }
 
   override lastTurns(report: CheckReport): LastTurns | undefined {
@@ -123,52 +122,52 @@ export class RelativeCounters extends Strategy {
     const { model } = evidence.borders
     const { statistics, limits, bounds = [] } = report
     const isOpen = (name: string) => isUnknownIn(report, name) && !this.verdicts[name]
-    const isWanted = () => this.#scope.some((name) => isOpen(name) && isOfPathsIn(model!, name))
+    const isWanted = () => this.#propertyNames.some((name) => isOpen(name) && isOfPathsIn(model!, name))
     if (!model || limits.some(({ limit }) => limit === 'seconds' || limit === 'cancelled')) return undefined
     if (statistics.complete) {
       const isCutBy = (kind: string) => bounds.some((bound) => bound.kind === kind)
-      // A violation found without `within` could not be reported, so that is useless with `untilViolation`.
+      // A violation outside `within` cannot be reported, so with `untilViolation` there is no point in looking.
       const mayLeave = this.turns.length === 0 && !protocol.growing && !options.untilViolation
-      if (mayLeave && isCutBy('within') && pure(() => hasCounters(model))) this.#dropBound()
+      if (mayLeave && isCutBy('within') && pure(() => hasCounters(model))) this.#startIgnoringWithin()
       else if (!isCutBy('apart')) return undefined
-    } else if (!this.#suspectsCounters) return undefined
+    } else if (!this.#hasSeenRisingCounters) return undefined
     const maxWork = this.work + 25 * thresholds.portion + 2 * workOf(statistics)
-    const maxProbed = this.#probe.work + lastProbeWork
+    const maxProbed = this.#probe.work + finalProbeWork
     const isProgressing = () => this.#counters !== undefined || (!this.#probe.isDone && this.#probe.work < maxProbed)
     return { maxWork, isOpen, isWanted: () => isWanted() && isProgressing() }
   }
 
   override merge(report: CheckReport): CheckReport {
     const last = this.turns.at(-1)
-    // A search that was stopped may have found runs.
+    // A search that was stopped early may still have found counterexamples or witnesses.
     if (last?.isStopped && last.report) this.#keepVerdicts(last)
     if (last) this.attempt.evidence.obstacles.note('growing', unfinished)
     const isUnknown = (name: string) => isUnknownIn(report, name)
-    if (this.#isBeyondBound) return withVerdictsBeyondBound(report, this.#checked, isUnknown)
-    const merged = withVerdictsOf(report, this.#checked, isUnknown)
+    if (this.#ignoresWithin) return withVerdictsBeyondBound(report, this.#checkedVariants, isUnknown)
+    const merged = withVerdictsOf(report, this.#checkedVariants, isUnknown)
     const isDecided = !awaitedNames(this.attempt.protocol).some((name) => isUnknownIn(merged, name))
-    return merged !== report && isDecided ? withVariantStatistics(merged, this.#checked) : merged
+    return merged !== report && isDecided ? withVariantStatistics(merged, this.#checkedVariants) : merged
   }
 
-  get #scope(): string[] {
-    return this.#hasEnded ? [] : awaitedNames(this.attempt.protocol).filter((name) => !this.#refused.has(name))
+  get #propertyNames(): string[] {
+    return this.#hasEnded ? [] : awaitedNames(this.attempt.protocol).filter((name) => !this.#refusedNames.has(name))
   }
 
-  #dropBound(): void {
+  #startIgnoringWithin(): void {
     const { protocol, declared } = this.attempt
     this.#hasEnded = false
-    this.#isBeyondBound = true
+    this.#ignoresWithin = true
     this.#probe = new GrowthProbe(prepared(this.#protocolFor([]), declared, incidentsOf(protocol)))
   }
 
   #protocolFor(names: readonly string[]): Protocol {
     const protocol = withOnlyProperties(unprepared(this.attempt.protocol), names)
-    return this.#isBeyondBound ? { ...protocol, within: undefined } : protocol
+    return this.#ignoresWithin ? { ...protocol, within: undefined } : protocol
   }
 
-  #begin(names: readonly string[]): Turns {
+  #startSearch(names: readonly string[]): Turns {
     const { attempt } = this
-    const protocol = prepared({ ...this.#protocolFor(names), growing: this.#guesses!.next() }, attempt.declared, [])
+    const protocol = prepared({ ...this.#protocolFor(names), growing: this.#guesses!.current() }, attempt.declared, [])
     const { memory = defaultMemory } = attempt.options
     const options = { memory: memory / 2, storage: 'exact', reductions: undefined } as const
     const isHarmless = (error: unknown) => {
@@ -182,17 +181,17 @@ export class RelativeCounters extends Strategy {
     const { obstacles } = this.attempt.evidence
     const keys = listed(growing!.keys.map((key) => `\`${key}\``))
     if (!(error instanceof GrowingRefused)) {
-      // A loop that only loses a dead letter does not close in a real run.
+      // Ignoring dead letters may cause the error: a loop that loses a dead letter does not close in a real run.
       if (this.#guesses!.keepDeadLetters()) return true
       obstacles.note('growing', `with ${keys} as counters, ${error.message.split('\n')[0]}`)
       return false
     }
     if (this.#guesses!.adjustTo(error.facts)) return true
     const { what, property } = error.facts
-    const isOfProperty = property !== undefined && this.#scope.includes(property)
+    const isOfProperty = property !== undefined && this.#propertyNames.includes(property)
     obstacles.note('growing', `with ${keys} as counters, ${what}`, isOfProperty ? [property] : undefined)
-    if (!isOfProperty) return this.#guesses!.reject()
-    this.#refused.add(property)
+    if (!isOfProperty) return this.#guesses!.tryNextCandidate()
+    this.#refusedNames.add(property)
     return true
   }
 
@@ -207,13 +206,13 @@ export class RelativeCounters extends Strategy {
     const verdicts = Object.entries(report!.properties).filter(([, found]) => isTrue(found))
     const properties = Object.fromEntries(verdicts.map(([name, found]) => [name, withCaveat(found, attempt.protocol)]))
     const names = Object.keys(attempt.protocol.properties).filter((name) => name in properties)
-    this.#checked.push({ without: [], names, report: { ...report!, properties } })
+    this.#checkedVariants.push({ without: [], names, report: { ...report!, properties } })
   }
 }
 
 const countersOf = ({ attempt }: Turns): Counters => attempt.protocol.growing!
 
-/** Adds a caveat to a loop or a trap: that it never ends rests on the probes as much as a `holds` does. */
+/** Adds a caveat to a lasso or trap: the claim that it never ends rests on sampled shifts, as a `holds` does. */
 function withCaveat(found: PropertyReport, protocol: Protocol): PropertyReport {
   const { trace, text } = found
   if (!trace || (trace.loop === undefined && !trace.trap)) return found
@@ -226,7 +225,7 @@ function showsRisingCounters(search: Search): boolean {
   if (!relative) return hasCounters(search.model)
   if (nodeWithDeadLetters(search)) return true
   const { least, most } = relative.shifts.measure(pairOf(search, search.states.size - 1))
-  return search.model.protocol.growing!.apart === undefined && most - least >= endlessGap
+  return search.model.protocol.growing!.apart === undefined && most - least >= minDivergingGap
 }
 
 /** Merges verdicts found without `within`. A `holds` carries over, but a counterexample would have to stay inside. */

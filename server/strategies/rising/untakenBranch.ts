@@ -26,15 +26,15 @@ export async function untakenBranchIn(search: Search): Promise<string | undefine
       const isOfMachine = ofMachines.includes(owner)
       // A property that always finds two counters in order simply holds, so that is not suspicious.
       if (!isOfMachine && (isPlain || isRelative)) return []
-      const text = textOf(condition)
-      const watch = (test: string) => breakpoints.add(...rangeIn(owner, statementOf(condition)), test)[0]
+      const text = conditionSource(condition)
+      const watch = (test: string) => breakpoints.add(...rangeIn(owner, enclosingBreakLocation(condition)), test)[0]
       const arrival = isOfMachine ? watch('true') : ''
       const results = isPlain ? [true] : [true, false]
       return results.map((result) => ({ text, result, arrival, id: watch(`!!(${text}) === ${result}`) }))
     })
-    await new Slices().run(repeat(search, breakpoints))
+    await new Slices().run(rerunUnderBreakpoints(search, breakpoints))
     const { waiting } = breakpoints
-    // Code that is never reached lies behind some other condition.
+    // Ignore a condition that is never evaluated: some other condition guards it.
     const untaken = watched.find(({ id, arrival }) => waiting.has(id) && !waiting.has(arrival))
     return untaken && `\`${writtenText(untaken, { start: 0, end: untaken.text.length })}\` was never ${untaken.result}`
   } finally {
@@ -42,20 +42,20 @@ export async function untakenBranchIn(search: Search): Promise<string | undefine
   }
 }
 
-function* repeat(search: Search, breakpoints: Breakpoints): Generator<void, void> {
+function* rerunUnderBreakpoints(search: Search, breakpoints: Breakpoints): Generator<void, void> {
   const { model, states } = search
   const [sites, views] = [new ProbeSites(model), new Views(model)]
   const steps = new DisplacedSteps(model, model.relative!.parts.numbers)
   for (let state = 0; state < states.size && breakpoints.waiting.size > 0; state++) {
     const pair = pairOf(search, state)
-    sites.newSteps(pair, (local, cause) => steps.take(local, cause))
+    sites.forEachNewStep(pair, (local, cause) => steps.take(local, cause))
     const view = views.of(pair.configuration, pair.network) as never
-    for (const [, read] of sites.functions) unlessThrown(() => read(view))
+    for (const [, read] of sites.stateFunctions) unlessThrown(() => read(view))
     yield breakpoints.removeHit()
   }
 }
 
-function textOf({ owner, parts }: Condition): string {
+function conditionSource({ owner, parts }: Condition): string {
   const source = sourceOf(owner)
   const offset = nodesIn(owner)[0].end - source.length
   const texts = parts.map(({ start, end }) => source.slice(start - offset, end - offset))
@@ -63,7 +63,7 @@ function textOf({ owner, parts }: Condition): string {
 }
 
 /** The innermost code around a condition at whose beginning a debugger can stop. */
-function statementOf({ owner, parts: [part] }: Condition): AnyNode {
+function enclosingBreakLocation({ owner, parts: [part] }: Condition): AnyNode {
   const stops = nodesIn(owner).flatMap((node) => {
     if (node.type === 'ArrowFunctionExpression') return node.body
     if (/^(For|While|DoWhile)Statement$/.test(node.type)) return Object(node).test ?? []

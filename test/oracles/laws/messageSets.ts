@@ -37,7 +37,7 @@ function compareConfigurations(declared: Protocol, spec: ProtocolSpec, choice: n
   const keyOf = ({ configuration, network }: VectorPair) => {
     configuration[model.nodes.length] = model.environment.initial
     return String(
-      expander.edges.symmetry?.represent({ configuration, network: network.fill(0) }).configuration ?? configuration,
+      expander.edges.symmetry?.canonicalise({ configuration, network: network.fill(0) }).configuration ?? configuration,
     )
   }
   const [covered, real] = [sets, all].map(

@@ -1,4 +1,4 @@
-/** The moves between configurations. Each is computed once, with at most one message in flight. */
+/** The transitions between configurations. Each transition is computed once, with at most one message in flight. */
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { TupleTree } from '../../../engine/interning/index.js'
 import {
@@ -14,7 +14,7 @@ import {
 } from '../../../engine/semantics/index.js'
 
 export interface LinkMove extends CodedAction {
-  /** The message that it delivers or loses, or {@link noMessage}. */
+  /** The message that the move delivers or loses, or {@link noMessage}. */
   readonly message: number
   readonly step: Step | undefined
   /** The messages that enter the network. */
@@ -25,9 +25,9 @@ export interface LinkMove extends CodedAction {
 export interface LinkConfiguration {
   readonly id: number
   readonly vector: Int32Array
-  /** Whether it satisfies `within`; `undefined` until that is checked. */
+  /** Whether the configuration satisfies `within`; `undefined` until that is checked. */
   isInside?: boolean
-  /** Whether anything but a fault can happen without a message. Set when those moves are computed. */
+  /** Whether an action other than a fault is enabled without a message. Set when such moves are first computed. */
   hasProgress?: boolean
   /** Cached moves, by the message that they need, or by {@link noMessage}. */
   readonly moves: Map<number, readonly LinkMove[]>
@@ -40,8 +40,7 @@ export class ConfigurationGraph {
   readonly all: LinkConfiguration[] = []
   readonly vectors: TupleTree
   readonly successors: Successors
-  /** Number of moves computed. */
-  computed = 0
+  moveCount = 0
   readonly #views: Views
 
   constructor(readonly model: Model) {
@@ -50,7 +49,7 @@ export class ConfigurationGraph {
     this.successors = new Successors(model, this.#views)
   }
 
-  of(vector: Int32Array): LinkConfiguration {
+  configurationOf(vector: Int32Array): LinkConfiguration {
     const id = this.vectors.intern(vector)
     this.all[id] ??= { id, vector: vector.slice(), moves: new Map(), losses: new Map() }
     return this.all[id]
@@ -65,14 +64,14 @@ export class ConfigurationGraph {
     if (message !== noMessage) network[envelopes.all[message].to] = mailboxes.with(emptyMailbox, message)
   }
 
-  /** The moves that deliver a message, or those that need none. */
+  /** The moves that deliver `message`; for {@link noMessage}, the moves that need no message. */
   movesOf(from: LinkConfiguration, message: number): readonly LinkMove[] {
-    return from.moves.get(message) ?? this.#compute(from, message, false)
+    return from.moves.get(message) ?? this.#computeMoves(from, message, false)
   }
 
   /** The move that loses a message. Runs no machine: the message may be undeliverable in this configuration. */
   lossOf(from: LinkConfiguration, message: number): LinkMove | undefined {
-    return (from.losses.get(message) ?? this.#compute(from, message, true))[0]
+    return (from.losses.get(message) ?? this.#computeMoves(from, message, true))[0]
   }
 
   /** Whether the message could be delivered if it were at the head of its link. */
@@ -80,14 +79,14 @@ export class ConfigurationGraph {
     return this.movesOf(from, message).some(({ kind }) => kind === ActionKind.deliver)
   }
 
-  #compute(from: LinkConfiguration, message: number, isLoss: boolean): LinkMove[] {
+  #computeMoves(from: LinkConfiguration, message: number, isLoss: boolean): LinkMove[] {
     const { successors } = this
     const { envelopes } = this.model
     const moves: LinkMove[] = []
     const sink: SuccessorSink = {
       wants: message === noMessage ? undefined : (kind) => (kind === ActionKind.lose) === isLoss,
       successor: (kind, a, b, step) => {
-        const target = this.of(successors.configuration)
+        const target = this.configurationOf(successors.configuration)
         const sent = step?.sent.filter((each) => envelopes.entering(each) !== nowhere) ?? []
         return moves.push({ kind, a, b, message, step, sent, target }) > 0
       },
@@ -98,7 +97,7 @@ export class ConfigurationGraph {
       from.hasProgress = successors.progress
     } else successors.expandMessage(envelopes.all[message].to, 0, sink)
     if (this.#views.networkRead) throw new ProtocolError('The condition of an input reads `messages`.')
-    this.computed += moves.length
+    this.moveCount += moves.length
     from[isLoss ? 'losses' : 'moves'].set(message, moves)
     return moves
   }

@@ -1,6 +1,6 @@
 /**
- * Decides whether a fair run may stay in a set of states forever. A link cannot say what must arrive, but a component's
- * edges can. Four rules remove what no fair run does infinitely often; see `docs/internals/retries.md`.
+ * Decides whether a fair run may stay in a set of states forever. An abstract queue does not show which messages must
+ * arrive, so four rules prune what no fair run does infinitely often; see `docs/internals/retries.md`.
  */
 import type { Fairness } from '../../../../protocols/model/index.js'
 import { getOrMake } from '../../../common/util/collections.js'
@@ -21,23 +21,23 @@ interface Component {
   readonly edges: readonly LinkEdge[]
 }
 
-/** What no violating run visits infinitely often, unless some message stays at the head of its link forever. */
-interface Removal {
+/** States and edges that no violating run visits infinitely often, unless a message heads its link forever. */
+interface ComponentPruning {
   readonly dead: Component
-  /** Each such message, and the states in which that run would stay. */
+  /** Each message that may head its link forever, and the states in which such a run would stay. */
   readonly keeping: readonly { readonly head: number; readonly states: readonly LinkState[] }[]
 }
 
-/** The state once all unfinished steps end. Fairness treats what is deliverable there as already enabled. */
-interface AfterSteps {
+/** The state after all nodes finish their current steps. Fairness treats messages deliverable there as enabled. */
+interface StateAfterPendingSteps {
   readonly configuration: LinkConfiguration
-  /** The first message that the rest of the step sends on each link. */
+  /** For each link, the first message that the unfinished steps will send on it. */
   readonly firstSent: readonly number[]
 }
 
 export class FairLoopAnalysis {
   readonly #labels: FairLabels
-  readonly #afterStepsCache = new Map<LinkConfiguration, AfterSteps>()
+  readonly #afterStepsCache = new Map<LinkConfiguration, StateAfterPendingSteps>()
 
   constructor(
     readonly graph: LinkGraph,
@@ -47,7 +47,7 @@ export class FairLoopAnalysis {
     this.#labels = new FairLabels(table.model, fairness)
   }
 
-  /** Yields often. @param among the states in which the run must stay; those in which none can are deleted */
+  /** Yields often. @param among the states in which the run must stay; states that are ruled out get deleted */
   *mayStay(among: Set<LinkState>, forbidden: ViolatingPaths): Generator<void, boolean> {
     const { graph } = this
     const { visiting = () => true, valueIn } = forbidden
@@ -60,20 +60,20 @@ export class FairLoopAnalysis {
       const components = Map.groupBy(among, ({ id }) => found.of[id])
       for (const state of components.get(0) ?? []) among.delete(state)
       components.delete(0)
-      const removals: Removal[] = []
+      const removals: ComponentPruning[] = []
       for (const [number, states] of components) {
         const edges = states.flatMap(({ id, edges }) => {
           found.graph.expand(id)
           return edges!.filter((_, at) => found.of[found.graph.targets[at]] === number)
         })
-        const removal = yield* this.#removalIn({ states, edges })
+        const removal = yield* this.#findPruning({ states, edges })
         if (!removal) return true
         removals.push(removal)
       }
       const keeping = removals.flatMap(({ keeping }) => keeping)
       for (const own of Map.groupBy(keeping, ({ head }) => head).values()) {
         const part = own.flatMap(({ states }) => states)
-        if (yield* this.#mayStayInPart(part, forbidden)) return true
+        if (yield* this.#mayStayInSubset(part, forbidden)) return true
       }
       for (const { dead } of removals) {
         for (const edge of dead.edges) graph.removed.add(edge)
@@ -83,8 +83,8 @@ export class FairLoopAnalysis {
     return false
   }
 
-  /** Recurses into a part, then restores the edges that it removed: they may recur in a run that leaves the part. */
-  *#mayStayInPart(part: readonly LinkState[], forbidden: ViolatingPaths): Generator<void, boolean> {
+  /** Recurses into a subset of states, then restores the pruned edges, which a run outside the subset may repeat. */
+  *#mayStayInSubset(part: readonly LinkState[], forbidden: ViolatingPaths): Generator<void, boolean> {
     const { removed } = this.graph
     const edges = part.flatMap(({ edges }) => edges!.filter((edge) => !removed.has(edge)))
     const mayStay = yield* this.mayStay(new Set(part), forbidden)
@@ -93,17 +93,17 @@ export class FairLoopAnalysis {
   }
 
   /** Yields often. @returns `undefined` if no rule applies */
-  *#removalIn(component: Component): Generator<void, Removal | undefined> {
+  *#findPruning(component: Component): Generator<void, ComponentPruning | undefined> {
     const { states, edges } = component
     const flushed = new Set(edges.flatMap((edge) => edge.flushed))
-    const waiting = Map.groupBy(this.#waitingIn(states), (head) => this.table.channelOf(head))
-    const deadIf = this.#rulesIn(component)
+    const waiting = Map.groupBy(this.#blockedHeadsIn(states), (head) => this.table.channelOf(head))
+    const deadIf = this.#pruningRulesFor(component)
     const dead = deadIf((channel) => !flushed.has(channel) && !waiting.has(channel), true)
     yield
     if (dead) return { dead, keeping: [] }
-    // A link that is sometimes blocked still flows in every run in which none of its heads stays forever.
+    // A link that is sometimes blocked still makes progress in every run in which no message heads it forever.
     for (const [channel, heads] of waiting) {
-      const keeping = heads.map((head) => ({ head, states: states.filter((state) => this.#mayKeep(state, head)) }))
+      const keeping = heads.map((head) => ({ head, states: states.filter((state) => this.#mayKeepHead(state, head)) }))
       const mayFlow = !flushed.has(channel) && keeping.every((part) => part.states.length < states.length)
       const dead = mayFlow && deadIf((each) => each === channel, false)
       if (dead) return { dead, keeping }
@@ -112,15 +112,15 @@ export class FairLoopAnalysis {
     return undefined
   }
 
-  /** @returns a function that finds what the rules remove, given which links flow and whether they never block */
-  #rulesIn({ states, edges }: Component) {
+  /** @returns a function that applies the four rules, given which links make progress and whether they never block */
+  #pruningRulesFor({ states, edges }: Component) {
     const { table } = this
     const messagesOf = (...kinds: number[]) =>
       new Set(edges.flatMap(({ move }) => (kinds.includes(move.kind) ? move.message : [])))
     const sent = new Set(edges.flatMap((edge) => edge.sent))
     const delivered = messagesOf(ActionKind.deliver)
     const taken = messagesOf(ActionKind.deliver, ActionKind.lose)
-    // Rule 4: strong fairness delivers what is enabled infinitely often, even if a crash may prevent its sending.
+    // Rule 4: strong fairness delivers a message that is enabled infinitely often, even if its sender may crash.
     const isUnfair = (state: LinkState) =>
       this.#afterSteps(state.configuration).firstSent.some((first) => {
         const { heads = [] } = state.network.find(({ channel }) => channel === table.channelOf(first)) ?? {}
@@ -131,14 +131,14 @@ export class FairLoopAnalysis {
       const flows = (message: number) => isFlowing(table.channelOf(message))
       const leaves = (message: number) => (areOpen && this.#mustArrive(message) ? delivered : taken).has(message)
       const mayRecur = ({ move: { kind, message }, sent: own }: LinkEdge): boolean => {
-        // Rule 1: what is taken infinitely often is sent infinitely often, unless it is the notice of a break.
+        // Rule 1: a message consumed infinitely often is sent infinitely often, unless it is a disconnect notice.
         const takes = message !== noMessage && kind !== ActionKind.duplicate
         if (takes && !sent.has(message) && !table.model.envelopes.all[message].isNotice) return false
-        // Rule 2: what is sent infinitely often on a flowing link leaves it infinitely often.
+        // Rule 2: a message sent infinitely often on a link that makes progress leaves it infinitely often.
         if (kind === ActionKind.duplicate && flows(message) && !taken.has(message)) return false
         return own.every((each) => !flows(each) || leaves(each))
       }
-      // Rule 3: a certain message eventually leaves a flowing link.
+      // Rule 3: a message that is definitely present eventually leaves a link that makes progress.
       const mayRemain = ({ network }: LinkState): boolean =>
         network.every(({ current }) => current.certain.every((message) => !flows(message) || taken.has(message)))
       const dead = {
@@ -150,7 +150,7 @@ export class FairLoopAnalysis {
   }
 
   /** The messages that head a link in some state where fairness does not require their delivery. */
-  #waitingIn(states: readonly LinkState[]): Set<number> {
+  #blockedHeadsIn(states: readonly LinkState[]): Set<number> {
     const waiting = new Set<number>()
     for (const { configuration, network } of states)
       for (const { current } of network)
@@ -160,7 +160,7 @@ export class FairLoopAnalysis {
   }
 
   /** Whether a fair run may visit this state infinitely often while one copy of a message stays at its link's head. */
-  #mayKeep({ configuration, network }: LinkState, head: number): boolean {
+  #mayKeepHead({ configuration, network }: LinkState, head: number): boolean {
     const isHead = network.some(({ current }) => current.heads.some(({ message }) => message === head))
     return isHead && !this.#stronglyMustDeliver(configuration, head)
   }
@@ -183,7 +183,7 @@ export class FairLoopAnalysis {
     return this.#labels.levelOfMessage(message) === 'strong' && !mayStarve
   }
 
-  #afterSteps(configuration: LinkConfiguration): AfterSteps {
+  #afterSteps(configuration: LinkConfiguration): StateAfterPendingSteps {
     return getOrMake(this.#afterStepsCache, configuration, () => {
       const { graph } = this.graph.moveLabels
       graph.load(configuration, noMessage)
@@ -191,7 +191,7 @@ export class FairLoopAnalysis {
       for (const node of model.nodes.keys()) successors.finishStep(node)
       // With connections, assume nothing: a broken one would accept no message.
       const firstSent = model.connections ? [] : headsIn(model, successors)
-      return { configuration: graph.of(successors.configuration), firstSent }
+      return { configuration: graph.configurationOf(successors.configuration), firstSent }
     })
   }
 }

@@ -1,4 +1,4 @@
-/** Looks for a real run to a finding of the link search. Links only guide it, so the run needs no further check. */
+/** Looks for a real run to a violation or witness of the link search. Only real steps are taken, so it is valid. */
 import { appendTo, chainTo, countIn } from '../../../common/util/collections.js'
 import { RunEndings } from '../../../engine/search/contentRuns/endings.js'
 import { runOf } from '../../../engine/search/contentRuns/runs.js'
@@ -11,7 +11,7 @@ import type { LinkStore } from './linkStore.js'
 
 const maxExpansions = 1000
 /** More copies of a message in flight seldom help, and retries would add them forever. */
-const maxCopies = 4
+const maxCopiesInFlight = 4
 /** The weight of the A* heuristic: a move towards the goal may take this many steps, such as a retry and delivery. */
 const heuristicWeight = 4
 
@@ -24,7 +24,7 @@ interface SearchPath {
 /**
  * A best-first search of real states, by the distance of their configurations from the goal (weighted A*).
  *
- * @param goal the configuration in which the property is decided, or from which a step decides it
+ * @param goal the configuration that violates or witnesses the property, or the source of a violating step
  */
 export function guidedRun(
   search: Search,
@@ -70,7 +70,7 @@ export function guidedRun(
 
 function hasTooManyCopies(messages: readonly number[]): boolean {
   const counts = new Map<number, number>()
-  return messages.some((message) => countIn(counts, message) > maxCopies)
+  return messages.some((message) => countIn(counts, message) > maxCopiesInFlight)
 }
 
 /** The number of moves from each configuration to the goal, keyed by its vector as a string. */

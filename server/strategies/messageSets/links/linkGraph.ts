@@ -1,4 +1,4 @@
-/** Presents the uncovered states as a graph for fair paths. Deliveries have no labels here; see `fairLoopAnalysis.ts`. */
+/** Presents the maximal link states as a graph for fair-cycle detection. `fairLoopAnalysis.ts` handles deliveries. */
 import type { Fairness } from '../../../../protocols/model/index.js'
 import { getOrMake } from '../../../common/util/collections.js'
 import type { OutcomeTree, RandomChoices } from '../../../engine/search/liveness/endComponents.js'
@@ -15,7 +15,7 @@ export class MoveLabels {
   readonly labels: FairLabels
   readonly #obligations: FairnessObligations
   readonly #obligationsByConfiguration = new Map<LinkConfiguration, readonly number[]>()
-  readonly #discharged = new Map<LinkMove, readonly number[]>()
+  readonly #dischargedByMove = new Map<LinkMove, readonly number[]>()
 
   constructor(
     readonly graph: ConfigurationGraph,
@@ -27,23 +27,23 @@ export class MoveLabels {
 
   obligationsOf(configuration: LinkConfiguration): readonly number[] {
     return getOrMake(this.#obligationsByConfiguration, configuration, () => {
-      this.#label(configuration, noMessage)
+      this.#computeLabels(configuration, noMessage)
       return this.#obligations.enabled
     })
   }
 
   dischargedBy(move: LinkMove, from: LinkConfiguration): readonly number[] {
     if (move.kind === ActionKind.lose) return []
-    if (!this.#discharged.has(move)) this.#label(from, move.message)
-    return this.#discharged.get(move)!
+    if (!this.#dischargedByMove.has(move)) this.#computeLabels(from, move.message)
+    return this.#dischargedByMove.get(move)!
   }
 
-  #label(configuration: LinkConfiguration, message: number): void {
+  #computeLabels(configuration: LinkConfiguration, message: number): void {
     const moves = this.graph.movesOf(configuration, message)
     const settled: (readonly number[])[] = []
     this.graph.load(configuration, message)
     this.#obligations.label(Int32Array.from(moves.flatMap(({ kind, a, b }) => [kind, a, b])), moves.length, settled)
-    for (const [at, move] of moves.entries()) this.#discharged.set(move, settled[at])
+    for (const [at, move] of moves.entries()) this.#dischargedByMove.set(move, settled[at])
   }
 }
 
@@ -53,7 +53,7 @@ export class LinkGraph implements FairGraph, Pick<RandomChoices, 'openIn' | 'at'
   targets = new Int32Array(0)
   discharged: readonly (readonly number[])[] = []
   enabled: readonly number[] = []
-  /** The edges that no fair run takes infinitely often. They still count as enabled. */
+  /** The edges that no fair run takes infinitely often. Their actions still count as enabled for fairness. */
   readonly removed = new Set<LinkEdge>()
   /** Number of edges that {@link expand} has returned. */
   work = 0
@@ -99,7 +99,7 @@ export class LinkGraph implements FairGraph, Pick<RandomChoices, 'openIn' | 'at'
     return 0
   }
 
-  /** Groups random outcomes: edges with the same action, and a message from the same place, form one step. */
+  /** Groups edges into the random outcomes of one step: those with the same action and the same remaining link. */
   at(state: number): ReturnType<RandomChoices['at']> {
     const edges = this.states[state].edges!
     const drawn = [...edges.entries()].filter(([, { move }]) => move.step?.choices?.some(({ isChance }) => isChance))

@@ -1,4 +1,4 @@
-/** Checks liveness properties on a graph of links. It can only rule violations out, and abandons suspect properties. */
+/** Checks liveness on the over-approximating link graph. A property that may be violated there is abandoned. */
 import { instancesOf } from '../../../../protocols/model/forEach.js'
 import { getOrMake } from '../../../common/util/collections.js'
 import {
@@ -21,27 +21,27 @@ import { type LinkState, representativeOf } from './linkStore.js'
 type PathProperty = Parameters<typeof violatingPathsOf>[0]
 
 export class LinkLiveness {
-  /** By property, as of the latest pass; see `Liveness.debts`. */
+  /** For each property, the bounds that truncated a run with a pending goal in the last pass; see `Liveness.debts`. */
   readonly debts = new Map<string, PendingGoalCuts>()
-  readonly #labels = new Map<string, MoveLabels>()
-  #finishedWork = 0
+  readonly #moveLabels = new Map<string, MoveLabels>()
+  #workOfEarlierGraphs = 0
   #graph: LinkGraph | undefined
 
   constructor(readonly expander: LinkExpander) {}
 
   /** Number of edges that all passes have visited. */
   get work(): number {
-    return this.#finishedWork + (this.#graph?.work ?? 0)
+    return this.#workOfEarlierGraphs + (this.#graph?.work ?? 0)
   }
 
-  get open(): [string, KnownProperty][] {
+  get unresolvedProperties(): [string, KnownProperty][] {
     const { search, judge } = this.expander
     return propertiesOf(search.model.protocol).filter(([name]) => isOfPathsIn(search.model, name) && judge.isOpen(name))
   }
 
-  /** Checks the states expanded so far. Yields often. */
+  /** Checks the unresolved liveness properties on the states expanded so far. Yields often. */
   *run(): Generator<void, void> {
-    for (const [name, property] of this.open) {
+    for (const [name, property] of this.unresolvedProperties) {
       this.debts.delete(name)
       for (const instance of instancesOf(property)) {
         if (!(yield* this.#mayViolate(name, property, instance as PathProperty))) continue
@@ -54,21 +54,21 @@ export class LinkLiveness {
   *#mayViolate(name: string, property: KnownProperty, instance: PathProperty): Generator<void, boolean> {
     const { search, store } = this.expander
     const fairness = fairnessFor(search.model.protocol, property)
-    const labels = getOrMake(this.#labels, JSON.stringify(fairness), () => new MoveLabels(store.graph, fairness))
+    const labels = getOrMake(this.#moveLabels, JSON.stringify(fairness), () => new MoveLabels(store.graph, fairness))
     let hasReadMessages = false
-    const forbidden = this.#forbiddenBy(name, instance, () => {
+    const forbidden = this.#violatingPathsFor(name, instance, () => {
       hasReadMessages = true
     })
     const pending = yield* pendingStates(store.all, forbidden)
     if (forbidden.entered) this.#noteTruncatedGoals(name, pending)
-    this.#finishedWork = this.work
+    this.#workOfEarlierGraphs = this.work
     this.#graph = new LinkGraph(store.all, labels)
     const mayStay = yield* new FairLoopAnalysis(this.#graph, store.builder.table, fairness).mayStay(pending, forbidden)
     return mayStay || hasReadMessages
   }
 
   /** @param onRead called if a function of the property reads the messages in flight, which are hidden from it */
-  #forbiddenBy(name: string, property: PathProperty, onRead: () => void): ViolatingPaths {
+  #violatingPathsFor(name: string, property: PathProperty, onRead: () => void): ViolatingPaths {
     const { search, store } = this.expander
     const { model } = search
     const views = new Views(model)

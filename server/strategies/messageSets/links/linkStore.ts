@@ -9,11 +9,11 @@ import { covers, type LinkNetwork, NetworkBuilder } from './network.js'
 
 export interface LinkEdge {
   readonly move: LinkMove
-  /** `undefined` if `within` excludes the step. It may have been covered since; see {@link representativeOf}. */
+  /** The target state, which may since have been subsumed (see {@link representativeOf}); none if outside `within`. */
   readonly to: LinkState | undefined
-  /** What is left of the link from which the move took its message. */
+  /** The link from which the move took its message, with that message removed. */
   readonly left: Link | undefined
-  /** See {@link NetworkBuilder}. */
+  /** The messages that entered a link, and the channels that lost their contents; see {@link NetworkBuilder}. */
   readonly sent: readonly number[]
   readonly flushed: readonly Channel[]
 }
@@ -22,14 +22,14 @@ export interface LinkState {
   readonly id: number
   readonly configuration: LinkConfiguration
   readonly network: LinkNetwork
-  /** Number of states on the path by which it was found. */
+  /** Number of states on the path by which this state was found. */
   readonly depth: number
   coveredBy: LinkState | undefined
-  /** Only set for an expanded state, and only while a liveness property is open. */
+  /** The outgoing edges. Recorded on expansion, and only while a liveness property has no verdict. */
   edges: readonly LinkEdge[] | undefined
 }
 
-/** The uncovered state that currently subsumes this one. Compresses the path, as in union-find. */
+/** The maximal state that currently subsumes `state`. Compresses the path, as in union-find. */
 export function representativeOf(state: LinkState): LinkState {
   let top = state
   while (top.coveredBy) top = top.coveredBy
@@ -37,17 +37,16 @@ export function representativeOf(state: LinkState): LinkState {
   return top
 }
 
-/** The uncovered states of one configuration. Only a state with a star can cover another. */
+/** The states of one configuration that no other state subsumes. Only a state with a star (`m*`) can subsume. */
 interface UncoveredStates {
   plain: LinkState[]
   starred: LinkState[]
   readonly waiting: LinkState[]
 }
 
-/** Estimated heap sizes. */
-const bytesOf = { state: 250, move: 200, link: 1000 }
+const bytesPer = { state: 250, move: 200, link: 1000 }
 
-/** Stores the states that no other covers. To other code, all networks look empty and no state can be looked up. */
+/** Stores link states up to subsumption. To other code, all networks look empty and no state can be looked up. */
 export class LinkStore implements StateStore {
   readonly files = new RecordFiles()
   readonly isFull = false
@@ -56,22 +55,20 @@ export class LinkStore implements StateStore {
   readonly fingerprintBytes = 0
   readonly graph: ConfigurationGraph
   readonly builder: NetworkBuilder
-  /** The real initial states. They have the first numbers. */
+  /** The initial states with their real networks. They have the lowest state ids. */
   readonly starts: VectorPair[] = []
   readonly all: LinkState[] = []
   depth = 0
-  /** Number of comparisons of two networks. */
-  comparisons = 0
-  /** Number of states that {@link next} has yet to return. */
-  waiting = 0
-  /** Memory that the edges hold. */
+  comparisonCount = 0
+  /** Number of states that {@link dequeueState} has yet to return. */
+  waitingCount = 0
   edgeBytes = 0
   readonly #uncoveredByConfiguration: UncoveredStates[] = []
-  readonly #keys = new SequenceTable()
-  readonly #byKey: LinkState[] = []
-  #key = new Int32Array(64)
-  /** No configuration before this one has a waiting state. */
-  #firstWaiting = 0
+  readonly #stateKeys = new SequenceTable()
+  readonly #stateByKey: LinkState[] = []
+  #keyBuffer = new Int32Array(64)
+  /** No configuration with a lower id has a state that is waiting to be expanded. */
+  #firstWaitingId = 0
 
   constructor(model: Model, precision: LinkPrecision) {
     this.graph = new ConfigurationGraph(model)
@@ -88,15 +85,15 @@ export class LinkStore implements StateStore {
 
   get bytes(): number {
     const objects =
-      bytesOf.state * this.size + bytesOf.move * this.graph.computed + bytesOf.link * this.builder.table.size
-    return objects + this.edgeBytes + this.#keys.bytes + this.graph.vectors.bytes
+      bytesPer.state * this.size + bytesPer.move * this.graph.moveCount + bytesPer.link * this.builder.table.linkCount
+    return objects + this.edgeBytes + this.#stateKeys.bytes + this.graph.vectors.bytes
   }
 
   configuration(state: number): number {
     return this.all[state].configuration.id
   }
 
-  /** Paths through these states need not be runs, so this only distinguishes the initial states from the others. */
+  /** Abstract paths need not be real runs, so this only distinguishes initial states (-1) from the others (0). */
   predecessor(state: number): number {
     return state < this.starts.length ? -1 : 0
   }
@@ -111,52 +108,52 @@ export class LinkStore implements StateStore {
   }
 
   add(state: VectorPair): void {
-    const configuration = this.graph.of(state.configuration)
+    const configuration = this.graph.configurationOf(state.configuration)
     this.starts.push(copyOf(state))
-    this.append(configuration, this.builder.ofReal(configuration.vector, state.network), 1)
+    this.append(configuration, this.builder.fromRealNetwork(configuration.vector, state.network), 1)
   }
 
-  /** The kept state that covers a network, if there is one. */
-  covering(configuration: LinkConfiguration, network: LinkNetwork): LinkState | undefined {
+  /** The stored state of this configuration whose network subsumes `network`, if there is one. */
+  findSubsuming(configuration: LinkConfiguration, network: LinkNetwork): LinkState | undefined {
     const key = this.#keyOf(configuration, network)
     const { starred = [] } = this.#uncoveredByConfiguration[configuration.id] ?? {}
-    if (!this.#byKey[key]) this.comparisons += starred.length
-    const known = this.#byKey[key] ?? starred.findLast((other) => covers(other.network, network))
-    if (known) this.#byKey[key] = representativeOf(known)
-    return this.#byKey[key]
+    if (!this.#stateByKey[key]) this.comparisonCount += starred.length
+    const known = this.#stateByKey[key] ?? starred.findLast((other) => covers(other.network, network))
+    if (known) this.#stateByKey[key] = representativeOf(known)
+    return this.#stateByKey[key]
   }
 
-  /** Adds a state, and drops those that it covers. */
+  /** Adds a state, and drops the stored states that the new state subsumes. */
   append(configuration: LinkConfiguration, network: LinkNetwork, depth: number): LinkState {
     const state: LinkState = { id: this.size, configuration, network, depth, coveredBy: undefined, edges: undefined }
     const own = (this.#uncoveredByConfiguration[configuration.id] ??= { plain: [], starred: [], waiting: [] })
     if (network.some(({ hasStar }) => hasStar)) {
-      own.plain = this.#dropCovered(own.plain, state)
-      own.starred = [...this.#dropCovered(own.starred, state), state]
+      own.plain = this.#dropSubsumedStates(own.plain, state)
+      own.starred = [...this.#dropSubsumedStates(own.starred, state), state]
     } else own.plain.push(state)
     own.waiting.push(state)
-    this.waiting++
+    this.waitingCount++
     this.depth = Math.max(this.depth, depth)
-    this.#firstWaiting = Math.min(this.#firstWaiting, configuration.id)
-    this.#byKey[this.#keyOf(configuration, network)] = state
+    this.#firstWaitingId = Math.min(this.#firstWaitingId, configuration.id)
+    this.#stateByKey[this.#keyOf(configuration, network)] = state
     this.all.push(state)
     return state
   }
 
-  /** The newest waiting state of the oldest configuration, so that links are saturated before they propagate. */
-  next(): LinkState {
-    while (!this.#uncoveredByConfiguration[this.#firstWaiting]?.waiting.length) this.#firstWaiting++
-    this.waiting--
-    return this.#uncoveredByConfiguration[this.#firstWaiting].waiting.pop()!
+  /** Dequeues the newest state of the oldest configuration, so that links reach a fixed point before they propagate. */
+  dequeueState(): LinkState {
+    while (!this.#uncoveredByConfiguration[this.#firstWaitingId]?.waiting.length) this.#firstWaitingId++
+    this.waitingCount--
+    return this.#uncoveredByConfiguration[this.#firstWaitingId].waiting.pop()!
   }
 
-  /** Links are compared as objects, so they stay in memory. */
+  /** Does nothing: links are compared as objects, so they must stay in memory. */
   *compact(): Generator<number, void> {}
 
   spill(): void {}
 
-  #dropCovered(others: readonly LinkState[], state: LinkState): LinkState[] {
-    this.comparisons += others.length
+  #dropSubsumedStates(others: readonly LinkState[], state: LinkState): LinkState[] {
+    this.comparisonCount += others.length
     return others.filter((other) => {
       if (!covers(state.network, other.network)) return true
       other.coveredBy = state
@@ -166,9 +163,9 @@ export class LinkStore implements StateStore {
   }
 
   #keyOf({ id }: LinkConfiguration, network: LinkNetwork): number {
-    if (this.#key.length <= network.length) this.#key = new Int32Array(2 * network.length)
-    this.#key[0] = id
-    for (let at = 0; at < network.length; at++) this.#key[at + 1] = network[at].id
-    return this.#keys.intern(this.#key, network.length + 1)
+    if (this.#keyBuffer.length <= network.length) this.#keyBuffer = new Int32Array(2 * network.length)
+    this.#keyBuffer[0] = id
+    for (let at = 0; at < network.length; at++) this.#keyBuffer[at + 1] = network[at].id
+    return this.#stateKeys.intern(this.#keyBuffer, network.length + 1)
   }
 }

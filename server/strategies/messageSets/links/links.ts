@@ -6,13 +6,13 @@
 import { getOrMake } from '../../../common/util/collections.js'
 import { changeByDelivery, currentStart, type Model } from '../../../engine/semantics/index.js'
 
-/** A certain message is an envelope. A star is a sorted list of them. */
+/** An envelope id for a message that is definitely present, or a sorted list of ids for a star such as `{b, c}*`. */
 export type LinkItem = number | readonly number[]
 
 /** A message that may be delivered next. */
 export interface LinkHead {
   readonly message: number
-  /** The link after its delivery, and after the delivery of a duplicate. */
+  /** The link after the message is delivered (`rest`), and after a duplicate of it is delivered (`same`). */
   readonly rest: Link
   readonly same: Link
   /** Whether the delivery ends a connection, and so loses or replaces other messages. */
@@ -34,7 +34,7 @@ const isAbsorbedBy = (item: LinkItem, star: LinkItem | undefined): boolean =>
 /** Interns the links between two nodes, or those of one message: equal lists of items are the same `Link`. */
 export class Channel {
   readonly empty: Link
-  readonly #links = new Map<string, Link>()
+  readonly #linksByItems = new Map<string, Link>()
 
   constructor(
     readonly table: LinkTable,
@@ -47,11 +47,11 @@ export class Channel {
 
   linkOf(items: readonly LinkItem[]): Link {
     const normal = widened(items)
-    return getOrMake(this.#links, JSON.stringify(normal), () => new Link(this, this.table.size++, normal))
+    return getOrMake(this.#linksByItems, JSON.stringify(normal), () => new Link(this, this.table.linkCount++, normal))
   }
 }
 
-/** Widens adjacent stars until each message spans one interval and no star includes its neighbour, to bound links. */
+/** Keeps links finite: widens adjacent stars until each message spans one interval and no star includes the next. */
 function widened(items: readonly LinkItem[]): readonly LinkItem[] {
   for (const [at, here] of items.entries()) {
     if (!isStar(here)) continue
@@ -75,8 +75,8 @@ export class Link {
   #losses: readonly LinkLoss[] | undefined
   #asStar: Link | undefined
   /** Cache for {@link with}, keyed by 2 * message + 1 for a star. */
-  readonly #appended = new Map<number, Link>()
-  readonly #covered = new Map<Link, boolean>()
+  readonly #linksAfterAppend = new Map<number, Link>()
+  readonly #subsumptionCache = new Map<Link, boolean>()
 
   constructor(
     readonly channel: Channel,
@@ -89,36 +89,36 @@ export class Link {
   }
 
   with(message: number, asStar: boolean): Link {
-    return getOrMake(this.#appended, 2 * message + Number(asStar), () =>
+    return getOrMake(this.#linksAfterAppend, 2 * message + Number(asStar), () =>
       this.channel.linkOf([...this.items, asStar ? [message] : message]),
     )
   }
 
-  /** The link that has these messages in any number and order. */
+  /** The link that holds this link's messages in any number and order. */
   get asStar(): Link {
     this.#asStar ??= this.items.length > 0 ? this.channel.linkOf([this.messages]) : this
     return this.#asStar
   }
 
-  /** One envelope for each item. Notices are certain, so they have the indices of their items. */
+  /** One envelope per item. A disconnect notice is never in a star, so its index here is its index in `items`. */
   get queue(): number[] {
     return this.items.map((item) => (isStar(item) ? item[0] : item))
   }
 
-  /** The link without the remains of a replaced connection, which need not arrive. */
+  /** This link without the messages of a replaced connection, which need not arrive. */
   get current(): Link {
     const start = this.channel.table.model.connections ? currentStart(this.#envelopes) : 0
     return start > 0 ? this.channel.linkOf(this.items.slice(start)) : this
   }
 
-  /** Whether it represents every queue that the other link represents. */
+  /** Whether this link represents every queue that `other` represents. */
   covers(other: Link): boolean {
     if (other === this || !this.hasStar) return other === this
-    return getOrMake(this.#covered, other, () => isIncluded(other.items, 0, this.items, 0))
+    return getOrMake(this.#subsumptionCache, other, () => isIncluded(other.items, 0, this.items, 0))
   }
 
   get heads(): readonly LinkHead[] {
-    this.#heads ??= this.items.flatMap((_, at) => this.#headsAt(at))
+    this.#heads ??= this.items.flatMap((_, at) => this.#headsOfItem(at))
     return this.#heads
   }
 
@@ -136,8 +136,8 @@ export class Link {
     return this.queue.map((message) => this.channel.table.model.envelopes.all[message])
   }
 
-  /** The stars before a head must have been empty, so they go. A notice may overtake, as may the message behind it. */
-  #headsAt(at: number): LinkHead[] {
+  /** Delivering item `at` drops the stars before it. A disconnect notice may overtake, as may the next message. */
+  #headsOfItem(at: number): LinkHead[] {
     const { channel, items } = this
     const { envelopes } = channel.table.model
     const queue = this.#envelopes
@@ -151,7 +151,7 @@ export class Link {
     const rest = isStar(item) ? [...kept] : kept.toSpliced(first, 1)
     if (replaced !== undefined) rest[replaced] = envelopes.replaced(rest[replaced] as number)
     const links = { rest: channel.linkOf(rest.slice(lost)), same: channel.linkOf(kept) }
-    // Taking a message from an earlier star leaves a larger link.
+    // Skip messages that the previous star also has: delivering them from there leaves a more general link.
     const messages = isStar(item) ? item.filter((message) => !isAbsorbedBy(message, items[at - 1])) : [item]
     return messages.map((message) => ({ message, ...links, flushes: lost > 0 || replaced !== undefined }))
   }
@@ -166,27 +166,26 @@ function isIncluded(inner: readonly LinkItem[], i: number, outer: readonly LinkI
 }
 
 export class LinkTable {
-  /** Number of links. */
-  size = 0
+  linkCount = 0
   readonly #channels = new Map<number, Channel>()
-  readonly #ofMessages: Channel[] = []
+  readonly #channelByMessage: Channel[] = []
 
   constructor(readonly model: Model) {}
 
   channelOf(message: number): Channel {
-    if (this.#ofMessages[message]) return this.#ofMessages[message]
+    if (this.#channelByMessage[message]) return this.#channelByMessage[message]
     const { from, to } = this.model.envelopes.all[message]
     const isOrdered = this.model.mailboxes.discipline === 'fifo'
-    this.#ofMessages[message] = isOrdered ? this.between(from, to) : this.#channel(message, from, to)
-    return this.#ofMessages[message]
+    this.#channelByMessage[message] = isOrdered ? this.between(from, to) : this.#internChannel(message, from, to)
+    return this.#channelByMessage[message]
   }
 
   /** The channel between two nodes. Only for a `fifo` network. */
   between(from: number, to: number): Channel {
-    return this.#channel(from * this.model.nodes.length + to, from, to)
+    return this.#internChannel(from * this.model.nodes.length + to, from, to)
   }
 
-  #channel(key: number, from: number, to: number): Channel {
+  #internChannel(key: number, from: number, to: number): Channel {
     return getOrMake(this.#channels, key, () => new Channel(this, this.#channels.size, from, to))
   }
 }

@@ -23,17 +23,17 @@ export const links: SearchExtension = {
 }
 
 const statesPerYield = 8
-/** Liveness is checked after `first` states, then at each `factor`, to hand a suspect property over early. */
-const earlyPasses = { first: 2000, factor: 4 }
+/** Check liveness after `first` states and at each growth by `factor`, to abandon unprovable properties early. */
+const livenessChecks = { first: 2000, factor: 4 }
 
 class LinkSchedule implements Schedule {
   readonly kind = 'other'
-  readonly #paths: LinkLiveness
+  readonly #liveness: LinkLiveness
   #isDone = false
-  readonly #steps = this.#run()
+  readonly #searchLoop = this.#run()
 
   constructor(readonly expander: LinkExpander) {
-    this.#paths = new LinkLiveness(expander)
+    this.#liveness = new LinkLiveness(expander)
   }
 
   get depth(): number {
@@ -41,30 +41,31 @@ class LinkSchedule implements Schedule {
   }
 
   get queue(): number {
-    return this.#isDone ? 0 : Math.max(1, this.expander.store.waiting)
+    return this.#isDone ? 0 : Math.max(1, this.expander.store.waitingCount)
   }
 
   get debts(): LinkLiveness['debts'] {
-    return this.#paths.debts
+    return this.#liveness.debts
   }
 
   get work(): number {
     const { search, store } = this.expander
-    const generated = 4 * search.generated + 10 * store.graph.computed + store.comparisons / 8 + this.#paths.work
+    const generated =
+      4 * search.generated + 10 * store.graph.moveCount + store.comparisonCount / 8 + this.#liveness.work
     return workOf({ generated, localSteps: search.model.localStates.computed })
   }
 
   advance(): void {
-    this.#steps.next()
+    this.#searchLoop.next()
   }
 
   *#run(): Generator<void, void> {
     const { expander } = this
-    for (let due = earlyPasses.first; expander.store.waiting > 0; due *= earlyPasses.factor) {
-      expander.keepsEdges = this.#paths.open.length > 0
-      for (; expander.store.waiting > 0 && expander.cursor < due; yield)
+    for (let due = livenessChecks.first; expander.store.waitingCount > 0; due *= livenessChecks.factor) {
+      expander.keepsEdges = this.#liveness.unresolvedProperties.length > 0
+      for (; expander.store.waitingCount > 0 && expander.cursor < due; yield)
         expander.advance(expander.cursor + statesPerYield)
-      yield* this.#paths.run()
+      yield* this.#liveness.run()
     }
     this.#isDone = !expander.search.stopped
   }

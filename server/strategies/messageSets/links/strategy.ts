@@ -1,4 +1,4 @@
-/** Runs link searches alongside the full search. What one suspects, the next retries with more precision. */
+/** Runs link searches alongside the full search. A property that one abandons is retried with more precision. */
 
 import { traitsOf } from '../../../common/report/propertyKinds.js'
 import type { CheckReport } from '../../../common/report/report.js'
@@ -18,18 +18,18 @@ import { isImplied } from '../../../engine/properties/index.js'
 import { GrowthDetector } from '../../../engine/search/growth/growth.js'
 import { defaultMemory, optionForAllStates } from '../../../engine/search/index.js'
 import { CoveringAttempt, noteFailure, turnsWithoutBound } from '../coveringAttempt.js'
-import { needsAnyMessages, obstacleToLinks, scopeOfLinks } from '../scope.js'
+import { needsUnboundedNetworkSearch, obstacleToLinks, scopeOfLinks } from '../scope.js'
 import { LinkTask, precisions } from '../task.js'
 
-/** The states of this search are objects in the heap, which is smaller than the memory of a check. */
-const maxBytes = 500_000_000
+/** The link search keeps its states in the JavaScript heap, which is smaller than a check's memory limit. */
+const maxHeapBytes = 500_000_000
 
-/** Like message sets, but with order and fairness. Decides `fifo`, deadlocks and liveness, with many more states. */
+/** Like `MessageSets`, but tracks order and fairness, so it also checks `fifo`, deadlocks and liveness. */
 export class Links extends Strategy {
   override readonly proves = true
   readonly #attempts: CoveringAttempt[] = []
-  /** Detects growth: a node that counts deliveries has infinitely many states here, even if no random run shows it. */
-  #growth: GrowthDetector | undefined
+  /** A node that counts deliveries has infinitely many states in the link search, even if no random run shows it. */
+  #growthDetector: GrowthDetector | undefined
   /** Whether no other search can say more about a liveness property whose runs a bound has truncated. */
   #isLastResort = false
 
@@ -43,11 +43,11 @@ export class Links extends Strategy {
     return Object.assign({}, ...this.#attempts.map((each) => this.#verdictsOf(each)))
   }
 
-  /** Leaves to plain message sets the properties that those can decide. */
+  /** Skips the properties that the cheaper message-set search is still checking. */
   appliesTo({ profile, awaits }: CheckStatus): boolean {
     const { evidence } = this.attempt
     const mayHelp = doMessagesGrow(profile) || profile.discipline === 'fifo' || profile.seeksPaths
-    const names = mayHelp && needsAnyMessages(this.attempt, profile) ? this.#scope : []
+    const names = mayHelp && needsUnboundedNetworkSearch(this.attempt, profile) ? this.#propertyNames : []
     evidence.pendingInLinks = names.filter((name) => !evidence.pendingInMessageSets?.includes(name))
     return awaits(evidence.pendingInLinks)
   }
@@ -55,18 +55,19 @@ export class Links extends Strategy {
   async step({ isOpen, hasRun, profile }: KnownResults): Promise<void> {
     const isFullSearchInfinite = profile !== undefined && doMessagesGrow(profile)
     this.#isLastResort = isFullSearchInfinite && !profile.hasDeadLetters
-    if (this.#attempts.every(({ turns }) => turns.hasEnded)) this.#begin(this.#scope.filter(isOpen), hasRun!)
+    if (this.#attempts.every(({ turns }) => turns.hasEnded))
+      this.#startSearch(this.#propertyNames.filter(isOpen), hasRun!)
     const { turns, options } = this.#attempts.at(-1)!
     await turns.runTurn()
-    if (turns.search && this.#growth?.model !== turns.search.model)
-      this.#growth = new GrowthDetector(turns.search.model)
-    if (turns.search) await inTask(() => this.#growth!.measure())
-    turns.mayFinish = this.#growth?.found === undefined
+    if (turns.search && this.#growthDetector?.model !== turns.search.model)
+      this.#growthDetector = new GrowthDetector(turns.search.model)
+    if (turns.search) await inTask(() => this.#growthDetector!.measure())
+    turns.mayFinish = this.#growthDetector?.found === undefined
     if (isFullSearchInfinite && options.task.abandoned.size > 0) this.attempt.evidence.hasSuspectedViolation = true
   }
 
   override lastTurns(report: CheckReport): LastTurns | undefined {
-    return turnsWithoutBound(this.attempt, report, () => this.#scope)
+    return turnsWithoutBound(this.attempt, report, () => this.#propertyNames)
   }
 
   override merge(report: CheckReport, isDecisive: boolean): CheckReport {
@@ -84,24 +85,24 @@ export class Links extends Strategy {
     return Object.fromEntries(Object.entries(verdicts).filter(([, verdict]) => isFinal(verdict)))
   }
 
-  get #scope(): readonly string[] {
+  get #propertyNames(): readonly string[] {
     const last = this.#attempts.at(-1)
     if (!last) return scopeOfLinks(this.attempt.protocol)
     const { abandoned } = last.options.task
     if (!last.turns.hasEnded) return last.names.filter((name) => !abandoned.has(name))
     const mayRefine = last.turns.report !== undefined && this.#attempts.length < precisions.length
-    // If a node may fail, no verdict counts.
+    // While a node may throw an error, no verdict is valid, so all properties are retried.
     const mayFail = [...abandoned].some((name) => isImplied(this.attempt.protocol.properties[name]))
     return mayRefine ? last.names.filter((name) => mayFail || abandoned.has(name)) : []
   }
 
-  #begin(open: readonly string[], hasRun: CheckStatus['hasRun']): void {
+  #startSearch(open: readonly string[], hasRun: CheckStatus['hasRun']): void {
     const { attempt } = this
     const { properties, within } = attempt.protocol
     const names = Object.keys(properties).filter(
       (name) => open.includes(name) || (isImplied(properties[name]) && !hasRun(name)),
     )
-    const memory = Math.min(maxBytes, (attempt.options.memory ?? defaultMemory) / 4)
+    const memory = Math.min(maxHeapBytes, (attempt.options.memory ?? defaultMemory) / 4)
     const task = new LinkTask(within, precisions[this.#attempts.length])
     const begun = new CoveringAttempt(attempt, names, { memory, task }, (error) => {
       noteFailure(attempt, error)

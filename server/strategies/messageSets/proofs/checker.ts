@@ -1,11 +1,11 @@
-/** Checks a proof. It shares no code with the solver, the search for paths, or the renamings of lemmas. */
+/** An independent proof checker, which shares no code with the SAT solver, the path search or lemma renaming. */
 import { type Clause, type Lemma, neg, type Proof, pos } from './proof.js'
 import { none } from './tables/localSteps.js'
 import type { RecordedState, RecordedStep, Recording } from './tables/recorder.js'
 import { areMutuallyExclusive, isMessage } from './tables/tables.js'
 import { ProofAbandoned, type Resumable, type WorkMeter } from './work.js'
 
-/** Signals a bug in our own code. The other searches can still decide the property. */
+/** Thrown if a proof fails its check, which is a bug in the prover. The other searches can still give a verdict. */
 export class WrongProof extends ProofAbandoned {}
 
 function assertValid(isTrue: boolean, fault: string): asserts isTrue {
@@ -23,7 +23,7 @@ export function* checkProof(proof: Proof, meter: WorkMeter): Resumable {
         reason.from.every((each) => accepted.has(each)),
         'a clause is used before it is shown',
       )
-      assertValid(isImplied(literals, reason.from), 'a clause does not follow')
+      assertValid(followsByUnitPropagation(literals, reason.from), 'a clause does not follow')
       meter.count('tuple', 4 * reason.from.length)
     } else if (reason.kind === 'lemma') yield* checkLemma(proof, literals, reason.lemma, [], meter)
     else if (reason.kind === 'circle') {
@@ -43,7 +43,7 @@ export function* checkProof(proof: Proof, meter: WorkMeter): Resumable {
 }
 
 /** Whether assuming all the literals false makes unit propagation falsify one of the premises. */
-function isImplied(literals: readonly number[], premises: readonly Clause[]): boolean {
+function followsByUnitPropagation(literals: readonly number[], premises: readonly Clause[]): boolean {
   const falsified = new Set(literals)
   for (let size = -1; size < falsified.size;) {
     size = falsified.size
@@ -56,7 +56,7 @@ function isImplied(literals: readonly number[], premises: readonly Clause[]): bo
   return false
 }
 
-/** Verifies a lemma by following all paths that receive none of its `needs`, tracking its `sends` in a bit mask. */
+/** Verifies a lemma by following all paths of its node that receive none of `needs`. A bit mask tracks `sends`. */
 function* checkLemma(
   proof: Proof,
   clause: readonly number[],
@@ -94,7 +94,7 @@ function* checkLemma(
     for (let edge = firstEdges[vertex]; edge < firstEdges[vertex + 1]; edge++) {
       if (causes[edge] !== none && required[causes[edge]] & ~bits) continue
       const after = bits | gained[sent[edge]]
-      if ((targets[edge] === vertex && after === bits) || isCovered(after, visited[targets[edge]])) continue
+      if ((targets[edge] === vertex && after === bits) || isSubsetOfAny(after, visited[targets[edge]])) continue
       visited[targets[edge]].push(after)
       queue.push({ vertex: targets[edge], bits: after })
       // A superset of the bits enables all the same edges, so the new visit subsumes this one.
@@ -108,15 +108,14 @@ function* checkLemma(
   }
 }
 
-function isCovered(bits: number, others: readonly number[]): boolean {
+function isSubsetOfAny(bits: number, others: readonly number[]): boolean {
   for (let at = 0; at < others.length; at++) if ((bits & ~others[at]) === 0) return true
   return false
 }
 
 /**
- * Checks that the pairs are an inductive invariant of the recorded steps, and that each local state was given every
- * message that fits it. It runs no machine again.
- *
+ * Checks that the matrix of compatible atoms (see `AtomPairs`) is an inductive invariant of the recorded steps, and
+ * that each local state was given every message compatible with it. No machine is run again.
  * @throws WrongProof
  */
 export function* checkClosure(recording: Recording): Resumable {
@@ -138,7 +137,7 @@ export function* checkClosure(recording: Recording): Resumable {
       if (outside.has(state.local)) continue
       const isComplete = inbox.every(({ atom }, place) => state.isDelivered[place] || !pairs.has(state.atom, atom))
       assertValid(state.visitedAt !== none && (isComplete || state.local === none), 'a step was not recorded')
-      for (const step of state.steps) checkStep(recording, node, state, step, after)
+      for (const step of state.steps) checkStepPreservesPairs(recording, node, state, step, after)
       yield
     }
   }
@@ -149,8 +148,8 @@ function isSymmetricAt({ pairs }: Recording, atom: number): boolean {
   return true
 }
 
-/** @param after scratch space for one row */
-function checkStep(
+/** @param after scratch space for one row of the `AtomPairs` matrix */
+function checkStepPreservesPairs(
   recording: Recording,
   node: number,
   state: RecordedState,

@@ -1,4 +1,4 @@
-/** Finds circular waits: each node may have a path that fits a guess, and yet they may all wait for each other. */
+/** Finds circular waits: each node has a path that fits the SAT solver's guess, but the paths wait for each other. */
 import type { ProofGoal } from './goals/classes.js'
 import { access, type NodePathSearch, type RunGuess } from './paths.js'
 import type { Lemma } from './proof.js'
@@ -6,10 +6,10 @@ import { none } from './tables/localSteps.js'
 import { isMessage, type NodeTables } from './tables/tables.js'
 import type { Resumable } from './work.js'
 
-/** A run through the tables, in a network that keeps every message. */
+/** An interleaving of edges of the nodes' transition tables, in a network that never removes a message. */
 export type TableRun = readonly { readonly node: number; readonly edge: number }[]
 
-/** The class in which a node ends. */
+/** The index of the equivalence class of local states in which a node ends a run. */
 export const endClassOf = ({ tables, classOf }: ProofGoal, run: TableRun, node: number): number =>
   classOf[node][tables.nodes[node].targets[run.findLast((step) => step.node === node)!.edge]]
 
@@ -35,19 +35,18 @@ export function interleave(
 }
 
 /**
- * Finds the messages of a guess that only justify each other: nobody can send one before receiving one.
- *
- * @returns them, and for each of their senders why it cannot be the first. Both are empty if there is no circle.
+ * Finds a set of guessed messages that only justify each other: no node can send one before it has received one.
+ * @returns that set, and for each sender a lemma on why it cannot send first. Both are empty if there is no such set.
  */
-export function* findCircle(
+export function* findCircularWait(
   nodes: readonly NodePathSearch[],
   guess: RunGuess,
 ): Resumable<{ circle: number[]; lemmas: Lemma[] }> {
   const marks = guess.access.slice()
-  const guessed = nodes.flatMap(({ outgoing }) => outgoing.filter((message) => marks[message]))
+  const guessed = nodes.flatMap(({ outgoingMessages: outgoing }) => outgoing.filter((message) => marks[message]))
   for (const message of guessed) marks[message] = access.inCircle
   const isSuspect = (signal: number) => marks[signal] === access.inCircle
-  const senders = () => nodes.filter(({ outgoing }) => outgoing.some(isSuspect))
+  const senders = () => nodes.filter(({ outgoingMessages: outgoing }) => outgoing.some(isSuspect))
   const queryTo = (node: NodePathSearch) => node.queryOf({ ...guess, access: marks })
   for (let hasShrunk = true; hasShrunk; yield) {
     hasShrunk = false

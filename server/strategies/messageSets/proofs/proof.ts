@@ -1,7 +1,7 @@
-/** A proof as data: what the search hands to the checker. */
+/** The data of a proof, which the prover passes to the independent proof checker. */
 import type { ProofGoal } from './goals/classes.js'
 
-/** The literals of a variable. Variable `n` says that signal `n` occurs in the run; the classes' variables follow. */
+/** A variable's positive and negative literal. Variable `n` says that signal `n` occurs; for the rest, see `endsIn`. */
 export const pos = (variable: number): number => 2 * variable
 export const neg = (variable: number): number => 2 * variable + 1
 
@@ -14,18 +14,18 @@ export interface Lemma {
   readonly sends: readonly number[]
   readonly needs: readonly number[]
   readonly ends: readonly number[]
-  /** The lemma of which this one is a renaming. */
+  /** The lemma from which this lemma was derived by permuting node ids. */
   readonly original?: Lemma
 }
 
 /** Why a clause is true of every run to the goal. */
 export type ClauseReason =
-  /** The clause states the goal, a budget, or a pair that never occurs; see `formula.ts`. */
+  /** The clause encodes the goal, a budget, or two facts that are never true together; see `formula.ts`. */
   | { readonly kind: 'given' }
   | { readonly kind: 'lemma'; readonly lemma: Lemma }
   /**
-   * If `message` is sent, some node sends a message of the circle before it has received one. Each sender has a lemma
-   * about the paths on which it does so.
+   * `circle` is a circular wait. If `message` is sent, some node sends a message of `circle` before it has received
+   * any. `lemmas` has, for each sender, a lemma about the paths on which the sender does so.
    */
   | {
       readonly kind: 'circle'
@@ -48,7 +48,7 @@ export interface Clause {
 /** Shows that no run reaches a goal. */
 export interface Proof {
   readonly goal: ProofGoal
-  /** By node and class: the variable which says that the node ends there. */
+  /** For each node and class of local states: the variable which says that the node ends the run in that class. */
   readonly endsIn: readonly (readonly number[])[]
   /** Only the clauses that the refutation uses, each after those from which it is derived. The last one is empty. */
   readonly clauses: readonly Clause[]

@@ -1,4 +1,4 @@
-/** Finds renamings of nodes that map the tables onto themselves. It compares all edges, and assumes no symmetry. */
+/** Finds node permutations that are automorphisms of the transition tables. Every edge is checked, not assumed. */
 import { getOrMake } from '../../../common/util/collections.js'
 import type { Model } from '../../../engine/semantics/index.js'
 import type { EndPair, ProofGoal } from './goals/classes.js'
@@ -12,7 +12,7 @@ const maxRenamings = 5040
 
 type Mapping = readonly number[]
 
-/** Maps each run through the tables to another one. */
+/** An automorphism of the nodes' transition tables: it maps each run to another run. */
 export interface TableRenaming {
   readonly nodes: Mapping
   readonly signals: Mapping
@@ -20,13 +20,13 @@ export interface TableRenaming {
   readonly vertices: readonly Mapping[]
 }
 
-/** A table renaming that also maps the classes of a goal to classes. */
+/** An automorphism of the transition tables that also preserves a goal's classes of local states. */
 export interface GoalRenaming extends Omit<TableRenaming, 'vertices'> {
-  /** By node: the image of each end. */
+  /** For each node: the image of each index into `ProofGoal.ends`. */
   readonly ends: readonly Mapping[]
 }
 
-/** Tries a swap and a rotation of each role, which generate all its renamings. */
+/** Tries a swap and a rotation of each role's nodes, since these two generate all permutations of the role. */
 export function* findGenerators(model: Model, tables: NodeTables): Resumable<TableRenaming[]> {
   const same = [...model.nodes.keys()]
   const found: TableRenaming[] = []
@@ -76,7 +76,7 @@ function* mapVertices(table: NodeTable, image: NodeTable, signals: Mapping): Res
     for (let edge = table.firstEdges[vertex]; edge < table.firstEdges[vertex + 1]; edge++) {
       const cause = table.causes[edge] === none ? none : signals[table.causes[edge]]
       const target = targets.get(labelOf(cause, lists[table.sent[edge]]))?.shift()
-      if (target === undefined || !extend(mapping, table.targets[edge], target)) return undefined
+      if (target === undefined || !tryToMap(mapping, table.targets[edge], target)) return undefined
     }
     yield
   }
@@ -84,7 +84,7 @@ function* mapVertices(table: NodeTable, image: NodeTable, signals: Mapping): Res
 }
 
 /** Maps `from` to `to`. @returns `false` if `from` already has another image */
-function extend(mapping: number[], from: number, to: number): boolean {
+function tryToMap(mapping: number[], from: number, to: number): boolean {
   if (mapping[from] === none) mapping[from] = to
   return mapping[from] === to
 }
@@ -98,7 +98,7 @@ export function renamingsOf(
     const images = ends.map((own) => own.map(() => none))
     const keepsClasses = vertices.every((mapping, node) =>
       mapping.every(
-        (image, vertex) => vertex === 0 || extend(images[node], classOf[node][vertex], classOf[nodes[node]][image]),
+        (image, vertex) => vertex === 0 || tryToMap(images[node], classOf[node][vertex], classOf[nodes[node]][image]),
       ),
     )
     return keepsClasses && images.every(isPermutation) ? [{ nodes, signals, ends: images }] : []
@@ -131,11 +131,8 @@ export const renameLemma = (lemma: Lemma, { nodes, signals, ends }: GoalRenaming
   original: lemma,
 })
 
-/** Keeps one pair per orbit: if no run ends in a pair, none ends in its renamings. */
-export function* withoutRenamedPairs(
-  pairs: readonly EndPair[],
-  renamings: readonly GoalRenaming[],
-): Resumable<EndPair[]> {
+/** Keeps one `EndPair` per symmetry orbit: if no run ends in a pair, no run ends in a permutation of it. */
+export function* onePairPerOrbit(pairs: readonly EndPair[], renamings: readonly GoalRenaming[]): Resumable<EndPair[]> {
   const covered = new Set<string>()
   const kept: EndPair[] = []
   for (const pair of pairs) {

@@ -5,11 +5,11 @@ import { copyOf, type VectorPair } from '../../../engine/semantics/index.js'
 import { NodeMoves } from '../nodeMoves.js'
 import { type PathStage, realRun, type StagedPath, statesAlong } from '../realRun.js'
 import type { TableRun } from './circles.js'
-import { originalOf } from './goals/goalOf.js'
+import { originalEdgeOf } from './goals/goalOf.js'
 import { isMessage, type NodeTables, type Signal } from './tables/tables.js'
 import { BoundFailure } from './work.js'
 
-/** A table edge, translated back into local states and envelopes. */
+/** An edge of a node's transition table, translated back into local states and envelopes. */
 export interface PlannedStep {
   readonly node: number
   readonly next: number
@@ -18,37 +18,33 @@ export interface PlannedStep {
   readonly kind: 'start' | 'onlySends' | 'moves' | 'last'
 }
 
-/**
- * Replays a table run in the declared model, with its network, `within` and `when`.
- *
- * @returns `undefined` if that does not decide the property
- */
+/** Replays an abstract run in the declared model. @returns the run, if it violates or witnesses the property */
 export function replay(search: Search, tables: NodeTables, run: TableRun, property: string): ShownRun | undefined {
   const moves = new NodeMoves(search.model)
-  const path = pathOf(search, moves, tables, run)
+  const path = stagedPathOf(search, moves, tables, run)
   return path && realRun(search, moves, property, path).run
 }
 
-/** The states of the longest part of a table run that the declared model can take. */
-export function realStates(search: Search, tables: NodeTables, run: TableRun): VectorPair[] {
+/** The states that the declared model passes through when it follows an abstract run as far as it can. */
+export function replayedStates(search: Search, tables: NodeTables, run: TableRun): VectorPair[] {
   const moves = new NodeMoves(search.model)
-  const path = pathOf(search, moves, tables, run)
+  const path = stagedPathOf(search, moves, tables, run)
   return path ? statesAlong(search, moves, path) : []
 }
 
-/** @throws BoundFailure if the declared model takes the run, and `within` throws in it */
-export function replayFailure(search: Search, tables: NodeTables, run: TableRun): void {
+/** @throws BoundFailure if `within` throws while the declared model replays the run */
+export function throwIfWithinFails(search: Search, tables: NodeTables, run: TableRun): void {
   try {
-    realStates(search, tables, run)
+    replayedStates(search, tables, run)
   } catch (cause) {
     throw cause instanceof ProtocolError ? new BoundFailure(cause.message, { cause }) : cause
   }
 }
 
-function pathOf(search: Search, moves: NodeMoves, tables: NodeTables, run: TableRun): StagedPath | undefined {
-  const steps = planOf(tables, run)
+function stagedPathOf(search: Search, moves: NodeMoves, tables: NodeTables, run: TableRun): StagedPath | undefined {
+  const steps = plannedStepsOf(tables, run)
   const ofKind = (...kinds: PlannedStep['kind'][]) => steps.filter(({ kind }) => kinds.includes(kind))
-  const start = startOf(search, ofKind('start'))
+  const start = findInitialState(search, ofKind('start'))
   if (!start) return undefined
   const { environment, nodes } = search.model
   const messages = new Set(ofKind('start').flatMap(({ sent }) => sent))
@@ -63,7 +59,9 @@ function pathOf(search: Search, moves: NodeMoves, tables: NodeTables, run: Table
           const isSpent = environment.at(after[nodes.length], slot) < environment.at(configuration[nodes.length], slot)
           return isSpent === (cause !== undefined && !isMessage(cause) && cause.budget === budget)
         })
-      const move = (envelope === undefined ? moves.own(configuration) : moves.deliveries(configuration, envelope)).find(
+      const move = (
+        envelope === undefined ? moves.localMoves(configuration) : moves.deliveries(configuration, envelope)
+      ).find(
         ({ after, step }) =>
           nodes.every((_, each) => after[each] === (each === node ? next : configuration[each])) &&
           sent.every((each) => step?.sent.includes(each)) &&
@@ -83,12 +81,12 @@ function pathOf(search: Search, moves: NodeMoves, tables: NodeTables, run: Table
   return { start, stages }
 }
 
-export const planOf = (tables: NodeTables, run: TableRun): PlannedStep[] =>
-  run.map(({ node, edge }) => stepOf(tables, node, edge))
+export const plannedStepsOf = (tables: NodeTables, run: TableRun): PlannedStep[] =>
+  run.map(({ node, edge }) => plannedStepOf(tables, node, edge))
 
-function stepOf({ nodes, signals }: NodeTables, node: number, taken: number): PlannedStep {
+function plannedStepOf({ nodes, signals }: NodeTables, node: number, taken: number): PlannedStep {
   const { sources, targets, causes, sent, lists, locals } = nodes[node]
-  const edge = originalOf(nodes[node], taken) ?? taken
+  const edge = originalEdgeOf(nodes[node], taken) ?? taken
   const kind = sources[edge] === 0 ? 'start' : sources[edge] === targets[edge] ? 'onlySends' : 'moves'
   const messages = lists[sent[edge]].map((signal) => signals[signal]).filter(isMessage)
   return {
@@ -100,8 +98,8 @@ function stepOf({ nodes, signals }: NodeTables, node: number, taken: number): Pl
   }
 }
 
-/** Finds an initial state with the wanted first steps. Only those inside the bound are stored in the search. */
-function startOf(search: Search, wanted: readonly PlannedStep[]): VectorPair | undefined {
+/** Finds an initial state that satisfies `within`, and in which the nodes take the wanted first steps. */
+function findInitialState(search: Search, wanted: readonly PlannedStep[]): VectorPair | undefined {
   const { successors } = search
   for (const start of successors.starts) {
     const steps = successors.initialise(start)

@@ -14,20 +14,20 @@ const harmlessIncidents: readonly Incident[] = ['error', 'longWait', 'messagesRe
  */
 export function obstacleToProofs(protocol: Protocol): string | undefined {
   const { network, faults, membership } = protocol
-  // Tables are built from the initial local states, with full budgets.
+  // The transition tables start from the initial local states and full budgets, so a scripted prefix cannot apply.
   if (prefixOf(protocol)) return '`from` is set'
-  // Observers and refinements depend on the order between nodes, and deadlocks on an empty network.
+  // Observers and refinements depend on how nodes interleave, and deadlocks on an empty network.
   if (propertiesOf(protocol).some(([, { decidedBy, judges }]) => decidedBy !== 'state' && judges !== 'steps'))
     return 'proofs cover only `always`, `reachable` and `step`'
   // A default bound on children excuses no violation, and reused ids have to be verified in global states.
   if (incidentsOf(protocol).some((incident) => !harmlessIncidents.includes(incident)))
     return 'nodes make many ids, calls or children, or operations fail'
-  // With these, an action can change more than its own node's table shows.
+  // With connections, or Byzantine nodes plus membership, an action can change more than its own node.
   if (network.connections) return 'the network has connections'
   return faults.byzantine && membership ? 'the protocol has both byzantine nodes and `membership`' : undefined
 }
 
-export function noteBeyondProofs(protocol: Protocol, obstacles: Obstacles): void {
+export function noteObstaclesToProofs(protocol: Protocol, obstacles: Obstacles): void {
   for (const name of Object.keys(protocol.properties)) {
     const obstacle = obstacleToProofs(withOnlyProperties(protocol, [name]))
     if (obstacle) obstacles.note('proofs', obstacle, [name])

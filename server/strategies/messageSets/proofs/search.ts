@@ -16,15 +16,15 @@ import { checkClosure, checkProof } from './checker.js'
 import { explain } from './explanation/explain.js'
 import { GoalSolver } from './goalSolver.js'
 import type { ProofGoal } from './goals/classes.js'
-import { failureOf, goalOf } from './goals/goalOf.js'
+import { goalOf, goalOfWithinThrowing } from './goals/goalOf.js'
 import type { Lemma, Proof } from './proof.js'
 import { findGenerators, renamingsOf, type TableRenaming } from './renamings.js'
 import { RunRepair } from './repair.js'
-import { planOf, replay, replayFailure } from './replay.js'
+import { plannedStepsOf, replay, throwIfWithinFails } from './replay.js'
 import { LocalBound } from './tables/localBound.js'
 import { LocalSteps } from './tables/localSteps.js'
 import { Recorder } from './tables/recorder.js'
-import { isMessage, type NodeTables, unfold } from './tables/tables.js'
+import { buildNodeTables, isMessage, type NodeTables } from './tables/tables.js'
 import type { ProofTask } from './task.js'
 import { ProofAbandoned, type Resumable } from './work.js'
 
@@ -52,11 +52,11 @@ export function proofSearch(model: Model, options: SearchOptions, task: ProofTas
   })
 }
 
-/** A property is abandoned after this many table runs that the declared model cannot take. */
+/** A property is abandoned after this many abstract runs that the declared model cannot replay. */
 const maxSpuriousRuns = 16
 
 /**
- * Records the tables, then decides the properties one by one. It acts as both expander and schedule of a search that
+ * Records each node's transition table, then proves or refutes each property. Expander and schedule of a search that
  * stores only the initial states. That search counts as complete only if no property was abandoned.
  */
 export class Prover implements Expander, Schedule {
@@ -71,9 +71,9 @@ export class Prover implements Expander, Schedule {
   #recorder: Recorder | undefined
   #goalSolver: GoalSolver | undefined
   readonly #generalLemmas: Lemma[] = []
-  readonly #generators = new WeakMap<NodeTables, TableRenaming[]>()
-  readonly #runs = new Map<string, ShownRun>()
-  readonly #steps = this.#run()
+  readonly #groupGenerators = new WeakMap<NodeTables, TableRenaming[]>()
+  readonly #foundRuns = new Map<string, ShownRun>()
+  readonly #proofLoop = this.#run()
 
   constructor(
     readonly search: Search,
@@ -98,11 +98,11 @@ export class Prover implements Expander, Schedule {
   }
 
   advance(): void {
-    this.#steps.next()
+    this.#proofLoop.next()
   }
 
   runTo(finding: Finding): ShownRun {
-    return this.#runs.get(finding.property) ?? runOf(this.search, [pairOf(this.search, finding.state)], finding)
+    return this.#foundRuns.get(finding.property) ?? runOf(this.search, [pairOf(this.search, finding.state)], finding)
   }
 
   *#run(): Resumable {
@@ -110,15 +110,15 @@ export class Prover implements Expander, Schedule {
     const properties = propertiesOf(search.model.protocol)
     const names = properties.map(([name]) => name)
     const implied = properties.find(([, property]) => isImplied(property))?.[0]
-    yield* this.#tryProving(names, this.#record())
-    // A report omits the implied property if it is unknown, so decide it before any other property can hold.
-    if (implied !== undefined) yield* this.#tryProving(names, this.#decide(implied))
-    for (const name of names) if (name !== implied) yield* this.#tryProving([name], this.#decide(name))
+    yield* this.#runUnlessAbandoned(names, this.#recordTables())
+    // Reports omit the implicit no-error property if it is unknown, so settle it before any other can hold.
+    if (implied !== undefined) yield* this.#runUnlessAbandoned(names, this.#proveOrRefute(implied))
+    for (const name of names) if (name !== implied) yield* this.#runUnlessAbandoned([name], this.#proveOrRefute(name))
     if (task.failures.size === 0) this.queue = 0
     else search.stopped = true
   }
 
-  *#tryProving(names: readonly string[], work: Resumable): Resumable {
+  *#runUnlessAbandoned(names: readonly string[], work: Resumable): Resumable {
     try {
       yield* work
     } catch (error) {
@@ -127,7 +127,7 @@ export class Prover implements Expander, Schedule {
     }
   }
 
-  *#record(): Resumable {
+  *#recordTables(): Resumable {
     const { search } = this
     const { within, meter } = this.task
     const bound = within && new LocalBound(search.model, within, pairOf(search, 0).configuration, meter)
@@ -135,48 +135,48 @@ export class Prover implements Expander, Schedule {
     this.#recorder = recorder
     yield* recorder.record()
     yield* checkClosure(recorder)
-    this.tables = yield* unfold(recorder, meter)
+    this.tables = yield* buildNodeTables(recorder, meter)
     search.outside += sumOf(recorder.nodes, ({ outside }) => outside.size)
     for (const { slot } of recorder.budgets) this.unspent.add(slot)
     for (const signal of this.tables.signals)
       if (!isMessage(signal)) this.unspent.delete(recorder.budgets[signal.budget].slot)
-    if (within) yield* this.#excludeFailure(within)
+    if (within) yield* this.#proveWithinNeverThrows(within)
   }
 
-  /** Proves that `within` never throws. The recorder calls it on only some tuples, but an error must fail the check. */
-  *#excludeFailure(within: (state: never) => boolean): Resumable {
+  /** The recorder calls `within` on only some states, but an error in any reachable state must fail the check. */
+  *#proveWithinNeverThrows(within: (state: never) => boolean): Resumable {
     const { meter } = this.task
-    const goal = yield* failureOf(this.search.model, this.tables!, within, meter)
+    const goal = yield* goalOfWithinThrowing(this.search.model, this.tables!, within, meter)
     if (goal.diagram === false && goal.pairs.length === 0) return
     const goalSolver = yield* this.#prepareSolver(goal)
     const run = yield* goalSolver.findRun()
     if (!run) return yield* checkProof(goalSolver.proof(), meter)
-    // Under a lifted bound on messages, the run may have left the declared one earlier.
-    if (within === this.search.model.protocol.within) replayFailure(this.search, goal.tables, run)
+    // If the limit on messages was lifted, the run may violate the declared `within` before the error.
+    if (within === this.search.model.protocol.within) throwIfWithinFails(this.search, goal.tables, run)
     throw new ProofAbandoned('`within` may fail.')
   }
 
   *#prepareSolver(goal: ProofGoal): Resumable<GoalSolver> {
-    const generators = this.#generators.get(goal.tables) ?? (yield* findGenerators(this.search.model, goal.tables))
-    this.#generators.set(goal.tables, generators)
+    const generators = this.#groupGenerators.get(goal.tables) ?? (yield* findGenerators(this.search.model, goal.tables))
+    this.#groupGenerators.set(goal.tables, generators)
     this.#goalSolver = new GoalSolver(goal, renamingsOf(goal, generators), this.#generalLemmas, this.task.meter)
     yield* this.#goalSolver.prepare()
     return this.#goalSolver
   }
 
-  *#decide(name: string): Resumable {
+  *#proveOrRefute(name: string): Resumable {
     const { search, task } = this
     if (task.failures.has(name) || task.skipped.has(name) || search.findings.some(({ property }) => property === name))
       return
     // Counting crashed nodes makes a goal harder to refute, so only do it after a first run has proved spurious.
     const { maxDown } = search.model.protocol.faults.crash ?? {}
-    if (maxDown && (yield* this.#tryDeciding(name, 1))) return
-    if (!(yield* this.#tryDeciding(name, maxSpuriousRuns, maxDown)))
+    if (maxDown && (yield* this.#tryProveOrRefute(name, 1))) return
+    if (!(yield* this.#tryProveOrRefute(name, maxSpuriousRuns, maxDown)))
       throw new ProofAbandoned('The declared model cannot take the runs that were found.')
   }
 
-  /** Tries to decide a property with at most `runs` table runs. @returns whether it did */
-  *#tryDeciding(name: string, runs: number, maxDown?: number): Resumable<boolean> {
+  /** Tries to prove or refute a property, replaying at most `runs` abstract runs. @returns whether it succeeded */
+  *#tryProveOrRefute(name: string, runs: number, maxDown?: number): Resumable<boolean> {
     const { search } = this
     const { meter } = this.task
     const goal = yield* goalOf(search.model, this.tables!, name, meter, maxDown)
@@ -189,7 +189,7 @@ export class Prover implements Expander, Schedule {
       return true
     }
     for (let tried = 1; run; tried++) {
-      const repair = new RunRepair(search, name, planOf(goal.tables, run), meter)
+      const repair = new RunRepair(search, name, plannedStepsOf(goal.tables, run), meter)
       const shown = replay(search, goal.tables, run, name) ?? (yield* repair.run())
       if (shown) this.#addFinding(name, shown)
       if (shown || repair.isExhausted || tried === runs) return shown !== undefined
@@ -206,7 +206,7 @@ export class Prover implements Expander, Schedule {
   }
 
   #addFinding(property: string, run: ShownRun): void {
-    this.#runs.set(property, run)
+    this.#foundRuns.set(property, run)
     this.search.setFindings([...this.search.findings, { ...run.finding, state: 0 }])
     this.search.stopIfDecided()
   }

@@ -13,53 +13,54 @@ import {
 import { pure, TimedOut } from '../../../engine/confinement/index.js'
 import { defaultMemory, doValuesRise } from '../../../engine/search/index.js'
 import { CoveringAttempt, turnsWithoutBound } from '../coveringAttempt.js'
-import { needsSets, obstacleToSets, scopeOfSets } from '../scope.js'
+import { needsSetSearch, obstacleToSets, scopeOfSets } from '../scope.js'
 import { obstacleToProofs } from './scope.js'
 import { ProofTask } from './task.js'
 import { BoundFailure } from './work.js'
 
-/** Head start of the other searches, in portions. They usually beat a proof, unless a role has many nodes. */
-const delayPortions = { manyNodes: 15, fewNodes: 500 }
+/** Work before proofs start, in `thresholds.portion`. Other searches are usually faster, unless nodes are many. */
+const startDelayPortions = { manyNodes: 15, fewNodes: 500 }
 
-/** Looks for inductive invariants, where message sets apply but do not end soon. */
+/** Looks for inductive invariants, for protocols on which the message-set search applies but does not finish soon. */
 export class Proofs extends Strategy {
   override readonly proves = true
   readonly #task = new ProofTask(this.attempt.protocol.within)
-  #proofs: CoveringAttempt | undefined
-  #knownScope: readonly string[] | undefined
+  #proofSearch: CoveringAttempt | undefined
+  #cachedPropertyNames: readonly string[] | undefined
 
   static override isRuledOut({ protocol, options }: Attempt): boolean {
     return obstacleToSets(protocol, options) !== undefined
   }
 
   get verdicts(): CheckReport['properties'] {
-    const all = Object.entries(this.#proofs?.verdicts ?? {})
+    const all = Object.entries(this.#proofSearch?.verdicts ?? {})
     return Object.fromEntries(all.filter(([, { trace, proof }]) => trace || proof))
   }
 
   appliesTo({ profile, totalWork, awaits }: CheckStatus): boolean {
     const isNeeded =
-      (this.#proofs && !doValuesRise(profile)) || (totalWork > this.#delayWork && needsSets(this.attempt, profile))
-    return Boolean(isNeeded) && awaits(this.#scope)
+      (this.#proofSearch && !doValuesRise(profile)) ||
+      (totalWork > this.#workBeforeStart && needsSetSearch(this.attempt, profile))
+    return Boolean(isNeeded) && awaits(this.#propertyNames)
   }
 
   async step({ hasRun }: KnownResults): Promise<void> {
-    this.#proofs ??= this.#begin(this.#scope.filter((name) => !hasRun!(name)))
-    this.#task.skipped = new Set(this.#proofs.names.filter(hasRun!))
-    await this.#proofs.turns.runTurn()
+    this.#proofSearch ??= this.#startSearch(this.#propertyNames.filter((name) => !hasRun!(name)))
+    this.#task.skipped = new Set(this.#proofSearch.names.filter(hasRun!))
+    await this.#proofSearch.turns.runTurn()
   }
 
   override lastTurns(report: CheckReport): LastTurns | undefined {
-    const last = turnsWithoutBound(this.attempt, report, () => this.#scope)
-    return last && last.maxWork >= this.#delayWork ? last : undefined
+    const last = turnsWithoutBound(this.attempt, report, () => this.#propertyNames)
+    return last && last.maxWork >= this.#workBeforeStart ? last : undefined
   }
 
   override merge(report: CheckReport, isDecisive: boolean): CheckReport {
-    if (!this.#proofs) return report
+    if (!this.#proofSearch) return report
     const { obstacles } = this.attempt.evidence
     for (const [name, { message }] of this.#task.failures) obstacles.note('proofs', decapitalised(message), [name])
-    obstacles.note('proofs', unfinished, this.#proofs.names)
-    const merged = this.#proofs.merge(report, isDecisive, this.verdicts)
+    obstacles.note('proofs', unfinished, this.#proofSearch.names)
+    const merged = this.#proofSearch.merge(report, isDecisive, this.verdicts)
     if (merged === report || !isDecisive) return merged
     // A proof visits no states, so keep the state counts of the full search.
     const { distinct, generated, depth, configurations } = report.statistics
@@ -67,20 +68,20 @@ export class Proofs extends Strategy {
     return withAssumptions({ ...merged, statistics }, foundAssumptions(report))
   }
 
-  get #delayWork(): number {
+  get #workBeforeStart(): number {
     const { protocol, thresholds } = this.attempt
-    return thresholds.portion * delayPortions[hasManyNodes(protocol) ? 'manyNodes' : 'fewNodes']
+    return thresholds.portion * startDelayPortions[hasManyNodes(protocol) ? 'manyNodes' : 'fewNodes']
   }
 
-  get #scope(): readonly string[] {
+  get #propertyNames(): readonly string[] {
     const { protocol } = this.attempt
-    this.#knownScope ??= pure(() => scopeOfSets(protocol)).filter(
+    this.#cachedPropertyNames ??= pure(() => scopeOfSets(protocol)).filter(
       (name) => !obstacleToProofs(withOnlyProperties(protocol, [name])),
     )
-    return this.#proofs?.turns.hasEnded ? [] : this.#knownScope
+    return this.#proofSearch?.turns.hasEnded ? [] : this.#cachedPropertyNames
   }
 
-  #begin(names: readonly string[]): CoveringAttempt {
+  #startSearch(names: readonly string[]): CoveringAttempt {
     const { attempt } = this
     const memory = (attempt.options.memory ?? defaultMemory) / 2
     const isHarmless = (error: unknown) => {

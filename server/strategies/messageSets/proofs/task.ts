@@ -3,7 +3,7 @@ import type { CoveringTask } from '../task.js'
 import type { Proof } from './proof.js'
 import { type ProofAbandoned, WorkMeter } from './work.js'
 
-/** Asks for a search that decides properties from the tables of single nodes, without visiting global states. */
+/** Requests a search that proves properties from each node's transition table, without visiting global states. */
 export class ProofTask implements CoveringTask {
   readonly mayReuseCalls = true
   readonly overapproximates = true
@@ -13,11 +13,10 @@ export class ProofTask implements CoveringTask {
   readonly meter = new WorkMeter()
   /** The checked proofs, by property. */
   readonly proofs = new Map<string, Proof>()
-  /** Why a property was left to the other searches. */
+  /** For each property that the prover has left to the other searches: the reason. */
   readonly failures = new Map<string, ProofAbandoned>()
-  /** Properties for which another search has found a run, or which it has given up. */
+  /** Properties that the prover skips, because another search has found a trace for them or given them up. */
   skipped: ReadonlySet<string> = new Set()
 
-  /** @param within the declared bound */
   constructor(readonly within: Protocol['within']) {}
 }

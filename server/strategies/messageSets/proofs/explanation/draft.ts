@@ -1,14 +1,14 @@
 import type { ProofFact, Situation } from '../../../../common/report/proof.js'
 import type { Resumable } from '../work.js'
 
-/** A candidate fact. Finishing it takes a search, so that is done only for the few facts that are shown. */
+/** A candidate fact for a proof's explanation. `finish` runs a search, so it is called only for facts to be shown. */
 export interface FactDraft {
-  /** Equal for facts that differ only in the names of nodes. */
+  /** A key that is equal for facts that differ only in node names. */
   readonly key: string
-  /** Equal for facts that also differ in values. */
+  /** A coarser key, equal for facts that differ only in node names and values. */
   readonly form: string
   readonly topic: keyof typeof topicWeights
-  /** Finds the most general wording that the tables confirm, if there is one. */
+  /** Finds the most general version of the fact that the nodes' transition tables confirm, if there is one. */
   finish(): Resumable<ProofFact | undefined>
 }
 
@@ -28,7 +28,7 @@ export const topicWeights = {
 export const keyOf = ({ role, sent, states, next }: Situation): string =>
   JSON.stringify([role, sent.map(({ message }) => message).sort(), states?.map(Object.entries).sort(), next])
 
-export const formOf = ({ role, sent, states, next }: Situation): string =>
+export const shapeKeyOf = ({ role, sent, states, next }: Situation): string =>
   JSON.stringify([role, sent.map(({ message }) => message.split('(')[0]).sort(), Boolean(states), Boolean(next)])
 
 export function* immediate<Result>(result: Result): Resumable<Result> {
@@ -36,7 +36,7 @@ export function* immediate<Result>(result: Result): Resumable<Result> {
   return result
 }
 
-/** The draft of a fact that needs no search. */
+/** Wraps a finished fact as a `FactDraft` whose `finish` needs no search. */
 export const draftOf = (fact: ProofFact, topic: FactDraft['topic'], key = JSON.stringify(fact)): FactDraft => ({
   key,
   form: key,

@@ -1,8 +1,8 @@
-/** Turns a pair that never occurs into a fact such as "a server sends `vote(term 1)` to at most one node". */
+/** Describes two mutually exclusive situations, as in "a server sends `vote(term 1)` to at most one node". */
 import type { ProofFact, Situation } from '../../../../common/report/proof.js'
 import { hasBit } from '../tables/pairs.js'
 import type { Resumable } from '../work.js'
-import { type FactDraft, formOf, immediate, keyOf } from './draft.js'
+import { type FactDraft, immediate, keyOf, shapeKeyOf } from './draft.js'
 import { type Vocabulary, withFewerFields } from './vocabulary.js'
 
 /** Each situation names its node, and has either one message or states. A situation with a message comes first. */
@@ -12,7 +12,7 @@ export function draftExclusion(words: Vocabulary, first: Situation, second: Situ
 
   function atomsOf(situation: Situation, node: number): number[] {
     if (!situation.states) return words.messagesOf(situation, node)[0].map(({ atom }) => atom)
-    const matches = words.endsOf(situation, node)
+    const matches = words.matchingEnds(situation, node)
     return words.goal.ends[node].flatMap((end, index) => (matches[index] ? words.atomsOf(end) : []))
   }
 
@@ -50,7 +50,7 @@ export function draftExclusion(words: Vocabulary, first: Situation, second: Situ
 
   return {
     key: `${isOneNode} ${[first, second].map(keyOf).sort()}`,
-    form: `${isOneNode} ${[first, second].map(formOf).sort()}`,
+    form: `${isOneNode} ${[first, second].map(shapeKeyOf).sort()}`,
     topic: !isOneNode ? 'twoNodes' : second.states ? 'ownState' : 'ownMessages',
     finish,
   }

@@ -1,4 +1,4 @@
-/** Explains a proof in a few facts. This has no influence on the verdict. */
+/** Summarises a proof in a few readable facts. The summary has no influence on the verdict. */
 
 import type { ProofFact, ProofReason, ProofReport, ValuePattern } from '../../../../common/report/proof.js'
 import { getOrMake } from '../../../../common/util/collections.js'
@@ -10,8 +10,8 @@ import type { LocalClass, ProofGoal } from '../goals/classes.js'
 import type { Proof } from '../proof.js'
 import type { Resumable } from '../work.js'
 import { type FactDraft, topicWeights } from './draft.js'
-import { countUnworded, draftPremises } from './premises.js'
-import { draftRanges } from './ranges.js'
+import { countInexpressiblePremises, draftPremises } from './premises.js'
+import { draftValueRanges } from './ranges.js'
 import { sentenceOf } from './sentences.js'
 import { transitionsOf } from './transitions.js'
 import { Vocabulary } from './vocabulary.js'
@@ -22,9 +22,9 @@ const maxSentenceChars = 400
 
 export function* explain(search: Search, proof: Proof): Resumable<ProofReport> {
   const words = new Vocabulary(search, proof.goal, yield* valuesOfClasses(search.model, proof.goal))
-  const premises = distinct(yield* draftPremises(words, proof))
-  const facts = premises.length + countUnworded(proof)
-  const groups = groupsOf(facts > 0 ? premises : distinct(yield* draftRanges(words)))
+  const premises = distinctDrafts(yield* draftPremises(words, proof))
+  const facts = premises.length + countInexpressiblePremises(proof)
+  const groups = groupDraftsByForm(facts > 0 ? premises : distinctDrafts(yield* draftValueRanges(words)))
   const reasons = new Map<FactGroup, ProofReason>()
   for (const group of groups.toSorted((one, other) => one.rank - other.rank).slice(0, maxGroupsTried)) {
     if (reasons.size === maxReasons) break
@@ -40,7 +40,7 @@ export function* explain(search: Search, proof: Proof): Resumable<ProofReport> {
   return { facts, reasons: groups.flatMap((group) => reasons.get(group) ?? []) }
 }
 
-/** Detects a redundant fact: what follows from being leader needs the same votes as being leader. */
+/** Whether two facts need the same quorum, like being leader and acting as leader. The second is then redundant. */
 const isSameQuorum = (one: ProofFact, other: ProofFact): boolean =>
   one.kind === 'needs' &&
   other.kind === 'needs' &&
@@ -48,20 +48,20 @@ const isSameQuorum = (one: ProofFact, other: ProofFact): boolean =>
   one.senders === other.senders &&
   `${one.messages}` === `${other.messages}`
 
-const distinct = (drafts: readonly FactDraft[]): FactDraft[] =>
+const distinctDrafts = (drafts: readonly FactDraft[]): FactDraft[] =>
   [...Map.groupBy(drafts, ({ key }) => key).values()].map(([first]) => first)
 
 /** Facts that differ only in node names and values. */
 interface FactGroup {
-  /** The one to show: a short fact about low values, such as the first term. */
+  /** The fact that is shown for the group: a short one about low values, such as the first term. */
   readonly first: FactDraft
   readonly similar: number
   /** Groups with lower ranks are chosen first. */
   readonly rank: number
 }
 
-/** Groups the drafts by form, in display order. */
-function groupsOf(drafts: readonly FactDraft[]): FactGroup[] {
+/** Groups the drafts that differ only in node names and values, and sorts the groups in display order. */
+function groupDraftsByForm(drafts: readonly FactDraft[]): FactGroup[] {
   const roughSize = ({ key }: FactDraft) => Math.floor(key.length / 200)
   const sorted = drafts.toSorted((one, other) => roughSize(one) - roughSize(other) || (one.key < other.key ? -1 : 1))
   const forms = [...Map.groupBy(sorted, ({ form }) => form).values()]
@@ -88,7 +88,7 @@ function* valuesOfClasses(model: Model, { ends }: ProofGoal): Resumable<Map<Loca
     for (const [key, read] of attributesOf(classes.map(({ locals }) => all[locals[0]]))) {
       const firsts = classes.map(({ locals }) => read(all[locals[0]]))
       const agree = classes.every(({ locals }, at) => locals.every((local) => Object.is(read(all[local]), firsts[at])))
-      // Different values can look the same, as functions do.
+      // Skip an attribute if two different values print the same, as functions do.
       if (agree && new Set(firsts.map(textOf)).size === new Set(firsts).size)
         for (const [index, each] of classes.entries()) values.get(each)![key] = textOf(firsts[index])
       yield

@@ -6,12 +6,13 @@ import { none } from '../tables/localSteps.js'
 import { hasBit } from '../tables/pairs.js'
 import { areMutuallyExclusive, isMessage } from '../tables/tables.js'
 import type { Resumable } from '../work.js'
-import { type FactDraft, formOf, keyOf } from './draft.js'
+import { type FactDraft, keyOf, shapeKeyOf } from './draft.js'
 import { type NamedMessage, type Vocabulary, withFewerFields } from './vocabulary.js'
 
-/** After this many visits, a search settles for the number of senders that it has shown to be necessary. */
+/** After this many visits, `fewestSenders` stops and returns the lower bound that it has reached. */
 const maxVisits = 100_000
 
+/** A lemma's precondition: the node receives a message with one of `texts`, or uses one of the budget `tokens`. */
 interface Needs {
   readonly texts: ReadonlySet<string>
   readonly tokens: readonly { readonly budget: number; readonly use: number }[]
@@ -23,7 +24,7 @@ export function draftNeeds(words: Vocabulary, lemma: Lemma): FactDraft {
     .map((signal) => words.goal.tables.signals[signal])
     .flatMap((each) => (isMessage(each) ? [] : each))
   const needs = { texts: new Set(messages.map(({ text }) => text)), tokens }
-  const budgets = tokens.map(({ budget, use }) => ({ name: words.describeBudget(budget), uses: use }))
+  const budgets = tokens.map(({ budget, use }) => ({ name: words.describeBudgetUse(budget), uses: use }))
   const named = situationOf(words, lemma)
 
   /** The fewest senders that any node of the situation needs. @param enough the result may be inexact below this */
@@ -59,7 +60,7 @@ export function draftNeeds(words: Vocabulary, lemma: Lemma): FactDraft {
   const types = [...new Set(messages.map(({ type }) => type))].sort()
   return {
     key: JSON.stringify([keyOf(named), [...needs.texts].sort(), budgets]),
-    form: JSON.stringify([formOf(named), types, budgets.length, isQuorum]),
+    form: JSON.stringify([shapeKeyOf(named), types, budgets.length, isQuorum]),
     topic: `${lemma.sends.length > 0 ? 'sending' : 'reaching'}${isQuorum ? 'ByQuorum' : ''}`,
     finish,
   }
@@ -74,7 +75,7 @@ function majorityOf(words: Vocabulary, { role }: Situation, { texts }: Needs, se
   return others.length === 0 && senders > 1 && count < of && count === (of >> 1) + 1 ? { of, withItself } : undefined
 }
 
-/** A lemma lists the ends that need no message, but a reader wants to know the other ones. */
+/** A lemma lists the final states reachable without its `needs`. The explanation describes the other final states. */
 function situationOf(words: Vocabulary, { node, sends, ends }: Lemma): Situation {
   const sender = words.situationOf(node, sends)
   if (ends.length === 0) return sender
@@ -96,14 +97,14 @@ function situationOf(words: Vocabulary, { node, sends, ends }: Lemma): Situation
 }
 
 /**
- * A lower bound on the number of nodes from which this one must receive needed messages to reach the situation without
- * the needed tokens. Infinite if it cannot reach it at all.
+ * A lower bound on the number of senders from which `node` must receive needed messages to reach `of` without
+ * the needed tokens. Returns `max` if `node` cannot reach that situation with fewer senders.
  */
 function* fewestSenders(words: Vocabulary, of: Situation, node: number, needs: Needs, max: number): Resumable<number> {
   const { tables, classOf } = words.goal
   const { locals, firstEdges, targets, causes, sent, lists } = tables.nodes[node]
   const demands = words.messagesOf(of, node).map((options) => options.map(({ signal }) => signal))
-  const matches = words.endsOf(of, node)
+  const matches = words.matchingEnds(of, node)
   const gained = lists.map((list) =>
     demands.reduce((bits, options, bit) => (options.some((each) => list.includes(each)) ? bits | (1 << bit) : bits), 0),
   )
@@ -116,21 +117,21 @@ function* fewestSenders(words: Vocabulary, of: Situation, node: number, needs: N
   const senderBits = new Int32Array(isDenied.length)
   for (const { signal, text, from } of words.messages) if (needs.texts.has(text)) senderBits[signal] = 1 << from
 
-  const visited = locals.map((): Visit[] => [])
+  const visited = locals.map((): PathVisit[] => [])
   let visits = 0
-  const levels: Visit[][] = [[{ vertex: 0, sends: 0, senders: 0 }]]
-  function expand({ vertex, sends, senders }: Visit, count: number): void {
+  const levels: PathVisit[][] = [[{ vertex: 0, sends: 0, senders: 0 }]]
+  function expand({ vertex, sends, senders }: PathVisit, count: number): void {
     for (let edge = firstEdges[vertex]; edge < firstEdges[vertex + 1]; edge++) {
       const cause = causes[edge]
       if (cause !== none && isDenied[cause]) continue
       const heard = cause === none ? senders : senders | senderBits[cause]
-      if (isCovered(visited[targets[edge]], sends | gained[sent[edge]], heard)) continue
+      if (isSubsumedVisit(visited[targets[edge]], sends | gained[sent[edge]], heard)) continue
       const visit = { vertex: targets[edge], sends: sends | gained[sent[edge]], senders: heard }
       visited[visit.vertex].push(visit)
       levels[heard === senders ? count : count + 1].push(visit)
     }
   }
-  const isThere = ({ vertex, sends }: Visit) =>
+  const isThere = ({ vertex, sends }: PathVisit) =>
     vertex > 0 && sends === (1 << demands.length) - 1 && matches[classOf[node][vertex]]
   for (let count = 0; count < max && levels[count].length > 0; count++) {
     levels.push([])
@@ -144,13 +145,13 @@ function* fewestSenders(words: Vocabulary, of: Situation, node: number, needs: N
 }
 
 /** A vertex, with bit masks of the messages sent and of the nodes heard from. */
-interface Visit {
+interface PathVisit {
   readonly vertex: number
   readonly sends: number
   readonly senders: number
 }
 
-function isCovered(earlier: readonly Visit[], sends: number, senders: number): boolean {
+function isSubsumedVisit(earlier: readonly PathVisit[], sends: number, senders: number): boolean {
   for (const visit of earlier) if ((sends & ~visit.sends) === 0 && (visit.senders & ~senders) === 0) return true
   return false
 }

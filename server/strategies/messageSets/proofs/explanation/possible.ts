@@ -1,4 +1,4 @@
-/** Finds out which states and steps of the tables really occur. A fact that listed the others would mislead. */
+/** Finds which states and steps of the over-approximating tables occur in real runs, so that facts list only those. */
 
 import type { Search } from '../../../../engine/search/search.js'
 import type { VectorPair } from '../../../../engine/semantics/index.js'
@@ -8,18 +8,18 @@ import type { PathEnd, ProofGoal } from '../goals/classes.js'
 import { withLastSteps } from '../goals/goalOf.js'
 import { pos } from '../proof.js'
 import { renamingsOf } from '../renamings.js'
-import { realStates } from '../replay.js'
+import { replayedStates } from '../replay.js'
 import { ProofAbandoned, type Resumable, WorkMeter } from '../work.js'
 
-/** Work limit for one question, so that an explanation does not delay its verdict much. */
-const maxWork = 100_000
+/** Work limit for one reachability query, so that an explanation does not delay its verdict much. */
+const maxWorkPerQuery = 100_000
 
 /**
- * For each question: whether one of these nodes can reach such an end. Only a run of the declared model counts as yes.
- * The answer is `undefined` if the solver takes too long, or finds a run that the model cannot take. One solver serves
- * all questions, because it only has to look for the ends that no run has reached yet.
+ * For each predicate in `questions`: whether one of `nodes` reaches a matching `PathEnd` in a run of the declared
+ * model. The answer is `undefined` if the solver takes too long, or finds a run that the model cannot replay. One
+ * solver serves all predicates, because it only has to look for the ends that no run has reached yet.
  */
-export function* arePossible(
+export function* findReachableEnds(
   search: Search,
   proved: ProofGoal,
   nodes: readonly number[],
@@ -42,10 +42,10 @@ export function* arePossible(
         goalSolver.formula.endsIn[node].filter((_, end) => isOpen(goal.ends[node][end])),
       )
       goalSolver.solver.add(sought.map(pos), { kind: 'given' })
-      const run = yield* withinLimit(goalSolver.findRun(), meter)
+      const run = yield* withWorkLimit(goalSolver.findRun(), meter)
       if (!run) break
-      const states = realStates(search, goal.tables, run)
-      const passed = nodes.flatMap((node) => goal.ends[node].filter((end) => isPassed(end, states)))
+      const states = replayedStates(search, goal.tables, run)
+      const passed = nodes.flatMap((node) => goal.ends[node].filter((end) => isVisitedIn(end, states)))
       for (const matches of questions) if (passed.some(matches)) confirmed.add(matches)
       const reached = [...passed, ...nodes.map((node) => goal.ends[node][endClassOf(goal, run, node)])]
       open = open.filter((matches) => !reached.some(matches))
@@ -57,14 +57,14 @@ export function* arePossible(
   }
 }
 
-function isPassed({ state, next }: PathEnd, states: readonly VectorPair[]): boolean {
+function isVisitedIn({ state, next }: PathEnd, states: readonly VectorPair[]): boolean {
   const locals = states.map(({ configuration }) => configuration[state.node])
   const goesOn = (at: number) => !next || (locals[at + 1] !== locals[at] && next.locals.includes(locals[at + 1]))
   return locals.some((local, at) => state.locals.includes(local) && goesOn(at))
 }
 
-function* withinLimit<T>(work: Resumable<T>, meter: WorkMeter): Resumable<T> {
-  for (const limit = meter.work + maxWork; meter.work < limit; yield) {
+function* withWorkLimit<T>(work: Resumable<T>, meter: WorkMeter): Resumable<T> {
+  for (const limit = meter.work + maxWorkPerQuery; meter.work < limit; yield) {
     const step = work.next()
     if (step.done) return step.value
   }

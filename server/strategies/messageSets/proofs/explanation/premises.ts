@@ -9,14 +9,14 @@ import { draftExclusion } from './exclusions.js'
 import { draftNeeds } from './needs.js'
 import type { Vocabulary } from './vocabulary.js'
 
-/** The facts from which a refutation starts: its lemmas, the pairs that never occur, and the budgets. */
+/** Drafts a fact for each premise of a proof: its lemmas, its mutual exclusions and its budgets. */
 export function* draftPremises(words: Vocabulary, { clauses, endsIn, goal }: Proof): Resumable<FactDraft[]> {
   const drafts: FactDraft[] = []
   const lemmas = new Set<Lemma>()
   const endByVariable = new Map(
     endsIn.flatMap((own, node) => own.map((variable, end) => [variable, goal.ends[node][end]])),
   )
-  /** By node and message: the ends that never occur together with that message. */
+  /** For each node and message: the node's final states that never occur in a run that sends the message. */
   const excluded = goal.ends.map(() => new Map<number, PathEnd[]>())
   const sending = (signal: number) => words.situationOf(words.messages[signal].from, [signal])
 
@@ -55,11 +55,11 @@ export function* draftPremises(words: Vocabulary, { clauses, endsIn, goal }: Pro
 function draftBudget(words: Vocabulary, node: number, budget: number): FactDraft {
   const of = words.generalise(words.situationOf(node))
   const { max } = words.goal.tables.recording.budgets[budget]
-  return draftOf({ kind: 'budget', of, name: words.describeBudget(budget), max }, 'budget', `budget ${budget}`)
+  return draftOf({ kind: 'budget', of, name: words.describeBudgetUse(budget), max }, 'budget', `budget ${budget}`)
 }
 
-/** Counts the premises that no short sentence can express: circles and joint searches, which concern step order. */
-export function countUnworded({ clauses }: Proof): number {
+/** Counts the premises about the order of steps (circular waits, joint searches), which no short sentence expresses. */
+export function countInexpressiblePremises({ clauses }: Proof): number {
   const reasons = clauses.map(({ reason }) => reason)
   const circles = new Set(reasons.flatMap((reason) => (reason.kind === 'circle' ? [reason.lemmas] : [])))
   return circles.size + reasons.filter(({ kind }) => kind === 'searched').length

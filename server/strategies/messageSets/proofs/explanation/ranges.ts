@@ -1,18 +1,18 @@
-/** Facts for a proof without premises: the values that the property sees, how they change, and which never coincide. */
+/** Explains a proof without premises by the values that the property reads: their ranges, changes and exclusions. */
 import type { ProofFact, Situation } from '../../../../common/report/proof.js'
 import type { PathEnd } from '../goals/classes.js'
 import { hasBit } from '../tables/pairs.js'
 import type { Resumable } from '../work.js'
 import { draftOf, type FactDraft } from './draft.js'
 import { draftExclusion } from './exclusions.js'
-import { arePossible } from './possible.js'
+import { findReachableEnds } from './possible.js'
 import type { Vocabulary } from './vocabulary.js'
 
 const maxListedValues = 6
-/** The pairs are only examples, so a node's first few classes are enough. */
+/** Facts about mutually exclusive states are only examples, so a node's first few classes of states are enough. */
 const maxPairedClasses = 30
 
-export function* draftRanges(words: Vocabulary): Resumable<FactDraft[]> {
+export function* draftValueRanges(words: Vocabulary): Resumable<FactDraft[]> {
   const { model, goal } = words
   const drafts: FactDraft[] = []
   const roles = Map.groupBy(model.nodes.keys(), (node) => model.nodes[node].role)
@@ -21,7 +21,7 @@ export function* draftRanges(words: Vocabulary): Resumable<FactDraft[]> {
     drafts.push(...draftRole(words, role, nodes, isStepProperty))
     for (const others of isStepProperty ? [] : roles.values()) {
       const other = others.find((each) => each > nodes[0])
-      if (other !== undefined) drafts.push(...(yield* draftPairs(words, nodes[0], other)))
+      if (other !== undefined) drafts.push(...(yield* draftExclusiveStates(words, nodes[0], other)))
     }
   }
   return drafts
@@ -54,7 +54,7 @@ function draftValues(words: Vocabulary, of: Situation, ends: readonly PathEnd[],
   const all = valuesOf(words, ends, key)
   const draft = draftOf({ kind: 'values', of, key, count: all.length }, 'values')
   function* finish(): Resumable<ProofFact> {
-    const kept = yield* thoseThatOccur(words, of, all, (value, { state }) => words.values.get(state)![key] === value)
+    const kept = yield* onlyReachable(words, of, all, (value, { state }) => words.values.get(state)![key] === value)
     return { kind: 'values', of, key, count: (kept ?? all).length, ...(kept && { values: kept }) }
   }
   return all.length > maxListedValues ? draft : { ...draft, finish }
@@ -78,9 +78,9 @@ function draftChanges(
   if (all.length > maxListedValues) return draftValues(words, role, ends, key)
   const of = { ...role, ...(stateKey && { states: [{ [stateKey]: 'true' }], next: { [stateKey]: 'true' } }) }
   function* finish(): Resumable<ProofFact | undefined> {
-    const kept = yield* thoseThatOccur(words, of, all, (change, end) => changeAt(end)?.join('\0') === change.join('\0'))
+    const kept = yield* onlyReachable(words, of, all, (change, end) => changeAt(end)?.join('\0') === change.join('\0'))
     if (kept) return { kind: 'changes', of, key, changes: kept }
-    // What never happens in the tables happens in no run.
+    // The tables over-approximate, so a value that never changes in the tables changes in no real run.
     const values = [...new Set(all.map(([, after]) => after))].filter((value) =>
       all.every(([before]) => before !== value),
     )
@@ -90,18 +90,18 @@ function draftChanges(
 }
 
 /** The items that occur in some real run; `undefined` if that cannot be determined for all of them. */
-function* thoseThatOccur<Item>(
+function* onlyReachable<Item>(
   words: Vocabulary,
   of: Situation,
   items: readonly Item[],
   isAt: (item: Item, end: PathEnd) => boolean,
 ): Resumable<Item[] | undefined> {
   const questions = items.map((item) => (end: PathEnd) => isAt(item, end))
-  const answers = yield* arePossible(words.search, words.goal, words.nodesOf(of), questions)
+  const answers = yield* findReachableEnds(words.search, words.goal, words.nodesOf(of), questions)
   return answers.includes(undefined) ? undefined : items.filter((_, index) => answers[index])
 }
 
-function* draftPairs(words: Vocabulary, node: number, other: number): Resumable<FactDraft[]> {
+function* draftExclusiveStates(words: Vocabulary, node: number, other: number): Resumable<FactDraft[]> {
   const { ends } = words.goal
   const drafts: FactDraft[] = []
   const atoms = ends[other].map((end) => words.atomsOf(end))

@@ -21,31 +21,31 @@ export function sentenceOf(fact: ProofFact): string {
       return `${subject} sends ${sentText(of)} to at most one node.`
     case 'values':
       return fact.values
-        ? `${subject}’s ${code(nameOf(fact.key))} is always ${listed(fact.values.map(code), 'or')}.`
-        : `${subject}’s ${code(nameOf(fact.key))} takes at most ${plural(fact.count, 'value')}.`
+        ? `${subject}’s ${codeSpan(unprefixed(fact.key))} is always ${listed(fact.values.map(codeSpan), 'or')}.`
+        : `${subject}’s ${codeSpan(unprefixed(fact.key))} takes at most ${plural(fact.count, 'value')}.`
     case 'changes': {
-      const changes = fact.changes.map(([before, after]) => `from ${code(before)} to ${code(after)}`)
-      const key = code(nameOf(fact.key))
+      const changes = fact.changes.map(([before, after]) => `from ${codeSpan(before)} to ${codeSpan(after)}`)
+      const key = codeSpan(unprefixed(fact.key))
       return changes.length > 0
         ? `${staying} changes ${key} only ${listed(changes, 'or')}.`
         : `${staying} never changes ${key}.`
     }
     case 'keeps':
-      return `${staying} never changes ${code(nameOf(fact.key))} once it is ${listed(fact.values.map(code), 'or')}.`
+      return `${staying} never changes ${codeSpan(unprefixed(fact.key))} once it is ${listed(fact.values.map(codeSpan), 'or')}.`
     case 'budget':
       return `The nodes share a budget of ${fact.max} for ${fact.name}.`
   }
 }
 
-const code = (text: string): string => `\`${text}\``
-const nameOf = (key: string): string => key.slice(key.indexOf('.') + 1)
-const isOfContext = (key: string): boolean => key.startsWith('context.')
+const codeSpan = (text: string): string => `\`${text}\``
+const unprefixed = (key: string): string => key.slice(key.indexOf('.') + 1)
+const isContextKey = (key: string): boolean => key.startsWith('context.')
 
 function predicateOf(situation: Situation, never: 'never ' | ''): string {
   const { states, next } = situation
   if (!states) return `${never}sends ${sentText(situation)}`
   if (next) return `${never}goes from being ${stateText(states[0])} to being ${stateText(next)}`
-  const hasOnlyValues = states.every((each) => Object.keys(each).length > 0 && Object.keys(each).every(isOfContext))
+  const hasOnlyValues = states.every((each) => Object.keys(each).length > 0 && Object.keys(each).every(isContextKey))
   const either = states.length > 1 ? 'either ' : ''
   return hasOnlyValues
     ? `${never}has ${either}${states.map(contextText).join(' or ')}`
@@ -53,26 +53,27 @@ function predicateOf(situation: Situation, never: 'never ' | ''): string {
 }
 
 function sentText({ sent }: Situation): string {
-  const all = listed(sent.map(({ message, to }) => (to ? `${code(message)} to ${to}` : code(message))))
+  const all = listed(sent.map(({ message, to }) => (to ? `${codeSpan(message)} to ${to}` : codeSpan(message))))
   return sent.length === 1 ? all : `${sent.length === 2 ? 'both' : 'all of'} ${all}`
 }
 
 /** Formats context values as one code span, so that it is clear what an adjacent "or" joins. */
 function contextText(pattern: ValuePattern): string {
-  const keys = Object.keys(pattern).filter(isOfContext)
-  return keys.length > 0 ? code(keys.map((key) => `${nameOf(key)} ${pattern[key]}`).join(', ')) : ''
+  const keys = Object.keys(pattern).filter(isContextKey)
+  return keys.length > 0 ? codeSpan(keys.map((key) => `${unprefixed(key)} ${pattern[key]}`).join(', ')) : ''
 }
 
-/** Words a state to follow "is", as in "in `leader` with `term 2`". */
+/** Describes a state as a phrase that can follow "is", such as "in `leader` with `term 2`". */
 function stateText(pattern: ValuePattern): string {
   const traits = Object.keys(pattern)
-    .filter((key) => !isOfContext(key))
+    .filter((key) => !isContextKey(key))
     .map((key) => {
       const isTrue = pattern[key] === 'true'
-      if (key.startsWith('matches.')) return `${isTrue ? 'in' : 'outside'} ${code(nameOf(key))}`
-      if (key.startsWith('hasTag.')) return `in a state ${isTrue ? 'with' : 'without'} the tag ${code(nameOf(key))}`
+      if (key.startsWith('matches.')) return `${isTrue ? 'in' : 'outside'} ${codeSpan(unprefixed(key))}`
+      if (key.startsWith('hasTag.'))
+        return `in a state ${isTrue ? 'with' : 'without'} the tag ${codeSpan(unprefixed(key))}`
       if (key === 'is.up' && !isTrue) return 'down'
-      return `${isTrue ? '' : 'not '}${nameOf(key)}`
+      return `${isTrue ? '' : 'not '}${unprefixed(key)}`
     })
   return [listed(traits) || 'in any state', contextText(pattern)].filter(Boolean).join(' with ')
 }
@@ -80,7 +81,7 @@ function stateText(pattern: ValuePattern): string {
 function needsText({ messages, senders, majority, budgets }: Extract<ProofFact, { kind: 'needs' }>): string {
   const share = majority ? ` (${majority.withItself ? 'with itself, ' : ''}a majority of ${majority.of})` : ''
   const from = senders > 1 ? ` from at least ${senders} nodes${share}` : ''
-  const received = `receiving ${listed(messages.map(code), 'or')}${from}`
+  const received = `receiving ${listed(messages.map(codeSpan), 'or')}${from}`
   const used = budgets.map(({ name, uses }) => (uses > 1 ? `${name} (${uses} times)` : name))
   return [...(messages.length > 0 ? [received] : []), ...used].join(', or after ')
 }

@@ -1,4 +1,4 @@
-/** Finds the transitions that a fact is about. The tables do not store them, so a few steps are executed again. */
+/** Finds the XState transitions that a fact is about. The tables do not store those, so a few steps are rerun. */
 
 import type { ProofFact, ProofReason } from '../../../../common/report/proof.js'
 import { branchText } from '../../../../common/wording/transitions.js'
@@ -16,7 +16,7 @@ export function transitionsOf(words: Vocabulary, fact: ProofFact): ProofReason['
   for (const node of fact.kind === 'budget' ? [] : words.nodesOf(fact.of)) {
     // The transitions of an async function are generated, so they mean nothing to the user.
     if (words.model.nodes[node].kind.hidden) break
-    for (const edge of sample(words, node, edgesOf(words, fact, node)))
+    for (const edge of sampleEdges(words, node, edgesOfFact(words, fact, node)))
       for (const transition of transitionsOfEdge(words, successors, node, edge)) found.add(transition)
     if (found.size > 0) break
   }
@@ -26,15 +26,15 @@ export function transitionsOf(words: Vocabulary, fact: ProofFact): ProofReason['
   })
 }
 
-function sample({ goal, messages }: Vocabulary, node: number, edges: readonly number[]): number[] {
+function sampleEdges({ goal, messages }: Vocabulary, node: number, edges: readonly number[]): number[] {
   const byTrigger = Map.groupBy(edges, (edge) => messages[goal.tables.nodes[node].causes[edge]]?.type)
   return [...byTrigger.values()].flatMap((all) =>
     all.filter((_, at) => at % Math.ceil(all.length / limits.stepsPerTrigger) === 0),
   )
 }
 
-/** The edges that send the fact's messages, or else change its key or enter its states. */
-function edgesOf(words: Vocabulary, fact: ProofFact, node: number): number[] {
+/** The edges of a node's table that send the fact's messages, change its context key or enter its states. */
+function edgesOfFact(words: Vocabulary, fact: ProofFact, node: number): number[] {
   const { tables, classOf, ends } = words.goal
   const { locals, sources, targets, sent, lists } = tables.nodes[node]
   const { states = [{}], next } = fact.of
@@ -46,7 +46,7 @@ function edgesOf(words: Vocabulary, fact: ProofFact, node: number): number[] {
     if (fact.of.sent.length > 0) return isSending[sent[edge]]
     const before = classOf[node][sources[edge]]
     const after = classOf[node][targets[edge]]
-    if ('key' in fact && !isListed(fact, values[before][fact.key], values[after][fact.key])) return false
+    if ('key' in fact && !isChangeListed(fact, values[before][fact.key], values[after][fact.key])) return false
     if (next) return isIn[before] && matchesPattern(values[after], next)
     return 'key' in fact || (!isIn[before] && isIn[after])
   }
@@ -57,7 +57,7 @@ function edgesOf(words: Vocabulary, fact: ProofFact, node: number): number[] {
 }
 
 /** Whether the fact lists a change. The tables also contain changes that no run makes. */
-function isListed(fact: Extract<ProofFact, { key: string }>, before: string, after: string): boolean {
+function isChangeListed(fact: Extract<ProofFact, { key: string }>, before: string, after: string): boolean {
   if (fact.kind === 'changes') return fact.changes.some(([from, to]) => from === before && to === after)
   if (fact.kind === 'keeps') return before !== after && fact.values.includes(after)
   return before !== after && [before, after].every((value) => fact.values?.includes(value) ?? true)

@@ -9,7 +9,7 @@ import type { RecordedMessage } from '../tables/recorder.js'
 import { isMessage } from '../tables/tables.js'
 import type { Resumable } from '../work.js'
 
-/** A fact about fewer states is still true, and easier to read. */
+/** Maximum state patterns in one fact. A fact about fewer states is still true, and easier to read. */
 const maxStatePatterns = 2
 
 export interface NamedMessage extends RecordedMessage {
@@ -20,15 +20,15 @@ export interface NamedMessage extends RecordedMessage {
 }
 
 /** A short message is easier to recognise with all its fields, even if some do not matter. */
-const isLong = ({ fields }: NamedMessage): boolean => Object.keys(fields).length > 3
+const hasManyFields = ({ fields }: NamedMessage): boolean => Object.keys(fields).length > 3
 
 /** Translates between a goal's numeric ids and the protocol's names, in both directions. */
 export class Vocabulary {
-  /** Indexed by signal. Budget tokens have the indices after these. */
+  /** The messages, by signal index. The signals for budget tokens have higher indices, and no entry here. */
   readonly messages: readonly NamedMessage[]
   readonly model: Model
-  /** The message pattern behind each name that ends in an ellipsis. */
-  readonly #patterns = new Map<string, { readonly type: string; readonly fields: ValuePattern }>()
+  /** The type and fields behind each abbreviated message name, such as `vote(term 1, …)`. */
+  readonly #patternsByName = new Map<string, { readonly type: string; readonly fields: ValuePattern }>()
 
   constructor(
     readonly search: Search,
@@ -63,48 +63,49 @@ export class Vocabulary {
     return { ...situation, sent: [...messages].map((message) => ({ message })) }
   }
 
-  /** Patterns with the same keys that fit some of the wanted ends, and none of the others. */
+  /** State patterns, all with the same keys, that match some of the `wanted` final states and none of the `others`. */
   describeStates(wanted: readonly PathEnd[], others: readonly PathEnd[]): ValuePattern[] {
     const valuesOf = ({ state }: PathEnd) => this.values.get(state)!
-    const patterns = patternsOf(wanted.map(valuesOf), others.map(valuesOf), maxStatePatterns)
+    const patterns = distinguishingPatterns(wanted.map(valuesOf), others.map(valuesOf), maxStatePatterns)
     return patterns.filter((pattern) => `${Object.keys(pattern)}` === `${Object.keys(patterns[0])}`)
   }
 
-  /** Names all messages with these texts, and no others. */
+  /** Returns short names that together match exactly the messages whose full text is in `texts`. */
   describeMessages(texts: ReadonlySet<string>): string[] {
     const distinct = new Map(this.messages.map((message) => [message.text, message]))
     return [...Map.groupBy(distinct.values(), ({ type }) => type)].flatMap(([type, all]) => {
       const wanted = all.filter(({ text }) => texts.has(text))
-      const patterns = patternsOf(
+      const patterns = distinguishingPatterns(
         wanted.map(({ fields }) => fields),
         all.filter(({ text }) => !texts.has(text)).map(({ fields }) => fields),
       ).filter(
-        (pattern) => isLong(wanted[0]) || wanted.filter(({ fields }) => matchesPattern(fields, pattern)).length > 1,
+        (pattern) =>
+          hasManyFields(wanted[0]) || wanted.filter(({ fields }) => matchesPattern(fields, pattern)).length > 1,
       )
       const rest = wanted.filter(({ fields }) => !patterns.some((pattern) => matchesPattern(fields, pattern)))
-      return [...patterns.map((pattern) => this.nameOf(type, pattern)), ...rest.map(({ text }) => text)]
+      return [...patterns.map((pattern) => this.nameOfPattern(type, pattern)), ...rest.map(({ text }) => text)]
     })
   }
 
   /** A name for all messages of a type that have these fields. */
-  nameOf(type: string, fields: ValuePattern): string {
+  nameOfPattern(type: string, fields: ValuePattern): string {
     const fitting = this.messages.filter((each) => each.type === type && matchesPattern(each.fields, fields))
     if (fitting.every((each) => matchesPattern(fields, each.fields))) return fitting[0].text
     const name = `${type}(${[...Object.entries(fields).map((entry) => entry.join(' ')), '…'].join(', ')})`
-    this.#patterns.set(name, { type, fields })
+    this.#patternsByName.set(name, { type, fields })
     return name
   }
 
-  /** @param name the text of a message, or a result of {@link nameOf} */
-  named(name: string): NamedMessage[] {
-    const pattern = this.#patterns.get(name)
+  /** The messages that a name stands for. @param name the text of a message, or a result of {@link nameOfPattern} */
+  messagesNamed(name: string): NamedMessage[] {
+    const pattern = this.#patternsByName.get(name)
     return this.messages.filter(({ type, fields, text }) =>
       pattern ? type === pattern.type && matchesPattern(fields, pattern.fields) : text === name,
     )
   }
 
-  /** Describes one use of a budget, such as "a crash". */
-  describeBudget(budget: number): string {
+  /** Describes one use of a budget for faults, inputs or timeouts, such as "a crash". */
+  describeBudgetUse(budget: number): string {
     const place = this.goal.tables.recording.budgets[budget].slot
     if (place === slot.crash) return 'a crash'
     const inputs = this.model.inputs.filter((input) => input.budget === place)
@@ -118,15 +119,15 @@ export class Vocabulary {
     return this.model.nodes.flatMap((each, index) => (each.role === role && (node ?? each.id) === each.id ? index : []))
   }
 
-  /** For each entry of `sent`: the node's messages that match it. */
+  /** For each entry of the situation's `sent`: the matching messages that `node` can send. */
   messagesOf({ sent }: Situation, node: number): NamedMessage[][] {
     return sent.map(({ message, to: id }) =>
-      this.named(message).filter(({ from, to }) => from === node && (!id || this.model.nodes[to].id === id)),
+      this.messagesNamed(message).filter(({ from, to }) => from === node && (!id || this.model.nodes[to].id === id)),
     )
   }
 
-  /** For each end of a node: whether it matches the situation. */
-  endsOf({ states = [{}], next }: Situation, node: number): boolean[] {
+  /** For each of the node's possible final states (`goal.ends`): whether it matches the situation. */
+  matchingEnds({ states = [{}], next }: Situation, node: number): boolean[] {
     return this.goal.ends[node].map(
       (end) =>
         states.some((pattern) => matchesPattern(this.values.get(end.state)!, pattern)) &&
@@ -152,8 +153,8 @@ export function* withFewerFields(
   let situation = exact
   const seen = new Set([...words.values.values()].flatMap(Object.keys))
   for (const [at, entry] of exact.sent.entries()) {
-    const [message] = words.named(entry.message)
-    if (!isLong(message)) continue
+    const [message] = words.messagesNamed(entry.message)
+    if (!hasManyFields(message)) continue
     let { fields } = message
     // If either of two fields will do, keep the one that the property reads, or else the earlier one.
     const isSeen = (key: string) => Number(seen.has(`context.${key}`))
@@ -161,16 +162,16 @@ export function* withFewerFields(
       .reverse()
       .sort((one, other) => isSeen(one) - isSeen(other))) {
       const { [key]: _, ...fewer } = fields
-      const name = words.nameOf(message.type, fewer)
+      const name = words.nameOfPattern(message.type, fewer)
       const wider = { ...situation, sent: situation.sent.with(at, { ...entry, message: name }) }
-      const addsMessages = words.named(name).length > words.named(situation.sent[at].message).length
+      const addsMessages = words.messagesNamed(name).length > words.messagesNamed(situation.sent[at].message).length
       if (!addsMessages || (yield* isTrueOf(wider))) [situation, fields] = [wider, fewer]
     }
   }
   return situation
 }
 
-// Whether values match a pattern, which describes a set of states or messages by a few of their values.
+// A pattern describes a set of states or messages by a few of their values.
 
 export const matchesPattern = (values: ValuePattern, pattern: ValuePattern): boolean =>
   Object.keys(pattern).every((key) => values[key] === pattern[key])
@@ -179,7 +180,7 @@ export const matchesPattern = (values: ValuePattern, pattern: ValuePattern): boo
  * Short patterns that match the wanted items and none of the others. Later keys are dropped first. An item is omitted
  * if its values do not distinguish it from the others, or if it would take too many patterns.
  */
-function patternsOf(
+function distinguishingPatterns(
   wanted: readonly ValuePattern[],
   others: readonly ValuePattern[],
   maxPatterns = wanted.length,

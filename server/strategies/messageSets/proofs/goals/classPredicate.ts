@@ -15,9 +15,9 @@ import {
 import { ProofAbandoned, type Resumable, type WorkMeter } from '../work.js'
 import { ClassesTooCoarse, Classifier, type LocalClass, type StandIn } from './classes.js'
 
-/** Views of states without messages, whose nodes may be replaced by stand-ins. */
+/** Views of states with an empty network, in which a `StandIn` for a class of local states may replace each node. */
 class ClassViews extends Views {
-  /** The stand-in for each node, while a state is being built from them. */
+  /** The `StandIn` for each node. Set only while a state view is being built from stand-ins. */
   standIns: readonly StandIn[] | undefined
 
   override node(local: number): InnerNodeView {
@@ -29,18 +29,18 @@ class ClassViews extends Views {
   }
 }
 
-/** Evaluates a predicate on a tuple of classes, one per node. The result holds for all their local states. */
+/** Evaluates a predicate on one equivalence class of local states per node. The result holds for all members. */
 export class ClassPredicate {
   readonly #classifier: Classifier
   readonly #views: ClassViews
-  readonly #real: StateFunction<boolean>
+  readonly #realPredicate: StateFunction<boolean>
   readonly #locals: Int32Array
   readonly #network: Int32Array
-  /** The stand-ins of the current call: one for each node, and perhaps one for a node after its step. */
+  /** The stand-ins of the current call: one per node, plus one for the node that moves, after its step. */
   #standIns: StandIn[] = []
   #hasReadAction = false
   readonly #action = watchObject({ type: 'heal' }, () => {
-    this.#hasReadAction ||= !this.#classifier.isExact || this.#real.isRunning
+    this.#hasReadAction ||= !this.#classifier.isExact || this.#realPredicate.isRunning
   })
 
   constructor(
@@ -50,32 +50,32 @@ export class ClassPredicate {
     readonly meter: WorkMeter,
     readonly isStepProperty = false,
   ) {
-    // The predicate is called in another order than in any run, and on states that no run reaches.
+    // The predicate must be stateless: it is called out of order, and on states that no run reaches.
     if (unguarded(() => writesOutside(predicate))) throw new ProofAbandoned('It may remember earlier calls.')
     this.#classifier = new Classifier(model, readsOnlyByName(predicate))
     this.#views = new ClassViews(model)
-    this.#real = new StateFunction(this.#views, predicate, truthOf)
+    this.#realPredicate = new StateFunction(this.#views, predicate, truthOf)
     this.#locals = new Int32Array(model.width).fill(model.environment.initial)
     this.#network = new Int32Array(model.nodes.length)
   }
 
-  /** Whether the last call read the messages in flight. It saw none. */
+  /** Whether the last call of the predicate read the messages in flight, which it saw as an empty list. */
   get hasReadNetwork(): boolean {
     return this.#views.networkRead
   }
 
-  /** A view of one state of the last tuple. */
+  /** A view of one representative state for the classes that were last passed to {@link valueIn}. */
   get lastState(): object {
     return this.#views.of(this.#locals, this.#network)
   }
 
-  /** Runs `work` on the classes of these local states, and restarts it whenever the predicate reads a new fact. */
+  /** Runs `work` on the classes of these local states, refining them and restarting if the predicate reads more. */
   *withClasses<T>(
     locals: readonly (readonly number[])[],
     work: (classes: LocalClass[][]) => Resumable<T>,
   ): Resumable<T> {
     const all = locals.flat()
-    this.#classifier.isExact ||= this.#real.needsWatching(all)
+    this.#classifier.isExact ||= this.#realPredicate.needsWatching(all)
     for (; ; yield) {
       this.meter.count('call', all.length)
       try {
@@ -88,10 +88,12 @@ export class ClassPredicate {
     }
   }
 
-  /** The value for real local states; `undefined` if the predicate fails. */
+  /** The predicate's value for concrete local states; `undefined` if the predicate throws. */
   valueAt(locals: Int32Array, after = locals): boolean | undefined {
     const states = [locals, after].map((each) => [each, this.#network] as const)
-    return this.#call(() => (this.isStepProperty ? this.#real.over(states, this.#action) : this.#real.at(...states[0])))
+    return this.#tryCall(() =>
+      this.isStepProperty ? this.#realPredicate.over(states, this.#action) : this.#realPredicate.at(...states[0]),
+    )
   }
 
   /**
@@ -105,18 +107,18 @@ export class ClassPredicate {
     if (this.#classifier.isExact) return this.valueAt(locals, next && locals.with(next.node, next.locals[0]))
     this.#standIns = tuple.map(({ before }) => before)
     if (next) this.#standIns.push(next.after)
-    return this.#classifier.mayReflect ? this.#valueWithAnySharing(1) : this.#call(this.#runOnStandIns)
+    return this.#classifier.mayReflect ? this.#valueForAllAliasings(1) : this.#tryCall(this.#runOnStandIns)
   }
 
   /**
    * Equal contexts are one object, and a view cannot observe `===`. So the predicate is called for each way in which
    * the stand-ins from `index` on may share a context with an earlier one.
    */
-  #valueWithAnySharing(index: number): boolean | undefined {
+  #valueForAllAliasings(index: number): boolean | undefined {
     const standIns = this.#standIns
-    if (index >= standIns.length) return this.#call(this.#runOnStandIns)
+    if (index >= standIns.length) return this.#tryCall(this.#runOnStandIns)
     const { node, signature, isShared, soleContext, facts } = standIns[index]
-    if (signature === undefined) return this.#valueWithAnySharing(index + 1)
+    if (signature === undefined) return this.#valueForAllAliasings(index + 1)
     const own = facts.context
     let contexts = [own]
     for (let earlier = 0; earlier < index; earlier++) {
@@ -129,10 +131,10 @@ export class ClassPredicate {
       if (!contexts.includes(other.facts.context)) contexts.push(other.facts.context)
     }
     facts.context = contexts[0]
-    const value = this.#valueWithAnySharing(index + 1)
+    const value = this.#valueForAllAliasings(index + 1)
     for (let at = 1; at < contexts.length; at++) {
       facts.context = contexts[at]
-      if (this.#valueWithAnySharing(index + 1) === value) continue
+      if (this.#valueForAllAliasings(index + 1) === value) continue
       this.#classifier.requireExact()
       throw new ClassesTooCoarse()
     }
@@ -156,7 +158,7 @@ export class ClassPredicate {
     return state as never
   }
 
-  #call(run: () => boolean): boolean | undefined {
+  #tryCall(run: () => boolean): boolean | undefined {
     this.meter.count('call')
     let value: boolean | undefined
     try {

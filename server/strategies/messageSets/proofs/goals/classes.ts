@@ -17,26 +17,26 @@ import type { NodeTables } from '../tables/tables.js'
 export interface LocalClass {
   readonly node: number
   readonly locals: number[]
-  /** Two views, because a step within a class still leads to another object. */
+  /** Views before and after a step. They are distinct objects, because a step within a class changes identity. */
   readonly before: StandIn
   readonly after: StandIn
 }
 
-/** A view that represents a class. It holds the known facts, and takes any other from the class's first local state. */
+/** A view of a node that represents a `LocalClass`. Attributes not read before come from the class's first member. */
 export interface StandIn {
   readonly node: number
   readonly view: object
-  /** The target of the view. */
+  /** The object from which `view` reads its values. */
   readonly facts: { context: object }
-  /** Equal for contexts that the predicate cannot tell apart; `undefined` if it never read the context. */
+  /** An id shared by contexts that the predicate cannot tell apart; `undefined` if it never read the context. */
   readonly signature: number | undefined
   /** Whether another node may have the very same context object. */
   isShared: boolean
-  /** The real context, if all local states of the class have the same. */
+  /** The real context object, if all local states of the class share one. */
   soleContext: object | undefined
 }
 
-/** Thrown when a predicate reads a new fact, which makes the current classes too coarse. */
+/** Thrown when a predicate reads an attribute of a node for the first time, so the classes must be refined. */
 export class ClassesTooCoarse extends Error {}
 
 const negativeZero = Symbol()
@@ -44,14 +44,14 @@ const negativeZero = Symbol()
 export class Classifier {
   /** Whether each local state is its own class. If so, the predicate gets the real views. */
   isExact = false
-  /** Whether the last classes have proved too coarse. */
+  /** Whether the classes from the last call of {@link classify} have turned out too coarse. */
   isOutdated = false
   readonly #views: Views
   readonly #known = new KnownFacts((fact) => {
     this.isExact ||= fact === wholeNode
     this.isOutdated = true
   })
-  readonly #numbers = new Map<unknown, number>()
+  readonly #valueIds = new Map<unknown, number>()
 
   /** @param readsOnlyByName whether the predicate's source shows that it only reads named properties */
   constructor(
@@ -79,7 +79,7 @@ export class Classifier {
         }
       }
     }
-    this.isExact ||= owners.size > 0 && !this.#canStandIn(new Set(owners.keys()), otherFacts)
+    this.isExact ||= owners.size > 0 && !this.#canUseStandIns(new Set(owners.keys()), otherFacts)
     this.isOutdated = false
     return locals.map((own, node) => {
       const classes = new Map<string | number, LocalClass>()
@@ -101,8 +101,8 @@ export class Classifier {
     this.isExact = this.isOutdated = true
   }
 
-  /** False for class instances, for objects whose key order is watched, and if a context is part of a value read. */
-  #canStandIn(contexts: ReadonlySet<object>, otherFacts: ReadonlySet<unknown>): boolean {
+  /** False if a context is a class instance or a proxy, or is nested in another value that the predicate reads. */
+  #canUseStandIns(contexts: ReadonlySet<object>, otherFacts: ReadonlySet<unknown>): boolean {
     const parts = new Set(otherFacts)
     for (const context of contexts) {
       if (types.isProxy(context) || Object.getPrototypeOf(context ?? 0) !== Object.prototype) return false
@@ -120,9 +120,9 @@ export class Classifier {
     return this.#known.of(this.model.nodes[node].role)
   }
 
-  /** Numbers a value. Objects compare by identity, which works because those in contexts are interned. */
+  /** Gives a value a numeric id. Objects compare by identity, which works because objects in contexts are interned. */
   #numberOf(value: unknown): number {
-    return getOrMake(this.#numbers, Object.is(value, -0) ? negativeZero : value, () => this.#numbers.size)
+    return getOrMake(this.#valueIds, Object.is(value, -0) ? negativeZero : value, () => this.#valueIds.size)
   }
 
   #keyOf(facts: readonly NodeFact[], real: InnerNodeView): string {
@@ -150,25 +150,25 @@ export class Classifier {
 export type DecisionDiagram =
   boolean | { readonly id: number; readonly node: number; readonly children: readonly DecisionDiagram[] }
 
-/** Two nodes in ascending order, each with a class. */
+/** Two nodes in ascending order, each with the index of a final state in `ProofGoal.ends`. */
 export type EndPair = readonly [node: number, end: number, otherNode: number, otherEnd: number]
 
-/** One way in which a node's path can end: in a class of local states. */
+/** A possible final state of one node in a run, given as an equivalence class of local states. */
 export interface PathEnd {
   readonly state: LocalClass
   /** For a `step` property: the node is about to take the last step of the run, into this class. */
   readonly next?: LocalClass
-  /** Bit set of the atoms that may be true at the same time. */
+  /** Bit set of the atoms (see `AtomPairs`) that may be true while the node is in `state`. */
   readonly compatible: Int32Array
 }
 
-/** A run reaches the goal if its nodes end in one of the pairs, or in a tuple of the diagram. */
+/** The states to prove unreachable: those whose nodes match one of `pairs`, or are accepted by `diagram`. */
 export interface ProofGoal {
   /** For a `step` property, the tables have an extra vertex for each kind of last step. */
   readonly tables: NodeTables
-  /** By node: its possible ends. */
+  /** For each node: the final states that it may have in a run. */
   readonly ends: readonly (readonly PathEnd[])[]
-  /** By node and vertex: the index of the end; `none` for vertex 0. */
+  /** For each node and vertex of its table: the index into `ends`; `none` for vertex 0 (not started). */
   readonly classOf: readonly Int32Array[]
   readonly pairs: readonly EndPair[]
   readonly diagram: DecisionDiagram

@@ -1,16 +1,16 @@
-/** Turns a property into the ways in which the nodes can end a run that decides it. */
+/** Turns a property into a `ProofGoal`: the combinations of final node states that violate or witness it. */
 import { memoize } from '../../../../engine/code/syntax.js'
 import { propertyOf } from '../../../../engine/properties/index.js'
 import type { Model } from '../../../../engine/semantics/index.js'
 import { none } from '../tables/localSteps.js'
-import { localsOf } from '../tables/recorder.js'
+import { localsByNode } from '../tables/recorder.js'
 import { type NodeTable, type NodeTables, TableBuilder } from '../tables/tables.js'
 import { ProofAbandoned, type Resumable, type WorkMeter } from '../work.js'
 import type { LocalClass, PathEnd, ProofGoal } from './classes.js'
 import { ClassPredicate } from './classPredicate.js'
 import { ClassTuples } from './tuples.js'
 
-/** @param maxDown excludes the ends at which more nodes than this are certainly down */
+/** @param maxDown if given, excludes final states in which more nodes than this are certainly down */
 export function goalOf(
   model: Model,
   tables: NodeTables,
@@ -31,7 +31,7 @@ export function goalOf(
 }
 
 /** The goal of making `within` throw while no message is in flight. */
-export const failureOf = (
+export const goalOfWithinThrowing = (
   model: Model,
   tables: NodeTables,
   within: (state: never) => boolean,
@@ -56,7 +56,7 @@ function goalWhere(
     return decides(value, tuple)
   }
 
-  return predicate.withClasses(localsOf(recording), function* (classes) {
+  return predicate.withClasses(localsByNode(recording), function* (classes) {
     const classOf = tables.nodes.map(({ locals }, node) => {
       const byLocal = new Map(classes[node].flatMap((each, index) => each.locals.map((local) => [local, index])))
       return Int32Array.from(locals, (local) => byLocal.get(local) ?? none)
@@ -75,11 +75,11 @@ function goalWhere(
 
 // A step that violates a `step` property becomes the end of its node's path: an edge to a vertex without successors.
 
-/** Whether an edge changes its node. Tuples without a last step stand for all the other edges. */
+/** Whether an edge changes its node's local state. All other edges are checked as one stuttering step. */
 const changesNode = ({ sources, targets, locals }: NodeTable, edge: number): boolean =>
   sources[edge] !== 0 && locals[sources[edge]] !== locals[targets[edge]]
 
-/** One end for each pair of classes between which the node has a step. */
+/** One `PathEnd` for each pair of local-state classes between which the node has a step. */
 function lastStepsOf(table: NodeTable, classOf: Int32Array, ends: readonly PathEnd[]): PathEnd[] {
   const successors = ends.map(() => new Set<number>())
   table.sources.forEach((source, edge) => {
@@ -89,7 +89,7 @@ function lastStepsOf(table: NodeTable, classOf: Int32Array, ends: readonly PathE
 }
 
 export function withLastSteps(goal: ProofGoal): ProofGoal {
-  const extended = goal.tables.nodes.map((table, node) => extend(table, goal.classOf[node], goal.ends[node]))
+  const extended = goal.tables.nodes.map((table, node) => addLastSteps(table, goal.classOf[node], goal.ends[node]))
   return {
     ...goal,
     tables: { ...goal.tables, nodes: extended.map(({ table }) => table) },
@@ -97,7 +97,7 @@ export function withLastSteps(goal: ProofGoal): ProofGoal {
   }
 }
 
-function extend(
+function addLastSteps(
   table: NodeTable,
   classOf: Int32Array,
   ends: readonly PathEnd[],
@@ -111,7 +111,7 @@ function extend(
   for (const vertex of locals.keys()) {
     for (let edge = firstEdges[vertex]; edge < firstEdges[vertex + 1]; edge++) {
       builder.addEdge(targets[edge], causes[edge], sent[edge])
-      // Nobody can receive what the last step sends.
+      // The copy that ends the run sends nothing (list 0), because no later step could receive it.
       if (changesNode(table, edge))
         builder.addEdge(vertices.get(stateAt(vertex))!.get(stateAt(targets[edge]))!, causes[edge], 0)
     }
@@ -124,6 +124,6 @@ function extend(
   }
 }
 
-/** The ordinary edge of which an edge is a copy, if it is a last step. */
-export const originalOf = ({ locals, targets }: NodeTable, edge: number): number | undefined =>
+/** If `edge` is a copy that ends the run (see {@link withLastSteps}): the edge that it was copied from. */
+export const originalEdgeOf = ({ locals, targets }: NodeTable, edge: number): number | undefined =>
   locals[targets[edge]] === none ? edge - 1 : undefined

@@ -3,23 +3,23 @@ import { hasBit } from '../tables/pairs.js'
 import { ProofAbandoned, type Resumable, type WorkMeter } from '../work.js'
 import type { DecisionDiagram, EndPair, LocalClass, PathEnd } from './classes.js'
 
-/** Flags for a pair of classes: it may occur; it is in a tuple of the goal; it is in a tuple outside the goal. */
+/** Flags for two nodes' classes. `fits`: compatible. `sought`: in some goal tuple. `harmless`: in some other tuple. */
 const pairFlag = { fits: 1, sought: 2, harmless: 4 }
 const limits = { classes: 5000, branches: 2_000_000 }
 
-/** Enumerates the tuples of classes whose members are pairwise compatible. */
+/** Enumerates the tuples of one local-state class per node in which all classes are pairwise compatible. */
 export class ClassTuples {
-  /** The flags of each pair, indexed by node, its class, a later node, and that node's class. */
-  readonly #marks: Uint8Array[][][] = []
-  /** The diagram's inner nodes by hash, for sharing. */
-  readonly #decisions = new Map<number, Exclude<DecisionDiagram, boolean>[]>()
-  #nextId = 2
-  /** The current tuple, and the marks of each of its classes. */
+  /** The `pairFlag` bits of two classes, indexed by a node, its class, a later node, and that node's class. */
+  readonly #pairFlags: Uint8Array[][][] = []
+  /** The decision diagram's inner nodes by hash, so that equal subdiagrams are shared. */
+  readonly #diagramNodesByHash = new Map<number, Exclude<DecisionDiagram, boolean>[]>()
+  #nextDiagramId = 2
+  /** The tuple being enumerated, and the row of `#pairFlags` for each of its classes. */
   readonly #tuple: PathEnd[] = []
-  readonly #rows: Uint8Array[][] = []
-  /** The union of the marks of all tuples that the last call of `#filter` tested. */
-  #found = 0
-  #branches = 0
+  readonly #flagsOfCurrentTuple: Uint8Array[][] = []
+  /** The union of the `pairFlag` bits of all tuples that the last call of `#filterTuples` tested. */
+  #flagsOfLastFilter = 0
+  #branchCount = 0
 
   constructor(
     readonly ends: readonly (readonly PathEnd[])[],
@@ -31,7 +31,7 @@ export class ClassTuples {
   *findCompatible(atomsOf: (state: LocalClass) => number[]): Resumable {
     const atoms = this.ends.map((own) => own.map(({ state }) => atomsOf(state)))
     for (const [node, own] of this.ends.entries()) {
-      this.#marks.push([])
+      this.#pairFlags.push([])
       for (const { compatible, next } of own) {
         const marks = this.ends.map((others, other) =>
           Uint8Array.from(other > node ? others : [], (end, index) => {
@@ -42,20 +42,20 @@ export class ClassTuples {
               : 0
           }),
         )
-        this.#marks[node].push(marks)
+        this.#pairFlags[node].push(marks)
         yield
       }
     }
   }
 
   select(isSought: (tuple: readonly PathEnd[]) => boolean): Resumable<DecisionDiagram> {
-    return this.#filter(0, this.#allEnds(), true, isSought)
+    return this.#filterTuples(0, this.#allEnds(), true, isSought)
   }
 
-  /** Splits off the pairs that reach the goal whatever the other nodes do, because they are easier to refute. */
+  /** Splits off the pairs of classes that reach the goal whatever the other nodes do: pairs are easier to refute. */
   *extractPairs(selected: DecisionDiagram): Resumable<{ pairs: EndPair[]; diagram: DecisionDiagram }> {
     const pairs: EndPair[] = []
-    for (const [node, byEnd] of this.#marks.entries()) {
+    for (const [node, byEnd] of this.#pairFlags.entries()) {
       for (let other = node + 1; other < this.ends.length; other++) {
         for (const [end, { [other]: marks }] of byEnd.entries()) {
           for (const otherEnd of marks.keys()) {
@@ -68,7 +68,7 @@ export class ClassTuples {
     }
     return {
       pairs,
-      diagram: pairs.length > 0 ? yield* this.#filter(0, this.#allEnds(), selected, () => true) : selected,
+      diagram: pairs.length > 0 ? yield* this.#filterTuples(0, this.#allEnds(), selected, () => true) : selected,
     }
   }
 
@@ -81,7 +81,7 @@ export class ClassTuples {
    *
    * @param choices for this node and each later one, the classes that are compatible with the current prefix
    */
-  *#filter(
+  *#filterTuples(
     node: number,
     choices: number[][],
     among: DecisionDiagram,
@@ -96,32 +96,32 @@ export class ClassTuples {
       this.#tuple[node] = this.ends[node][end]
       if (later.length === 0) {
         children[end] = test(this.#tuple)
-        this.#found = children[end] ? pairFlag.sought : pairFlag.harmless
+        this.#flagsOfLastFilter = children[end] ? pairFlag.sought : pairFlag.harmless
       } else {
-        const rows = this.#marks[node][end]
-        this.#rows[node] = rows
+        const rows = this.#pairFlags[node][end]
+        this.#flagsOfCurrentTuple[node] = rows
         const compatible = later.map((ends, at) => ends.filter((each) => rows[node + 1 + at][each] !== 0))
-        children[end] = yield* this.#filter(node + 1, compatible, rest, test)
+        children[end] = yield* this.#filterTuples(node + 1, compatible, rest, test)
       }
-      for (let other = 0; other < node; other++) this.#rows[other][node][end] |= this.#found
-      found |= this.#found
+      for (let other = 0; other < node; other++) this.#flagsOfCurrentTuple[other][node][end] |= this.#flagsOfLastFilter
+      found |= this.#flagsOfLastFilter
     }
-    this.#found = found
+    this.#flagsOfLastFilter = found
     this.meter.count('tuple', children.length)
     if (this.meter.isPauseDue()) yield
-    return this.#decisionOf(node, children)
+    return this.#internDiagramNode(node, children)
   }
 
-  #decisionOf(node: number, children: readonly DecisionDiagram[]): DecisionDiagram {
+  #internDiagramNode(node: number, children: readonly DecisionDiagram[]): DecisionDiagram {
     if (children.every((child) => child === children[0])) return children[0]
     let hash = node
     for (const child of children) hash = (Math.imul(hash, 1_000_003) + idOf(child)) & 0x3fffffff
-    const alike = getOrMake(this.#decisions, hash, () => [])
+    const alike = getOrMake(this.#diagramNodesByHash, hash, () => [])
     const known = alike.find((each) => each.node === node && each.children.every((child, at) => child === children[at]))
     if (known) return known
-    this.#branches += children.length
-    if (this.#branches > limits.branches) throw new ProofAbandoned('Its decision diagram is too large.')
-    const decision = { id: this.#nextId++, node, children }
+    this.#branchCount += children.length
+    if (this.#branchCount > limits.branches) throw new ProofAbandoned('Its decision diagram is too large.')
+    const decision = { id: this.#nextDiagramId++, node, children }
     alike.push(decision)
     return decision
   }

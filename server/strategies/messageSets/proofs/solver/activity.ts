@@ -1,13 +1,13 @@
 const incrementGrowth = 1.05
 const maxIncrement = 1e100
 
-/** A heap of variables. Those of recent conflicts come first (VSIDS; Moskewicz et al. 2001). */
+/** A max-heap of SAT variables. Variables in recent conflicts come first (VSIDS; Moskewicz et al. 2001). */
 export class ActivityHeap {
   readonly #heap: number[] = []
   /** By variable: its index in the heap, or -1. */
   readonly #heapIndices: number[] = []
   #scores: number[] = []
-  #increment = 1
+  #scoreIncrement = 1
 
   addVariable(): void {
     this.#scores.push(0)
@@ -19,15 +19,15 @@ export class ActivityHeap {
   }
 
   bump(variable: number): void {
-    this.#scores[variable] += this.#increment
+    this.#scores[variable] += this.#scoreIncrement
     if (this.#heapIndices[variable] >= 0) this.#siftUp(variable, this.#heapIndices[variable])
   }
 
   decay(): void {
-    this.#increment *= incrementGrowth
-    if (this.#increment < maxIncrement) return
+    this.#scoreIncrement *= incrementGrowth
+    if (this.#scoreIncrement < maxIncrement) return
     this.#scores = this.#scores.map((score) => score / maxIncrement)
-    this.#increment /= maxIncrement
+    this.#scoreIncrement /= maxIncrement
   }
 
   pop(): number | undefined {
@@ -42,23 +42,23 @@ export class ActivityHeap {
     for (let child = 1; child < heap.length; child = 2 * place + 1) {
       if (child + 1 < heap.length && scores[heap[child + 1]] > scores[heap[child]]) child++
       if (scores[heap[child]] <= scores[last]) break
-      this.#put(heap[child], place)
+      this.#placeInHeap(heap[child], place)
       place = child
     }
-    this.#put(last, place)
+    this.#placeInHeap(last, place)
     return top
   }
 
   #siftUp(variable: number, from: number): void {
     let place = from
     while (place > 0 && this.#scores[this.#heap[(place - 1) >> 1]] < this.#scores[variable]) {
-      this.#put(this.#heap[(place - 1) >> 1], place)
+      this.#placeInHeap(this.#heap[(place - 1) >> 1], place)
       place = (place - 1) >> 1
     }
-    this.#put(variable, place)
+    this.#placeInHeap(variable, place)
   }
 
-  #put(variable: number, place: number): void {
+  #placeInHeap(variable: number, place: number): void {
     this.#heap[place] = variable
     this.#heapIndices[variable] = place
   }

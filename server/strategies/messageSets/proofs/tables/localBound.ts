@@ -3,7 +3,7 @@ import type { Model } from '../../../../engine/semantics/index.js'
 import type { LocalClass } from '../goals/classes.js'
 import { ClassPredicate } from '../goals/classPredicate.js'
 import { ProofAbandoned, type Resumable, type WorkMeter } from '../work.js'
-import { type LocalStateFilter, localsOf, type Recording } from './recorder.js'
+import { type LocalStateFilter, localsByNode, type Recording } from './recorder.js'
 
 /**
  * What `within` says about single nodes. A step changes one node, so a local state can be excluded if `within` rejects
@@ -11,7 +11,7 @@ import { type LocalStateFilter, localsOf, type Recording } from './recorder.js'
  */
 export class LocalBound implements LocalStateFilter {
   readonly #within: ClassPredicate
-  readonly #isCertainCut: (state: object) => boolean
+  readonly #isExcludedWithAnyMessages: (state: object) => boolean
 
   /** @param start an initial configuration */
   constructor(
@@ -21,7 +21,7 @@ export class LocalBound implements LocalStateFilter {
     meter: WorkMeter,
   ) {
     this.#within = new ClassPredicate(model, 'within', within, meter)
-    this.#isCertainCut = excludesWithAnyMessages(within)
+    this.#isExcludedWithAnyMessages = excludesWithAnyMessages(within)
   }
 
   seemsOutside(node: number, local: number): boolean {
@@ -29,25 +29,27 @@ export class LocalBound implements LocalStateFilter {
   }
 
   *wronglyExcluded(recording: Recording): Resumable<number[]> {
-    const locals = localsOf(recording).map((known, node) => [...new Set([...known, ...recording.nodes[node].outside])])
-    return yield* this.#within.withClasses(locals, (classes) => this.#findAdmitted(recording, classes))
+    const locals = localsByNode(recording).map((known, node) => [
+      ...new Set([...known, ...recording.nodes[node].outside]),
+    ])
+    return yield* this.#within.withClasses(locals, (classes) => this.#findAdmittedLocals(recording, classes))
   }
 
-  *#findAdmitted({ nodes }: Recording, classes: readonly LocalClass[][]): Resumable<number[]> {
+  *#findAdmittedLocals({ nodes }: Recording, classes: readonly LocalClass[][]): Resumable<number[]> {
     const inside = classes.map((own, node) =>
       own.filter(({ locals }) => locals.some((each) => !nodes[node].outside.has(each))),
     )
     const admitted: number[][] = []
     for (const each of classes.flat()) {
       const cut = each.locals.filter((local) => nodes[each.node].outside.has(local))
-      if (cut.length > 0 && (yield* this.#admitsAny(inside.with(each.node, [each]), []))) admitted.push(cut)
+      if (cut.length > 0 && (yield* this.#admitsAnyTuple(inside.with(each.node, [each]), []))) admitted.push(cut)
     }
     return admitted.flat()
   }
 
-  *#admitsAny(choices: readonly LocalClass[][], tuple: readonly LocalClass[]): Resumable<boolean> {
+  *#admitsAnyTuple(choices: readonly LocalClass[][], tuple: readonly LocalClass[]): Resumable<boolean> {
     if (tuple.length === choices.length) return this.#mayAdmit(tuple)
-    for (const each of choices[tuple.length]) if (yield* this.#admitsAny(choices, [...tuple, each])) return true
+    for (const each of choices[tuple.length]) if (yield* this.#admitsAnyTuple(choices, [...tuple, each])) return true
     yield
     return false
   }
@@ -56,6 +58,6 @@ export class LocalBound implements LocalStateFilter {
     const within = this.#within
     const isInside = within.valueIn(tuple)
     if (isInside === undefined) throw new ProofAbandoned('`within` fails.')
-    return isInside || (within.hasReadNetwork && !this.#isCertainCut(within.lastState))
+    return isInside || (within.hasReadNetwork && !this.#isExcludedWithAnyMessages(within.lastState))
   }
 }

@@ -13,19 +13,19 @@ import { ProofAbandoned } from '../work.js'
 /** Marks the absence of a message, a budget or a class, and the local state of a node that has not started. */
 export const none = -1
 
-/** Larger budgets count as unbounded, which only adds runs. */
+/** Budgets above this are treated as unbounded, which is sound because it only adds runs. */
 const maxCountedUses = 16
 
 export interface LocalStep {
   readonly next: number
   /** The sent envelopes that can arrive. */
   readonly sent: readonly number[]
-  /** Index of the budget that it spends, or `none`. */
+  /** Index of the budget that the step spends, or `none`. */
   readonly budget: number
 }
 
 export interface Budget {
-  /** Its slot in the environment's state. */
+  /** The index in the environment's state at which the remaining budget is stored. */
   readonly slot: number
   readonly max: number
 }
@@ -34,7 +34,7 @@ export interface Budget {
 export interface StepSource {
   readonly nodeCount: number
   readonly budgets: readonly Budget[]
-  /** The steps that need no message. Those of the local state `none` start the node. */
+  /** The steps that need no message. For the local state `none`, these are the steps that start the node. */
   own(node: number, local: number): readonly LocalStep[]
   deliveries(node: number, local: number, envelope: number): readonly LocalStep[]
   receiverOf(envelope: number): number
@@ -48,7 +48,7 @@ export class LocalSteps implements StepSource {
   readonly nodeCount: number
   readonly budgets: readonly Budget[]
   readonly #successors: Successors
-  readonly #starts: Map<string, LocalStep>[]
+  readonly #initialStepsByNode: Map<string, LocalStep>[]
 
   constructor(readonly model: Model) {
     const { nodes, environment } = model
@@ -58,17 +58,17 @@ export class LocalSteps implements StepSource {
       .contentOf(environment.initial)
       .flatMap((max, slot) => (max > 0 && max <= maxCountedUses && !ignored.includes(slot) ? { slot, max } : []))
     this.#successors = new Successors(model)
-    this.#starts = nodes.map(() => new Map())
+    this.#initialStepsByNode = nodes.map(() => new Map())
     for (const start of this.#successors.starts) {
       for (const [node, step] of this.#successors.initialise(start).entries())
-        this.#starts[node].set(`${step.next} ${step.sent}`, this.#describe(node, step))
+        this.#initialStepsByNode[node].set(`${step.next} ${step.sent}`, this.#toLocalStep(node, step))
     }
   }
 
   own(node: number, local: number): LocalStep[] {
-    if (local === none) return [...this.#starts[node].values()]
+    if (local === none) return [...this.#initialStepsByNode[node].values()]
     const successors = this.#successors
-    return this.#collect(node, local, ({ successor }) => {
+    return this.#collectSteps(node, local, ({ successor }) => {
       const conditional: number[] = []
       successors.expandOwn(node, { successor, conditional: (input) => conditional.push(input) })
       for (const input of conditional) successors.expandInput(node, input, { successor })
@@ -78,7 +78,7 @@ export class LocalSteps implements StepSource {
   }
 
   deliveries(node: number, local: number, envelope: number): LocalStep[] {
-    return this.#collect(node, local, (sink) => {
+    return this.#collectSteps(node, local, (sink) => {
       this.#successors.network[node] = this.model.mailboxes.with(emptyMailbox, envelope)
       this.#successors.expandMessage(node, 0, sink)
     })
@@ -88,21 +88,21 @@ export class LocalSteps implements StepSource {
     return this.model.envelopes.all[envelope].to
   }
 
-  #collect(node: number, local: number, expand: (sink: SuccessorSink) => void): LocalStep[] {
+  #collectSteps(node: number, local: number, expand: (sink: SuccessorSink) => void): LocalStep[] {
     const steps: LocalStep[] = []
     this.#successors.configuration[node] = local
     this.#successors.network.fill(emptyMailbox)
     expand({
       successor: (kind, _a, _b, step) => {
-        if (kind !== ActionKind.lose && kind !== ActionKind.duplicate) steps.push(this.#describe(node, step))
+        if (kind !== ActionKind.lose && kind !== ActionKind.duplicate) steps.push(this.#toLocalStep(node, step))
         return true
       },
     })
     return steps
   }
 
-  /** Describes the step that led to the loaded state. */
-  #describe(node: number, step: Step | undefined): LocalStep {
+  /** Converts the step that produced the current state of `#successors` into a `LocalStep`. */
+  #toLocalStep(node: number, step: Step | undefined): LocalStep {
     const { envelopes, environment } = this.model
     const { configuration } = this.#successors
     invariant(!step?.outcomes, 'no fork is taken for a step')

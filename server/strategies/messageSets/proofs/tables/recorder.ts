@@ -4,11 +4,11 @@ import { type Budget, type LocalStep, none, type StepSource } from './localSteps
 import { AtomPairs } from './pairs.js'
 
 export interface RecordedStep extends LocalStep {
-  /** Empty if the step leaves the bound, because a run ends there. */
+  /** The sent envelopes. Empty if the step's target is outside `within`, because a run ends there. */
   sent: readonly number[]
-  /** The atom of the message that it receives, or `none`. */
+  /** The atom (see `AtomPairs`) of the message that the step receives, or `none`. */
   readonly cause: number
-  /** The atoms that it makes true: the next local state, if it differs, and the messages. Unset until it is taken. */
+  /** The atoms that the step makes true: a changed local state and the sent messages. Unset until it is taken. */
   begun: readonly number[] | undefined
 }
 
@@ -18,7 +18,7 @@ export interface RecordedState {
   readonly steps: RecordedStep[]
   /** By index in the node's inbox: whether the steps for that message have been recorded. */
   readonly isDelivered: boolean[]
-  /** The version of the pairs before the last visit; `none` before the first. */
+  /** `AtomPairs.version` at the start of this state's last visit; `none` before the first visit. */
   visitedAt: number
 }
 
@@ -29,16 +29,16 @@ export interface RecordedMessage {
   readonly to: number
 }
 
-/** The steps of all nodes, and the pairs that are closed under them. */
+/** The recorded steps of all nodes, and the matrix of compatible atoms, which is closed under those steps. */
 export interface Recording {
   readonly pairs: AtomPairs
   readonly budgets: readonly Budget[]
   /** The atom for each budget and number of uses. */
   readonly budgetAtoms: readonly (readonly number[])[]
-  /** By envelope. */
+  /** The messages that may be sent, by envelope id. */
   readonly messages: ReadonlyMap<number, RecordedMessage>
   readonly nodes: readonly {
-    /** By local state. The first is `none`. */
+    /** The node's recorded states, by local state id. The first is `none`: the node before its start. */
     readonly states: Map<number, RecordedState>
     readonly inbox: RecordedMessage[]
     /** The local states that `within` excludes, whatever the other nodes do. They are checked, but have no steps. */
@@ -46,9 +46,9 @@ export interface Recording {
   }[]
 }
 
-/** Decides which local states are left out. */
+/** Determines which local states are not expanded because `within` excludes them. */
 export interface LocalStateFilter {
-  /** A guess, which {@link wronglyExcluded} corrects. */
+  /** Guesses whether `within` excludes a local state. {@link wronglyExcluded} corrects wrong guesses. */
   seemsOutside(node: number, local: number): boolean
   /** The local states in `outside` that may be inside the bound after all, given the other nodes' recorded states. */
   wronglyExcluded(recording: Recording): Resumable<number[]>
@@ -61,9 +61,9 @@ export class Recorder implements Recording {
   readonly budgetAtoms: number[][]
   readonly messages = new Map<number, RecordedMessage>()
   readonly nodes: Recording['nodes']
-  readonly #readmitted = new Set<number>()
+  readonly #readmittedLocals = new Set<number>()
   #stepCount = 0
-  /** Whether to record steps that leave the bound. Set once the bound is known to exclude no state wrongly. */
+  /** Whether to record steps into states outside `within`. Set once no local state is wrongly excluded. */
   #recordsStepsOutOfBound = false
 
   constructor(
@@ -85,7 +85,7 @@ export class Recorder implements Recording {
 
   *record(): Resumable {
     for (;;) {
-      yield* this.#close()
+      yield* this.#runToFixedPoint()
       const wronglyExcluded = this.bound ? yield* this.bound.wronglyExcluded(this) : []
       const hasCut = this.nodes.some(({ outside }) => outside.size > 0)
       if (wronglyExcluded.length === 0 && (this.#recordsStepsOutOfBound || !hasCut)) return
@@ -93,48 +93,48 @@ export class Recorder implements Recording {
         throw new ProofAbandoned('The steps that leave the bound have made new ones possible.')
       this.#recordsStepsOutOfBound = wronglyExcluded.length === 0
       for (const local of wronglyExcluded) {
-        this.#readmitted.add(local)
+        this.#readmittedLocals.add(local)
         for (const { outside } of this.nodes) outside.delete(local)
       }
     }
   }
 
-  *#close(): Resumable {
+  *#runToFixedPoint(): Resumable {
     for (let version = none; version !== this.pairs.version;) {
       version = this.pairs.version
       this.pairs.beginRound()
       for (const [node, { states, outside }] of this.nodes.entries()) {
         for (const state of states.values()) {
-          if (!outside.has(state.local)) this.#visit(node, state)
+          if (!outside.has(state.local)) this.#visitLocalState(node, state)
           yield
         }
       }
     }
   }
 
-  #visit(node: number, state: RecordedState): void {
+  #visitLocalState(node: number, state: RecordedState): void {
     const { pairs } = this
     const { atom, local, visitedAt } = state
     state.visitedAt = pairs.version
     if (visitedAt === none) this.#addSteps(state, none, this.source.own(node, local))
-    if (local !== none && pairs.changedAt[atom] > visitedAt) this.#deliver(node, state)
+    if (local !== none && pairs.changedAt[atom] > visitedAt) this.#recordDeliveries(node, state)
     const [left, stayed] = [[atom], []]
     for (const step of state.steps) {
       const ended = step.next === local ? stayed : left
       if (step.budget !== none) {
-        this.#spend(node, state, step, ended)
+        this.#addBudgetedStep(node, state, step, ended)
         continue
       }
       const cause = step.cause === none ? atom : step.cause
       const isRepeated = step.begun !== undefined
       if (isRepeated && pairs.changedAt[atom] <= visitedAt && pairs.changedAt[cause] <= visitedAt) continue
-      step.begun ??= this.#take(node, local, step)
+      step.begun ??= this.#atomsMadeTrueBy(node, local, step)
       if (step.begun) pairs.addStep(atom, cause, ended, step.begun, isRepeated)
     }
     this.meter.count('edge', state.steps.length)
   }
 
-  #deliver(node: number, state: RecordedState): void {
+  #recordDeliveries(node: number, state: RecordedState): void {
     this.nodes[node].inbox.forEach(({ atom, envelope }, place) => {
       if (state.isDelivered[place]) return
       state.isDelivered[place] = this.pairs.has(state.atom, atom)
@@ -151,21 +151,21 @@ export class Recorder implements Recording {
     }
   }
 
-  #spend(node: number, { atom, local }: RecordedState, step: RecordedStep, ended: readonly number[]): void {
+  #addBudgetedStep(node: number, { atom, local }: RecordedState, step: RecordedStep, ended: readonly number[]): void {
     const uses = this.budgetAtoms[step.budget]
     for (let used = 0; used + 1 < uses.length; used++) {
       if (!this.pairs.has(atom, uses[used])) continue
-      step.begun ??= this.#take(node, local, step)
+      step.begun ??= this.#atomsMadeTrueBy(node, local, step)
       if (step.begun)
         this.pairs.addStep(atom, uses[used], [...ended, uses[used]], [...step.begun, uses[used + 1]], false)
     }
   }
 
-  /** @returns the atoms that a step makes true; `undefined` if it leaves the bound, and so is deferred */
-  #take(node: number, local: number, step: RecordedStep): number[] | undefined {
+  /** @returns `undefined` if the step's target is outside `within`, and such steps are not recorded yet */
+  #atomsMadeTrueBy(node: number, local: number, step: RecordedStep): number[] | undefined {
     const { states, outside } = this.nodes[node]
     const { next } = step
-    const isKept = local === none || states.has(next) || this.#readmitted.has(next)
+    const isKept = local === none || states.has(next) || this.#readmittedLocals.has(next)
     if (outside.has(next) || (!isKept && this.bound?.seemsOutside(node, next))) {
       outside.add(next)
       if (!this.#recordsStepsOutOfBound) return undefined
@@ -189,5 +189,4 @@ export class Recorder implements Recording {
   }
 }
 
-/** The recorded local states, by node. */
-export const localsOf = ({ nodes }: Recording): number[][] => nodes.map(({ states }) => [...states.keys()].slice(1))
+export const localsByNode = ({ nodes }: Recording): number[][] => nodes.map(({ states }) => [...states.keys()].slice(1))

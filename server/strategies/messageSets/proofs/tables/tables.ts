@@ -1,4 +1,4 @@
-/** Turns a recording into one graph per node, in which paths are searched. */
+/** Turns the recorded steps into one transition graph (table) per node, in which the prover searches for paths. */
 import { getOrMake } from '../../../../common/util/collections.js'
 import { ProofAbandoned, type Resumable, type WorkMeter } from '../work.js'
 import { none } from './localSteps.js'
@@ -6,14 +6,14 @@ import type { RecordedMessage, RecordedState, RecordedStep, Recording } from './
 
 const maxEdges = 10_000_000
 
-/** Allows a node to use a budget for the `use`-th time. */
+/** A token that allows node `to` to spend a budget (such as crashes) for the `use`-th time. */
 interface BudgetToken {
   readonly to: number
   readonly budget: number
   readonly use: number
 }
 
-/** What a step may need from outside its node. */
+/** What a step may need from outside its node: a message, or a token for one use of a budget. */
 export type Signal = RecordedMessage | BudgetToken
 
 export const isMessage = (signal: Signal): signal is RecordedMessage => 'envelope' in signal
@@ -32,7 +32,7 @@ export interface NodeTable {
   readonly targets: Int32Array
   readonly causes: Int32Array
   readonly sent: Int32Array
-  /** Lists of signals. The first is empty. */
+  /** The distinct lists of sent messages, as signal indices. List 0 is empty. */
   readonly lists: readonly (readonly number[])[]
 }
 
@@ -42,13 +42,13 @@ export interface NodeTables {
   readonly nodes: readonly NodeTable[]
 }
 
-/** Whether two signals are messages that no run sends both of. */
+/** Whether two signals are messages that are never both sent in the same run. */
 export function areMutuallyExclusive({ signals, recording }: NodeTables, one: number, other: number): boolean {
   const [a, b] = [signals[one], signals[other]]
   return isMessage(a) && isMessage(b) && !recording.pairs.has(a.atom, b.atom)
 }
 
-/** Collects edges, vertex by vertex. */
+/** Builds a `NodeTable` from edges that are added in order of their source vertex. */
 export class TableBuilder {
   readonly #firstEdges = [0]
   readonly #sources: number[] = []
@@ -81,15 +81,15 @@ export class TableBuilder {
   }
 }
 
-/** Unfolds each node's steps by the budgets that it uses. Pairs of such vertices would be too many to record. */
-export function* unfold(recording: Recording, meter: WorkMeter): Resumable<NodeTables> {
+/** Splits each local state by the budgets its node has used. `AtomPairs` would be too large with such states. */
+export function* buildNodeTables(recording: Recording, meter: WorkMeter): Resumable<NodeTables> {
   const signals: Signal[] = [...recording.messages.values()]
   const nodes: NodeTable[] = []
   for (const node of recording.nodes.keys()) nodes.push(yield* unfoldNode(recording, node, signals, meter))
   return { recording, signals, nodes }
 }
 
-/** @param signals the node's tokens are appended to it */
+/** @param signals the list of all signals, to which this appends the node's budget tokens */
 function* unfoldNode(recording: Recording, node: number, signals: Signal[], meter: WorkMeter): Resumable<NodeTable> {
   const { pairs, budgetAtoms, messages } = recording
   const { states } = recording.nodes[node]
@@ -114,7 +114,7 @@ function* unfoldNode(recording: Recording, node: number, signals: Signal[], mete
   const vertexOf = (local: number, layer: Layer) =>
     getOrMake(layer.vertices, local, () => {
       const state = states.get(local)!
-      // All nodes together have used at least as much as this one.
+      // The budget atoms count the uses of all nodes, which are at least this node's uses.
       const fits = (used: number, budget: number) =>
         budgetAtoms[budget].slice(used).some((atom) => pairs.has(state.atom, atom))
       return layer.uses.every(fits) ? vertices.push({ state, layer }) - 1 : none
