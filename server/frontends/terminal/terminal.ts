@@ -160,7 +160,7 @@ export class Terminal {
         this.#print(this.#out, `${this.#style.dim(place)}\n${this.#checkText(place, output.report)}\n\n`)
         break
       default: {
-        this.#soFar.clear()
+        this.forgetReportsSoFar()
         const text = textOfReport(output.type, output.report, this.#layout())
         this.#print(this.#out, `${this.#style.dim(place)}\n${text}\n\n`)
       }
@@ -189,6 +189,11 @@ export class Terminal {
     this.#reported.add(report.protocol)
     const text = undecidedText(report, { ...this.#layout(), style: this.#errorStyle })
     this.#print(this.#errors, `${this.#errorStyle.dim(`${place}: the check is still running. So far:`)}\n${text}\n\n`)
+  }
+
+  /** Is called when a final report has arrived, even if this terminal does not print it. */
+  forgetReportsSoFar(): void {
+    this.#soFar.clear()
   }
 
   /** Prints a running table once its verdicts have waited long for another row. See {@link reportSoFar}. */

@@ -78,7 +78,10 @@ export async function runNotebooks(
       })
     const how = { ...runOptions, ...(hasTypes && { types: () => typeService(job) }) }
     const notebook = await runNotebook(file, how, {
-      output: (place, output) => toAll(texts, (text) => text.output(place, output)),
+      output: (place, output) => {
+        if ('report' in output && !texts.includes(screen)) screen.forgetReportsSoFar()
+        toAll(texts, (text) => text.output(place, output))
+      },
       error: (error, frames) => {
         if (signal.reason === closedOutput && error.name === interruption.name) return
         toAll(terminals, (text) => text.error(error, frames))
