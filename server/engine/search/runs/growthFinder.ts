@@ -319,8 +319,8 @@ export class GrowthFinder implements RunObserver {
       else
         Object.assign(best, {
           failures: best.failures + 1,
-          wasted: best.wastedSteps + steps,
-          spent: best.spentSteps + steps,
+          wastedSteps: best.wastedSteps + steps,
+          spentSteps: best.spentSteps + steps,
         })
       this.#keepBestRuns(best, steps)
     }
