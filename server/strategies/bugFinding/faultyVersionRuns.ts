@@ -168,7 +168,7 @@ export class FaultyVersionRuns extends Strategy {
   /** Takes one run of the faulty version. Yields often. @returns its work */
   *#runFaulty(runs: RunGenerator, names: readonly string[]): Generator<void, number> {
     const { work } = runs.world
-    const claims = yield* this.#lostWork.watchFaultyRun(runs, runs.nextForAll())
+    const claims = yield* this.#lostWork.watchFaultyRun(runs, runs.nextRunForAllProperties())
     assertPrepared(runs.model)
     for (const name of names) this.#counts.get(name)!.runs++
     for (const claim of claims) {

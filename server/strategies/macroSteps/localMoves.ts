@@ -88,7 +88,7 @@ export class LocalMoves {
     const moves: LocalMove[] = []
     const gated: number[] = []
     this.graph.addExpanded(local)
-    this.symmetry?.verifying(() => this.symmetry!.equivariance.verifyOwn(local))
+    this.symmetry?.verifying(() => this.symmetry!.equivariance.verifySpontaneousSteps(local))
     this.#load(config, emptyMailbox)
     this.#semantics.expandOwn(node, { ...this.#sinkInto(moves, config), conditional: (input) => gated.push(input) })
     for (const input of gated) {

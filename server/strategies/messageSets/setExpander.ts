@@ -189,7 +189,7 @@ export class SetExpander implements Expander {
       this.#canonicalIds.set(reached, 1, represented?.renaming ?? 0)
     } else {
       const properties = this.symmetry?.properties
-      properties?.compareOne(properties.indexOf(model.protocol.within), this.#asState(after))
+      properties?.comparePredicate(properties.indexOf(model.protocol.within), this.#asState(after))
       border.judge(this.#asState(after), reached)
       this.#canonicalIds.set(reached, 0, outside)
     }

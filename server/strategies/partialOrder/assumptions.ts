@@ -69,7 +69,7 @@ export class AmpleSetAssumptions {
   verify({ actions, locals, steps }: PersistentSet): void {
     const { symmetry } = this
     symmetry?.verifying(() => {
-      for (const local of locals.flat()) symmetry.equivariance.verifyOwn(local)
+      for (const local of locals.flat()) symmetry.equivariance.verifySpontaneousSteps(local)
       const afterwards = actions.flatMap(({ node, action }) => locals[node].map((local) => ({ local, action })))
       for (const { local, action } of [...steps, ...afterwards])
         if (action.kind === ActionKind.deliver) symmetry.equivariance.verifyDelivery(local, action.of)

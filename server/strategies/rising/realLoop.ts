@@ -1,7 +1,7 @@
 /** Confirms a loop that a search with `growing` has found, by repeating it with the real counter values. */
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { unlessThrown } from '../../common/util/errors.js'
-import { roundsToTake } from '../../engine/search/growth/limits.js'
+import { loopRoundsToRun } from '../../engine/search/growth/limits.js'
 import { GoalTracker } from '../../engine/search/liveness/pendingGoals.js'
 import type { LoopStep, ViolatingLoop } from '../../engine/search/parts.js'
 import type { Search } from '../../engine/search/search.js'
@@ -33,7 +33,7 @@ export function* roundInWhichLoopBreaks(
   }
 
   let start = pairOf(search, loop[0].from)
-  const rounds = roundsToTake(model.protocol, model.protocol.growing!.keys, loop.length)
+  const rounds = loopRoundsToRun(model.protocol, model.protocol.growing!.keys, loop.length)
   for (let round = 1; round <= rounds; round++) {
     const states = [start]
     for (const step of loop) {
@@ -42,7 +42,7 @@ export function* roundInWhichLoopBreaks(
       states.push(next)
       yield
     }
-    if (!goals.isMissedIn(goal, states)) return round
+    if (!goals.isViolatedByLoop(goal, states)) return round
     if (isSameState(start, states.at(-1)!)) break
     start = states.at(-1)!
   }

@@ -10,8 +10,8 @@ import { envelopesIn } from '../vectorPairs.js'
 
 /** Maps the actions of a run to the corresponding actions of a shortened run, whose messages may differ. */
 export class ActionTranslator {
-  /** Maps a message of the original run to the one that the same step sent in the shortened run. */
-  readonly #messages = new Map<number, number>()
+  /** Maps each message of the original run to the message that the same step sent in the shortened run. */
+  readonly #counterpartIds = new Map<number, number>()
 
   constructor(readonly model: Model) {}
 
@@ -22,7 +22,7 @@ export class ActionTranslator {
     for (const content of sent) {
       const { to, event } = all[content]
       const at = left.findIndex((other) => all[other].to === to && all[other].event.type === event.type)
-      if (at >= 0) this.#messages.set(content, left.splice(at, 1)[0])
+      if (at >= 0) this.#counterpartIds.set(content, left.splice(at, 1)[0])
     }
   }
 
@@ -32,7 +32,7 @@ export class ActionTranslator {
     const { envelopes, localStates } = this.model
     if (isAboutMessage(kind)) {
       const { content, to } = envelopes.all[a]
-      const wanted = this.#messages.get(content) ?? content
+      const wanted = this.#counterpartIds.get(content) ?? content
       const envelope = envelopesIn(this.model, now.network[to]).find((each) => envelopes.all[each].content === wanted)
       return { kind, a: envelope ?? a, b }
     }

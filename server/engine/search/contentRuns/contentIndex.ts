@@ -13,15 +13,13 @@ const statesPerYield = 1 << 15
 
 export class ContentIndex {
   readonly memory: CoreMemory
-  /**
-   * Content hashes and summaries of the states' values. The caller must update them after the search finds new values.
-   */
+  /** Content hashes and summaries of the values in states. The caller updates them when the search finds new values. */
   readonly summaries: ValueSummaries
-  /** Address of the block through which the core finds these hashes; see core/assembly/order/catalogue.ts. */
+  /** Address of the block through which the core finds the content hashes; see core/assembly/order/catalogue.ts. */
   protected readonly address: number
-  readonly #selected: number
+  readonly #selectedStatesAddress: number
   /** Address of the buffer that describes the target state of {@link possiblePredecessors} to the core. */
-  readonly #target: number
+  readonly #targetStateAddress: number
 
   constructor(
     readonly model: Model,
@@ -31,10 +29,10 @@ export class ContentIndex {
     const address = memory.allocate(catalogueOffset.values + 4 * components.count)
     this.address = address
     this.memory = memory
-    this.#selected = memory.allocate(4 * statesPerYield)
-    this.#target = memory.allocate(16 * components.count)
+    this.#selectedStatesAddress = memory.allocate(4 * statesPerYield)
+    this.#targetStateAddress = memory.allocate(16 * components.count)
     this.summaries = new ValueSummaries(model, components, address + catalogueOffset.values, orbits)
-    memory.put(address + catalogueOffset.selected, this.#selected)
+    memory.put(address + catalogueOffset.selected, this.#selectedStatesAddress)
     memory.set(field.catalogue, address)
   }
 
@@ -53,7 +51,7 @@ export class ContentIndex {
     return this.memory.core.rankOf(state)
   }
 
-  /** States in a range whose {@link unitHashOf} is in [`low`, `high`), sorted by it. Yields often. */
+  /** The states numbered `from` to `to` whose {@link unitHashOf} is in [`low`, `high`), in hash order. Yields often. */
   sample(from: number, to: number, low: number, high: number): Generator<void, number[]> {
     return this.#select(from, to, (first, end) => this.memory.core.selectByUnitHash(first, end, low, high))
   }
@@ -68,8 +66,8 @@ export class ContentIndex {
     const words = [...configuration, ...network].flatMap((value, component) => summaries.of(component, value))
     const hasClock = Number(this.model.clock !== undefined)
     return this.#select(from, to, (first, end) => {
-      memory.write(this.#target, words)
-      return memory.core.selectPossiblePredecessors(first, end, this.#target, hasClock)
+      memory.write(this.#targetStateAddress, words)
+      return memory.core.selectPossiblePredecessors(first, end, this.#targetStateAddress, hasClock)
     })
   }
 
@@ -78,7 +76,7 @@ export class ContentIndex {
     for (let first = from; first < to; first += statesPerYield) {
       const count = select(first, Math.min(first + statesPerYield, to))
       for (let index = 0; index < count; index++) {
-        const state = this.memory.at(this.#selected + 4 * index)
+        const state = this.memory.at(this.#selectedStatesAddress + 4 * index)
         found.push({ state, fraction: this.unitHashOf(state) })
       }
       yield

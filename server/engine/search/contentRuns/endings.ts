@@ -23,16 +23,16 @@ export interface RunEnding {
 }
 
 /**
- * Finds the final step with which a run decides a property. Uses its own tables, because the search has ended. States
- * in which a machine or predicate throws are skipped: the search may never have reached them.
+ * Finds the last step of a counterexample or witness. It has its own tables, because the search has ended. States in
+ * which a machine or predicate throws are skipped: the search may never have reached them.
  */
 export class RunEndings {
   readonly test: PropertyTest
-  /** State views used only by this property, so that they record exactly what it reads. */
+  /** State views that no other property uses, so that they record exactly what this property reads. */
   readonly views: RoleViews
   readonly configurations: TupleTree
   readonly #successors: Successors
-  readonly #bound: Judge | undefined
+  readonly #boundEvaluator: Judge | undefined
 
   constructor(
     readonly model: Model,
@@ -43,10 +43,10 @@ export class RunEndings {
     this.test = new PropertyTest(property, new Judge(model, this.views), this.views)
     this.configurations = new TupleTree(model.width)
     this.#successors = new Successors(model)
-    this.#bound = model.protocol.within && new Judge(model)
+    this.#boundEvaluator = model.protocol.within && new Judge(model)
   }
 
-  /** The first ending, in {@link firstStep} order, that decides the property from a state; `undefined` if none. */
+  /** The first step from a state, in {@link firstStep} order, that completes a counterexample or witness, if any. */
   from(state: VectorPair, step = firstStep): RunEnding | undefined {
     const [successors, before] = [this.#successors, this.numbered(state)]
     const { isAboutDeadlocks } = this.test
@@ -78,14 +78,14 @@ export class RunEndings {
   }
 
   #isWithin({ configuration, locals, network }: StateVectors): boolean {
-    return !exceedsInFlight(this, network) && (this.#bound?.inside(configuration, locals, network) ?? true)
+    return !exceedsInFlight(this, network) && (this.#boundEvaluator?.inside(configuration, locals, network) ?? true)
   }
 }
 
-/** @returns `undefined` if a machine or predicate throws */
+/** Calls `work`. @returns `undefined` if a machine or predicate throws */
 export const unlessFailing = <T>(work: () => T): T | undefined => unlessThrown(work, ProtocolError)
 
-/** The first step from a state that passes a test, in {@link ContentOrder}, preferring steps that are not faults. */
+/** The first wanted step from a state, in {@link ContentOrder}. Steps that are not faults are preferred. */
 export function firstStep(successors: Successors, state: VectorPair, isWanted: StepTest): Successor | undefined {
   const sorted = new ContentOrder(successors.model).sorted(stepsFrom(successors, state, isWanted))
   return sorted.find(({ action }) => faultCost(action.kind) === 0) ?? sorted[0]

@@ -22,7 +22,7 @@ import { runOf } from './runs.js'
 /** An unhandled error, a deadlock or a step that breaks an invariant. */
 export interface FoundFailure {
   readonly property: string
-  /** The local states of the nodes at the end. */
+  /** The local state id of each node in the failing state. */
   readonly locals: Int32Array
   /** The failing step and the local states before it; `undefined` for a deadlock or a failing initial state. */
   readonly last?:
@@ -31,13 +31,13 @@ export interface FoundFailure {
   makeRun(): ShownRun
 }
 
-interface FailureTask {
-  /** Invariants, and properties about unhandled errors or deadlocks. */
+interface FailureSearchOptions {
+  /** Names of the properties to test: invariants, and properties about unhandled errors or deadlocks. */
   readonly names: readonly string[]
   /** Whether to merge states that differ only by a shift in time or in their growing counters. */
   readonly isRelative: boolean
   readonly maxStates: number
-  /** An error that has aborted the check. The search ends at the first state in which a step throws it. */
+  /** The error that aborted the check, if any. This search ends at the first step that throws the same error. */
   readonly error?: Error
   onFailure(failure: FoundFailure): void
 }
@@ -51,18 +51,18 @@ export class FailureSearch {
   runToError: ShownRun | undefined
   readonly #store: TableStore
   readonly #judge: Judge
-  readonly #order: ContentOrder
+  readonly #stepOrder: ContentOrder
   readonly #invariantTests: readonly PropertyTest[]
   readonly #deadlockTests: readonly PropertyTest[]
 
   constructor(
     readonly model: Model,
-    readonly task: FailureTask,
+    readonly task: FailureSearchOptions,
   ) {
     const views = new Views(model)
     this.#store = new TableStore(new Successors(model), task.isRelative ? model.relative : undefined)
     this.#judge = new Judge(model, views)
-    this.#order = new ContentOrder(model)
+    this.#stepOrder = new ContentOrder(model)
     const tests = task.names.map((name) => new PropertyTest(name, this.#judge, views))
     this.#invariantTests = tests.filter((test) => !test.isAboutDeadlocks)
     this.#deadlockTests = tests.filter((test) => test.isAboutDeadlocks)
@@ -77,13 +77,13 @@ export class FailureSearch {
     return this.#store.bytes + this.model.bytes
   }
 
-  /** Yields after each state. */
+  /** Runs the search, and yields after each state. */
   *run(): Generator<void, void> {
     try {
-      this.#start()
+      this.#addInitialStates()
       let state = 0
       for (; state < Math.min(this.#store.size, this.task.maxStates) && !this.runToError; state++)
-        yield this.#visit(state)
+        yield this.#expandCatchingErrors(state)
       this.isComplete = state === this.#store.size
     } catch (error) {
       // A machine or predicate may throw in a state that the check never had to visit.
@@ -91,11 +91,11 @@ export class FailureSearch {
     }
   }
 
-  #start(): void {
+  #addInitialStates(): void {
     const { successors } = this.#store
     for (const start of successors.starts) {
       successors.initialise(start)
-      this.#addIfInside(copyOf(successors), -1)
+      this.#addIfWithinBound(copyOf(successors), -1)
     }
     for (let state = 0; state < this.#store.size; state++) {
       const initial = this.#store.numbered(pairOf(this.#store, state))
@@ -103,7 +103,7 @@ export class FailureSearch {
     }
   }
 
-  #visit(state: number): void {
+  #expandCatchingErrors(state: number): void {
     try {
       this.#expand(state)
     } catch (error) {
@@ -123,8 +123,8 @@ export class FailureSearch {
     if (!successors.progress && timerBudgets.overdrawn(before.locals).length === 0) {
       for (const test of this.#deadlockTests) if (test.isDecidedByDeadlock(before)) this.#report(test, state, before)
     }
-    for (const { action, step, pair } of this.#order.sorted(steps)) {
-      const after = this.#addIfInside(pair, state)
+    for (const { action, step, pair } of this.#stepOrder.sorted(steps)) {
+      const after = this.#addIfWithinBound(pair, state)
       if (!after) continue
       for (const test of this.#invariantTests) {
         if (test.property.kind === 'noUnhandledError' && !step?.failure) continue
@@ -134,7 +134,7 @@ export class FailureSearch {
     }
   }
 
-  #addIfInside(pair: VectorPair, from: number): StateVectors | undefined {
+  #addIfWithinBound(pair: VectorPair, from: number): StateVectors | undefined {
     const state = this.#store.numbered(pair)
     if (!this.#judge.inside(state.configuration, state.locals, state.network)) return undefined
     this.#store.add(pair, from)

@@ -2,7 +2,7 @@ import { evaluate } from '../../confinement/index.js'
 import { type Judge, type KnownProperty, propertyOf, type StatePredicate } from '../../properties/index.js'
 import { actionOf, type CodedAction, continuesStep, type StateVectors, type Views } from '../../semantics/index.js'
 
-/** Tests whether a step or state decides one property. Unlike a `Judge`, it keeps testing after the first hit. */
+/** Tests if a step or state violates or witnesses one property. Unlike a `Judge`, it continues after the first hit. */
 export class PropertyTest {
   readonly property: KnownProperty
   /** Index of the property's observer; -1 if it has none. */
@@ -28,7 +28,7 @@ export class PropertyTest {
     return this.property.decidedBy === 'deadlock'
   }
 
-  /** Whether a step, or the state after it, decides the property. Always false if it {@link isAboutDeadlocks}. */
+  /** Whether a step, or the state after it, violates or witnesses the property. False for deadlock properties. */
   isDecidedBy(before: StateVectors, action: CodedAction, after: StateVectors): boolean {
     if (this.isAboutDeadlocks) return false
     const { name, property, judge, views } = this
@@ -42,13 +42,13 @@ export class PropertyTest {
     return this.isDecidedAt(after)
   }
 
-  /** Does a state violate the invariant or the observer, or satisfy the `reachable` goal? */
+  /** Whether a state violates the invariant or the observer, or satisfies the `reachable` goal. */
   isDecidedAt({ configuration, locals, network }: StateVectors): boolean {
     if (!this.#predicate) return this.judge.model.observers.violated(this.observer, locals)
     return this.#predicate.at(configuration, locals, network) === this.property.decisive
   }
 
-  /** Whether a deadlocked state violates the property. Only for properties where {@link isAboutDeadlocks} is true. */
+  /** Whether a deadlocked state violates the property. Requires {@link isAboutDeadlocks}. */
   isDecidedByDeadlock({ configuration, locals, network }: StateVectors): boolean {
     return !this.#predicate?.at(configuration, locals, network)
   }

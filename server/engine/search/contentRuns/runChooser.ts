@@ -31,7 +31,7 @@ export class LowestRanked<State> {
   rank = Number.POSITIVE_INFINITY
   #states: State[] = []
 
-  /** `undefined` if there was no candidate. */
+  /** The lowest-ranked states so far; `undefined` if no state has been offered. */
   get choice(): RankedStates<State> | undefined {
     return this.#states.length > 0 ? { rank: this.rank, states: this.#states } : undefined
   }
@@ -73,8 +73,8 @@ export class RunChooser {
     const chain: (readonly VectorPair[])[] = []
     for (let level = last; level >= 0; level--) {
       const choice = yield* level === last
-        ? this.lastStates(rangeOf(search, level), finding.property, found)
-        : this.statesBefore(rangeOf(search, level), chain[0])
+        ? this.lastStates(stateRangeOfLevel(search, level), finding.property, found)
+        : this.statesBefore(stateRangeOfLevel(search, level), chain[0])
       if (!choice) return undefined
       chain.unshift(choice.states)
     }
@@ -128,7 +128,7 @@ export function* reducedRunTo(
   const decides = (state: VectorPair) =>
     endings.test.isAboutDeadlocks ? endings.from(state) : endings.test.isDecidedAt(endings.numbered(state))
   yield* contents.summaries.updating()
-  let [state, end] = rangeOf(search, levelOf(found))
+  let [state, end] = stateRangeOfLevel(search, levelOf(found))
   const path = [found]
   for (let least = Number.POSITIVE_INFINITY; state < end; state++) {
     if (contents.rankOf(state) < least && decides(pairOf(search, state)))
@@ -136,14 +136,14 @@ export function* reducedRunTo(
     if (state % 64 === 0) yield
   }
   for (let level = levelOf(found) - 1; level >= 0; level--) {
-    const choice = yield* statesBefore(search, contents, rangeOf(search, level), [pairOf(search, path[0])])
+    const choice = yield* statesBefore(search, contents, stateRangeOfLevel(search, level), [pairOf(search, path[0])])
     if (choice) path.unshift(choice.states[0])
   }
   const tests = path.map((each) => contents.isOneOf([pairOf(search, each)]))
   return runOf(search, statesThrough(model, tests), { property })
 }
 
-const rangeOf = ({ levelEnds, states }: Search, level: number): StateRange => [
+const stateRangeOfLevel = ({ levelEnds, states }: Search, level: number): StateRange => [
   levelEnds[level - 1] ?? 0,
   levelEnds[level] ?? states.size,
 ]
@@ -173,22 +173,22 @@ function* statesBefore(
   return least.choice
 }
 
-// Chooses the last state of a trace within a level. The search stopped at the first such state, so the others are
-// unknown. The core applies its recorded moves to each state that could outrank the best so far, and caches the
-// successors that decide nothing; see core/assembly/order/lastStates.ts. Only the remaining states, the *candidates*,
-// are expanded by `Successors`.
+// Chooses the last state of a trace within a level. The search stopped at the first violation, so other violations in
+// the level are unknown. The core applies its cached transitions to each state that could outrank the best so far, and
+// caches the successors that yield no verdict; see core/assembly/order/lastStates.ts. Only the remaining states, the
+// *candidates*, are expanded by `Successors`.
 
 /** What a property is evaluated on; must match assembly/order/lastStates.ts. */
 const subject = { state: 0, step: 1, stuckState: 2 } as const
 /** Byte offsets of the action in the core's record of a buffered successor; must match assembly/successorBuffer.ts. */
 const successorOffset = { kind: 4, a: 8, b: 12 } as const
-/** Range of content hashes (`unitHashOf`) for each pass. A hit with a small hash lets later passes skip most states. */
-const passBoundaries = [0, 1 / 64, 1 / 8, 1]
+/** Each pass scans one range of `unitHashOf`. A hit with a small hash lets later passes skip most states. */
+const passHashBoundaries = [0, 1 / 64, 1 / 8, 1]
 const statesPerYield = 1 << 12
 
 class LastStateChooser {
-  /** Size of the property's read set when it was last sent to the core; see `#noteReads`. */
-  #reads = -1
+  /** Size of the property's read set when the set was last sent to the core. */
+  #reportedReadCount = -1
   #readsNetwork = false
 
   /** @param cache block for the core's cache, with 8 bytes for each entry */
@@ -210,11 +210,11 @@ class LastStateChooser {
     const hasEnding = (state: number) => endings.from(pairOf(search, state)) !== undefined
     const least = new LowestRanked<number>()
     if (found !== undefined && hasEnding(found)) least.offer(contents.rankOf(found), found)
-    core.beginCandidates(this.#subject, cache.address, cache.entries)
-    for (let pass = 1; pass < passBoundaries.length; pass++) {
+    core.beginCandidates(this.#subjectCode, cache.address, cache.entries)
+    for (let pass = 1; pass < passHashBoundaries.length; pass++) {
       for (let state = from; state < to; yield) {
         const end = Math.min(state + statesPerYield, to)
-        state = core.nextCandidate(state, end, passBoundaries[pass - 1], passBoundaries[pass], least.rank)
+        state = core.nextCandidate(state, end, passHashBoundaries[pass - 1], passHashBoundaries[pass], least.rank)
         if (state === end) continue
         if (state !== found && !this.#isRuledOut(state) && hasEnding(state)) least.offer(contents.rankOf(state), state)
         state++
@@ -223,14 +223,14 @@ class LastStateChooser {
     return least.choice
   }
 
-  get #subject(): number {
+  get #subjectCode(): number {
     const { isAboutDeadlocks, property } = this.endings.test
     return isAboutDeadlocks ? subject.stuckState : property.decidedBy === 'step' ? subject.step : subject.state
   }
 
   /**
-   * Judges the successors of a state that are not in the core's cache.
-   * @returns `true` if none can decide the property
+   * Evaluates the property on those successors of a state that are not in the core's cache.
+   * @returns `true` if no successor violates or witnesses the property
    */
   #isRuledOut(candidate: number): boolean {
     const { search, endings } = this
@@ -250,19 +250,19 @@ class LastStateChooser {
       const judged = endings.judge(before, action, after)
       if (judged === 'decides') return false
       if (judged === undefined) continue
-      this.#noteReads()
+      this.#reportReadsToCore()
       core.markSuccessorHarmless(successor)
     }
     return true
   }
 
   /** Tells the core which state components the property has read so far. */
-  #noteReads(): void {
+  #reportReadsToCore(): void {
     const { model, views, test } = this.endings
     this.#readsNetwork ||= views.networkRead
     const reads = model.nodes.length - views.unread.size + Number(this.#readsNetwork)
-    if (reads === this.#reads) return
-    this.#reads = reads
+    if (reads === this.#reportedReadCount) return
+    this.#reportedReadCount = reads
     const { core } = this.contents.memory
     // The name of a timer in an action depends on the local state of its node.
     const readsAll = test.property.decidedBy === 'step'
@@ -270,7 +270,7 @@ class LastStateChooser {
       if (readsAll || !views.unread.has(role)) core.noteRead(node)
       if (this.#readsNetwork) core.noteRead(model.width + node)
     }
-    // In a timed model, predicates can also read whether the network is stable, which is in the environment.
+    // In a timed model, predicates can also read the environment's state, which says whether the network is stable.
     if (model.clock) core.noteRead(model.nodes.length)
     if (test.observer >= 0) core.noteRead(model.observers.first + test.observer)
   }

@@ -34,21 +34,21 @@ export function runOf(
 }
 
 /**
- * Builds the run that passes through the chosen states and decides a property.
+ * Builds a counterexample or witness that passes through the chosen states.
  *
- * @param tests one per level. Each accepted state has a step into the next level, or finally one that ends the run.
+ * @param tests one per level. Each accepted state has a step into the next level, or a step that ends the run.
  */
 export function runThrough(search: SearchContext, property: string, tests: readonly StateTest[]): ShownRun {
   const states = statesThrough(search.model, tests)
   const endings = new RunEndings(search.model, search.limits, property)
-  const { last } = endings.from(states.at(-1)!) ?? fail(search.model)
+  const { last } = endings.from(states.at(-1)!) ?? throwUnrepeatable(search.model)
   if (endings.test.property.decidedBy === 'step') return runOf(search, states, { property, last: last?.action })
   return runOf(search, last ? [...states, last] : states, { property })
 }
 
 /**
- * Turns a path of orbits into a concrete run. Such a run exists if the nodes are symmetric, because renaming then
- * commutes with every step.
+ * Turns a path of symmetry orbits into a concrete run. Such a run exists if the nodes are symmetric, because renaming
+ * then commutes with every step.
  *
  * @param refusal error to throw if there is no such run, which shows that the nodes are not symmetric
  */
@@ -62,7 +62,7 @@ export function runThroughOrbits(
   const states = statesThrough(model, orbits, anyStep, refusal)
   const endings = new RunEndings(model, limits, property)
   if (!last && !endings.test.isAboutDeadlocks) return runOf(search, states, { property })
-  const ending = endings.from(states.at(-1)!, anyStep) ?? fail(model, refusal)
+  const ending = endings.from(states.at(-1)!, anyStep) ?? throwUnrepeatable(model, refusal)
   return runOf(search, states, { property, last: ending.last?.action })
 }
 
@@ -77,10 +77,10 @@ export function statesThrough(
   successors.initialiseAt(() => isFirst(successors))
   const states = [copyOf(successors)]
   for (const isNext of others)
-    states.push(step(successors, states.at(-1)!, () => isNext(successors)) ?? fail(model, error))
+    states.push(step(successors, states.at(-1)!, () => isNext(successors)) ?? throwUnrepeatable(model, error))
   return states
 }
 
-function fail({ protocol }: Model, error?: Error): never {
+function throwUnrepeatable({ protocol }: Model, error?: Error): never {
   throw error ?? new ProtocolError(`"${protocol.name}": a step of the counterexample cannot be repeated.`)
 }

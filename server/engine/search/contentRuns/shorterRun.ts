@@ -26,22 +26,22 @@ import { runOf } from './runs.js'
 /** State limits for the breadth-first search. Lower after a random walk, whose trace is usually too long anyway. */
 const maxStates = { afterWalk: 2000, otherwise: 20_000 }
 
-/** Removing actions takes quadratic time, so it stops after `inVain` steps without progress, or `all` in total. */
-const maxSteps = { inVain: 50_000, all: 500_000 }
+/** Removing actions takes quadratic time, so shrinking has two step limits: since the last progress, and in total. */
+const maxSteps = { withoutProgress: 50_000, all: 500_000 }
 
 /** A path as a linked list: its last step, and the path before it. */
 interface LinkedPath {
   readonly state: VectorPair
   readonly action?: CodedAction
-  /** The envelopes that the last step has sent. */
+  /** Ids of the envelopes that the last step sent. */
   readonly sent?: readonly number[] | undefined
   readonly before?: LinkedPath
-  /** Does the last step, or the state after it, decide the property? */
+  /** Whether the last step, or the state after it, violates or witnesses the property. */
   readonly decides?: boolean
 }
 
 /**
- * Shrinks the trace to a finding. First it removes actions as long as the rest still decides the property. Then a
+ * Shrinks a counterexample or witness. First it removes actions as long as the rest gives the same verdict. Then a
  * breadth-first search looks for the shortest trace made of the remaining actions, in any order. Yields often.
  */
 export function* shorterRun(
@@ -63,7 +63,7 @@ export function* shorterRun(
     endings.test.isAboutDeadlocks ? endings.from(state) !== undefined : decides
 
   /** Extends a path by each enabled action that matches one of `actions`. No other step is computed. */
-  function longer(before: LinkedPath, actions: readonly CodedAction[]): LinkedPath[] {
+  function extendedPaths(before: LinkedPath, actions: readonly CodedAction[]): LinkedPath[] {
     const paths: LinkedPath[] = []
     taken++
     copyInto(successors, before.state)
@@ -81,15 +81,15 @@ export function* shorterRun(
     return paths
   }
 
-  /** @returns `undefined` if a bound excludes the last step */
-  function judged(path: LinkedPath): LinkedPath | undefined {
+  /** Evaluates the property on a path's last step. @returns `undefined` if a bound excludes that step */
+  function withVerdict(path: LinkedPath): LinkedPath | undefined {
     const verdict = endings.judge(endings.numbered(path.before!.state), path.action!, path.state)
     return verdict && { ...path, decides: verdict === 'decides' }
   }
 
   /** Replays the given steps in order, skipping disabled ones. @returns the path up to a finding, if any */
-  function* attempt(steps: readonly LinkedPath[]): Generator<void, LinkedPath | undefined> {
-    // Random walks contain needless protocol rounds. Removing one changes the terms in all later messages.
+  function* replaySteps(steps: readonly LinkedPath[]): Generator<void, LinkedPath | undefined> {
+    // Random walks contain needless protocol rounds. Removing a round changes the term numbers in all later messages.
     const counterparts = search.sampled ? new ActionTranslator(model) : undefined
     let path = start
     for (const step of steps) {
@@ -98,7 +98,7 @@ export function* shorterRun(
       const action = isKept
         ? undefined
         : (counterparts?.of(step.action!, step.before!.state, path.state) ?? step.action)
-      const next = action ? firstResult(longer(path, [action]), judged) : step
+      const next = action ? firstResult(extendedPaths(path, [action]), withVerdict) : step
       if (next && action) counterparts?.matchSent(step.sent, next.sent)
       path = next ?? path
       if (hasComputed()) yield
@@ -106,7 +106,7 @@ export function* shorterRun(
     return isEnd(path) ? path : undefined
   }
 
-  function shown(end: LinkedPath): ShownRun {
+  function toShownRun(end: LinkedPath): ShownRun {
     const last = finding.last && end.action
     const path = chainTo(last ? end.before! : end).map(({ state }) => state)
     return runOf(search, path, { property: finding.property, last })
@@ -124,32 +124,32 @@ export function* shorterRun(
     needed.push({ state: states.at(-1)!, action: found.finding.last, before: needed.at(-1) ?? start })
   let best: LinkedPath | undefined
   for (const rest of shorterLists(() => needed, search.sampled ? 'thorough' : 'forward')) {
-    const shorter = yield* attempt(rest)
+    const shorter = yield* replaySteps(rest)
     if (shorter) {
       best = shorter
       needed = chainTo(shorter).slice(1)
       takenAtBest = taken
-      onShorter?.(shown(shorter))
+      onShorter?.(toShownRun(shorter))
     }
-    if (taken > Math.min(takenAtBest + maxSteps.inVain, maxSteps.all)) break
+    if (taken > Math.min(takenAtBest + maxSteps.withoutProgress, maxSteps.all)) break
     yield
   }
-  if (needed.length > maxStates[search.sampled ? 'afterWalk' : 'otherwise']) return best ? shown(best) : found
+  if (needed.length > maxStates[search.sampled ? 'afterWalk' : 'otherwise']) return best ? toShownRun(best) : found
   const actions = needed.map(({ action }) => action!)
   const [visited, queue] = [new TableStore(successors), [start]]
   visited.add(start.state)
   for (const path of queue) {
-    const next = longer(path, actions).flatMap((each) => judged(each) ?? [])
+    const next = extendedPaths(path, actions).flatMap((each) => withVerdict(each) ?? [])
     const end = next.find(isEnd)
     best = end ?? best
     if (end || queue.length >= maxStates[search.sampled ? 'afterWalk' : 'otherwise']) break
     queue.push(...next.filter(({ state }) => visited.add(state)))
     yield
   }
-  return best ? shown(best) : found
+  return best ? toShownRun(best) : found
 }
 
-/** Finds the step between two states. It is usually cached, so uncached deliveries are tried last. */
+/** Finds the step between two states. That step is usually cached, so uncached deliveries are tried last. */
 function stepBetween(successors: Successors, before: VectorPair, state: VectorPair): LinkedPath {
   const { localStates, envelopes } = successors.model
   const isCheap = (kind: number, a: number) =>

@@ -6,30 +6,30 @@ import { mix, textHashes } from '../../interning/index.js'
 import { aliasingIn, beyondContext, type Model, snapshotKey, treeOf, withoutData } from '../../semantics/index.js'
 
 /** A 64-bit hash. */
-type Hash = readonly [low: number, high: number]
+type Hash64 = readonly [low: number, high: number]
 
 export class ValueHashes {
-  readonly #envelopes: Hash[] = []
+  readonly #envelopeHashes: Hash64[] = []
 
   constructor(readonly model: Model) {}
 
   /** Hash of a local state, an environment state or a mailbox. @param value its id in the model */
-  of(component: number, value: number): Hash {
+  of(component: number, value: number): Hash64 {
     const { length } = this.model.nodes
-    if (component > length) return this.#ofMailbox(value)
-    return hashOf(component === length ? this.model.environment.contentOf(value) : this.#contentOf(value))
+    if (component > length) return this.#mailboxHash(value)
+    return hashOf(component === length ? this.model.environment.contentOf(value) : this.#localStateContent(value))
   }
 
-  ofEnvelope(envelope: number): Hash {
-    if (!this.#envelopes[envelope]) {
+  ofEnvelope(envelope: number): Hash64 {
+    if (!this.#envelopeHashes[envelope]) {
       const { to, event, left, arrived } = this.model.envelopes.all[envelope]
       const { a, b } = this.model.values.of(event)
-      this.#envelopes[envelope] = hashOf([to, a, b, ...(left === undefined && !arrived ? [] : [left, arrived])])
+      this.#envelopeHashes[envelope] = hashOf([to, a, b, ...(left === undefined && !arrived ? [] : [left, arrived])])
     }
-    return this.#envelopes[envelope]
+    return this.#envelopeHashes[envelope]
   }
 
-  #contentOf(local: number): unknown {
+  #localStateContent(local: number): unknown {
     const { localStates, values } = this.model
     const { node, shape, chart, context, timers, survivors } = localStates.all[local]
     const hashes = (value: unknown) => [values.of(value).a, values.of(value).b]
@@ -52,12 +52,12 @@ export class ValueHashes {
     ]
   }
 
-  #ofMailbox(mailbox: number): Hash {
+  #mailboxHash(mailbox: number): Hash64 {
     const { mailboxes } = this.model
     let [low, high] = [0, 0]
     for (let position = 0; position < mailboxes.count(mailbox); position++) {
       const hash = this.ofEnvelope(mailboxes.at(mailbox, position))
-      // Only FIFO positions count: other mailboxes are sorted by message number, which depends on thread timing.
+      // Position matters only with FIFO: other mailboxes are sorted by message id, which depends on thread timing.
       const place = mailboxes.discipline === 'fifo' ? mix(position) : 0
       low = (low + mix(hash[0] ^ place)) | 0
       high = (high + mix(hash[1] + place)) | 0
@@ -67,7 +67,7 @@ export class ValueHashes {
 }
 
 /** Hash of a JSON-serialisable value. */
-export function hashOf(content: unknown): Hash {
+export function hashOf(content: unknown): Hash64 {
   const { a, b } = textHashes(JSON.stringify(content))
   return [mix(a), mix(b)]
 }

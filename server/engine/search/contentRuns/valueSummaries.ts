@@ -12,11 +12,11 @@ const valuesPerYield = 256
 
 export class ValueSummaries {
   /** For each component, four words for each value; see core/assembly/order/catalogue.ts. */
-  readonly #values: readonly CoreIntArray[]
+  readonly #summaries: readonly CoreIntArray[]
   /** For each component, how many of its values have been written to the core. */
-  readonly #written: number[]
-  readonly #classes = new NumberedTexts()
-  readonly #classOf: number[] = []
+  readonly #writtenCounts: number[]
+  readonly #environmentClasses = new NumberedTexts()
+  readonly #classIdByEnvironment: number[] = []
   readonly #hashes: ValueHashes
   /** For each envelope, a hash of its message that ignores node ids. */
   readonly #symmetricHashes: (number | undefined)[] = []
@@ -31,9 +31,11 @@ export class ValueSummaries {
     address: number,
     readonly orbits?: OrbitOperations,
   ) {
-    this.#values = components.kinds.map((_, component) => new CoreIntArray(components.memory, address + 4 * component))
+    this.#summaries = components.kinds.map(
+      (_, component) => new CoreIntArray(components.memory, address + 4 * component),
+    )
     this.#hashes = new ValueHashes(model)
-    this.#written = components.kinds.map(() => 0)
+    this.#writtenCounts = components.kinds.map(() => 0)
   }
 
   /** Writes the content hashes and summaries of all new values into the core's memory. */
@@ -41,12 +43,12 @@ export class ValueSummaries {
     for (const _ of this.updating());
   }
 
-  /** Like {@link update},. Yields often. */
+  /** Like {@link update}, but yields often. */
   *updating(): Generator<void, void> {
     const { components } = this
-    for (const [component, values] of this.#values.entries()) {
-      while (this.#written[component] < components.valueCount(component)) {
-        const number = this.#written[component]++
+    for (const [component, values] of this.#summaries.entries()) {
+      while (this.#writtenCounts[component] < components.valueCount(component)) {
+        const number = this.#writtenCounts[component]++
         for (const [at, word] of this.of(component, components.modelIdOf(component, number)).entries())
           values.set(4 * number + at, word)
         if (number % valuesPerYield === valuesPerYield - 1) yield
@@ -61,7 +63,7 @@ export class ValueSummaries {
     if (component > nodes && component < width) return [value, 0, 0, 0]
     const hash = this.#hashes.of(component, value)
     if (component < nodes) return [value, ...hash, this.#untimedHash(value)]
-    if (component >= width) return [value, ...hash, this.#messageBits(value)]
+    if (component >= width) return [value, ...hash, this.#mailboxBloomFilter(value)]
     const faultsLeft = sumOf(faultBudgets, (budget) => this.model.environment.at(value, budget.slot))
     return [this.classOf(value), ...hash, faultsLeft]
   }
@@ -71,16 +73,16 @@ export class ValueSummaries {
    * else in the environment affects an ample set.
    */
   classOf(environment: number): number {
-    this.#classOf[environment] ??= this.#classes.of(
+    this.#classIdByEnvironment[environment] ??= this.#environmentClasses.of(
       this.model.environment
         .contentOf(environment)
         .map((left, at) => (at === slot.partition ? left : Math.sign(left)))
         .join(),
     )
-    return this.#classOf[environment]
+    return this.#classIdByEnvironment[environment]
   }
 
-  /** Hash of the parts of a local state that a clock tick does not change; 0 without a clock or symmetry. */
+  /** Hash of the parts of a local state that a tick does not change; 0 if there is neither a clock nor symmetry. */
   #untimedHash(local: number): number {
     const { localStates, values, clock } = this.model
     const { chart, context } = localStates.all[local]
@@ -90,15 +92,15 @@ export class ValueSummaries {
   }
 
   /** 32-bit Bloom filter of a mailbox's messages, ignoring their deadlines. */
-  #messageBits(mailbox: number): number {
+  #mailboxBloomFilter(mailbox: number): number {
     const { mailboxes, envelopes } = this.model
     let bits = 0
     for (let position = 0; position < mailboxes.count(mailbox); position++)
-      bits |= 1 << this.#bitOf(envelopes.all[mailboxes.at(mailbox, position)].content)
+      bits |= 1 << this.#bloomBitOf(envelopes.all[mailboxes.at(mailbox, position)].content)
     return bits
   }
 
-  #bitOf(envelope: number): number {
+  #bloomBitOf(envelope: number): number {
     if (!this.orbits) return this.#hashes.ofEnvelope(envelope)[0]
     return (this.#symmetricHashes[envelope] ??= this.orbits.symmetricHashOf(this.model.envelopes.all[envelope].sent))
   }

@@ -17,20 +17,20 @@ import { type ActionPattern, type ScheduledState, type Stepper, takeActions } fr
 
 /** The step that the fault-free schedule takes from a state. */
 export interface FaultFreeStep<M> {
-  /** The node that acts; -1 if the step loses a message. */
+  /** Index of the node that acts; -1 if the step loses a message. */
   readonly node: number
   /** The name of the timer that fires. */
   readonly timer?: string
   readonly delivery?: Required<ActionPattern>
-  /** The successor states, one for each outcome that stays inside the bound. */
+  /** The successor states, one for each outcome of the step that satisfies the model's bounds. */
   readonly next: readonly M[]
 }
 
-/** Does a network cut separate two nodes? See {@link SchedulerState.cut} for its encoding. */
+/** Whether a network cut separates two nodes. See {@link SchedulerState.cut} for the cut's encoding. */
 export const separates = (cut: number, from: number, to: number): boolean =>
   cut < 0 ? (from === -1 - cut) !== (to === -1 - cut) : (((cut >> from) ^ (cut >> to)) & 1) === 1
 
-/** Does a message wait for a restart of its receiver, or for the end of a declared partition? */
+/** Whether a message must wait for a restart of its receiver, or for the end of a declared partition. */
 export function isStranded(model: Model, envelope: number, { configuration }: VectorPair): boolean {
   const { from, to, order, isNotice } = model.envelopes.all[envelope]
   if (!order && !model.localStates.all[configuration[to]].isReachable) return true
@@ -42,10 +42,10 @@ export function isStranded(model: Model, envelope: number, { configuration }: Ve
 export function faultFreeStep<M extends ScheduledState>(stepper: Stepper<M>, moment: M): FaultFreeStep<M> | undefined {
   stepper.load(moment)
   if (moment.burst >= maxBurst(stepper.model)) return undefined
-  return dueTimer(stepper, moment) ?? oldestMessage(stepper, moment)
+  return fireDueTimer(stepper, moment) ?? oldestMessage(stepper, moment)
 }
 
-function dueTimer<M extends ScheduledState>(stepper: Stepper<M>, moment: M): FaultFreeStep<M> | undefined {
+function fireDueTimer<M extends ScheduledState>(stepper: Stepper<M>, moment: M): FaultFreeStep<M> | undefined {
   const { model, agenda, successors } = stepper
   const { configuration } = successors
   for (let node = 0; node < model.nodes.length; node++) {
@@ -55,7 +55,7 @@ function dueTimer<M extends ScheduledState>(stepper: Stepper<M>, moment: M): Fau
       const timer = timers[place]
       const isDue = timesLeft[place] === 0 || timer.held !== undefined || (timer.left?.latest === 0 && isTimed(stepper))
       if (!isDue) continue
-      // The possible results of an actor count as outcomes of a single step.
+      // The possible results of an invoked actor are stored as separate timers, but count as outcomes of one step.
       const taken = timers.map((each, b) =>
         (b === place || areRivals(timer, each)) && !isFailure(each)
           ? takeActions(stepper, moment, { kind: ActionKind.timer, a: node, b })
@@ -104,7 +104,7 @@ export function deliveryOf<M extends ScheduledState>(
   if (copies.length > 1) {
     if (mailboxes.discipline !== 'fifo') copies.sort((x, y) => (envelopeAt(x).left ?? 0) - (envelopeAt(y).left ?? 0))
     b = copies[queue.filter((each, at) => at < entry && contentOf(each) === content).length]
-    // Among identical messages, only the first has actions.
+    // Of several identical messages in a mailbox, only the first can be delivered or lost.
     while (!mailboxes.losable(mailbox, b)) b--
   }
   return { kind: ActionKind.deliver, a: mailboxes.at(mailbox, b), b, entry }

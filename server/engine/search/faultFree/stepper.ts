@@ -20,11 +20,11 @@ export interface SchedulerState {
   readonly now: number
   /** The network cut that delays messages: 0 for none, a bit mask of one side, or -1 minus an isolated node's index. */
   readonly cut: number
-  /** Number of steps since the run was last quiet. */
+  /** Number of steps since the run last had no due timer and no deliverable message. */
   readonly burst: number
 }
 
-/** A point in a run (a "moment"): the scheduler's state, and the action that led to it. */
+/** A point in a run: the scheduler's state, and the action that led to that point. */
 export interface ScheduledState extends SchedulerState {
   /** The action of the last step. */
   readonly trail: CodedAction
@@ -35,7 +35,7 @@ export interface ActionPattern {
   readonly kind: number
   readonly a?: number
   readonly b?: number
-  /** Index of the message in the queue. Default: that of the oldest equal one. */
+  /** Index of the message in the scheduler's queue. Default: the index of the oldest equal message. */
   readonly entry?: number
 }
 
@@ -93,7 +93,7 @@ export function takeActions<M extends ScheduledState>(
 
 type StepperContext = Pick<Stepper<ScheduledState>, 'model' | 'agenda' | 'successors'>
 
-/** The scheduler's state after the step to the loaded successor. The spare copy of a duplicate is held back. */
+/** The scheduler's state after the step to the loaded successor. A duplicate's second copy stays queued, on hold. */
 export function schedulerStateAfter(
   vectors: StepperContext,
   from: SchedulerState,
@@ -122,7 +122,7 @@ export function schedulerStateAfter(
   return kind === ActionKind.tick ? agenda.advanced(next, Math.ceil(model.clock!.ways.all[a].length / 1000)) : next
 }
 
-/** Might the step to the loaded successor have broken a connection, or used a broken one? */
+/** Whether the step to the loaded successor may have broken a connection, or used a broken connection. */
 function touchesBrokenConnection(
   { model, successors }: StepperContext,
   before: MessageQueue,

@@ -9,13 +9,13 @@ export interface GrowthFindings {
    * - `endless`: a value keeps rising, and nothing appears to cap it.
    */
   readonly values: 'unknown' | 'bounded' | 'rising' | 'endless'
-  /** No value counts as rising yet, but new runs still raise a counter, perhaps one that only a race increments. */
+  /** True if no value counts as rising yet, but new runs still raise a counter, perhaps only through a race. */
   readonly isClimbing: boolean
   /** The values that keep growing in the nodes, most frequently raised first. */
   readonly growing: readonly Growing[]
   /** Names of the growing values that are only copied from other values. */
   readonly copies: readonly string[]
-  /** Names of values that rose for a long time, but then hit a ceiling. */
+  /** Names of values that rose for a long time, but then stopped at a maximum. */
   readonly capped: readonly string[]
   /** The most times that a single run has raised a single value. */
   readonly records: number
@@ -25,7 +25,7 @@ export interface GrowthFindings {
 
 export interface RisingCounters {
   readonly keys: readonly string[]
-  /** Whether one of the counters starts at 0. */
+  /** Whether any rising counter starts at 0. */
   readonly hasZero: boolean
 }
 

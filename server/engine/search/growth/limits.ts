@@ -1,4 +1,4 @@
-/** Looks for conditions in the user's code that may cap a rising counter at a value that no probe reaches. */
+/** Looks for conditions in the user's code that may cap a rising counter at a value that no trial run reaches. */
 import type { Protocol } from '../../../../protocols/model/index.js'
 import type { Growing } from '../../../common/report/estimate.js'
 import { getOrMake } from '../../../common/util/collections.js'
@@ -12,20 +12,20 @@ import { stateNodes, transitionsOf } from '../../confinement/index.js'
 /** How long to execute a suspected infinite loop: in rounds, or in steps if a condition computes with a counter. */
 const loopBudget = { rounds: 200, relativeSteps: 2500, steps: 20_000 }
 
-/** @param length number of steps in one round of the loop */
-export function roundsToTake(protocol: Protocol, keys: readonly string[], length: number): number {
-  const steps = computingWith(protocol, keys).map(({ isRelative }) =>
+/** How many times to repeat a loop that seems infinite. @param length number of steps in one round of the loop */
+export function loopRoundsToRun(protocol: Protocol, keys: readonly string[], length: number): number {
+  const steps = conditionsComputingWith(protocol, keys).map(({ isRelative }) =>
     isRelative ? loopBudget.relativeSteps : loopBudget.steps,
   )
   return Math.max(loopBudget.rounds, Math.max(...steps) / length)
 }
 
-/** Whether a condition computes with one of these counters, other than to compare it with another counter. */
+/** Whether a condition computes with a counter in `keys`, other than to compare it with another counter. */
 export const mayHaveLimit = (protocol: Protocol, keys: readonly string[]): boolean =>
-  computingWith(protocol, keys).some(({ isRelative }) => !isRelative)
+  conditionsComputingWith(protocol, keys).some(({ isRelative }) => !isRelative)
 
 /** Whether the user's code may cap a value that appears to grow. */
-export function mayBeLimited(protocol: Protocol, { site, unit }: Growing): boolean {
+export function mayBeCappedByCode(protocol: Protocol, { site, unit }: Growing): boolean {
   const key = site?.path.split(/\W/).findLast(Boolean)
   if (unit !== 'value' || !key) return true
   return getOrMake(mayBeLimitedCache(protocol), key, () =>
@@ -36,7 +36,7 @@ export function mayBeLimited(protocol: Protocol, { site, unit }: Growing): boole
 const mayBeLimitedCache = memoize((_: Protocol) => new Map<string, boolean>())
 const conditionCache = memoize((_: Protocol) => new Map<string, Condition[]>())
 
-const computingWith = (protocol: Protocol, keys: readonly string[]): Condition[] =>
+const conditionsComputingWith = (protocol: Protocol, keys: readonly string[]): Condition[] =>
   getOrMake(conditionCache(protocol), keys.join(), () =>
     conditionsIn(protocol, keys).filter(({ isLiteral }) => !isLiteral),
   )

@@ -30,7 +30,7 @@ export function keyOf(model: Model, path: string): string[] {
   return names.some((name) => name.startsWith('$')) ? [] : names.slice(-1)
 }
 
-/** Whether a key is a node id or an index. Such entries are named after the object that contains them. */
+/** Whether a key is a node id or an index. A number under such a key is named after the enclosing object. */
 const isIdOrIndex = ({ nodes }: Model, name: string): boolean => /^\d/.test(name) || nodes.some(({ id }) => id === name)
 
 /** Whether the search has seen two different integers under one key. If not, no counter can be rising. */

@@ -1,7 +1,7 @@
 /** Helpers for paths into a context, such as `log[].term`, at which `GrowthDetector` measures sizes. */
 import { isPlainObject } from '../../code/objects.js'
 
-/** The path segment that stands forevery entry of a list. */
+/** The path segment that stands for every entry of a list. */
 export const eachEntry = '[]'
 
 /** Splits a path into segments: `log[].term` gives `log`, `[]` and `term`. */
@@ -31,9 +31,9 @@ export function sizeOf(value: unknown, depth = 6): number {
   return size
 }
 
-/** A run stops once a context exceeds both this many values and this multiple of its initial size: steps get slow. */
+/** A run stops once a context's size exceeds `values` and `factor` times its initial size, as steps then get slow. */
 const contextSizeLimit = { values: 1000, factor: 10 }
 
-/** @param size see {@link sizeOf} */
+/** Whether a context is too large. @param size see {@link sizeOf} @param first the context's initial size */
 export const isOvergrown = (size: number, first: number): boolean =>
   size > Math.max(contextSizeLimit.values, contextSizeLimit.factor * first)

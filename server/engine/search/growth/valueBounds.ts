@@ -18,7 +18,7 @@ export interface BoundedVariant {
   readonly code: string
 }
 
-/** Builds a `within` that extends the user's own. It is compiled from the very text that the report suggests. */
+/** Builds a `within` bound that extends the user's. The bound is compiled from the source that the report suggests. */
 export function withinOf(declared: Protocol, all: readonly BoundCondition[]): BoundedVariant | undefined {
   if (all.length === 0) return undefined
   const tests = (owner: string) => all.map(({ member, test }) => `${owner}${member}${test}`).join(' && ')
@@ -26,20 +26,20 @@ export function withinOf(declared: Protocol, all: readonly BoundCondition[]): Bo
     declared.within
       ? `(state) => ${baseName}.within${nonNull}(state) && ${tests('state.')}`
       : `({ ${all.map(({ member }) => member).join(', ')} }) => ${tests('')}`
-  // The name of a role may be a reserved word.
+  // Compilation can fail, because the name of a role may be a reserved word.
   const within = unlessThrown(() => compileFunction(`return ${source('')}`, [baseName])(declared))
   return within && { fields: { within }, code: `within: ${source('!')}` }
 }
 
 /** One conjunct of a `within`. Its source text is `member` followed by `test`. */
 export interface BoundCondition {
-  /** A role, or `messages`. */
+  /** The state member that the condition reads: a role's name, or `messages`. */
   readonly member: string
   readonly test: string
 }
 
 export class ValueBounds {
-  readonly #values: readonly GrowingValue[]
+  readonly #growing: readonly GrowingValue[]
   readonly #coveredNames: readonly string[]
 
   /** @param model must already have seen several sizes of each value @param copies see `GrowthFindings.copies` */
@@ -48,7 +48,7 @@ export class ValueBounds {
     const start = new Successors(model)
     if (growing.length > 0) pure(() => start.initialise())
     this.#coveredNames = sources.map(({ of }) => of)
-    this.#values = sources.flatMap((each) => growingValueOf(model, start.configuration, copies, each) ?? [])
+    this.#growing = sources.flatMap((each) => growingValueOf(model, start.configuration, copies, each) ?? [])
   }
 
   /** Whether these bounds were built for all the given values. */
@@ -57,44 +57,44 @@ export class ValueBounds {
   }
 
   get size(): number {
-    return this.#values.length
+    return this.#growing.length
   }
 
   /** Whether nodes start with different values, such as ballots, and so compete even if no value rises. */
   get differAtStart(): boolean {
-    return this.#values.some(({ differsAtStart }) => differsAtStart)
+    return this.#growing.some(({ differsAtStart }) => differsAtStart)
   }
 
   /** One condition per role, which allows each value to rise `rises` times. */
   conditions(rises: number): BoundCondition[] {
-    return [...Map.groupBy(this.#values, ({ role }) => role)].map(([role, own]) => ({
+    return [...Map.groupBy(this.#growing, ({ role }) => role)].map(([role, own]) => ({
       member: role,
       test: `.every(({ context }) => ${own.map((site) => site.testUpTo(this.#limitOf(site, rises))).join(' && ')})`,
     }))
   }
 
   limitsAt(rises: number): TriedBound['limits'] {
-    return this.#byName((site) => this.#limitOf(site, rises), Math.min)
+    return this.#sizesByName((site) => this.#limitOf(site, rises), Math.min)
   }
 
-  /** The bounds that the given traces need. @returns `undefined` if a value occurs in none of them */
+  /** The smallest limits that admit the given traces. @returns `undefined` if some value occurs in no trace */
   neededBy(runs: readonly Trace[], rises: number): Required<Pick<TriedBound, 'needed' | 'includesBug'>> | undefined {
-    const largest = new Map(this.#values.map((site) => [site, Math.max(...runs.flatMap((run) => sizesIn(run, site)))]))
+    const largest = new Map(this.#growing.map((site) => [site, Math.max(...runs.flatMap((run) => sizesIn(run, site)))]))
     if (![...largest.values()].every(Number.isFinite)) return undefined
     return {
-      needed: this.#byName((site) => largest.get(site)!, Math.max),
-      includesBug: this.#values.every((site) => largest.get(site)! <= this.#limitOf(site, rises)),
+      needed: this.#sizesByName((site) => largest.get(site)!, Math.max),
+      includesBug: this.#growing.every((site) => largest.get(site)! <= this.#limitOf(site, rises)),
     }
   }
 
   /** Related counters share a limit: terms are compared across roles, so the lowest limit would cap them all. */
   #limitOf({ family }: GrowingValue, rises: number): number {
-    const related = this.#values.filter((each) => !family || each.family === family)
+    const related = this.#growing.filter((each) => !family || each.family === family)
     return Math.max(...related.map(({ initialSize, increment }) => initialSize + rises * increment))
   }
 
-  #byName(sizeOf: (site: GrowingValue) => number, join: typeof Math.max): TriedBound['limits'] {
-    const named = [...Map.groupBy(this.#values, ({ name }) => name)]
+  #sizesByName(sizeOf: (site: GrowingValue) => number, join: typeof Math.max): TriedBound['limits'] {
+    const named = [...Map.groupBy(this.#growing, ({ name }) => name)]
     return Object.fromEntries(named.map(([name, alike]) => [name, join(...alike.map(sizeOf))]))
   }
 }
@@ -114,7 +114,7 @@ interface GrowingValue {
   /** Path to the value in the context, and the name of its size in reports. */
   readonly steps: readonly string[]
   readonly name: string
-  /** Counters with the same name share a limit. A copied value has no family: it could come from any counter. */
+  /** Counters of one family (the same key) share a limit. A copied value has no family: it may copy any counter. */
   readonly family: string | undefined
   /** The largest size in the initial state, and the smallest difference between two sizes. */
   readonly initialSize: number
@@ -135,7 +135,7 @@ function growingValueOf(
   if (!site?.path || unit === 'age' || !isIdentifier(site.role)) return undefined
   const { role } = site
   const steps = pathSegmentsOf(site.path)
-  // Properties may not read the internals of a handler's runs.
+  // Properties may not read the internal record of an async handler's calls.
   if (steps.length > 1 && model.nodes.some((node) => node.role === role && node.kind.isReplayed)) return undefined
   const contextsIn = (locals: typeof model.localStates.all) =>
     locals.filter(({ node }) => model.nodes[node].role === role).map(({ context }) => context)
@@ -152,7 +152,7 @@ function growingValueOf(
   const values = valuesIn(seen).filter((value) => sizeOf(value) !== undefined)
   const testFrom = (at: number, holder: string, isOptional: boolean, limit: number): string => {
     const lacks = at > 0 && mayLack(at)
-    if (at === steps.length) return `${sizeText(holder, values, isOptional || lacks)} <= ${limit}`
+    if (at === steps.length) return `${sizeExpression(holder, values, isOptional || lacks)} <= ${limit}`
     if (steps[at] === eachEntry) {
       const list = isOptional || lacks ? `(${holder} ?? [])` : holder
       return `${list}.every((each) => ${testFrom(at + 1, 'each', false, limit)})`
@@ -162,7 +162,7 @@ function growingValueOf(
   }
   const family = unit !== 'value' ? of : copies.includes(of) ? undefined : steps.findLast(isIdentifier)
   const differsAtStart = initial.some((size) => size < initialSize)
-  const name = unit === 'value' ? site.path : sizeText(site.path, values, false)
+  const name = unit === 'value' ? site.path : sizeExpression(site.path, values, false)
   return {
     role,
     steps,
@@ -186,7 +186,7 @@ function sizeOf(value: unknown): number | undefined {
 }
 
 /** Source text that computes {@link sizeOf} for an expression. @param values the expression's observed values */
-function sizeText(expression: string, values: readonly unknown[], isOptional: boolean): string {
+function sizeExpression(expression: string, values: readonly unknown[], isOptional: boolean): string {
   const value = values.at(-1)
   if (typeof value === 'number' || typeof value === 'bigint') {
     const number = isOptional ? `(${expression} ?? 0)` : expression

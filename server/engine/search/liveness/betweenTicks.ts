@@ -11,7 +11,7 @@ import { type FairGraph, isDischarged, LabelLevel, type StateTest } from './fair
 
 /** The options of a scheduler that knows neither the random delays nor when within a tick each timer is due. */
 export interface WaitOptions {
-  /** What may happen first if the scheduler waits: each timer that may fire, and the tick. */
+  /** The events that can end a wait of the scheduler: each timer that may fire, and the tick. */
   readonly ends: readonly OutcomeTree[]
   /** Edges that the scheduler cannot rely on taking. */
   readonly unreliable: readonly number[]
@@ -19,15 +19,15 @@ export interface WaitOptions {
 
 export interface TimedRandomChoices extends RandomChoices {
   /** Whether real delays can fall between two ticks. */
-  readonly areRounded: boolean
-  /** The waiting options of the state that the graph expanded last. @param edges its number of edges */
+  readonly areDelaysRounded: boolean
+  /** The waiting options of the state that the graph expanded last. @param edges that state's number of edges */
   waitOptionsIn(state: number, edges: number): WaitOptions
 }
 
 type GraphComponents = FairComponents<FairGraph>
 
 const enabledEdge: TimerEffect = { due: 0, notDue: 0, carried: [] }
-/** Disables an edge: it requires a due timer, and the draws below have no open timers. */
+/** Disables an edge by requiring a due timer. The graphs built in this file never have a due timer. */
 const disabledEdge: TimerEffect = { due: 1, notDue: 0, carried: [] }
 
 const edgesOf = (fork: OutcomeTree): number[] => (typeof fork === 'number' ? [fork] : fork.branches.flatMap(edgesOf))
@@ -81,7 +81,7 @@ export function* componentsDespiteDelays(
   )
   const sure = new Set<number>()
   for (const [component, places] of yield* statesByComponent(blind, draws)) {
-    const unwanted = yield* avoiding(places, ({ state }, { to }) => isWantedStep(state, to))
+    const unwanted = yield* statesAvoidingGoal(places, ({ state }, { to }) => isWantedStep(state, to))
     if (unwanted.size === 0 && (yield* isSurelyFair(blind.graph, places))) sure.add(component)
   }
   return (state) => sure.has(blind.of[state])
@@ -92,7 +92,7 @@ interface InnerEdge {
   readonly discharged: readonly number[]
 }
 
-/** A state and its edges inside its component: those that the scheduler picks, and those that end a wait. */
+/** A state with the edges that stay in its component: `own` edges are the scheduler's, `awaited` edges end a wait. */
 interface ComponentState {
   readonly state: number
   readonly enabled: readonly number[]
@@ -122,20 +122,20 @@ function* statesByComponent(
   return places
 }
 
-/** Whether the scheduler can meet its fairness obligations forevery order of the timers. Yields often. */
+/** Whether the scheduler can meet its fairness obligations for every order of the timers. Yields often. */
 function* isSurelyFair(graph: FairGraph, places: readonly ComponentState[]): Generator<void, boolean> {
   const statesByLabel = new Map<number, ComponentState[]>()
   for (const place of places) for (const label of place.enabled) getOrMake(statesByLabel, label, () => []).push(place)
   for (const [label, enabling] of statesByLabel) {
     const among = graph.levelOf(label) === LabelLevel.weak ? enabling : places
-    const undischarged = yield* avoiding(among, (_, { discharged }) => isDischarged(graph, label, discharged))
+    const undischarged = yield* statesAvoidingGoal(among, (_, { discharged }) => isDischarged(graph, label, discharged))
     if (enabling.some(({ state }) => undischarged.has(state))) return false
   }
   return true
 }
 
 /** The states from which some order of the timers keeps a run inside `places` and away from a goal. Yields often. */
-function* avoiding(
+function* statesAvoidingGoal(
   places: readonly ComponentState[],
   isGoal: (from: ComponentState, move: InnerEdge) => boolean,
 ): Generator<void, Set<number>> {

@@ -27,14 +27,15 @@ export function* blindSpotsOf(search: Search, report: CheckReport): Generator<vo
     else if (yield* hasTimelock(search)) ofAll.push({ kind: 'timelock' })
   }
   const hasQuiescent = holding.some(([, { kind }]) => kind === 'quiescent')
-  const mayBeRestless = hasQuiescent && (!hasGraph || (yield* mayNeverRest(search)))
+  const mayBeRestless = hasQuiescent && (!hasGraph || (yield* mayNeverQuiesce(search)))
   for (const [name, property] of holding) {
     const own = [...ofAll]
     found.set(name, own)
     if (property.kind !== 'quiescent' || !mayBeRestless) continue
     // The predicate need not be symmetric in states that are not quiescent.
     if (!hasGraph || search.reductions) own.push({ kind: 'openTrap', of: 'restless' })
-    else if (yield* staysFalse(search, search.judge.predicate(name, property.predicate))) own.push({ kind: 'restless' })
+    else if (yield* mayStayFalse(search, search.judge.predicate(name, property.predicate)))
+      own.push({ kind: 'restless' })
   }
   return found
 }
@@ -43,14 +44,14 @@ export function* blindSpotsOf(search: Search, report: CheckReport): Generator<vo
 const hasAllSteps = ({ store, reductions, distributedResult }: Search): boolean =>
   store.isIndexed && !distributedResult && guaranteesOf({ reductions }).hasAllSteps
 
-/** Whether the predicate is unreachable from some state. A throw counts as true: it may assume a quiescent state. */
-function* staysFalse(search: Search, predicate: StatePredicate): Generator<void, boolean> {
+/** Whether some state cannot reach the predicate. A predicate that throws counts as true: it may assume quiescence. */
+function* mayStayFalse(search: Search, predicate: StatePredicate): Generator<void, boolean> {
   const isGoal = testOf(search, predicate)
   return (yield* findTrap(search, (state) => unlessFailing(() => isGoal(state)) ?? true, undefined)) !== undefined
 }
 
-/** Whether some state cannot reach quiescence. If none, `quiescent` predicates need not run in other states. */
-function* mayNeverRest(search: Search): Generator<void, boolean> {
+/** Whether some state cannot reach quiescence. Otherwise, `quiescent` predicates need only run in quiescent states. */
+function* mayNeverQuiesce(search: Search): Generator<void, boolean> {
   const isStuck = (state: number) => {
     search.load(state)
     return search.successors.isStuck()

@@ -18,8 +18,8 @@ import type { EventNormaliser } from './fairLabels.js'
 const blockDistance = 1e11
 const statesPerYield = 256
 
-/** Rounds to microseconds, so that sums of times do not depend on their order. */
-const rounded = (number: number): number => Math.round(1000 * number) / 1000
+/** Rounding makes a sum of times independent of the order of its terms. */
+const roundToMicroseconds = (number: number): number => Math.round(1000 * number) / 1000
 
 /** Maps the growing numbers and times of one stored state to the numbers that labels use. */
 export interface ShiftFrame {
@@ -36,8 +36,8 @@ export interface ShiftFrame {
 export class CounterBases {
   readonly #bases: Float64Array
   /** Largest number of blocks in a state. */
-  #blocks = 1
-  readonly #blocksFrom: (readonly number[])[] = []
+  #maxBlockCount = 1
+  readonly #blockIndexesFrom: (readonly number[])[] = []
   /** Cached normalisers for states with a single block, by shift. */
   readonly #singleBlockNormalisers = new Map<number, EventNormaliser>()
 
@@ -66,20 +66,23 @@ export class CounterBases {
     return shifts
   }
 
-  /** Frame of a state, which must be in the vectors of the search's `successors`. */
+  /** The {@link ShiftFrame} of a state. The search's `successors` must hold that state. */
   frameOf(state: number): ShiftFrame {
-    const starts = this.#startsOf(this.search.successors)
-    const shift = rounded(this.#bases[state] - starts[0])
+    const starts = this.#blockStartsOf(this.search.successors)
+    const shift = roundToMicroseconds(this.#bases[state] - starts[0])
     const make = () => this.#normaliserFor(shift, starts.slice(1))
     return {
       normalise: starts.length > 1 ? make() : getOrMake(this.#singleBlockNormalisers, shift, make),
       dischargedBlocks: (after, target) => {
-        const later = this.#startsOf(after)
+        const later = this.#blockStartsOf(after)
         const isKept = (block: number) =>
-          block === 0 ? rounded(later[0] + shift) === this.#bases[target] : later[block] === starts[block]
+          block === 0 ? roundToMicroseconds(later[0] + shift) === this.#bases[target] : later[block] === starts[block]
         let first = 0
-        while (first < this.#blocks && isKept(first)) first++
-        return (this.#blocksFrom[first] ??= Array.from({ length: this.#blocks - first }, (_, index) => first + index))
+        while (first < this.#maxBlockCount && isKept(first)) first++
+        return (this.#blockIndexesFrom[first] ??= Array.from(
+          { length: this.#maxBlockCount - first },
+          (_, index) => first + index,
+        ))
       },
     }
   }
@@ -99,11 +102,11 @@ export class CounterBases {
   }
 
   /** The smallest number in each block of a state, oldest block first. */
-  #startsOf(state: VectorPair): readonly number[] {
+  #blockStartsOf(state: VectorPair): readonly number[] {
     const { least } = this.relative.shifts.measure(state)
-    const starts = [least === Number.POSITIVE_INFINITY ? 1 : rounded(least)]
+    const starts = [least === Number.POSITIVE_INFINITY ? 1 : roundToMicroseconds(least)]
     const blocks = this.relative.blocksIn(state)
-    for (let at = blocks.length - 1; at >= 0; at--) starts.push(rounded(blocks[at].latest + blocks[at].gap))
+    for (let at = blocks.length - 1; at >= 0; at--) starts.push(roundToMicroseconds(blocks[at].latest + blocks[at].gap))
     return starts
   }
 
@@ -111,15 +114,15 @@ export class CounterBases {
   *#findBases(): Generator<void, void> {
     const { search } = this
     const bases = this.#bases
-    /** Lower bound on the bases. Without it, a loop in which numbers decrease would lower them forever. */
+    /** Lower bound on the bases. Without it, a loop in which numbers decrease would lower the bases forever. */
     let lowest = Number.POSITIVE_INFINITY
     for (let state = 0; state < bases.length; state++) {
       if (state % statesPerYield === 0) yield
       search.load(state)
-      const starts = this.#startsOf(search.successors)
+      const starts = this.#blockStartsOf(search.successors)
       bases[state] = starts[0]
       lowest = Math.min(lowest, starts[0])
-      this.#blocks = Math.max(this.#blocks, starts.length)
+      this.#maxBlockCount = Math.max(this.#maxBlockCount, starts.length)
     }
     const isOpen = new Uint8Array(bases.length).fill(1)
     let expanded = 0
@@ -128,10 +131,10 @@ export class CounterBases {
         if (++expanded % statesPerYield === 0) yield
         isOpen[state] = 0
         search.load(state)
-        const shift = bases[state] - this.#startsOf(search.successors)[0]
-        const edges = mapSteps(search.successors, () => [search.find(), this.#startsOf(search.successors)[0]])
+        const shift = bases[state] - this.#blockStartsOf(search.successors)[0]
+        const edges = mapSteps(search.successors, () => [search.find(), this.#blockStartsOf(search.successors)[0]])
         for (const [target, least] of edges) {
-          const base = rounded(least + shift)
+          const base = roundToMicroseconds(least + shift)
           if (target < 0 || target >= bases.length || base >= bases[target] || base < lowest) continue
           bases[target] = base
           isOpen[target] = 1

@@ -21,7 +21,7 @@ export interface StateOfNode {
   readonly state: AnyStateNode
 }
 
-/** A machine state that cannot be left. With `cannotFinish`, the state in which the node is stuck before finishing. */
+/** A machine state that a node cannot leave. With `cannotFinish`, the node is stuck there short of a final state. */
 export interface DeadEnd extends StateOfNode {
   readonly cannotFinish: boolean
   readonly run: RunToTrap
@@ -29,11 +29,11 @@ export interface DeadEnd extends StateOfNode {
 
 export interface DeadEnds {
   readonly found: DeadEnd[]
-  /** States whose exit may lie beyond a bound or limit. A machine's root stands for reaching a final state. */
+  /** Machine states whose exit may lie beyond a bound or limit. A machine's root stands for reaching a final state. */
   readonly undecided: StateOfNode[]
 }
 
-/** Yields often. */
+/** Finds the dead ends of every node among the first `size` stored states. Yields often. */
 export function* findDeadEnds(
   search: Search,
   { except = [], finishes = false }: DeadEndOptions,
@@ -68,18 +68,18 @@ export function* findDeadEnds(
   return ends
 }
 
-/** Exempts parallel regions and only children, which can be left only together with their parent. */
+/** False for parallel regions and for states without siblings, which can be left only together with their parent. */
 const needsExit = (state: AnyStateNode): boolean =>
   state.parent?.type === 'compound' &&
   state.type !== 'final' &&
   state.type !== 'history' &&
   Object.values<AnyStateNode>(state.parent.states).some((other) => other !== state && other.type !== 'history')
 
-/** After a limit, most stored states may still be queued. Expanding them would take longer than the search did. */
+/** When a limit stops a search, most states may still be queued. Expanding those would take longer than the search. */
 const isExpanded = ({ done, shortest, states, schedule }: Search, state: number): boolean =>
   done || (shortest && state < states.size - schedule.queue)
 
-/** The subgraph in which one node stays in one machine state. The root state is left by finishing. */
+/** The subgraph in which one node stays in one machine state. A node leaves the root state by finishing. */
 class ExitGraph {
   readonly #locals: Int32Array
   /** Descendant states that count as exits: they are exempt, or already reported as dead ends. */
@@ -100,21 +100,23 @@ class ExitGraph {
    * @returns the successors of `from`; `undefined` if the node is outside the state or can leave it in one step
    */
   targetsOf(from: number, trustsCuts: boolean): number[] | undefined {
-    if (this.#isOutside(this.#localAt(from))) return undefined
+    if (this.#hasExited(this.#localIdAt(from))) return undefined
     if (!isExpanded(this.graph.search, from)) return trustsCuts ? undefined : []
-    const edges = this.graph.edgesOf(from).filter(({ target }) => target < 0 || !this.#hasFailed(this.#localAt(target)))
+    const edges = this.graph
+      .edgesOf(from)
+      .filter(({ target }) => target < 0 || !this.#hasFailed(this.#localIdAt(target)))
     const targets = edges.map(({ target }) => target).filter((target) => target >= 0)
     if (trustsCuts && (targets.length < edges.length || this.graph.isTimerOverBudget(from))) return undefined
-    if (targets.some((target) => this.#isOutside(this.#localAt(target)))) return undefined
-    return edges.some(({ action }) => this.#leaves(from, action)) ? undefined : targets
+    if (targets.some((target) => this.#hasExited(this.#localIdAt(target)))) return undefined
+    return edges.some(({ action }) => this.#exitsMachineState(from, action)) ? undefined : targets
   }
 
   innermostAt(state: number): AnyStateNode {
-    const active: AnyStateNode[] = this.graph.search.model.localStates.all[this.#localAt(state)].chart!._nodes
+    const active: AnyStateNode[] = this.graph.search.model.localStates.all[this.#localIdAt(state)].chart!._nodes
     return active.find(({ type }) => type === 'atomic') ?? active.at(-1)!
   }
 
-  #localAt(state: number): number {
+  #localIdAt(state: number): number {
     const { states, configurations } = this.graph.search
     configurations.read(states.configuration(state), this.#locals)
     return this.#locals[this.node]
@@ -125,19 +127,19 @@ class ExitGraph {
     return this.graph.search.model.localStates.all[local].chart?.status === 'error'
   }
 
-  #isOutside(local: number): boolean {
+  #hasExited(local: number): boolean {
     const { up, chart } = this.graph.search.model.localStates.all[local]
     if (!up || chart?.status !== 'active') return true
     return !chart._nodes.includes(this.state) || this.#exemptStates.some((stop) => chart._nodes.includes(stop))
   }
 
-  /** Detects exits that the stored states miss: a truncated step, or one that re-enters at once through `always`. */
-  #leaves(from: number, action: CodedAction): boolean {
+  /** Detects exits that no stored state shows: a step that a bound truncates, or that re-enters through `always`. */
+  #exitsMachineState(from: number, action: CodedAction): boolean {
     const { search } = this.graph
     if (actorOf(search.model, action.kind, action.a) !== this.node) return false
     search.load(from)
     const step = findStep(search.successors, action, (found) => found)
     if (!step || this.#hasFailed(step.next)) return false
-    return this.#isOutside(step.next) || statesPassed(step.transitions).some((each) => areExclusive(each, this.state))
+    return this.#hasExited(step.next) || statesPassed(step.transitions).some((each) => areExclusive(each, this.state))
   }
 }

@@ -9,38 +9,36 @@
 import { grown } from '../../interning/index.js'
 import { isDischarged, LabelLevel, type LabelledGraph, type StateTest } from './fairGraph.js'
 
-/** Value in `#part` for a state that is excluded from the search, or whose component is already judged. */
-const excluded = 0
+/** Value in `#subgraphOf` for a state that is excluded from the search, or whose component has been tested. */
+const noSubgraph = 0
 
 const visitsPerYield = 1024
 
 /** A predicate on a set of states. */
 export type SetTest = (states: ArrayLike<number> & Iterable<number>) => boolean
 
-/** Finds and numbers the fair components of a graph. */
 export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
-  /** Number of fair components. */
   count = 0
   /** Size of Tarjan's stack: the visited states whose component is not complete yet. */
   open = 0
   /** Component id of each state, from 1; 0 if it is in no fair component. */
   readonly of: Int32Array
   /** The subgraph that each state belongs to, or {@link excluded}. Subgraphs are decomposed one at a time. */
-  readonly #part: Int32Array
+  readonly #subgraphOf: Int32Array
   /** Depth-first visit index of each state, from 1; 0 if unvisited. */
-  readonly #index: Int32Array
-  /** Tarjan's low links: lowest `#index` that is known to be reachable from each state in its component. */
-  readonly #low: Int32Array
-  readonly #labels: LabelCounts
-  #parts = 0
-  #visits = 0
+  readonly #visitIndex: Int32Array
+  /** Tarjan's low links: for each state, the lowest visit index that it is known to reach within its component. */
+  readonly #lowLink: Int32Array
+  readonly #labelCounts: LabelCounts
+  #subgraphCount = 0
+  #visitCount = 0
 
   constructor(readonly graph: Graph) {
     this.of = new Int32Array(graph.size)
-    this.#part = new Int32Array(graph.size)
-    this.#index = new Int32Array(graph.size)
-    this.#low = new Int32Array(graph.size)
-    this.#labels = new LabelCounts(graph)
+    this.#subgraphOf = new Int32Array(graph.size)
+    this.#visitIndex = new Int32Array(graph.size)
+    this.#lowLink = new Int32Array(graph.size)
+    this.#labelCounts = new LabelCounts(graph)
   }
 
   /**
@@ -52,17 +50,17 @@ export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
   *find(inside: StateTest, isWanted: SetTest): Generator<void, void> {
     const { size } = this.graph
     const work: Int32Array[] = []
-    const whole = ++this.#parts
+    const whole = ++this.#subgraphCount
     for (let state = 0; state < size; state++) {
       if ((state & 0xffff) === 0) yield
-      if (inside(state)) this.#part[state] = whole
+      if (inside(state)) this.#subgraphOf[state] = whole
     }
     yield* this.#decompose(undefined, whole, isWanted, work)
     for (let rest = work.pop(); rest; rest = work.pop()) {
-      const part = ++this.#parts
+      const part = ++this.#subgraphCount
       for (const state of rest) {
-        this.#part[state] = part
-        this.#index[state] = 0
+        this.#subgraphOf[state] = part
+        this.#visitIndex[state] = 0
       }
       yield* this.#decompose(rest, part, isWanted, work)
     }
@@ -81,11 +79,11 @@ export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
     work: Int32Array[],
   ): Generator<void, void> {
     const count = states?.length ?? this.graph.size
-    const inPart = this.#part
-    const index = this.#index
-    const low = this.#low
+    const inPart = this.#subgraphOf
+    const index = this.#visitIndex
+    const low = this.#lowLink
     const path = new NumberStack()
-    /** For each state on the path, the index of its first edge in `edges`. */
+    /** For each state on the depth-first path, the index of its first edge in `edges`. */
     const starts = new NumberStack()
     const edges = new NumberStack()
     const open = new NumberStack()
@@ -102,12 +100,12 @@ export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
     }
     // Start from the last state: most edges point to later states, whose components are then already complete.
     for (let next = count - 1; next >= 0; next--) {
-      if (++this.#visits % visitsPerYield === 0) yield
+      if (++this.#visitCount % visitsPerYield === 0) yield
       const root = states ? states[next] : next
       if (inPart[root] !== part || index[root] !== 0) continue
       enter(root)
       while (path.size > 0) {
-        if (++this.#visits % visitsPerYield === 0) yield
+        if (++this.#visitCount % visitsPerYield === 0) yield
         const state = path.at(path.size - 1)
         if (edges.size > starts.at(path.size - 1)) {
           const target = edges.pop()
@@ -133,20 +131,20 @@ export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
     }
   }
 
-  /** Expands a state and pushes its successors in the subgraph, except itself. @returns its total number of edges */
+  /** Pushes a state's successors in the subgraph, omitting self-loops. @returns the state's total number of edges */
   #pushEdges(state: number, part: number, edges: NumberStack): number {
     const count = this.graph.expand(state)
     const { targets } = this.graph
     for (let edge = 0; edge < count; edge++) {
       const target = targets[edge]
-      if (target !== state && target >= 0 && this.#part[target] === part) edges.push(target)
+      if (target !== state && target >= 0 && this.#subgraphOf[target] === part) edges.push(target)
     }
     return count
   }
 
   /** Tests a single-state component. It is fair if its self-loops discharge all its enabled labels. */
   #testSingleState(state: number, edges: number, isWanted: SetTest): void {
-    this.#part[state] = excluded
+    this.#subgraphOf[state] = noSubgraph
     if (this.graph.mustLeave) return
     for (const label of this.graph.enabled) if (!this.#doesSelfLoopDischarge(state, edges, label)) return
     if (isWanted([state])) this.of[state] = ++this.count
@@ -165,15 +163,15 @@ export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
    * @param work receives the remaining states, if only a subset can be fair
    */
   *#testComponent(states: Int32Array, isWanted: SetTest, work: Int32Array[]): Generator<void, void> {
-    const component = ++this.#parts
+    const component = ++this.#subgraphCount
     // Sort for locality: states with nearby numbers are close in memory and share many successors.
     states.sort()
-    for (const state of states) this.#part[state] = component
+    for (const state of states) this.#subgraphOf[state] = component
     const { graph } = this
-    const labels = this.#labels
+    const labels = this.#labelCounts
     labels.start()
     for (const state of states) {
-      if (++this.#visits % visitsPerYield === 0) yield
+      if (++this.#visitCount % visitsPerYield === 0) yield
       this.#countLabels(state, component)
     }
     const missing = labels.missing(states.length)
@@ -183,8 +181,8 @@ export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
     }
     const rest: number[] = []
     for (const state of states) {
-      if (++this.#visits % visitsPerYield === 0) yield
-      this.#part[state] = excluded
+      if (++this.#visitCount % visitsPerYield === 0) yield
+      this.#subgraphOf[state] = noSubgraph
       if (!missing?.size) continue
       graph.expand(state)
       if (!graph.enabled.some((label) => missing.has(label))) rest.push(state)
@@ -195,33 +193,34 @@ export class FairComponents<Graph extends LabelledGraph = LabelledGraph> {
   #countLabels(state: number, component: number): void {
     const count = this.graph.expand(state)
     const { enabled, targets, discharged } = this.graph
-    this.#labels.enable(enabled)
+    this.#labelCounts.enable(enabled)
     for (let edge = 0; edge < count; edge++)
-      if (targets[edge] >= 0 && this.#part[targets[edge]] === component) this.#labels.discharge(discharged[edge])
+      if (targets[edge] >= 0 && this.#subgraphOf[targets[edge]] === component)
+        this.#labelCounts.discharge(discharged[edge])
   }
 }
 
 /** For each label, counts the states of a component that enable it, and notes whether an inner edge discharges it. */
 class LabelCounts {
   #component = 0
-  #enabled: number[] = []
+  #enabledLabels: number[] = []
   /** By label: the number of states that enable it, and the last component that discharged it. */
-  readonly #counts: number[] = []
+  readonly #enablingStateCounts: number[] = []
   readonly #dischargedIn: number[] = []
 
   constructor(readonly graph: LabelledGraph) {}
 
   start(): void {
     this.#component++
-    for (const label of this.#enabled) this.#counts[label] = 0
-    this.#enabled = []
+    for (const label of this.#enabledLabels) this.#enablingStateCounts[label] = 0
+    this.#enabledLabels = []
   }
 
   enable(labels: readonly number[]): void {
     for (let at = 0; at < labels.length; at++) {
-      const count = this.#counts[labels[at]] ?? 0
-      if (count === 0) this.#enabled.push(labels[at])
-      this.#counts[labels[at]] = count + 1
+      const count = this.#enablingStateCounts[labels[at]] ?? 0
+      if (count === 0) this.#enabledLabels.push(labels[at])
+      this.#enablingStateCounts[labels[at]] = count + 1
     }
   }
 
@@ -238,17 +237,16 @@ class LabelCounts {
   missing(states: number): Set<number> | undefined {
     const { graph } = this
     const missing = new Set<number>()
-    for (const label of this.#enabled) {
+    for (const label of this.#enabledLabels) {
       if (this.#dischargedIn[label] === this.#component || this.#dischargedIn[graph.groupOf(label)] === this.#component)
         continue
       if (graph.levelOf(label) === LabelLevel.strong) missing.add(label)
-      else if (this.#counts[label] === states) return undefined
+      else if (this.#enablingStateCounts[label] === states) return undefined
     }
     return missing
   }
 }
 
-/** Stack of 32-bit integers. */
 class NumberStack {
   #items = new Int32Array(1024)
   size = 0

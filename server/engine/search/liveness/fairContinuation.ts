@@ -5,12 +5,12 @@
 import { ActionKind, isKeptOut } from '../../semantics/index.js'
 import { isDischarged } from './fairGraph.js'
 import type { StateGraph } from './stateGraph.js'
-import { markStates, trapped } from './traps.js'
+import { markGoalReachability, trapped } from './traps.js'
 
 /**
- * Follows only steps that fairness forces: relying on an optional one, such as a restart, would ignore the runs without
- * it. Forced steps lead into a bottom component. A run over all its edges is fair, unless some label is enabled in all
- * its states and discharged in none. Yields often.
+ * Follows only steps that fairness forces: relying on an optional step, such as a restart, would ignore the runs that
+ * omit it. Forced steps lead into a bottom component. A run over all edges of that component is fair, unless some label
+ * is enabled in all its states and never discharged. Yields often.
  *
  * @param graph the graph of a complete search
  */
@@ -45,5 +45,5 @@ export function* hasFairContinuations(graph: StateGraph): Generator<void, boolea
       return undischarged.length === 0
     })
   }
-  return !(yield* markStates(graph.size, targetsOf, isFair)).includes(trapped)
+  return !(yield* markGoalReachability(graph.size, targetsOf, isFair)).includes(trapped)
 }

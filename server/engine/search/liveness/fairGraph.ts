@@ -9,7 +9,7 @@ export const LabelLevel = { weak: 1, strong: 2 } as const
 export interface FairnessLabels {
   /** Returns the {@link LabelLevel} of a label. */
   levelOf(label: number): number
-  /** The label's group: a label that is never enabled, but discharges all its members. The label itself if none. */
+  /** A label's group: a never-enabled label that discharges all its members. An ungrouped label is its own group. */
   groupOf(label: number): number
 }
 
@@ -26,11 +26,11 @@ export interface LabelledGraph extends FairnessLabels {
   readonly size: number
   /** State to which each edge leads; -1 if the search has not stored that state. */
   readonly targets: Int32Array
-  /** Labels that each edge discharges. */
+  /** For each edge, the labels of the fairness obligations that the edge discharges. */
   readonly discharged: readonly (readonly number[])[]
   /** Labels enabled in the expanded state, without duplicates. */
   readonly enabled: readonly number[]
-  /** Fast path: `true` means that the state enables a label that none of its self-loops discharges. */
+  /** Fast path: `true` means that the expanded state enables a label that none of its self-loops discharges. */
   readonly mustLeave?: boolean
   /** Computes the edges and labels of a state, always in the same order. @returns the number of edges */
   expand(state: number): number

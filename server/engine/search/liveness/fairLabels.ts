@@ -21,25 +21,25 @@ export const defaultFairness = {
 /** An event whose growing counters are normalised, so that it looks the same in every state; see `CounterBases`. */
 export interface NormalisedEvent {
   readonly event: EventObject
-  /** The newest block of counter values that occurs in the event. */
+  /** Index of the newest block (cluster of nearby counter values) that occurs in the event; see `CounterBases`. */
   readonly block: number
 }
 
 /** Normalises an event of one state. @returns `undefined` if it has no growing counters or times */
 export type EventNormaliser = (event: EventObject) => NormalisedEvent | undefined
 
-/** Keeps a separate label cache for each normaliser, because labels depend on it. Many states share a normaliser. */
+/** Keeps one label cache per normaliser, because labels depend on the normaliser. Many states share a normaliser. */
 export class CacheByNormaliser<Cache> {
-  readonly #plain: Cache
-  readonly #others = new WeakMap<EventNormaliser, Cache>()
+  readonly #defaultCache: Cache
+  readonly #caches = new WeakMap<EventNormaliser, Cache>()
 
   constructor(readonly make: () => Cache) {
-    this.#plain = make()
+    this.#defaultCache = make()
   }
 
   of(normalise: EventNormaliser | undefined): Cache {
-    if (!normalise) return this.#plain
-    return this.#others.get(normalise) ?? this.#others.set(normalise, this.make()).get(normalise)!
+    if (!normalise) return this.#defaultCache
+    return this.#caches.get(normalise) ?? this.#caches.set(normalise, this.make()).get(normalise)!
   }
 }
 
@@ -49,11 +49,11 @@ type NamedTimer = Model['localStates']['all'][number]['timers'][number]
 export class FairLabels implements FairnessLabels {
   readonly #levels: number[] = []
   readonly #groups: number[] = []
-  readonly #numbers = new Map<string, number>()
-  readonly #ofEnvelopes = new CacheByNormaliser<(readonly number[])[]>(() => [])
+  readonly #labelIdsByName = new Map<string, number>()
+  readonly #envelopeLabels = new CacheByNormaliser<(readonly number[])[]>(() => [])
   /** Cached labels of timers, at index `timer.number * nodes.length + node`. */
-  readonly #ofTimers = new CacheByNormaliser<(readonly number[])[]>(() => [])
-  readonly #ofOthers: (readonly number[])[][] = []
+  readonly #timerLabels = new CacheByNormaliser<(readonly number[])[]>(() => [])
+  readonly #otherActionLabels: (readonly number[])[][] = []
 
   /**
    * @param fairness the fairness assumptions of the property being checked
@@ -75,7 +75,7 @@ export class FairLabels implements FairnessLabels {
 
   /** Group label for the messages and timers whose newest growing number is in `block`; see `CounterBases`. */
   ofBlock(block: number): number {
-    return this.#labels(`block ${block}`, 'strong')[0]
+    return this.#intern(`block ${block}`, 'strong')[0]
   }
 
   /** Fairness that is declared for the deliveries of a message. */
@@ -84,14 +84,14 @@ export class FairLabels implements FairnessLabels {
   }
 
   /**
-   * Labels of a message. Equal messages share labels, because a state does not record which is older. A duplicate has
-   * none.
+   * Fairness labels of a message. Equal messages share labels, because a state does not record which is older. A copy
+   * of a message that has already arrived has no labels.
    */
   ofMessage(envelope: number, normalise?: EventNormaliser): readonly number[] {
     const { envelopes, values } = this.model
     const { to, event, arrived } = envelopes.all[envelope]
-    if (arrived) return none
-    const known = this.#ofEnvelopes.of(normalise)
+    if (arrived) return noLabels
+    const known = this.#envelopeLabels.of(normalise)
     if (known[envelope]) return known[envelope]
     const normalised = normalise?.(event)
     const name = `message ${to} ${values.of(normalised?.event ?? event).name}`
@@ -100,13 +100,13 @@ export class FairLabels implements FairnessLabels {
     return labels
   }
 
-  /** Labels of a pending timer. They are never strong, because a timer that is reset counts as a new timer. */
+  /** Fairness labels of a pending timer. They are never strong, because a timer that is reset counts as a new timer. */
   ofTimer(node: number, timer: NamedTimer, normalise?: EventNormaliser): readonly number[] {
     if (timer.held !== undefined) return this.ofSending(node)
     // A timer that XState tracks by id is identified by that id alone, so its event needs no normalising.
     const own = timer.id === undefined || timer.forgotten ? normalise : undefined
     const key = timer.number * this.model.nodes.length + node
-    const known = this.#ofTimers.of(own)
+    const known = this.#timerLabels.of(own)
     if (known[key]) return known[key]
     const normalised = own?.(timer.event)
     const name = `timer ${node} ${timerIdentity({ ...timer, event: normalised?.event ?? timer.event }, this.model.values)}`
@@ -118,7 +118,7 @@ export class FairLabels implements FairnessLabels {
     return labels
   }
 
-  /** Labels of a node in the middle of a step. It always finishes the step, regardless of the timers' fairness. */
+  /** Fairness labels of a node in the middle of a step. The node always finishes, whatever the timers' fairness. */
   ofSending(node: number): readonly number[] {
     return this.ofOther(ActionKind.timer, node, 0)
   }
@@ -126,32 +126,32 @@ export class FairLabels implements FairnessLabels {
   /** State-independent labels of an action. Empty for timers and losses, whose labels depend on the state. */
   ofAction(kind: number, a: number, b: number, normalise?: EventNormaliser): readonly number[] {
     if (kind === ActionKind.deliver) return this.ofMessage(a, normalise)
-    return isAboutMessage(kind) || kind === ActionKind.timer ? none : this.ofOther(kind, a, b)
+    return isAboutMessage(kind) || kind === ActionKind.timer ? noLabels : this.ofOther(kind, a, b)
   }
 
   /** Labels of an action that is not about one message or timer. */
   ofOther(kind: number, a: number, b: number): readonly number[] {
-    const known = (this.#ofOthers[kind] ??= [])
+    const known = (this.#otherActionLabels[kind] ??= [])
     return (known[b * this.model.nodes.length + (kind === ActionKind.tick ? 0 : a)] ??= this.#other(kind, a, b))
   }
 
   #other(kind: number, a: number, b: number): readonly number[] {
-    if (kind === ActionKind.timer) return this.#labels(`sending ${a}`, 'weak')
+    if (kind === ActionKind.timer) return this.#intern(`sending ${a}`, 'weak')
     if (kind === ActionKind.input) {
       const { type } = this.model.inputs[b].event
-      const ofType = this.#labels(`input ${a} ${type}`, this.declaredFor('inputs', type))
-      return [...ofType, ...this.#labels(`payload ${a} ${b}`, this.inputLevels[b])]
+      const ofType = this.#intern(`input ${a} ${type}`, this.declaredFor('inputs', type))
+      return [...ofType, ...this.#intern(`payload ${a} ${b}`, this.inputLevels[b])]
     }
     const name = actionNames[kind]
     const { subject, fairness } = actionTraits(name)
-    if (!fairness) return none
+    if (!fairness) return noLabels
     const level = fairness === 'weak' || fairness === 'strong' ? fairness : this.declaredFor(fairness)
-    return this.#labels(subject === 'node' ? `${name} ${a}` : name, level)
+    return this.#intern(subject === 'node' ? `${name} ${a}` : name, level)
   }
 
   /**
-   * Labels of a message or timer. One that is due gets a second, weak label even if it has no fairness, because time
-   * cannot pass until it is handled. Equal ones that are not due do not discharge that label.
+   * Fairness labels of a message or timer. If it is due, it also gets a weak label, even without declared fairness,
+   * because time cannot pass until it is handled. An equal action that is not due does not discharge this label.
    */
   #timed(
     name: string,
@@ -160,10 +160,10 @@ export class FairLabels implements FairnessLabels {
     normalised: NormalisedEvent | undefined,
   ): readonly number[] {
     const group = normalised && this.ofBlock(normalised.block)
-    return [...this.#labels(name, level, group), ...this.#labels(`due ${name}`, isDue ? 'weak' : 'none', group)]
+    return [...this.#intern(name, level, group), ...this.#intern(`due ${name}`, isDue ? 'weak' : 'none', group)]
   }
 
-  /** Fairness that is declared for a kind of action, or for a message type, timer or event type of that kind. */
+  /** The fairness declared for a kind of action, or for one message type, timer or input type of that kind. */
   declaredFor(kind: FairKind, name?: string): FairnessLevel {
     const declared = this.fairness[kind]
     if (typeof declared !== 'object') return declared ?? defaultFairness[kind]
@@ -175,9 +175,9 @@ export class FairLabels implements FairnessLabels {
   }
 
   /** A list with the label called `name`, which is created on first use; empty if `level` is `none`. */
-  #labels(name: string, level: FairnessLevel, group?: number): readonly number[] {
-    if (level === 'none') return none
-    const label = getOrMake(this.#numbers, name, () => {
+  #intern(name: string, level: FairnessLevel, group?: number): readonly number[] {
+    if (level === 'none') return noLabels
+    const label = getOrMake(this.#labelIdsByName, name, () => {
       this.#groups.push(group ?? this.#levels.length)
       return this.#levels.push(LabelLevel[level]) - 1
     })
@@ -185,4 +185,4 @@ export class FairLabels implements FairnessLabels {
   }
 }
 
-const none: readonly number[] = []
+const noLabels: readonly number[] = []

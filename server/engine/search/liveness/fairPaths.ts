@@ -3,7 +3,7 @@
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { pathTo } from '../vectorPairs.js'
 import { componentsDespiteDelays, componentsWithoutDelays, type TimedRandomChoices } from './betweenTicks.js'
-import { endComponentsIn, positionsIn, type RandomChoices } from './endComponents.js'
+import { endComponentsIn, endComponentVertexCount, type RandomChoices } from './endComponents.js'
 import { FairComponents, type SetTest } from './fairComponents.js'
 import type { FairGraph, StateTest } from './fairGraph.js'
 import {
@@ -33,16 +33,16 @@ type ComponentNumbering = Pick<GraphComponents, 'of' | 'count'>
 
 const all = () => true
 
-function hasOne(states: Iterable<number>, test: StateTest): boolean {
+function hasMatchingState(states: Iterable<number>, test: StateTest): boolean {
   for (const state of states) if (test(state)) return true
   return false
 }
 
 const statesPerYield = 512
-/** A component counts as large above both this many states and this fraction of the graph. */
+/** A component counts as large if it has more than `least` states, and more than `share` of the graph's states. */
 const largeComponent = { least: 2048, share: 1 / 32 }
-/** Cost limit for testing whether a loop has probability 0. It is low because the answer is only a hint. */
-const maxPositionsForAdvice = 500_000
+/** Size limit for testing whether a loop has probability 0. The limit is low because the answer is only a hint. */
+const maxVerticesForHint = 500_000
 
 /** Searches a graph for fair lassos. */
 export class FairPaths {
@@ -67,8 +67,8 @@ export class FairPaths {
   *lasso(forbidden: ViolatingPaths): Generator<void, Lasso | undefined> {
     const { among, entered, visiting = all, valueIn } = forbidden
     const isWanted: SetTest = (states) =>
-      hasOne(states, visiting) || (valueIn !== undefined && !isOneValue(states, valueIn))
-    const fair = yield* this.#components(among, isWanted)
+      hasMatchingState(states, visiting) || (valueIn !== undefined && !isOneValue(states, valueIn))
+    const fair = yield* this.#fairComponentsWithin(among, isWanted)
     const { chance } = this
     const components = chance?.isFair && fair.count > 0 ? yield* endComponentsIn(fair, chance.draws, isWanted) : fair
     const shortest = yield* this.#stem(forbidden, components)
@@ -86,10 +86,10 @@ export class FairPaths {
     const loop = shorter === undefined || shorter === 'unknown' ? first : shorter
     const luck: ChanceDependence | undefined = tour
       ? { kind: 'no help', states: components.of.filter((each) => each === component).length }
-      : yield* this.#badLuckOf(loop, fair, forbidden, isWanted)
+      : yield* this.#chanceDependenceOf(loop, fair, forbidden, isWanted)
     const lasso = { stem, loop, isLeastLoop: shorter !== 'unknown', ...(least && { least }), ...(luck && { luck }) }
     const isExact =
-      !tour || !chance!.draws.areRounded || (yield* this.#staysBetweenTicks(forbidden, components, isWanted))
+      !tour || !chance!.draws.areDelaysRounded || (yield* this.#staysBetweenTicks(forbidden, components, isWanted))
     return isExact ? lasso : { ...lasso, mayRestOnTicks: true }
   }
 
@@ -104,15 +104,15 @@ export class FairPaths {
     return (yield* this.#stem(forbidden, { of, count: Number(of.includes(1)) })) !== undefined
   }
 
-  /** A shortest stem of a forbidden path that ends in one of the components. */
+  /** A shortest stem of a violating path that ends in one of the given components. */
   *#stem({ among, entered }: ViolatingPaths, components: ComponentNumbering): Generator<void, number[] | undefined> {
     if (components.count === 0) return undefined
     if (entered) return yield* this.#stemWithin(among, entered, components)
     return pathTo(this.graph, components.of.findIndex(Boolean))
   }
 
-  /** Tests whether a loop with random choices has probability 0. @param components those in which it was found */
-  *#badLuckOf(
+  /** Tests whether a loop with random choices has probability 0. @param components where the loop was found */
+  *#chanceDependenceOf(
     loop: readonly GraphEdge[],
     components: GraphComponents,
     forbidden: ViolatingPaths,
@@ -125,7 +125,7 @@ export class FairPaths {
       return chance.draws.resultsOf(from, edge).length > 0
     }
     if (!loop.some(isDrawn)) return undefined
-    if (positionsIn(components, chance.draws) > maxPositionsForAdvice) return undefined
+    if (endComponentVertexCount(components, chance.draws) > maxVerticesForHint) return undefined
     const ends = yield* endComponentsIn(components, chance.draws, isWanted)
     if (ends.of[loop[0].from] !== 0) return undefined
     try {
@@ -138,7 +138,7 @@ export class FairPaths {
   }
 
   /** The fair components within a set of states. */
-  *#components(among: StateTest, isWanted: SetTest): Generator<void, GraphComponents> {
+  *#fairComponentsWithin(among: StateTest, isWanted: SetTest): Generator<void, GraphComponents> {
     this.#sharedComponents ??= yield* this.#allFairComponents(
       Math.max(largeComponent.least, this.graph.size * largeComponent.share),
     )
@@ -150,9 +150,9 @@ export class FairPaths {
       return components
     } catch (error) {
       if (core !== 'large') throw error
-      // A predicate may throw outside all fair components. Retry on those alone: the size estimate varies by run.
+      // A predicate may throw outside all fair components. Retry inside them only: the size estimate varies by run.
       this.#sharedComponents = yield* this.#allFairComponents(Number.POSITIVE_INFINITY)
-      return yield* this.#components(among, isWanted)
+      return yield* this.#fairComponentsWithin(among, isWanted)
     }
   }
 
@@ -170,7 +170,7 @@ export class FairPaths {
     return core
   }
 
-  /** Shortest path to a fair component that enters `among` in a state of `entered`, and then does not leave `among`. */
+  /** Shortest path to a fair component. The path enters `among` in a state of `entered`, and then stays in `among`. */
   *#stemWithin(
     among: StateTest,
     entered: StateTest,
@@ -183,7 +183,7 @@ export class FairPaths {
     let entry = 0
     let levelStart = 0
     while (level.length > 0 || entry < graph.size) {
-      // Adds the states in which a path of the same length can enter. Initial states have the predecessor -1.
+      // Add the states where a path of the current length can enter `among`. Initial states have the predecessor -1.
       for (; entry < graph.size && graph.predecessor(entry) < levelStart; entry++) {
         if (entry % statesPerYield === 0) yield
         if (before[entry] >= 0 || !among(entry) || !entered(entry)) continue

@@ -13,7 +13,7 @@ export interface LivenessGoal {
   readonly instance: number
   readonly fairness: Fairness
   readonly labels: FairLabels
-  /** The tests in `forbidden` read the run's current state. */
+  /** The paths that violate the goal. Their state tests read the run's current state. */
   readonly forbidden: ViolatingPaths
   readonly isPendingAtStart: boolean
 }

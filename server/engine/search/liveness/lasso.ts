@@ -17,9 +17,9 @@ export interface Lasso {
   readonly loop: readonly GraphEdge[]
   /** Whether it is known that no fair loop from the end of the stem is shorter. */
   readonly isLeastLoop: boolean
-  /** The stem with its steps. `undefined` if another stem of its length may have fewer faults or nodes. */
+  /** The stem with its steps; `undefined` if an equally long stem may have fewer faults or fewer acting nodes. */
   readonly least?: MinimalStem
-  /** `undefined` if the loop has no random choices, or if it is unknown whether they could end it. */
+  /** How the loop depends on chance; `undefined` if it has no random choices, or if their effect is unknown. */
   readonly luck?: ChanceDependence | undefined
   /** For a check with probability 1: the violation may exist only because random delays are rounded to ticks. */
   readonly mayRestOnTicks?: boolean
@@ -29,7 +29,7 @@ export interface Lasso {
 export type ChanceDependence =
   /** For any outcomes, the scheduler can stay within this many states. The loop shows each outcome once or more. */
   | { readonly kind: 'no help'; readonly states: number }
-  /** The loop has probability 0. `isOnlyCause` means that so does every other violation in the graph. */
+  /** The loop has probability 0. `isOnlyCause` means that every other violation in the graph has probability 0 too. */
   | { readonly kind: 'bad'; readonly isOnlyCause: boolean }
 
 /** Random results that a loop must cover, each with at least one edge. */
@@ -39,14 +39,13 @@ export interface ResultsToCover {
   coveredBy(edge: GraphEdge): readonly string[]
 }
 
-/** Finds fair loops in a graph. */
 export class FairLoops {
-  readonly #from: Int32Array
-  readonly #edge: Int32Array
+  readonly #predecessorState: Int32Array
+  readonly #predecessorEdge: Int32Array
 
   constructor(readonly graph: FairGraph) {
-    this.#from = new Int32Array(graph.size).fill(-1)
-    this.#edge = new Int32Array(graph.size)
+    this.#predecessorState = new Int32Array(graph.size).fill(-1)
+    this.#predecessorEdge = new Int32Array(graph.size)
   }
 
   /**
@@ -75,11 +74,11 @@ export class FairLoops {
     for (;;) {
       while (requirements.open || !met) {
         const edge = (step: GraphEdge) => requirements.isMetByTaking(step) || (!met && visited(step.to))
-        walk(this.#shortest(here, inside, edge, () => requirements.isMetByVisiting()))
+        walk(this.#shortestPath(here, inside, edge, () => requirements.isMetByVisiting()))
       }
       if (here === start) return loop
       // The way back may enable a strongly fair action for the first time, which adds a requirement.
-      walk(this.#shortest(here, inside, ({ to }) => to === start))
+      walk(this.#shortestPath(here, inside, ({ to }) => to === start))
       if (!requirements.open) return loop
     }
   }
@@ -90,14 +89,14 @@ export class FairLoops {
    * @param withEdge test of an edge
    * @param inState test of the state whose edges the graph holds
    */
-  #shortest(
+  #shortestPath(
     start: number,
     inside: StateTest,
     withEdge: (step: GraphEdge) => boolean,
     inState = () => false,
   ): GraphEdge[] {
     const { graph } = this
-    const from = this.#from
+    const from = this.#predecessorState
     const reached = [start]
     from[start] = start
     for (let next = 0; next < reached.length; next++) {
@@ -111,7 +110,7 @@ export class FairLoops {
         if (withEdge(step)) return [...this.#pathTo(reached, state), step]
         if (from[to] >= 0) continue
         from[to] = state
-        this.#edge[to] = edge
+        this.#predecessorEdge[to] = edge
         reached.push(to)
       }
     }
@@ -120,65 +119,65 @@ export class FairLoops {
 
   #pathTo(reached: readonly number[], end: number): GraphEdge[] {
     const path: GraphEdge[] = []
-    for (let state = end; state !== reached[0]; state = this.#from[state]) {
-      path.push({ from: this.#from[state], edge: this.#edge[state], to: state })
+    for (let state = end; state !== reached[0]; state = this.#predecessorState[state]) {
+      path.push({ from: this.#predecessorState[state], edge: this.#predecessorEdge[state], to: state })
     }
-    for (const state of reached) this.#from[state] = -1
+    for (const state of reached) this.#predecessorState[state] = -1
     return path.reverse()
   }
 }
 
 /** What a loop under construction still lacks: labels to discharge, and random results to cover. */
 class LoopRequirements {
-  readonly #discharged: number[] = []
-  #open: readonly number[]
-  readonly #uncovered: Set<string>
+  readonly #dischargedLabels: number[] = []
+  #unmet: readonly number[]
+  readonly #uncoveredResults: Set<string>
 
   constructor(
     readonly graph: FairGraph,
     start: number,
     readonly tour: ResultsToCover | undefined,
   ) {
-    this.#uncovered = new Set(tour?.all)
+    this.#uncoveredResults = new Set(tour?.all)
     graph.expand(start)
-    this.#open = [...graph.enabled]
+    this.#unmet = [...graph.enabled]
   }
 
   get open(): boolean {
-    return this.#open.length > 0 || this.#uncovered.size > 0
+    return this.#unmet.length > 0 || this.#uncoveredResults.size > 0
   }
 
-  /** Whether taking the edge meets an open requirement. Its source must be the state that the graph expanded last. */
+  /** Whether taking an edge meets an unmet requirement. The edge must leave the state that the graph expanded last. */
   isMetByTaking(step: GraphEdge): boolean {
-    if (this.tour?.coveredBy(step).some((each) => this.#uncovered.has(each))) return true
-    return this.#open.some((label) => isDischarged(this.graph, label, this.graph.discharged[step.edge]))
+    if (this.tour?.coveredBy(step).some((each) => this.#uncoveredResults.has(each))) return true
+    return this.#unmet.some((label) => isDischarged(this.graph, label, this.graph.discharged[step.edge]))
   }
 
-  /** Whether the last expanded state disables a weak label that is still open. */
+  /** Whether the last expanded state disables a weakly fair label that the loop has not discharged yet. */
   isMetByVisiting(): boolean {
-    return this.#open.some((label) => this.#isInterrupted(label))
+    return this.#unmet.some((label) => this.#isWeakAndDisabled(label))
   }
 
   take(step: GraphEdge): void {
     const { graph } = this
     const { from, edge } = step
     graph.expand(from)
-    for (const shown of this.tour?.coveredBy(step) ?? []) this.#uncovered.delete(shown)
-    this.#discharged.push(...graph.discharged[edge].filter((label) => !this.#discharged.includes(label)))
-    this.#open = this.#open.filter((label) => !isDischarged(graph, label, graph.discharged[edge]))
+    for (const shown of this.tour?.coveredBy(step) ?? []) this.#uncoveredResults.delete(shown)
+    this.#dischargedLabels.push(...graph.discharged[edge].filter((label) => !this.#dischargedLabels.includes(label)))
+    this.#unmet = this.#unmet.filter((label) => !isDischarged(graph, label, graph.discharged[edge]))
   }
 
   visit(state: number): void {
     const { graph } = this
     graph.expand(state)
     const strong = graph.enabled.filter(
-      (label) => graph.levelOf(label) === LabelLevel.strong && !isDischarged(graph, label, this.#discharged),
+      (label) => graph.levelOf(label) === LabelLevel.strong && !isDischarged(graph, label, this.#dischargedLabels),
     )
-    this.#open = [...new Set([...this.#open.filter((label) => !this.#isInterrupted(label)), ...strong])]
+    this.#unmet = [...new Set([...this.#unmet.filter((label) => !this.#isWeakAndDisabled(label)), ...strong])]
   }
 
   /** A weakly fair label need not be discharged if some state of the loop does not enable it. */
-  #isInterrupted(label: number): boolean {
+  #isWeakAndDisabled(label: number): boolean {
     return this.graph.levelOf(label) === LabelLevel.weak && !this.graph.enabled.includes(label)
   }
 }
@@ -200,7 +199,7 @@ interface PartialLoop {
   readonly before?: { readonly partial: PartialLoop; readonly edge: GraphEdge }
 }
 
-/** Limit on the partial loops examined. A count, not a time, so that every computer gives the same result. */
+/** Limit on the partial loops examined. The limit is a count, not a time, so the result is the same on any computer. */
 const maxPartialLoops = 20_000
 const loopsPerYield = 64
 
@@ -239,7 +238,7 @@ export function* shortestFairLoop(
       if (++visits > maxPartialLoops) return 'unknown'
       if (visits % loopsPerYield === 0) yield
       for (const edge of edgesOf(graph, partial.state, inside)) {
-        const reached = after(graph, partial, edge, visited)
+        const reached = extendLoop(graph, partial, edge, visited)
         if (edge.to === start && isFair(graph, reached)) return edgesTo(reached)
         const key = keyOf(reached)
         if (known.has(key)) continue
@@ -271,7 +270,7 @@ function edgesOf(graph: FairGraph, state: number, inside: StateTest): LabelledEd
   return edges
 }
 
-function after(
+function extendLoop(
   graph: FairGraph,
   partial: PartialLoop,
   { discharged, ...edge }: LabelledEdge,

@@ -24,7 +24,7 @@ import type { StateTest } from './fairGraph.js'
 import { FairPaths } from './fairPaths.js'
 import type { ChanceDependence, Lasso } from './lasso.js'
 import { type MinimalStem, MinimalStems } from './minimalStem.js'
-import { isCutByCount, pendingAtBounds } from './pendingAtBounds.js'
+import { isCutByMessageCount, pendingAtBounds } from './pendingAtBounds.js'
 import { StateGraph } from './stateGraph.js'
 import { StateRandomChoices } from './stateRandomChoices.js'
 import { findTrap, type RunToTrap } from './traps.js'
@@ -37,9 +37,9 @@ export interface FairViolation {
   readonly instance: number
   readonly stem: readonly number[]
   readonly loop: readonly LoopStep[]
-  /** Holds the path's states, if they are not in the search's store. */
+  /** The run that stores the path's states, if the search's own store does not hold them. */
   readonly run?: StoredRun
-  /** Steps of the stem; `undefined` unless it is known to be minimal in faults, and then in nodes, for its length. */
+  /** Steps of the stem; `undefined` unless no equally long stem has fewer faults, or as many faults and fewer nodes. */
   readonly least?: MinimalStem | undefined
   readonly luck?: ChanceDependence | undefined
   readonly mayRestOnTicks?: boolean | undefined
@@ -65,9 +65,7 @@ export class Liveness {
   readonly blockedByTimeouts: string[] = []
   /** Properties that fail with positive probability if random delays are whole ticks, but perhaps not otherwise. */
   readonly violatedOnlyInTicks: string[] = []
-  /**
-   * For each `eventually` and `leadsTo`, the bounds that truncate a run with a pending goal. Needs a complete search.
-   */
+  /** For each `eventually` and `leadsTo`, the bounds that truncate a pending goal. Needs a complete search. */
   readonly pendingAtBounds: Map<string, PendingGoalCuts>
   /** Whether all liveness properties have been checked. */
   finished = false
@@ -81,12 +79,12 @@ export class Liveness {
     this.violations.push(...(search.schedule.stuck?.violations.values() ?? []))
   }
 
-  /** Is any liveness property undecided? */
+  /** Whether any liveness property still lacks a verdict. */
   get isNeeded(): boolean {
     return this.undecided.length > 0
   }
 
-  /** Properties still to check. Once the search is complete, violated ones are rechecked for a shorter lasso. */
+  /** Names of the properties still to check. A complete search rechecks violated properties for a shorter lasso. */
   get undecided(): string[] {
     const { model, findings, violatedOnPaths, done, schedule } = this.search
     // A bug-finding search that takes turns with other searches checks liveness only on its own runs.
@@ -98,7 +96,7 @@ export class Liveness {
     })
   }
 
-  /** Judges the undecided properties. Yields often. */
+  /** Checks the liveness properties that have no verdict yet. Yields often. */
   *run(): Generator<void, void> {
     const { search, size, undecided } = this
     const isOpen = ([name]: readonly [string, ...unknown[]]) => undecided.includes(name)
@@ -143,11 +141,11 @@ export class Liveness {
         if (violation && !('run' in violation))
           for (const each of search.reducers) yield* each.verifyLoop?.(violation) ?? []
         if (violation?.mayRestOnTicks) this.violatedOnlyInTicks.push(first.property)
-        else if (violation) this.#note(violation)
+        else if (violation) this.#keepShortestViolation(violation)
         else this.timelocked.push(first.property)
       }
     }
-    for (const [name, forbidden] of open) yield* this.#notePendingAtBounds(name, forbidden)
+    for (const [name, forbidden] of open) yield* this.#recordPendingAtBounds(name, forbidden)
     this.finished = true
   }
 
@@ -156,7 +154,7 @@ export class Liveness {
     return model.premature !== undefined && done && this.size === states.size
   }
 
-  *#notePendingAtBounds(name: string, forbidden: ViolatingPaths): Generator<void, void> {
+  *#recordPendingAtBounds(name: string, forbidden: ViolatingPaths): Generator<void, void> {
     const { search } = this
     const { model } = search
     const mayBeCut = search.outside > 0 || model.timerBudgets.slots.size > 0
@@ -164,8 +162,8 @@ export class Liveness {
     if (!forbidden.entered || !search.done || !mayBeCut || isViolated) return
     const graph = new StateGraph(search, {}, undefined, false)
     const truncated = yield* pendingAtBounds(graph, forbidden)
-    // A bound on the message count always counts as truncating: beyond it, the `leadsTo` trigger may occur again.
-    if (propertyOf(model.protocol, name)!.demand === 'each') truncated.isOutside ||= yield* isCutByCount(graph)
+    // A bound on the message count always counts as truncating: past the bound, the `leadsTo` trigger may recur.
+    if (propertyOf(model.protocol, name)!.demand === 'each') truncated.isOutside ||= yield* isCutByMessageCount(graph)
     if (search.hasStartOutside && awaitsAtStart(model, name)) truncated.isOutside = true
     // A `forEach` is truncated with a pending goal if any of its instances is.
     const { isOutside = false, timers = [] } = this.pendingAtBounds.get(name) ?? {}
@@ -175,18 +173,18 @@ export class Liveness {
     })
   }
 
-  /** Keeps one violation of each property: the shortest among its instances. */
-  #note(violation: FairViolation): void {
+  /** Keeps one violation per property: the shortest among the instances of the property's `forEach`. */
+  #keepShortestViolation(violation: FairViolation): void {
     const known = this.violations.findIndex(({ property }) => property === violation.property)
     if (known < 0) this.violations.push(violation)
     else if (isShorter(violation, this.violations[known])) this.violations[known] = violation
   }
 }
 
-type Stem = Pick<FairViolation, 'stem' | 'least'>
+type ViolationStem = Pick<FairViolation, 'stem' | 'least'>
 
-/** Compares stems by steps, then faults, then nodes. True if `other` is `undefined`. */
-function isShorter(one: Stem, other: Stem | undefined): boolean {
+/** Whether `one` has fewer steps than `other`, with ties broken by faults, then nodes. True if there is no `other`. */
+function isShorter(one: ViolationStem, other: ViolationStem | undefined): boolean {
   if (!other) return true
   const [a, b] = [one.least, other.least]
   return (one.stem.length - other.stem.length || (a && b ? a.faults - b.faults || a.nodes - b.nodes : 0)) < 0
@@ -224,10 +222,10 @@ const forbiddenPaths = (search: Search): ForbiddenPath[] =>
     const observer = search.model.observers.all.findIndex((other) => other.property === name && other.mayPend)
     if (property.decidedBy === 'observations' && observer < 0) return []
     const holds = (predicate: (state: never) => boolean) => testOf(search, search.judge.predicate(name, predicate))
-    const numberOf = (value: (state: never) => unknown) => numberIn(search, search.judge.value(name, value))
+    const numberOf = (value: (state: never) => unknown) => valueIdByState(search, search.judge.value(name, value))
     return instancesOf(property).map((each, instance) => {
       const isPending = pendingFromStart(search, name, each, instance)
-      const forbidden = violatingPathsOf(each, holds, numberOf, testsOf(search, observer), isPending)
+      const forbidden = violatingPathsOf(each, holds, numberOf, observerTestsOf(search, observer), isPending)
       return [name, forbidden, fairnessFor(search.model.protocol, property), instance]
     })
   })
@@ -239,8 +237,8 @@ function pendingFromStart(search: Search, name: string, { demand }: KnownPropert
   return (state) => (runs ??= prefixRunsByEnd(search, name, instance)).get(state)?.awaits(name, instance) ?? false
 }
 
-/** Adapts a function of the state to take a state number. @param known its value, if the configuration decides it */
-function byNumber<T>(search: Search, of: Evaluated<T>, known: (configuration: number) => T | undefined) {
+/** Adapts a state function to take a state number. @param known the result, if the nodes' states alone determine it */
+function byStateNumber<T>(search: Search, of: StateFunction<T>, known: (configuration: number) => T | undefined) {
   const { configuration: locals, network } = copyOf(search.successors)
   return (state: number): T => {
     const configuration = search.states.configuration(state)
@@ -251,13 +249,13 @@ function byNumber<T>(search: Search, of: Evaluated<T>, known: (configuration: nu
   }
 }
 
-type Evaluated<T> = { at(configuration: number, locals: Int32Array, network: Int32Array): T }
+type StateFunction<T> = { at(configuration: number, locals: Int32Array, network: Int32Array): T }
 export const testOf = (search: Search, test: StatePredicate): StateTest =>
-  byNumber(search, test, (each) => test.knownValue(each))
-const numberIn = (search: Search, value: StateValue) => byNumber(search, value, (each) => value.known(each))
+  byStateNumber(search, test, (each) => test.knownValue(each))
+const valueIdByState = (search: Search, value: StateValue) => byStateNumber(search, value, (each) => value.known(each))
 
-/** Tests that read one observer's part of a stored state. */
-function testsOf({ states, configurations, model }: Search, observer: number): ObserverTests {
+/** Tests that read the state of one observer from a stored global state. */
+function observerTestsOf({ states, configurations, model }: Search, observer: number): ObserverTests {
   const configuration = new Int32Array(model.width)
   const read = (state: number) => {
     configurations.read(states.configuration(state), configuration)

@@ -31,23 +31,23 @@ export interface MinimalStem {
   readonly nodes: number
 }
 
-/** Limit on the states examined. A count, not a time, so that every computer gives the same result. */
+/** Limit on the states examined. The limit is a count, not a time, so that every computer gives the same result. */
 const maxStates = 50_000
 const statesPerYield = 64
 
 /** Finds the best stems in the states of a breadth-first search. */
 export class MinimalStems {
-  readonly #order: ContentOrder
+  readonly #stepOrder: ContentOrder
   /** Number of initial states. They are numbered first. */
-  readonly #initialStates: number
+  readonly #initialStateCount: number
 
   /** @param size stems may only visit states numbered below this */
   constructor(
     readonly search: Search,
     readonly size = search.states.size,
   ) {
-    this.#order = new ContentOrder(search.model)
-    this.#initialStates = search.levelEnds[0]
+    this.#stepOrder = new ContentOrder(search.model)
+    this.#initialStateCount = search.levelEnds[0]
   }
 
   /**
@@ -67,7 +67,7 @@ export class MinimalStems {
       if (entered?.(state) && among(state)) reach(labels, within(state), path, faults)
     }
     let level = new Map<number, BestPaths>()
-    for (let state = 0; state < this.#initialStates; state++) outside(level, state, { acted: 0 }, 0)
+    for (let state = 0; state < this.#initialStateCount; state++) outside(level, state, { acted: 0 }, 0)
     let visits = 0
     for (let steps = 0; steps < length; steps++) {
       for (const place of level.keys()) known.add(place)
@@ -90,14 +90,14 @@ export class MinimalStems {
       level = next
     }
     const last = entered ? within : before
-    return leastOf(level, (place) => place === last(place >>> 1) && isEnd(place >>> 1))
+    return bestStemIn(level, (place) => place === last(place >>> 1) && isEnd(place >>> 1))
   }
 
   #stepsFrom(state: number): readonly { readonly action: CodedAction; readonly to: number }[] {
     const { search } = this
     search.load(state)
     const steps = mapSteps(search.successors, (action) => ({ action, to: search.find() }))
-    return this.#order.sorted(steps.filter(({ to }) => to >= 0 && to < this.size))
+    return this.#stepOrder.sorted(steps.filter(({ to }) => to >= 0 && to < this.size))
   }
 }
 
@@ -105,7 +105,7 @@ export class MinimalStems {
 const before = (state: number) => 2 * state
 const within = (state: number) => 2 * state + 1
 
-function leastOf(level: ReadonlyMap<number, BestPaths>, isEnd: (place: number) => boolean): MinimalStem | undefined {
+function bestStemIn(level: ReadonlyMap<number, BestPaths>, isEnd: (place: number) => boolean): MinimalStem | undefined {
   let least:
     | { readonly path: CandidatePath; readonly end: number; readonly faults: number; readonly nodes: number }
     | undefined

@@ -28,14 +28,14 @@ export class FairnessObligations implements SuccessorSink {
   readonly #configuration: Int32Array
   readonly #network: Int32Array
   /** Cache of the labels of the timers that each step ends. */
-  readonly #ended = new CacheByNormaliser(() => new Map<Step, readonly number[]>())
-  /** The same labels, cached by local state and action code, for {@link label}. */
-  readonly #endedByAction: Map<number, readonly number[]>[] = []
+  readonly #endedTimerLabelsByStep = new CacheByNormaliser(() => new Map<Step, readonly number[]>())
+  /** Cache of the labels of the timers that each action ends, by local state and action code, for {@link label}. */
+  readonly #endedTimerLabelsByAction: Map<number, readonly number[]>[] = []
   readonly #maySplitSteps: boolean
   /** FIFO links whose first message must eventually be delivered. */
   #advancingLinks: number[] = []
   #normalise: EventNormaliser | undefined
-  #onEdge: OnEdge | undefined
+  #onEdge: EdgeCallback | undefined
 
   /**
    * @param enablesEveryTimer whether timers that cannot fire yet count as enabled in a timed model. This rules out
@@ -52,7 +52,7 @@ export class FairnessObligations implements SuccessorSink {
   }
 
   /** Expands the state in the vectors of `successors`, and computes {@link enabled}. */
-  expand(onEdge: OnEdge, normalise?: EventNormaliser): void {
+  expand(onEdge: EdgeCallback, normalise?: EventNormaliser): void {
     this.#normalise = normalise
     this.#expand(onEdge)
     if (this.#maySplitSteps) this.#enableRestOfSteps()
@@ -65,12 +65,12 @@ export class FairnessObligations implements SuccessorSink {
    * @param discharged receives the labels that each action discharges
    */
   label(actions: Int32Array, count: number, discharged: (readonly number[])[]): void {
-    this.#begin()
+    this.#beginState()
     for (let edge = 0; edge < count; edge++) {
       const kind = actions[3 * edge]
       const a = actions[3 * edge + 1]
       const b = actions[3 * edge + 2]
-      discharged[edge] = joined(this.#labelAction(kind, a, b), this.#timersEndedAt(kind, a, b))
+      discharged[edge] = concatLabels(this.#labelAction(kind, a, b), this.#timersEndedAt(kind, a, b))
     }
     this.#enableTimers()
     if (this.#maySplitSteps) this.#enableRestOfSteps()
@@ -80,7 +80,7 @@ export class FairnessObligations implements SuccessorSink {
     const { configuration, network, model } = this.successors
     const isSending = (node: number) => model.localStates.all[configuration[node]].isSending
     if (!model.nodes.some((_, node) => isSending(node))) return
-    // Mid-step, whatever is enabled after the step counts as enabled, so that weak fairness is not interrupted.
+    // While a node is mid-step, labels enabled after the step count as enabled, so weak fairness is not interrupted.
     const sending = [...model.nodes.keys()].filter(isSending)
     const [locals, mailboxes] = [configuration.slice(), network.slice()]
     for (const node of sending) this.successors.finishStep(node)
@@ -90,14 +90,14 @@ export class FairnessObligations implements SuccessorSink {
     network.set(mailboxes)
   }
 
-  #expand(onEdge: OnEdge | undefined): void {
+  #expand(onEdge: EdgeCallback | undefined): void {
     this.#onEdge = onEdge
-    this.#begin()
+    this.#beginState()
     this.successors.expand(this)
     this.#enableTimers()
   }
 
-  #begin(): void {
+  #beginState(): void {
     const { configuration, network } = this.successors
     this.enabled = []
     if (this.#advancingLinks.length > 0) this.#advancingLinks = []
@@ -127,7 +127,7 @@ export class FairnessObligations implements SuccessorSink {
       kind,
       a,
       b,
-      step ? joined(own, this.#timersEndedBy(step, actorOf(this.successors.model, kind, a))) : own,
+      step ? concatLabels(own, this.#timersEndedBy(step, actorOf(this.successors.model, kind, a))) : own,
     )
     return true
   }
@@ -141,25 +141,25 @@ export class FairnessObligations implements SuccessorSink {
     if (kind === ActionKind.lose) return this.#dischargedByLoss(a, index)
     if (kind === ActionKind.timer)
       return this.#enable(labels.ofTimer(a, localStates.all[this.#configuration[a]].timers[index], this.#normalise))
-    // Deliveries that only overlapping connections allow are never forced, so that they cannot hide a fair run.
-    if (kind === ActionKind.deliver && this.#isOptional(a, index)) return this.#dischargedByOptional(a, index)
+    // A delivery that is possible only on overlapping connections is never forced, so it cannot hide a fair run.
+    if (kind === ActionKind.deliver && this.#isOptionalDelivery(a, index)) return this.#dischargedByOptional(a, index)
     if (kind === ActionKind.deliver && mailboxes.discipline === 'fifo' && labels.levelOfMessage(a) !== 'none')
       this.#advancingLinks.push(this.#linkOf(a))
     const own = this.#enable(labels.ofAction(kind, a, index, this.#normalise))
     if (kind !== ActionKind.deliver || !envelopes.all[a].isNotice) return own
-    // A disconnect notice drops the messages that it overtakes. Only the first of them had an enabled label.
+    // A disconnect notice drops the messages that it overtakes. Only the first such message had an enabled label.
     const mailbox = this.#network[envelopes.all[a].to]
     const positions = mailboxes.positionsFrom(mailbox, envelopes.all[a].from)
     const first = positions[currentStart(mailboxes.envelopesAt(mailbox, positions))]
-    return first === index ? own : joined(own, this.#dischargedByLoss(mailboxes.at(mailbox, first), first))
+    return first === index ? own : concatLabels(own, this.#dischargedByLoss(mailboxes.at(mailbox, first), first))
   }
 
-  #isOptional(envelope: number, position: number): boolean {
+  #isOptionalDelivery(envelope: number, position: number): boolean {
     const { mailboxes, envelopes, connections } = this.successors.model
     return connections !== undefined && mailboxes.isOptional(this.#network[envelopes.all[envelope].to], position)
   }
 
-  /** A message that opens a new connection also discharges the old one's disconnect notice and first message. */
+  /** A message that opens a new connection also discharges the old connection's disconnect notice and first message. */
   #dischargedByOptional(envelope: number, position: number): readonly number[] {
     const { mailboxes, envelopes } = this.successors.model
     const mailbox = this.#network[envelopes.all[envelope].to]
@@ -168,7 +168,7 @@ export class FairnessObligations implements SuccessorSink {
     const own = this.labels.ofMessage(envelope, this.#normalise)
     if (first === undefined || position < first) return own
     const notice = this.labels.ofMessage(mailboxes.at(mailbox, position - 1), this.#normalise)
-    return joined(joined(own, notice), this.#dischargedByLoss(mailboxes.at(mailbox, first), first))
+    return concatLabels(concatLabels(own, notice), this.#dischargedByLoss(mailboxes.at(mailbox, first), first))
   }
 
   #enable(labels: readonly number[]): readonly number[] {
@@ -176,19 +176,17 @@ export class FairnessObligations implements SuccessorSink {
     return labels
   }
 
-  /**
-   * A loss discharges only a message's weak labels. Strong fairness requires that one of the equal messages arrives.
-   */
+  /** A loss discharges only a message's weak labels. Strong fairness requires that some equal message arrives. */
   #dischargedByLoss(envelope: number, position: number): readonly number[] {
     const { envelopes, mailboxes, localStates, protocol } = this.successors.model
     const { to } = envelopes.all[envelope]
     const labels = this.labels.ofMessage(envelope, this.#normalise)
     const isStrong = (label: number) => this.labels.levelOf(label) === LabelLevel.strong
     if (mailboxes.deliverable(this.#network[to], position)) return labels.filter((label) => !isStrong(label))
-    // Strong fairness also covers a message always lost before its turn, if its queue advances and it is accepted.
+    // If a FIFO link advances and its receiver is reachable, strong fairness covers messages lost before their turn.
     const isTaken = protocol.network.unhandled !== 'keep' && localStates.all[this.#configuration[to]].isReachable
     if (isTaken && this.#advancingLinks.includes(this.#linkOf(envelope))) this.#enable(labels.filter(isStrong))
-    return none
+    return noLabels
   }
 
   #linkOf(envelope: number): number {
@@ -196,32 +194,32 @@ export class FairnessObligations implements SuccessorSink {
     return envelopes.all[envelope].from * nodes.length + envelopes.all[envelope].to
   }
 
-  /** Labels of the timers that an action ends in the state that the vectors of `successors` hold. */
+  /** Labels of the timers that an action ends, in the state that `successors` currently holds. */
   #timersEndedAt(kind: number, a: number, b: number): readonly number[] {
     const { model } = this.successors
     const node = actorOf(model, kind, a)
-    if (node < 0 || model.localStates.all[this.#configuration[node]].timers.length === 0) return none
-    const known = (this.#endedByAction[this.#configuration[node]] ??= new Map())
+    if (node < 0 || model.localStates.all[this.#configuration[node]].timers.length === 0) return noLabels
+    const known = (this.#endedTimerLabelsByAction[this.#configuration[node]] ??= new Map())
     const code = codeOf(model, { kind, a, b })
-    return getOrMake(known, code, () => this.#findEnded({ kind, a, b }, node))
+    return getOrMake(known, code, () => this.#findEndedTimerLabels({ kind, a, b }, node))
   }
 
-  #findEnded(action: CodedAction, node: number): readonly number[] {
-    return findStep(this.successors, action, (step) => step && this.#timersEndedBy(step, node)) ?? none
+  #findEndedTimerLabels(action: CodedAction, node: number): readonly number[] {
+    return findStep(this.successors, action, (step) => step && this.#timersEndedBy(step, node)) ?? noLabels
   }
 
   /** Labels of the timers that a step removes, or whose id it gives to a newer timer. */
   #timersEndedBy(step: Step, node: number): readonly number[] {
     // Ended timers need discharging only if the step sets a new timer, which could have the same label.
-    if (step.timers.put.length === 0) return none
-    return getOrMake(this.#ended.of(this.#normalise), step, () => {
+    if (step.timers.put.length === 0) return noLabels
+    return getOrMake(this.#endedTimerLabelsByStep.of(this.#normalise), step, () => {
       const { all } = this.successors.model.localStates
       const [before, after] = [all[this.#configuration[node]].timers, all[step.next].timers]
       const origins = [...before.keys()]
       changeTimers(origins, step.timers, () => -1)
       return before.flatMap((timer, place) => {
         const later = after[origins.indexOf(place)]
-        // A change in place can give a timer another event, and with it another label.
+        // Updating a timer in place can change its event, and therefore its label.
         const { values } = this.successors.model
         const isSame =
           later &&
@@ -234,9 +232,9 @@ export class FairnessObligations implements SuccessorSink {
 }
 
 /** Receives an action and the labels it discharges, while `successors` holds the resulting state. */
-type OnEdge = (kind: number, a: number, b: number, discharged: readonly number[]) => void
+type EdgeCallback = (kind: number, a: number, b: number, discharged: readonly number[]) => void
 
-const joined = (own: readonly number[], ended: readonly number[]): readonly number[] =>
+const concatLabels = (own: readonly number[], ended: readonly number[]): readonly number[] =>
   ended.length > 0 ? [...own, ...ended] : own
 
-const none: readonly number[] = []
+const noLabels: readonly number[] = []

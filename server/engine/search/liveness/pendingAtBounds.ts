@@ -49,7 +49,7 @@ export function* pendingAtBounds(
 }
 
 /** Whether `within` excludes some state solely for its number of messages in flight. Yields often. */
-export function* isCutByCount({ search, size }: StateGraph): Generator<void, boolean> {
+export function* isCutByMessageCount({ search, size }: StateGraph): Generator<void, boolean> {
   const { model, successors, border } = search
   if (border.facts.read !== 'count') return false
   const [bound, views] = [new MessageBound(model.protocol.within!), new Views(model)]

@@ -8,11 +8,11 @@ import { goalsOf, isPendingAfter, type LivenessGoal } from './goals.js'
 export type PendingGoals = readonly number[]
 
 export class GoalTracker {
-  /** The goals. Their tests take a configuration id. */
+  /** All liveness goals. Their state tests take a configuration id. */
   readonly all: readonly LivenessGoal[]
   /** Whether any goal has read the messages in flight. */
   readsMessages = false
-  #state: VectorPair
+  #currentState: VectorPair
 
   constructor(readonly search: Search) {
     const { model, judge } = search
@@ -24,8 +24,8 @@ export class GoalTracker {
       const value = judge.value(name, read)
       return this.#trackingReads(value, (id) => value.known(id))
     }
-    this.#state = search.successors
-    this.all = goalsOf(model, holds, numberOf, () => this.#state.configuration)
+    this.#currentState = search.successors
+    this.all = goalsOf(model, holds, numberOf, () => this.#currentState.configuration)
   }
 
   /**
@@ -41,8 +41,8 @@ export class GoalTracker {
       const { forbidden } = this.all[index]
       const { valueIn } = forbidden
       const was = pending.includes(index)
-      const earlier = valueIn && !was ? valueIn(this.#load(before())) : undefined
-      this.#state = state
+      const earlier = valueIn && !was ? valueIn(this.#loadState(before())) : undefined
+      this.#currentState = state
       const is = isPendingAfter(forbidden, was, id, earlier !== undefined && valueIn!(id) !== earlier)
       if (is !== was) next = is ? [...next, index].sort((a, b) => a - b) : next.filter((each) => each !== index)
     }
@@ -50,28 +50,28 @@ export class GoalTracker {
   }
 
   afterWaiting(pending: PendingGoals, state: VectorPair): PendingGoals {
-    return pending.filter((index) => this.all[index].forbidden.visiting?.(this.#load(state)) ?? true)
+    return pending.filter((index) => this.all[index].forbidden.visiting?.(this.#loadState(state)) ?? true)
   }
 
   /** Whether repeating these states forever would violate a pending goal. */
-  isMissedIn({ forbidden: { among, visiting, valueIn } }: LivenessGoal, loop: readonly VectorPair[]): boolean {
-    const valuesOf = <T>(test: (id: number) => T) => new Set(loop.map((state) => test(this.#load(state))))
+  isViolatedByLoop({ forbidden: { among, visiting, valueIn } }: LivenessGoal, loop: readonly VectorPair[]): boolean {
+    const valuesOf = <T>(test: (id: number) => T) => new Set(loop.map((state) => test(this.#loadState(state))))
     if (!visiting) return !valuesOf(among).has(false)
     return valuesOf(visiting).has(true) || (valueIn !== undefined && valuesOf(valueIn).size > 1)
   }
 
-  #load(state: VectorPair): number {
-    this.#state = state
+  #loadState(state: VectorPair): number {
+    this.#currentState = state
     return this.search.configurations.intern(state.configuration)
   }
 
-  /** Wraps a state function to track reads of messages. @param known its value, if the configuration decides it */
+  /** Wraps a state function to track reads of messages. @param known the result, if it needs no messages */
   #trackingReads<T>(
     of: { at(id: number, locals: Int32Array, network: Int32Array): T },
     known: (id: number) => unknown,
   ) {
     return (id: number): T => {
-      const value = of.at(id, this.#state.configuration, this.#state.network)
+      const value = of.at(id, this.#currentState.configuration, this.#currentState.network)
       this.readsMessages ||= known(id) === undefined
       return value
     }

@@ -16,19 +16,19 @@ import { FairnessObligations } from './obligations.js'
 export class StateGraph implements FairGraph {
   targets: Int32Array
   /** Actions of the edges, each as three numbers: `kind`, `a` and `b`. */
-  #actions: Int32Array
+  #edgeActions: Int32Array
   readonly #discharged: (readonly number[])[] = []
   readonly #labels: FairLabels
   readonly #obligations: FairnessObligations
-  readonly #order: ContentOrder
-  readonly #recorded: RecordedEdges | undefined
+  readonly #stepOrder: ContentOrder
+  readonly #recordedEdges: RecordedEdges | undefined
   /** Buffers for the edges that `Successors` computes. */
-  readonly #computed = { targets: new Int32Array(64), actions: new Int32Array(192) }
-  /** The expanded state if its labels are not computed yet, otherwise -1. Most expansions need only the targets. */
-  #unlabelled = -1
-  /** Frame of the state that is expanded; `undefined` if no numbers shift. */
-  #frame: ShiftFrame | undefined
-  #count = 0
+  readonly #computedEdges = { targets: new Int32Array(64), actions: new Int32Array(192) }
+  /** The expanded state, until its fairness labels are computed; then -1. Most expansions need only the targets. */
+  #unlabelledState = -1
+  /** Maps the expanded state's counters and times to those in labels; `undefined` if the search shifts no numbers. */
+  #shiftFrame: ShiftFrame | undefined
+  #edgeCount = 0
 
   /**
    * @param enablesEveryTimer see {@link FairnessObligations}
@@ -41,62 +41,62 @@ export class StateGraph implements FairGraph {
     enablesEveryTimer: boolean,
     readonly size = search.states.size,
   ) {
-    this.targets = this.#computed.targets
-    this.#actions = this.#computed.actions
+    this.targets = this.#computedEdges.targets
+    this.#edgeActions = this.#computedEdges.actions
     this.#labels = new FairLabels(search.model, fairness)
-    this.#order = new ContentOrder(search.model)
+    this.#stepOrder = new ContentOrder(search.model)
     this.#obligations = new FairnessObligations(search.successors, this.#labels, enablesEveryTimer)
     // The core's recorded edges lead to actual successors, not to the representatives that a reduction stores.
-    this.#recorded = search.reductions ? undefined : search.expander.recordedEdges?.()
+    this.#recordedEdges = search.reductions ? undefined : search.expander.recordedEdges?.()
   }
 
   get enabled(): readonly number[] {
-    this.#label()
+    this.#computeLabels()
     return this.#obligations.enabled
   }
 
   get discharged(): readonly (readonly number[])[] {
-    this.#label()
+    this.#computeLabels()
     return this.#discharged
   }
 
   get mustLeave(): boolean {
-    const state = this.#unlabelled
+    const state = this.#unlabelledState
     if (state < 0) return false
-    for (let edge = 0; edge < this.#count; edge++) {
+    for (let edge = 0; edge < this.#edgeCount; edge++) {
       if (this.targets[edge] === state) continue
-      const labels = this.#plainLabelsOf(edge)
+      const labels = this.#staticLabelsOf(edge)
       if (labels.length > 0) return !this.#maySelfLoopDischarge(state, labels[0])
     }
     return false
   }
 
   #maySelfLoopDischarge(state: number, label: number): boolean {
-    for (let edge = 0; edge < this.#count; edge++) {
+    for (let edge = 0; edge < this.#edgeCount; edge++) {
       if (this.targets[edge] !== state) continue
-      if (this.#actions[3 * edge] === ActionKind.lose || this.#plainLabelsOf(edge).includes(label)) return true
+      if (this.#edgeActions[3 * edge] === ActionKind.lose || this.#staticLabelsOf(edge).includes(label)) return true
     }
     return false
   }
 
-  #plainLabelsOf(edge: number): readonly number[] {
-    const actions = this.#actions
+  #staticLabelsOf(edge: number): readonly number[] {
+    const actions = this.#edgeActions
     return this.#labels.ofAction(actions[3 * edge], actions[3 * edge + 1], indexIn(actions[3 * edge + 2]))
   }
 
   /** Whether fairness forces the action of an edge. `successors` must hold the state that was expanded last. */
   isForcedByFairness(edge: number): boolean {
     const { kind, a, b } = this.actionAt(edge)
-    if (kind !== ActionKind.timer) return this.#plainLabelsOf(edge).length > 0
+    if (kind !== ActionKind.timer) return this.#staticLabelsOf(edge).length > 0
     const { model, successors } = this.search
     return this.#labels.ofTimer(a, model.localStates.all[successors.configuration[a]].timers[indexIn(b)]).length > 0
   }
 
-  #label(): void {
-    if (this.#unlabelled < 0) return
-    this.search.load(this.#unlabelled)
-    this.#unlabelled = -1
-    this.#obligations.label(this.#actions, this.#count, this.#discharged)
+  #computeLabels(): void {
+    if (this.#unlabelledState < 0) return
+    this.search.load(this.#unlabelledState)
+    this.#unlabelledState = -1
+    this.#obligations.label(this.#edgeActions, this.#edgeCount, this.#discharged)
   }
 
   groupOf(label: number): number {
@@ -112,44 +112,44 @@ export class StateGraph implements FairGraph {
   }
 
   expand(state: number): number {
-    this.#count = this.#recorded?.expand(state) ?? -1
-    this.#unlabelled = this.#count < 0 ? -1 : state
-    const { targets, actions } = this.#count < 0 ? this.#compute(state) : this.#recorded!
+    this.#edgeCount = this.#recordedEdges?.expand(state) ?? -1
+    this.#unlabelledState = this.#edgeCount < 0 ? -1 : state
+    const { targets, actions } = this.#edgeCount < 0 ? this.#computeEdges(state) : this.#recordedEdges!
     this.targets = targets
-    this.#actions = actions
-    for (let edge = 0; edge < this.#count; edge++) if (targets[edge] >= this.size) targets[edge] = -1
-    return this.#count
+    this.#edgeActions = actions
+    for (let edge = 0; edge < this.#edgeCount; edge++) if (targets[edge] >= this.size) targets[edge] = -1
+    return this.#edgeCount
   }
 
-  #compute(state: number): Pick<RecordedEdges, 'targets' | 'actions'> {
-    this.#count = 0
+  #computeEdges(state: number): Pick<RecordedEdges, 'targets' | 'actions'> {
+    this.#edgeCount = 0
     this.search.load(state)
-    this.#frame = this.shifts?.frameOf(state)
-    this.#obligations.expand(this.#addEdge, this.#frame?.normalise)
-    return this.#computed
+    this.#shiftFrame = this.shifts?.frameOf(state)
+    this.#obligations.expand(this.#addEdge, this.#shiftFrame?.normalise)
+    return this.#computedEdges
   }
 
   inOrder(count: number): Iterable<number> {
     const edges = Array.from({ length: count }, (_, place) => ({ place, action: this.actionAt(place) }))
-    return this.#order.sorted(edges).map(({ place }) => place)
+    return this.#stepOrder.sorted(edges).map(({ place }) => place)
   }
 
   /** Action of an edge of the state that was expanded last. */
   actionAt(place: number): CodedAction {
-    const actions = this.#actions
+    const actions = this.#edgeActions
     return { kind: actions[3 * place], a: actions[3 * place + 1], b: actions[3 * place + 2] }
   }
 
   readonly #addEdge = (kind: number, a: number, b: number, discharged: readonly number[]): void => {
-    const edges = this.#computed
-    const count = this.#count++
+    const edges = this.#computedEdges
+    const count = this.#edgeCount++
     if (count === edges.targets.length) {
       edges.targets = grown(edges.targets, count, count + 1)
       edges.actions = grown(edges.actions, 3 * count, 3 * edges.targets.length)
     }
     const target = this.search.find(this.search.representative())
     const blocks =
-      target < 0 || target >= this.size ? undefined : this.#frame?.dischargedBlocks(this.search.successors, target)
+      target < 0 || target >= this.size ? undefined : this.#shiftFrame?.dischargedBlocks(this.search.successors, target)
     edges.targets[count] = target
     this.#discharged[count] = blocks?.length
       ? [...discharged, ...blocks.map((block) => this.#labels.ofBlock(block))]
@@ -159,7 +159,7 @@ export class StateGraph implements FairGraph {
     edges.actions[3 * count + 2] = b
   }
 
-  /** Action of an edge. @param edge index of the edge among those of its state */
+  /** The action of an edge. @param edge index among the edges of `state` */
   actionOf(state: number, edge: number): CodedAction {
     this.expand(state)
     return this.actionAt(edge)

@@ -20,7 +20,7 @@ import type { TimedRandomChoices, WaitOptions } from './betweenTicks.js'
 import type { OutcomeTree, RandomChoices, TimerEffect } from './endComponents.js'
 import type { StateGraph } from './stateGraph.js'
 
-/** A timer that may fire in this tick or later: its index among its node's timers (`place`) and open ones (`rank`). */
+/** A timer that may fire in this tick or later. `place` indexes all its node's timers, `rank` only such timers. */
 interface OpenTimer {
   readonly node: number
   readonly place: number
@@ -36,9 +36,8 @@ interface ChoiceOutcome {
 
 export class StateRandomChoices implements TimedRandomChoices {
   readonly #model: Model
-  /** Caches, by local state. */
-  readonly #open: (readonly OpenTimer[])[] = []
-  readonly #steps: Map<number, Step | undefined>[] = []
+  readonly #openTimersByLocalState: (readonly OpenTimer[])[] = []
+  readonly #stepsByLocalState: Map<number, Step | undefined>[] = []
   readonly #locals: Int32Array
 
   constructor(readonly graph: StateGraph) {
@@ -47,21 +46,21 @@ export class StateRandomChoices implements TimedRandomChoices {
   }
 
   openIn(state: number): number {
-    return this.#openTimers(state).length
+    return this.#openTimersOfState(state).length
   }
 
   at(state: number, edges: number): ReturnType<RandomChoices['at']> {
     const actions = Array.from({ length: edges }, (_, edge) => this.graph.actionAt(edge))
-    const open = this.#openTimers(state)
+    const open = this.#openTimersOfState(state)
     const timerEffects = actions.map((action, edge) =>
       this.#timerEffectOf(state, open, action, this.graph.targets[edge]),
     )
-    return { forks: this.#forks(state, actions), timerEffects }
+    return { forks: this.#outcomeTreesOf(state, actions), timerEffects }
   }
 
   resultsOf(state: number, edge: number): readonly string[] {
     const action = this.graph.actionAt(edge)
-    const open = this.#openTimers(state)
+    const open = this.#openTimersOfState(state)
     if (action.kind === ActionKind.tick) return open.length > 0 ? ['late'] : []
     const node = actorOf(this.#model, action.kind, action.a)
     const choices = (node >= 0 && this.#stepOf(state, action)?.choices) || []
@@ -70,8 +69,8 @@ export class StateRandomChoices implements TimedRandomChoices {
     return [...fired.map(({ name }) => `${node} fires ${name}`), ...coins.map(({ index }) => `${node} draws ${index}`)]
   }
 
-  /** Real timers have millisecond resolution, so only a longer tick rounds their delays. */
-  get areRounded(): boolean {
+  /** Real timers have millisecond resolution, so their delays are rounded only if a tick exceeds 1 ms. */
+  get areDelaysRounded(): boolean {
     return (this.#model.clock?.tick ?? 1) > 1
   }
 
@@ -110,7 +109,7 @@ export class StateRandomChoices implements TimedRandomChoices {
     return { ends: [...firings.map(forkOfTimer), ...ticks], unreliable: untimely }
   }
 
-  #forks(state: number, actions: readonly CodedAction[]): OutcomeTree[] {
+  #outcomeTreesOf(state: number, actions: readonly CodedAction[]): OutcomeTree[] {
     if (actions.every(({ b }) => outcomeIn(b) === 0)) return []
     const ofSteps = Map.groupBy([...actions.entries()], ([, { kind, a, b }]) => `${kind} ${a} ${indexIn(b)} ${b < 0}`)
     return [...ofSteps.values()]
@@ -124,7 +123,7 @@ export class StateRandomChoices implements TimedRandomChoices {
     const { kind, a } = action
     if (kind === ActionKind.tick) return { due: 0, notDue: (1 << open.length) - 1, carried: [] }
     const fired = open.findIndex((timer) => fires(action, timer))
-    const later = open.length > 0 && target >= 0 ? this.#openTimers(target) : []
+    const later = open.length > 0 && target >= 0 ? this.#openTimersOfState(target) : []
     const actor = actorOf(this.#model, kind, a)
     const carried = open.map((timer) => {
       const rank = timer.node === actor ? this.#rankAfter(state, action, timer) : timer.rank
@@ -133,19 +132,19 @@ export class StateRandomChoices implements TimedRandomChoices {
     return { due: fired < 0 ? 0 : 1 << fired, notDue: 0, carried }
   }
 
-  /** An open timer's rank after an action of its node; `undefined` if the step ends or resets the timer. */
+  /** A timer's {@link OpenTimer.rank} after an action of its node; `undefined` if the step ends or resets the timer. */
   #rankAfter(state: number, action: CodedAction, { node, place, rank }: OpenTimer): number | undefined {
     const step = this.#stepOf(state, action)
     if (!step) return rank
     const origins = [...this.#model.localStates.all[this.#localsOf(state)[node]].timers.keys()]
     changeTimers(origins, step.timers, () => -1)
-    return this.#openAt(step.next).find((later) => origins[later.place] === place)?.rank
+    return this.#openTimersOfLocalState(step.next).find((later) => origins[later.place] === place)?.rank
   }
 
   #stepOf(state: number, action: CodedAction): Step | undefined {
     const { search } = this.graph
     const local = this.#localsOf(state)[actorOf(this.#model, action.kind, action.a)]
-    return getOrMake((this.#steps[local] ??= new Map()), codeOf(this.#model, action), () => {
+    return getOrMake((this.#stepsByLocalState[local] ??= new Map()), codeOf(this.#model, action), () => {
       search.load(state)
       return findStep(search.successors, action, (step) => step)
     })
@@ -157,21 +156,21 @@ export class StateRandomChoices implements TimedRandomChoices {
     return this.#locals
   }
 
-  #openTimers(state: number): readonly OpenTimer[] {
+  #openTimersOfState(state: number): readonly OpenTimer[] {
     if (!this.#model.clock) return []
     const locals = this.#localsOf(state)
-    return this.#model.nodes.flatMap((_, node) => this.#openAt(locals[node]))
+    return this.#model.nodes.flatMap((_, node) => this.#openTimersOfLocalState(locals[node]))
   }
 
-  #openAt(local: number): readonly OpenTimer[] {
-    return (this.#open[local] ??= openTimersOf(this.#model, local))
+  #openTimersOfLocalState(local: number): readonly OpenTimer[] {
+    return (this.#openTimersByLocalState[local] ??= openTimersOf(this.#model, local))
   }
 }
 
 const fires = ({ kind, a, b }: CodedAction, { node, place }: Pick<OpenTimer, 'node' | 'place'>): boolean =>
   kind === ActionKind.timer && a === node && indexIn(b) === place
 
-/** Builds the tree of a step's outcomes. @param depth number of leading choices that they all share */
+/** Builds the tree of a step's outcomes. @param depth number of leading choices that all the outcomes share */
 export function outcomeTreeOf(outcomes: readonly ChoiceOutcome[], depth: number): OutcomeTree {
   const [{ edge, choices }] = outcomes
   if (depth === choices.length) return edge
@@ -183,13 +182,13 @@ export function outcomeTreeOf(outcomes: readonly ChoiceOutcome[], depth: number)
 }
 
 /**
- * Whether a node's timer ranges represent random delays only. Clock drift also widens them, and is not random. So does
- * stabilisation, but only once, so that no loop contains such a timer.
+ * Whether a node's timer ranges represent random delays only. Clock drift also widens the ranges, and is not random.
+ * Network stabilisation widens them too, but only once, so no loop contains such a timer.
  */
 export const hasRandomDelays = ({ clock, protocol, nodes }: Model, node: number): boolean =>
   clock !== undefined && (clock.timing.skew !== undefined || driftOf(protocol, nodes[node]) === 0)
 
-/** A local state's open timers, sorted without regard to their events, whose numbers may shift between states. */
+/** The timers that may fire in this tick or later. Their order ignores events, whose counters shift between states. */
 function openTimersOf(model: Model, local: number): OpenTimer[] {
   const { node, timers } = model.localStates.all[local]
   if (!hasRandomDelays(model, node)) return []

@@ -17,13 +17,13 @@ import type { StateTest } from './fairGraph.js'
 import type { MinimalStem, MinimalStems } from './minimalStem.js'
 import { StateGraph } from './stateGraph.js'
 
-/** A run whose last state is its first trap. */
+/** A run that ends in the first state from which the goal is unreachable. */
 export interface RunToTrap {
   readonly stem: readonly number[]
   readonly least: MinimalStem | undefined
 }
 
-/** State marks. A state on the search stack has a positive mark instead: its position there, from 1. */
+/** Marks for states. A state on the search stack has a positive mark instead: its 1-based index in that stack. */
 const [unvisited, reachesGoal] = [0, -1]
 export const trapped = -2
 const statesPerYield = 256
@@ -51,7 +51,7 @@ export function* firstTrap(
   targetsOf: (state: number) => number[] | undefined,
   stems: MinimalStems | undefined,
 ): Generator<void, RunToTrap | undefined> {
-  const marks = yield* markStates(size, targetsOf)
+  const marks = yield* markGoalReachability(size, targetsOf)
   // Every state has a higher number than its predecessor.
   const first = marks.indexOf(trapped)
   if (first < 0) return undefined
@@ -68,7 +68,7 @@ export function* firstTrap(
  * @param targetsOf returns a state's successors, or `undefined` if it counts as a goal
  * @param countsAsGoal whether a component that reaches no goal counts as one itself
  */
-export function* markStates(
+export function* markGoalReachability(
   size: number,
   targetsOf: (state: number) => number[] | undefined,
   countsAsGoal: (component: readonly number[]) => boolean = () => false,
@@ -114,7 +114,7 @@ export class FaultFreeGraph extends StateGraph {
     super(search, {}, undefined, false, size)
   }
 
-  /** A state's successors; `undefined` if a bound, limit or timer budget cuts one off, since it may reach the goal. */
+  /** A state's successors; `undefined` if a bound, limit or timer budget hides a step, which might reach the goal. */
   targetsOf(state: number): number[] | undefined {
     if (this.isTimerOverBudget(state)) return undefined
     const found = this.edgesOf(state).map(({ target }) => target)
@@ -133,19 +133,19 @@ export class FaultFreeGraph extends StateGraph {
     )
   }
 
-  /** The fault-free edges of a state. One truncated by a bound or limit has the target -1. */
+  /** The fault-free edges of a state. An edge that a bound or limit truncates has the target -1. */
   edgesOf(state: number): { action: CodedAction; target: number }[] {
     const found = []
     for (let edge = this.expand(state) - 1; edge >= 0; edge--) {
       const action = this.actionAt(edge)
-      if (isFault(action.kind) || this.#isOptional(state, action)) continue
-      if (this.#isFailure(state, action) || this.#choosesFault(state, action)) continue
+      if (isFault(action.kind) || this.#isOptionalDelivery(state, action)) continue
+      if (this.#isActorFailure(state, action) || this.#choosesFault(state, action)) continue
       found.push({ action, target: this.targets[edge] })
     }
     return found
   }
 
-  #isOptional(state: number, { kind, a, b }: CodedAction): boolean {
+  #isOptionalDelivery(state: number, { kind, a, b }: CodedAction): boolean {
     if (kind !== ActionKind.deliver) return false
     const { model, successors } = this.search
     const { from, to, arrived } = model.envelopes.all[a]
@@ -154,7 +154,7 @@ export class FaultFreeGraph extends StateGraph {
     return model.mailboxes.isOptional(successors.network[to], indexIn(b))
   }
 
-  #isFailure(state: number, { kind, a, b }: CodedAction): boolean {
+  #isActorFailure(state: number, { kind, a, b }: CodedAction): boolean {
     const { model, successors } = this.search
     if (kind !== ActionKind.timer || !model.nodes[a].stepper.logics?.areUsed) return false
     this.search.load(state)

@@ -5,11 +5,11 @@ import type { StateTest } from './fairGraph.js'
 
 /** The paths that violate a liveness property: those that eventually stay in a set of states forever. */
 export interface ViolatingPaths {
-  /** States in which the path stays. */
+  /** The set of states in which a violating path eventually stays. */
   readonly among: StateTest
   /** States through which the path may enter `among` for the last time. Default: any state. */
   readonly entered?: StateTest
-  /** States of which the path visits at least one infinitely often. Default: any state. */
+  /** A violating path visits this set of states infinitely often. Default: all states. */
   readonly visiting?: StateTest
   /**
    * Id of the property's value in a state. If given, a path whose value never settles is also forbidden, even if
@@ -22,11 +22,11 @@ export interface ViolatingPaths {
 export interface ObserverTests {
   /** Whether the monitor is in a state tagged `pending`. */
   readonly isPending: StateTest
-  /** A marker that changes with each wrong answer to a client. Its only other change is a reset to 0. */
+  /** A marker that changes with each wrong answer to a client, and otherwise only when it is reset to 0. */
   readonly mistake: (state: number) => number
 }
 
-/** Do all states have the same value? */
+/** Whether `valueIn` returns the same value for all the states. */
 export const isOneValue = (states: Iterable<number>, valueIn: (state: number) => number): boolean => {
   let first: number | undefined
   for (const state of states) {

@@ -2,8 +2,8 @@ import type { Model } from '../../semantics/index.js'
 import type { Random } from '../random.js'
 
 /**
- * Links on which a run temporarily delivers nothing. It spends no fault budget: messages are only delayed, or are lost
- * where the model allows that.
+ * A set of links on which a run temporarily delivers nothing. A cut spends no fault budget: messages are only delayed,
+ * or are lost where the model allows loss.
  */
 export interface NetworkCut {
   isOff(node: number): boolean

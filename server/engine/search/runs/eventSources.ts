@@ -6,13 +6,13 @@ import type { InFlightMessage } from './world/network.js'
 import type { World } from './world/world.js'
 
 export interface ExternalEventSource {
-  /** The candidate weights, from which each run draws one. */
+  /** The candidate weights of this kind of event. Each run draws one weight from the list. */
   readonly weights: readonly number[]
   readonly isFault?: true
   readonly isRecovery?: true
-  /** The slot of its budget, if it has one. */
+  /** The slot of the environment's state that holds the budget for this kind of event, if there is a budget. */
   readonly budget?: number
-  /** A cheap necessary condition: if it is `false`, {@link take} would fail too. */
+  /** A cheap necessary condition: if this returns `false`, {@link take} would fail too. */
   isPossible(): boolean
   /** Injects a random event of this kind. @param aim the node to target if possible, or -1 */
   take(aim: number): boolean
@@ -23,11 +23,12 @@ export function eventSourcesIn(world: World, random: Random): ExternalEventSourc
   const { nodes, inputs, lies, partitions, connections, environment, queues, protocol } = model
   const everyNode = [...nodes.keys()]
   /** Tries the items in cyclic order, starting at a random one, until one succeeds. */
-  function any<T>(all: readonly T[], take: (item: T) => boolean): boolean {
+  function tryAny<T>(all: readonly T[], take: (item: T) => boolean): boolean {
     const first = all.length > 1 ? random.below(all.length) : 0
     return all.some((_, at) => take(all[(first + at) % all.length]))
   }
-  const atNode = (take: (node: number) => boolean) => (aim: number) => (aim >= 0 && take(aim)) || any(everyNode, take)
+  const atNode = (take: (node: number) => boolean) => (aim: number) =>
+    (aim >= 0 && take(aim)) || tryAny(everyNode, take)
   const fault = (budget: number, take: ExternalEventSource['take']): ExternalEventSource => ({
     weights: weights.fault,
     isFault: true,
@@ -44,7 +45,7 @@ export function eventSourcesIn(world: World, random: Random): ExternalEventSourc
   const ofInputs = [...Map.groupBy(inputs.keys(), (input) => inputs[input].budget)].map(
     ([budget, own]): ExternalEventSource => {
       const receivers = everyNode.filter((node) => nodes[node].role === inputs[own[0]].role)
-      const take = () => any(receivers, (node) => any(own, (input) => world.sendInput(node, input)))
+      const take = () => tryAny(receivers, (node) => tryAny(own, (input) => world.sendInput(node, input)))
       return { weights: weights.usual, budget, isPossible: () => world.hasBudget(budget), take }
     },
   )
@@ -83,10 +84,10 @@ export function eventSourcesIn(world: World, random: Random): ExternalEventSourc
         const all = network.inboxes.flat()
         const lose = (flight: InFlightMessage) => world.lose(flight)
         return (
-          any(
+          tryAny(
             all.filter(({ from }) => from === aim),
             lose,
-          ) || any(all, lose)
+          ) || tryAny(all, lose)
         )
       }),
     ],
@@ -100,7 +101,7 @@ export function eventSourcesIn(world: World, random: Random): ExternalEventSourc
     ],
     [
       environment.breakSlot,
-      fault(environment.breakSlot!, () => any(connections!.pairs, (pair) => world.disconnect(pair))),
+      fault(environment.breakSlot!, () => tryAny(connections!.pairs, (pair) => world.disconnect(pair))),
     ],
     [
       lies.length,
@@ -124,7 +125,7 @@ export function eventSourcesIn(world: World, random: Random): ExternalEventSourc
       {
         weights: weights.fault,
         isPossible: () => network.arrived.length > 0,
-        take: () => any(network.arrived, (flight) => network.mayArriveAgain(flight) && world.deliver(flight)),
+        take: () => tryAny(network.arrived, (flight) => network.mayRedeliver(flight) && world.deliver(flight)),
       },
     ],
     [
@@ -132,7 +133,7 @@ export function eventSourcesIn(world: World, random: Random): ExternalEventSourc
       {
         weights: weights.usual,
         isPossible: () => true,
-        take: () => any(everyNode, (node) => any(world.rejectable(node), (flight) => world.reject(flight))),
+        take: () => tryAny(everyNode, (node) => tryAny(world.rejectable(node), (flight) => world.reject(flight))),
       },
     ],
   ]

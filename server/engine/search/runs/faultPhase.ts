@@ -19,36 +19,36 @@ import type { World } from './world/world.js'
 const fixedRates = {
   /** A node continues sending the messages of a step that a crash could interrupt. */
   sending: 0.9,
-  /** A timer that sent nothing fires again at once, which helps timeouts that a machine counts in ticks. */
+  /** A timer that sent nothing fires again at once. This speeds up timeouts that a machine counts in timer firings. */
   counting: 0.7,
   /** Time advances by a random number of ticks, rather than to the next timer. */
   anyWait: 0.1,
-  /** A resumed fault phase keeps the earlier cut; also, it delays each message that was still in flight. */
+  /** A resumed fault phase keeps the earlier network cut. Also the probability of delaying each message in flight. */
   keeping: 0.5,
 }
 
 const never = Number.POSITIVE_INFINITY
 
 export class FaultPhase {
-  /** The phase's logical clock: the number of machine steps so far. */
-  #now = 0
+  /** The phase's logical clock, which counts machine steps. */
+  #stepsTaken = 0
   #cut = noCut
   #lastNode = -1
   /** The event source, or the name of the timer, that fired last. */
-  #lastKind: ExternalEventSource | string | undefined
+  #lastEventKind: ExternalEventSource | string | undefined
   /** An action to try first in the next step, such as restarting the node that just crashed. */
   #followUp: (() => boolean) | undefined
-  readonly #weights = new Map<ExternalEventSource | string, number>()
+  readonly #weightByEventKind = new Map<ExternalEventSource | string, number>()
   readonly #isSlowType = new Map<string, boolean>()
-  readonly #plan: FaultPlan
+  readonly #faultPlan: FaultPlan
   /** True if the loss budget is reserved for the fault plan. */
-  readonly #savesLosses: boolean
-  /** The node that the latest input or fault targeted, and the step at which it did. */
-  #focus = { node: -1, at: 0 }
+  readonly #reservesLossBudget: boolean
+  /** The node that the latest input or fault targeted, and the step at which that event occurred. */
+  #lastTarget = { node: -1, at: 0 }
   /** The event sources that are not in the fault plan, and so may fire at any step. */
-  readonly #unplanned: readonly ExternalEventSource[]
+  readonly #unplannedSources: readonly ExternalEventSource[]
   readonly #timeWeight: number
-  readonly #pick: ChoicePicker
+  readonly #picker: ChoicePicker
 
   /** @param length the number of steps over which the phase spreads its events */
   constructor(
@@ -59,11 +59,11 @@ export class FaultPhase {
     readonly length: number,
   ) {
     this.#timeWeight = random.oneOf(weights.time)
-    this.#pick = (options) => random.below(options)
+    this.#picker = (options) => random.below(options)
     const isPlanned = ({ budget }: ExternalEventSource) => budget !== undefined && rates.eventTiming !== 'any'
-    this.#unplanned = sources.filter((source) => !isPlanned(source))
-    this.#plan = new FaultPlan(world, random, sources.filter(isPlanned), rates, length)
-    this.#savesLosses = rates.eventTiming !== 'any' && Number.isFinite(world.budgetLeft(slot.loss))
+    this.#unplannedSources = sources.filter((source) => !isPlanned(source))
+    this.#faultPlan = new FaultPlan(world, random, sources.filter(isPlanned), rates, length)
+    this.#reservesLossBudget = rates.eventTiming !== 'any' && Number.isFinite(world.budgetLeft(slot.loss))
     if (rates.cuts === 'often') this.#changeCut()
   }
 
@@ -81,43 +81,43 @@ export class FaultPhase {
     const { world, random } = this
     const last = world.moves.at(-1)
     this.#lastNode = last?.node ?? -1
-    this.#focus = { node: this.#lastNode, at: 0 }
+    this.#lastTarget = { node: this.#lastNode, at: 0 }
     if (random.draw(fixedRates.keeping)) this.#cut = cut
     else this.#changeCut()
     for (const flight of world.network.inboxes.flat())
-      if (flight.origin !== last?.id && random.draw(fixedRates.keeping)) flight.dueAt = this.#later()
+      if (flight.origin !== last?.id && random.draw(fixedRates.keeping)) flight.dueStep = this.#laterStep()
   }
 
   /** Runs up to `steps` machine steps. @returns `false` if the run cannot continue */
   run(steps: number): boolean {
     const { world } = this
     // Waits and losses are not machine steps, and may be all that remains, so limit the iterations too.
-    for (let [end, left] = [this.#now + steps, 4 * steps]; this.#now < end && left > 0; left--) {
+    for (let [end, left] = [this.#stepsTaken + steps, 4 * steps]; this.#stepsTaken < end && left > 0; left--) {
       const { length } = world.moves
-      world.nodes.pick = this.#pick
-      if (world.isOver || !this.#step()) return false
-      if (world.moves.length > length) this.#noteMove()
+      world.nodes.pick = this.#picker
+      if (world.isOver || !this.#takeStep()) return false
+      if (world.moves.length > length) this.#afterMove()
     }
     return !world.isOver
   }
 
   /** Takes a step that is due now: fires a timer, or drops or delivers a message, without delaying any. */
-  takeDue(): boolean {
+  takeDueStep(): boolean {
     const { world } = this
-    return fireDue(world, world.setting.luck.pick) || this.#loseKeptOut() || this.#deliver(true)
+    return fireDue(world, world.setting.luck.pick) || this.#loseUndeliverable() || this.#deliver(true)
   }
 
-  #loseKeptOut(): boolean {
+  #loseUndeliverable(): boolean {
     const { world } = this
     if (!world.mayLoseToFault) return false
     const loses = (flight: InFlightMessage) => isKeptOut(world.lossCauseOf(flight)) && world.lose(flight)
-    // A crash affects a whole inbox alike, so test only its first message: a dead node's backlog may be long.
+    // A crash affects all messages of an inbox alike, so test only the first: a crashed node's backlog may be long.
     return world.network.inboxes.some((inbox) =>
       (world.hasBudget(slot.partition) ? inbox : inbox.slice(0, 1)).some(loses),
     )
   }
 
-  #step(): boolean {
+  #takeStep(): boolean {
     const { random, rates, world } = this
     const followUp = this.#followUp
     this.#followUp = undefined
@@ -126,7 +126,7 @@ export class FaultPhase {
     const isPreempted = random.draw(rates.preemption)
     if (!isPreempted && this.#deliver()) return true
     if (!isPreempted && rates.cuts === 'often' && random.draw(rates.cutAtRest)) this.#changeCut(-1)
-    return this.#takeExternalEvent(true) || this.#deliver() || takeOverdue(world, this.#pick) || this.#forceProgress()
+    return this.#takeExternalEvent(true) || this.#deliver() || takeOverdue(world, this.#picker) || this.#forceProgress()
   }
 
   #forceProgress(): boolean {
@@ -134,7 +134,7 @@ export class FaultPhase {
   }
 
   #takePlanned(isIdle: boolean): boolean {
-    return this.#plan.takeNext(this.#now, isIdle, this.#take)
+    return this.#faultPlan.takeNext(this.#stepsTaken, isIdle, this.#injectEvent)
   }
 
   #continueSending(): boolean {
@@ -149,54 +149,54 @@ export class FaultPhase {
     const due = world.network.ready()
     let count = 0
     for (const flight of due) {
-      if (flight.dueAt < 0 && this.#decideFate(flight)) return true
-      const isHeld = flight.dueAt > this.#now || this.#cut.blocks(flight.from, flight.to)
-      if (isHeld && flight.dueAt === 0 && this.#hitCut(flight)) return true
+      if (flight.dueStep < 0 && this.#decideDelayOrLoss(flight)) return true
+      const isHeld = flight.dueStep > this.#stepsTaken || this.#cut.blocks(flight.from, flight.to)
+      if (isHeld && flight.dueStep === 0 && this.#loseOrHoldAtCut(flight)) return true
       if (!isHeld || isIdle) due[count++] = flight
     }
     due.length = count
     while (due.length > 0) {
-      const [flight] = due.splice(this.#nextOf(due), 1)
-      const mayWait = !isIdle && flight.dueAt <= 1 && random.draw(rates.deferIgnored)
+      const [flight] = due.splice(this.#chooseMessageIndex(due), 1)
+      const mayWait = !isIdle && flight.dueStep <= 1 && random.draw(rates.deferIgnored)
       const how = mayWait ? 'unlessIgnored' : random.draw(rates.duplication) ? 'duplicate' : 'once'
       const isTaken = world.deliver(flight, how)
-      if (how !== 'once') flight.dueAt = this.#later()
+      if (how !== 'once') flight.dueStep = this.#laterStep()
       if (isTaken) return true
     }
     return false
   }
 
   /** Decides whether a new message is on time, delayed or lost. @returns `true` if it was lost */
-  #decideFate(flight: InFlightMessage): boolean {
+  #decideDelayOrLoss(flight: InFlightMessage): boolean {
     const { random, rates } = this
     const isSlow =
       rates.slowTypes > 0 && getOrMake(this.#isSlowType, flight.envelope.type, () => random.draw(rates.slowTypes))
-    flight.dueAt = isSlow ? this.#later(1 / 2) : random.draw(rates.lateness) ? this.#later() : 0
-    if (flight.envelope.type === this.starved) flight.dueAt = never
-    return random.draw(rates.loss) && this.#lose(flight)
+    flight.dueStep = isSlow ? this.#laterStep(1 / 2) : random.draw(rates.lateness) ? this.#laterStep() : 0
+    if (flight.envelope.type === this.starved) flight.dueStep = never
+    return random.draw(rates.loss) && this.#loseOrDelayForever(flight)
   }
 
   /** Decides whether a message blocked by the cut is lost or waits. @returns `true` if it was lost */
-  #hitCut(flight: InFlightMessage): boolean {
-    flight.dueAt = 1
-    return this.random.draw(this.rates.lossAtCut) && this.#lose(flight)
+  #loseOrHoldAtCut(flight: InFlightMessage): boolean {
+    flight.dueStep = 1
+    return this.random.draw(this.rates.lossAtCut) && this.#loseOrDelayForever(flight)
   }
 
-  #lose(flight: InFlightMessage): boolean {
-    const isSaved = this.#savesLosses && !this.world.lossCauseOf(flight)
+  #loseOrDelayForever(flight: InFlightMessage): boolean {
+    const isSaved = this.#reservesLossBudget && !this.world.lossCauseOf(flight)
     if (!isSaved && this.world.lose(flight)) return true
-    // Delaying a message for ever is equivalent to losing it, unless it blocks a FIFO link.
-    if (this.world.model.mailboxes.discipline !== 'fifo') flight.dueAt = never
+    // Delaying a message forever is equivalent to losing it, unless the message blocks a FIFO link.
+    if (this.world.model.mailboxes.discipline !== 'fifo') flight.dueStep = never
     return false
   }
 
   /** Draws the step at which a delayed message arrives. @param delay the maximum, as a share of the phase */
-  #later(delay = this.rates.delay): number {
-    return this.#now + 2 + this.random.below(Math.ceil(delay * Math.max(1, this.length)))
+  #laterStep(delay = this.rates.delay): number {
+    return this.#stepsTaken + 2 + this.random.below(Math.ceil(delay * Math.max(1, this.length)))
   }
 
   /** Picks the index of the message to deliver next, according to the run's delivery order. */
-  #nextOf(due: readonly InFlightMessage[]): number {
+  #chooseMessageIndex(due: readonly InFlightMessage[]): number {
     const { order } = this.rates
     if (order === 'sent') return due.indexOf(minBy(due, ({ sequence }) => sequence)!)
     let best = due.length > 1 ? this.random.below(due.length) : 0
@@ -210,61 +210,61 @@ export class FaultPhase {
   /** Injects a weighted random event other than a delivery. @param withTimers also allow timers and waiting */
   #takeExternalEvent(withTimers: boolean, onlyFaults = false): boolean {
     const { random } = this
-    const sources = this.#unplanned.filter((source) => (source.isFault || !onlyFaults) && source.isPossible())
+    const sources = this.#unplannedSources.filter((source) => (source.isFault || !onlyFaults) && source.isPossible())
     const all = sources.map((source) => this.#weightOf(source, source.weights))
     if (withTimers) all.push(this.rates.timersInOrder || this.world.isTimed ? this.#timeWeight : 2)
     while (all.some((weight) => weight > 0)) {
       const at = random.weighted(all)
       all[at] = 0
-      if (at === sources.length ? this.#timer() : this.#take(sources[at])) return true
+      if (at === sources.length ? this.#fireTimerOrWait() : this.#injectEvent(sources[at])) return true
     }
     return false
   }
 
-  readonly #take = (source: ExternalEventSource): boolean => {
+  readonly #injectEvent = (source: ExternalEventSource): boolean => {
     const { random, rates, world } = this
     this.#loseToFaults()
-    const isFollowUp = this.#focus.node >= 0 && this.#now - this.#focus.at <= world.model.nodes.length
+    const isFollowUp = this.#lastTarget.node >= 0 && this.#stepsTaken - this.#lastTarget.at <= world.model.nodes.length
     const aim =
       isFollowUp && random.draw(rates.targeting)
-        ? this.#focus.node
+        ? this.#lastTarget.node
         : random.draw(rates.targeting / 2)
           ? this.#lastNode
           : -1
     if (!source.take(aim)) return false
-    this.#lastKind = source
+    this.#lastEventKind = source
     const { kind, node, flight } = world.moves.at(-1)!
-    this.#focus = { node: flight?.from ?? node, at: this.#now }
+    this.#lastTarget = { node: flight?.from ?? node, at: this.#stepsTaken }
     // Lose the crashed node's messages now, or they would be delivered before the next external event.
     if (kind === ActionKind.crash) this.#loseToFaults()
     if (kind === ActionKind.crash && random.draw(rates.instantRestart)) this.#followUp = () => world.restart(node)
     return true
   }
 
-  /** Randomly drops the messages that a crash or a partition can lose, which is possible only while it lasts. */
+  /** Randomly drops the messages that a crash or a partition can lose. Such losses need the fault to be in effect. */
   #loseToFaults(): void {
     const { world, random, rates } = this
     if (!world.mayLoseToFault) return
     // Newest first, because a sender's crash loses a suffix of its messages.
     for (const flight of world.network.inboxes.flat().reverse()) {
-      if (flight.dueAt === 1 || !world.lossCauseOf(flight)) continue
-      flight.dueAt = 1
+      if (flight.dueStep === 1 || !world.lossCauseOf(flight)) continue
+      flight.dueStep = 1
       if (!world.isOver && random.draw(rates.lossAtCut)) world.lose(flight)
     }
   }
 
-  #timer(): boolean {
+  #fireTimerOrWait(): boolean {
     const { world, random } = this
     const mayWait = world.hasTicks && random.draw(fixedRates.anyWait)
     if (mayWait && this.#waitAnyTime()) return true
-    const fireInTime = () => fireDue(world, this.#pick, random.below(world.model.nodes.length))
+    const fireInTime = () => fireDue(world, this.#picker, random.below(world.model.nodes.length))
     const timersInOrder = world.isTimed || this.rates.timersInOrder
     if (timersInOrder && !random.draw(0.02)) {
       if (fireInTime()) return true
-      // Without ticks, waiting is not a move, so the timer must fire in the same step.
+      // In a model without ticks, waiting is not recorded as a step, so the timer must fire in the same step.
       if (awaitTimer(world) && (world.hasTicks || fireInTime())) return true
     }
-    return this.#fireAny() || (world.hasTicks && takeOverdue(world, this.#pick)) || this.#waitAnyTime()
+    return this.#fireRandomTimer() || (world.hasTicks && takeOverdue(world, this.#picker)) || this.#waitAnyTime()
   }
 
   #waitAnyTime(): boolean {
@@ -275,8 +275,8 @@ export class FaultPhase {
     return world.wait(world.model.clock!.ways.tick * (1 + random.below(most)))
   }
 
-  /** Fires a random enabled timer, weighted by its name. */
-  #fireAny(): boolean {
+  /** Fires a random enabled timer. Each timer name has its own weight. */
+  #fireRandomTimer(): boolean {
     const { world, random, rates } = this
     const [nodes, places, all]: number[][] = [[], [], []]
     for (let node = 0; node < world.model.nodes.length; node++) {
@@ -300,7 +300,7 @@ export class FaultPhase {
     const { world } = this
     const { name } = world.localOf(node).timers[place]
     if (!world.fire(node, place)) return false
-    this.#lastKind = name
+    this.#lastEventKind = name
     if (world.step!.sent.length === 0 && this.random.draw(fixedRates.counting))
       this.#followUp = () => {
         const again = world.localOf(node).timers.findIndex((timer) => timer.name === name)
@@ -310,16 +310,16 @@ export class FaultPhase {
   }
 
   #weightOf(kind: ExternalEventSource | string, among: readonly number[]): number {
-    const weight = getOrMake(this.#weights, kind, () => this.random.oneOf(among))
-    return kind === this.#lastKind ? weight * this.rates.repetition : weight
+    const weight = getOrMake(this.#weightByEventKind, kind, () => this.random.oneOf(among))
+    return kind === this.#lastEventKind ? weight * this.rates.repetition : weight
   }
 
-  #noteMove(): void {
+  #afterMove(): void {
     const { world, rates, random } = this
     const { step, hasChangedState } = world
     if (!step) return
     const { kind, node } = world.moves.at(-1)!
-    this.#now++
+    this.#stepsTaken++
     this.#lastNode = node
     if (!step.silent && !world.isOver) this.onStep?.(node)
     const isProgress =
@@ -330,7 +330,7 @@ export class FaultPhase {
     if (random.draw(rates.cuts === 'often' ? ofOften : rates.cuts / this.length)) this.#changeCut()
   }
 
-  /** Replaces the network cut with a random one, or heals it. @param target the preferred node to isolate */
+  /** Replaces the network cut with a random cut, or heals the network. @param target the preferred node to isolate */
   #changeCut(target = this.#lastNode): void {
     const { random, rates } = this
     const { model } = this.world
@@ -341,6 +341,7 @@ export class FaultPhase {
       this.#cut = random.draw(rates.singleLink)
         ? cutLink(model, random, node)
         : isolateMinority(model, random, node, this.#cut)
-    if (this.#now > 0 && random.draw(rates.faultAtCut)) this.#followUp = () => this.#takeExternalEvent(false, true)
+    if (this.#stepsTaken > 0 && random.draw(rates.faultAtCut))
+      this.#followUp = () => this.#takeExternalEvent(false, true)
   }
 }

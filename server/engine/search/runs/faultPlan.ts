@@ -1,4 +1,4 @@
-/** Schedules a fault phase's inputs and faults in advance. Drawn step by step, they would spend budgets too early. */
+/** Schedules a fault phase's inputs and faults in advance. Drawing them step by step would spend budgets too early. */
 import type { Random } from '../random.js'
 import type { ExternalEventSource } from './eventSources.js'
 import { type Rates, windows } from './rates.js'
@@ -9,7 +9,7 @@ const budgetUse = { most: 5, whole: 0.7 }
 
 export class FaultPlan {
   /** The planned events, sorted so that the earliest is last. */
-  readonly #events: { readonly source: ExternalEventSource; readonly at: number }[] = []
+  readonly #plannedEvents: { readonly source: ExternalEventSource; readonly at: number }[] = []
 
   /** @param length the length of the fault phase, in machine steps */
   constructor(
@@ -25,21 +25,21 @@ export class FaultPlan {
       const window = random.oneOf<readonly number[]>(source.isFault ? windows.fault : windows.input)
       const most = Math.min(world.budgetLeft(source.budget!), budgetUse.most)
       for (let left = random.draw(budgetUse.whole) ? most : random.below(most + 1); left > 0; left--) {
-        // Shift inputs earlier, so that the faults tend to interrupt the work that they start.
+        // Shift inputs earlier, so that the faults tend to interrupt the work that the inputs start.
         const near = common + span * random.unit() - (source.isFault ? 0 : span / 2)
-        this.#events.push({ source, at: eventTiming === 'together' ? near : drawIn(window) })
+        this.#plannedEvents.push({ source, at: eventTiming === 'together' ? near : drawIn(window) })
       }
     }
-    this.#events.sort((one, other) => other.at - one.at)
+    this.#plannedEvents.sort((one, other) => other.at - one.at)
   }
 
   /**
-   * Injects the earliest event that is due. One that cannot happen yet is postponed.
+   * Injects the earliest event that is due. An event that cannot happen yet is postponed.
    *
    * @param isIdle true if nothing else can happen, so that all events count as due
    */
   takeNext(now: number, isIdle: boolean, take: (source: ExternalEventSource) => boolean): boolean {
-    const events = this.#events
+    const events = this.#plannedEvents
     for (let left = events.length; left > 0 && (isIdle || events.at(-1)!.at <= now); left--) {
       const { source } = events.pop()!
       if (!source.isPossible()) continue

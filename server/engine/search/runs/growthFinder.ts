@@ -10,7 +10,7 @@ import { unlessThrown } from '../../../common/util/errors.js'
 import { ActionKind, isDelivery, Model, type Step } from '../../semantics/index.js'
 import { GrowthDetector, type SizeRecord } from '../growth/growth.js'
 import type { GrowthFindings } from '../growth/growthFindings.js'
-import { mayBeLimited } from '../growth/limits.js'
+import { mayBeCappedByCode } from '../growth/limits.js'
 import { keyOf } from '../growth/numbersByKey.js'
 import { containsNumber, eachEntry } from '../growth/sites.js'
 import { Random } from '../random.js'
@@ -22,12 +22,12 @@ import type { RunObserver } from './world/world.js'
 
 /** How one value grew during one run. */
 interface ValueTrend {
-  /** The value's latest record, that is, its highest so far. */
+  /** The value's latest record, that is, its largest size so far in the run. */
   rise: SizeRecord
   readonly first: number
-  /** For each record, the length of the run in moves when it was set. */
+  /** For each new maximum of the value, the length of the run at that point, in moves. */
   readonly recordMoves: number[]
-  /** True if every record was merely copied from elsewhere, such as a message. */
+  /** True if every new maximum was merely copied from elsewhere, such as a message. */
   isCopy: boolean
 }
 
@@ -39,32 +39,32 @@ interface FaultSettings {
 interface BestRun {
   trend: ValueTrend
   script: RunScript
-  /** The fault settings under which the value set its latest records. */
+  /** The fault settings under which the value reached its latest maxima. */
   faults: FaultSettings
-  /** The number of continuations that set no new record; `wasted` is their total steps. */
+  /** The number of continuations of this run that reached no new maximum, and their total steps. */
   failures: number
   wastedSteps: number
-  /** The longest streak of failures that still ended in a new record. */
+  /** The longest streak of failed continuations that was still followed by a new maximum. */
   worstStreak: number
   /** The total steps spent on this value. The value with the fewest is explored next. */
   spentSteps: number
   /** True if the value was still rising when its run hit the length limit. */
   roseUntilLimit: boolean
-  /** True if the value has set enough records to count as rising. */
+  /** True if the value has reached enough new maxima to count as rising. */
   readonly hasRisen: boolean
 }
 
 /** Lengths of the probe's runs and of their batches, in machine steps. */
 const runLengths = { fresh: 200, batch: 60, backlogProbe: 150, listed: 2000, most: 150_000 }
 
-/** Runs from an initial state: the `first` ones, one per starved type (up to `types`), and every nth until `enough`. */
+/** Runs from scratch: `first` runs, one per withheld message type (up to `types`), then 1 in `every` until `enough`. */
 const freshRuns = { first: 4, types: 12, every: 4, enough: 20 }
 
-/** A value is explored further after `toClimb` records, and counts as rising after `toRise` plus one per node. */
+/** A value is explored further after `toClimb` new maxima, and counts as rising after `toRise` plus one per node. */
 const minRecords = { toClimb: 3, toRise: 6 }
 
-/** Until some value rises, a value that only copies others gets this share of the steps that an original gets. */
-const followerShare = 1 / 8
+/** Until some value rises, a value that only copies other values gets this share of the usual steps. */
+const copiedValueStepShare = 1 / 8
 
 /**
  * A value counts as capped after `failures` failed continuations, and `streaks` times its worst streak. A counter that
@@ -72,7 +72,7 @@ const followerShare = 1 / 8
  */
 const capCriteria = { failures: 16, ofCounter: 128, streaks: 4, fewer: 5, steps: 20_000 }
 
-/** After this many failures, a value is retried from the start, with one message type starved. */
+/** After this many runs without a new maximum, a value is retried from the start with one message type withheld. */
 const failuresToStarve = 4
 
 /** Rates that provoke races, since duelling proposers outbid each other only while their messages cross. */
@@ -88,63 +88,62 @@ const raceRates = {
 } as const
 
 /** Number of initial states to sample, if there are too many to enumerate. */
-const drawnStarts = 100
+const sampledInitialStateCount = 100
 
 export class GrowthFinder implements RunObserver {
   readonly model: Model
   /** The inbox that keeps filling up, if {@link findBacklog} has found one. */
   backlog: Growing | undefined
-  readonly #runs: RunGenerator
+  readonly #runGenerator: RunGenerator
   readonly #random = new Random(1, 'survey')
   readonly #bestRuns = new Map<string, BestRun>()
   readonly #exploration = this.#explore()
   #trends = new Map<string, ValueTrend>()
-  #growth!: GrowthDetector
-  /** The message whose delivery is being measured. */
-  #message: object | undefined
-  #freshRuns = 0
+  #growthDetector!: GrowthDetector
+  #deliveredMessage: object | undefined
+  #freshRunCount = 0
   #faultSettings: FaultSettings = {}
-  /** The message types seen so far. The first `#starvedTypes` of them have each been starved in one run. */
-  readonly #types = new Set<string>()
-  #starvedTypes = 0
-  /** For each value, the fault settings that raised it most often, among those that starve a message type. */
-  readonly #starving = new Map<string, { readonly faults: FaultSettings; readonly records: number }>()
+  /** The message types seen so far. The first `#starvedTypeCount` types have each been withheld in one run. */
+  readonly #messageTypes = new Set<string>()
+  #starvedTypeCount = 0
+  /** For each value, the fault settings that raised the value most often while withholding a message type. */
+  readonly #bestStarvingSettings = new Map<string, { readonly faults: FaultSettings; readonly records: number }>()
 
   constructor(protocol: Protocol) {
     this.model = new Model({ ...protocol, properties: {} })
-    this.model.starts.sampling = { count: drawnStarts, random: this.#random }
-    this.#runs = new RunGenerator(this.model, this.#random)
-    this.#runs.world.observer = this
+    this.model.starts.sampling = { count: sampledInitialStateCount, random: this.#random }
+    this.#runGenerator = new RunGenerator(this.model, this.#random)
+    this.#runGenerator.world.observer = this
     // These runs pursue ever larger values, so their steps rarely recur and caching would not pay.
-    this.#runs.world.nodes.usesCache = false
+    this.#runGenerator.world.nodes.usesCache = false
   }
 
   /** Work so far, in the units of `workOf`. Measuring the values adds half the cost of each step. */
   get work(): number {
-    return 1.5 * stepWork * this.#runs.world.work
+    return 1.5 * stepWork * this.#runGenerator.world.work
   }
 
-  /** True once every value has either hit a ceiling or kept rising for a run of maximum length. */
+  /** True once every value has either stopped at a maximum, or kept rising for a run of maximum length. */
   get isDone(): boolean {
-    return this.#freshRuns >= freshRuns.enough && this.#open.length === 0
+    return this.#freshRunCount >= freshRuns.enough && this.#unresolvedBestRuns.length === 0
   }
 
   get rises(): GrowthFindings {
     const { protocol } = this.model
-    // With `growing`, a search may end although numbers rise.
-    const risen = protocol.growing ? [] : this.#risen
+    // With the `growing` option, a search can terminate although counters rise, so no value is reported.
+    const risen = protocol.growing ? [] : this.#risenBestRuns
     const rising = risen.filter((best) => !isCapped(best)).map(({ trend }) => trend)
     const ofNodes = rising.filter(({ rise }) => !rise.isInMessage)
-    const growing = ofNodes.map(({ rise }) => this.#growth.shown(rise))
+    const growing = ofNodes.map(({ rise }) => this.#growthDetector.shown(rise))
     const counted = rising.filter(({ rise }) => rise.unit === 'value' || rise.unit === 'entries')
     const isBounded = protocol.within !== undefined || Object.keys(protocol.timers ?? {}).length > 0
-    const isFree = ({ rise }: ValueTrend) => !isBounded && !rise.isInMessage && !mayBeLimited(protocol, rise)
+    const isFree = ({ rise }: ValueTrend) => !isBounded && !rise.isInMessage && !mayBeCappedByCode(protocol, rise)
     return {
       values: counted.length === 0 ? 'bounded' : counted.some(isFree) ? 'endless' : 'rising',
-      isClimbing: counted.length === 0 && !protocol.growing && this.#open.some(isPromising),
+      isClimbing: counted.length === 0 && !protocol.growing && this.#unresolvedBestRuns.some(mayBeSlowCounter),
       growing,
       copies: ofNodes.flatMap(({ rise, isCopy }) => (isCopy && rise.unit === 'value' ? rise.of : [])),
-      capped: risen.filter(isCapped).flatMap(({ trend }) => (isFollower(trend) ? [] : trend.rise.of)),
+      capped: risen.filter(isCapped).flatMap(({ trend }) => (isCopiedValue(trend) ? [] : trend.rise.of)),
       records: counted[0]?.recordMoves.length ?? 0,
       counters: this.#countersAmong(rising),
     }
@@ -157,7 +156,7 @@ export class GrowthFinder implements RunObserver {
 
   /** Fires timers far more often than it delivers messages, and records the fullest inbox if a backlog builds up. */
   *findBacklog(): Generator<void, void> {
-    const { world } = this.#runs
+    const { world } = this.#runGenerator
     const backlogRates = {
       preemption: 0.8,
       spontaneousEvents: 0,
@@ -171,7 +170,7 @@ export class GrowthFinder implements RunObserver {
       const counts: { readonly inFlight: number; readonly sender: string | undefined }[] = []
       yield* this.#unlessThrown(function* (runs) {
         world.begin(runs.drawSetting())
-        const faults = runs.faultPhaseOf(
+        const faults = runs.createFaultPhase(
           runLengths.backlogProbe,
           { ...backlogRates, timersInOrder: tries % 2 === 0 },
           false,
@@ -201,17 +200,17 @@ export class GrowthFinder implements RunObserver {
    */
   tables(): Model {
     const [model, random] = [new Model(this.model.protocol), new Random(1, 'survey')]
-    model.starts.sampling = { count: drawnStarts, random }
+    model.starts.sampling = { count: sampledInitialStateCount, random }
     const runs = new RunGenerator(model, random)
     runs.world.nodes.mayOwn = false
-    const scripts = this.#risen.map(({ script, trend: { recordMoves } }) => {
+    const scripts = this.#risenBestRuns.map(({ script, trend: { recordMoves } }) => {
       return { ...script, moves: script.moves.slice(0, Math.min(runLengths.listed, recordMoves[minRecords.toRise])) }
     })
     unlessThrown(() => {
       for (const script of scripts) runToEnd(runs.replay(script))
       for (let count = 0; count < freshRuns.first; count++) {
         runs.world.begin(runs.drawSetting())
-        runs.faultPhaseOf(runLengths.batch).run(runLengths.batch)
+        runs.createFaultPhase(runLengths.batch).run(runLengths.batch)
       }
     }, ProtocolError)
     return model
@@ -219,52 +218,52 @@ export class GrowthFinder implements RunObserver {
 
   begin(): void {
     this.#trends = new Map()
-    this.#message = undefined
-    this.#growth = new GrowthDetector(this.model, (rise) => this.#noteRecord(rise))
-    for (const node of this.model.nodes.keys()) this.#measure(node)
+    this.#deliveredMessage = undefined
+    this.#growthDetector = new GrowthDetector(this.model, (rise) => this.#noteRecord(rise))
+    for (const node of this.model.nodes.keys()) this.#measureNode(node)
   }
 
   after({ kind, node, flight }: RunMove, step: Step | undefined): void {
-    if (flight) this.#types.add(flight.envelope.type)
+    if (flight) this.#messageTypes.add(flight.envelope.type)
     if (!step || step.silent || kind === ActionKind.byzantine) return
-    this.#message = undefined
-    if (isDelivery(kind)) this.#growth.measureMessage(flight!.envelope.sent)
-    this.#message = isDelivery(kind) ? flight!.envelope.sent : undefined
-    this.#measure(node)
+    this.#deliveredMessage = undefined
+    if (isDelivery(kind)) this.#growthDetector.measureMessage(flight!.envelope.sent)
+    this.#deliveredMessage = isDelivery(kind) ? flight!.envelope.sent : undefined
+    this.#measureNode(node)
   }
 
-  get #all(): BestRun[] {
+  get #bestRunsByRecordCount(): BestRun[] {
     return [...this.#bestRuns.values()].sort(
       (one, other) => other.trend.recordMoves.length - one.trend.recordMoves.length,
     )
   }
 
-  get #risen(): BestRun[] {
-    return this.#all.filter(({ hasRisen }) => hasRisen)
+  get #risenBestRuns(): BestRun[] {
+    return this.#bestRunsByRecordCount.filter(({ hasRisen }) => hasRisen)
   }
 
-  /** The best run of the undecided value that has received the fewest steps so far. */
-  get #leastExplored(): BestRun | undefined {
-    const isFocused = this.#risen.length === 0
+  /** Among the values that may still rise, the best run of the value that has received the fewest steps. */
+  get #leastExploredBestRun(): BestRun | undefined {
+    const isFocused = this.#risenBestRuns.length === 0
     const costOf = ({ spentSteps, trend }: BestRun) =>
-      isFocused && isFollower(trend) ? spentSteps / followerShare : spentSteps
-    const open = this.#open
+      isFocused && isCopiedValue(trend) ? spentSteps / copiedValueStepShare : spentSteps
+    const open = this.#unresolvedBestRuns
     return open.reduce((least, each) => (costOf(each) < costOf(least) ? each : least), open[0])
   }
 
-  get #open(): BestRun[] {
+  get #unresolvedBestRuns(): BestRun[] {
     const isOpen = (best: BestRun) =>
       best.trend.recordMoves.length >= minRecords.toClimb && !best.roseUntilLimit && !isCapped(best)
     return [...this.#bestRuns.values()].filter(isOpen)
   }
 
-  #measure(node: number): void {
-    const { world } = this.#runs
-    this.#growth.measureLocal(world.localOf(node), world.alarms.times[node])
+  #measureNode(node: number): void {
+    const { world } = this.#runGenerator
+    this.#growthDetector.measureLocal(world.localOf(node), world.alarms.times[node])
   }
 
   #noteRecord(rise: SizeRecord): void {
-    const moves = this.#runs.world.moves.length
+    const moves = this.#runGenerator.world.moves.length
     const trend = getOrMake(this.#trends, rise.key, () => ({
       rise,
       first: rise.largest,
@@ -276,11 +275,13 @@ export class GrowthFinder implements RunObserver {
     // A number in a list entry usually just copies a counter, as the term of a log entry does.
     if (moves > 0 && trend.isCopy)
       trend.isCopy =
-        rise.site.path.includes(eachEntry) || containsNumber(this.#message, rise.largest) || this.#isOfCopy(rise)
+        rise.site.path.includes(eachEntry) ||
+        containsNumber(this.#deliveredMessage, rise.largest) ||
+        this.#matchesCopiedField(rise)
   }
 
-  /** Does another field of the same role, itself a copy, already hold this value? */
-  #isOfCopy({ key, site, largest, isInMessage }: SizeRecord): boolean {
+  /** Whether another field of the same role already holds this number, and is itself a copy. */
+  #matchesCopiedField({ key, site, largest, isInMessage }: SizeRecord): boolean {
     const hasSame = ({ rise, isCopy, recordMoves }: ValueTrend) =>
       isCopy &&
       recordMoves.at(-1)! > 0 &&
@@ -291,12 +292,12 @@ export class GrowthFinder implements RunObserver {
     return !isInMessage && [...this.#trends.values()].some(hasSame)
   }
 
-  /** The keys of the fastest-rising counter, and of the counters that rise along with it, if perhaps less often. */
+  /** The keys of the fastest-rising counter, and of the other counters that rise, or set half as many records. */
   #countersAmong(rising: readonly ValueTrend[]): GrowthFindings['counters'] {
     const keysOf = ({ rise }: ValueTrend) => (rise.unit === 'value' ? keyOf(this.model, rise.site.path) : [])
     const highest = rising.find((trend) => keysOf(trend).length > 0)
     if (!highest) return undefined
-    const trends = this.#all.map(({ trend }) => trend)
+    const trends = this.#bestRunsByRecordCount.map(({ trend }) => trend)
     const counting = trends.filter(
       (trend) => rising.includes(trend) || 2 * trend.recordMoves.length >= highest.recordMoves.length,
     )
@@ -309,13 +310,13 @@ export class GrowthFinder implements RunObserver {
 
   *#explore(): Generator<void, void> {
     for (let count = 0; ; count++, yield) {
-      const isDue = count % freshRuns.every === 0 && this.#freshRuns < freshRuns.enough
-      const isFresh = count < freshRuns.first || isDue || this.#nextStarved !== undefined
-      const best = isFresh ? undefined : this.#leastExplored
-      const { work } = this.#runs.world
+      const isDue = count % freshRuns.every === 0 && this.#freshRunCount < freshRuns.enough
+      const isFresh = count < freshRuns.first || isDue || this.#nextTypeToStarve !== undefined
+      const best = isFresh ? undefined : this.#leastExploredBestRun
+      const { work } = this.#runGenerator.world
       yield* this.#unlessThrown(() => this.#continueFrom(best))
-      const steps = this.#runs.world.work - work
-      if (!best) this.#freshRuns++
+      const steps = this.#runGenerator.world.work - work
+      if (!best) this.#freshRunCount++
       else
         Object.assign(best, {
           failures: best.failures + 1,
@@ -326,14 +327,14 @@ export class GrowthFinder implements RunObserver {
     }
   }
 
-  /** Branches off a best run until its records double. After failures it backs up, in case of a dead end. */
+  /** Extends a best run until it has twice as many maxima. After failures, it branches earlier to avoid a dead end. */
   *#continueFrom(best: BestRun | undefined): Generator<void, void> {
-    const [runs, random] = [this.#runs, this.#random]
+    const [runs, random] = [this.#runGenerator, this.#random]
     const { world } = runs
     if (!best) {
       world.begin(runs.drawSetting())
-      const starved = this.#nextStarved
-      if (starved !== undefined) this.#starvedTypes++
+      const starved = this.#nextTypeToStarve
+      if (starved !== undefined) this.#starvedTypeCount++
       this.#faultPhaseOf(runLengths.fresh, { starved }).run(runLengths.fresh)
       return
     }
@@ -341,7 +342,7 @@ export class GrowthFinder implements RunObserver {
     let record = trend.recordMoves.length - 1
     if (best.failures > 0) record -= random.below(Math.min(record + 1, 2 ** Math.ceil(best.failures / 3)))
     // A run that drains a backlog is a dead end long before its last record, so start again and starve the replies.
-    const starving = best.failures === failuresToStarve ? this.#starving.get(trend.rise.key) : undefined
+    const starving = best.failures === failuresToStarve ? this.#bestStarvingSettings.get(trend.rise.key) : undefined
     yield* runs.replay({ ...script, moves: script.moves.slice(0, starving ? 0 : trend.recordMoves[record]) })
     const batch = Math.max(runLengths.batch, Math.ceil((3 * trend.recordMoves.at(-1)!) / trend.recordMoves.length))
     const other = { starved: best.faults.starved, ...(best.failures % 4 === 3 && { rates: raceRates }) }
@@ -354,27 +355,27 @@ export class GrowthFinder implements RunObserver {
   }
 
   #faultPhaseOf(length: number, { rates, starved }: FaultSettings): FaultPhase {
-    const faults = this.#runs.faultPhaseOf(length, rates)
+    const faults = this.#runGenerator.createFaultPhase(length, rates)
     faults.starved = starved
     this.#faultSettings = { rates: faults.rates, starved }
     return faults
   }
 
-  /** The next message type to starve. Clients stop once a reply arrives, so withholding one provokes retries. */
-  get #nextStarved(): string | undefined {
-    return this.#freshRuns < freshRuns.first
+  /** The next message type to withhold. Clients stop once a reply arrives, so withholding replies provokes retries. */
+  get #nextTypeToStarve(): string | undefined {
+    return this.#freshRunCount < freshRuns.first
       ? undefined
-      : [...this.#types].slice(0, freshRuns.types)[this.#starvedTypes]
+      : [...this.#messageTypes].slice(0, freshRuns.types)[this.#starvedTypeCount]
   }
 
   #keepBestRuns(continued: BestRun | undefined, steps: number): void {
-    const { setting, moves, isOvergrown } = this.#runs.world
+    const { setting, moves, isOvergrown } = this.#runGenerator.world
     const isLongest = isOvergrown || moves.length > runLengths.most
     for (const [key, trend] of this.#trends) {
       const best = this.#bestRuns.get(key)
       const { length } = trend.recordMoves
-      if (this.#faultSettings.starved && length > (this.#starving.get(key)?.records ?? minRecords.toRise))
-        this.#starving.set(key, { faults: this.#faultSettings, records: length })
+      if (this.#faultSettings.starved && length > (this.#bestStarvingSettings.get(key)?.records ?? minRecords.toRise))
+        this.#bestStarvingSettings.set(key, { faults: this.#faultSettings, records: length })
       const isTop = isLongest && 3 * trend.recordMoves.at(-1)! > 2 * moves.length
       if (best && trend.recordMoves.length <= best.trend.recordMoves.length) {
         best.roseUntilLimit ||= isTop
@@ -397,27 +398,27 @@ export class GrowthFinder implements RunObserver {
     }
   }
 
-  /** Runs work and ignores errors in user code, because the probe may reach states that the check never needs. */
+  /** Calls `run` and ignores errors in user code, because the probe may reach states that the check never needs. */
   *#unlessThrown(run: (runs: RunGenerator) => Generator<void, void>): Generator<void, void> {
     try {
-      yield* run(this.#runs)
+      yield* run(this.#runGenerator)
     } catch (error) {
-      if (!(error instanceof ProtocolError) || !this.#runs.world.setting) throw error
+      if (!(error instanceof ProtocolError) || !this.#runGenerator.world.setting) throw error
     }
   }
 }
 
-const isFollower = ({ isCopy, rise }: ValueTrend): boolean => isCopy || rise.isInMessage
+const isCopiedValue = ({ isCopy, rise }: ValueTrend): boolean => isCopy || rise.isInMessage
 
-const isPromising = ({ trend, hasRisen }: BestRun): boolean =>
-  !hasRisen && !isFollower(trend) && trend.rise.unit === 'value' && trend.recordMoves.length > minRecords.toClimb
+const mayBeSlowCounter = ({ trend, hasRisen }: BestRun): boolean =>
+  !hasRisen && !isCopiedValue(trend) && trend.rise.unit === 'value' && trend.recordMoves.length > minRecords.toClimb
 
 function isCapped(best: BestRun): boolean {
   const { roseUntilLimit, failures, wastedSteps, worstStreak } = best
   const least =
     wastedSteps >= capCriteria.steps
       ? capCriteria.fewer
-      : isPromising(best)
+      : mayBeSlowCounter(best)
         ? capCriteria.ofCounter
         : capCriteria.failures
   return !roseUntilLimit && failures >= Math.max(least, capCriteria.streaks * worstStreak)

@@ -7,17 +7,17 @@ import type { World } from './world/world.js'
 
 /** The maximum number of context fields that are compared, and of items per list. */
 const comparisonLimits = { fields: 24, items: 16 }
-/** Up to this many distinct strings of a field are distinguished as modes, such as `leader`, rather than as data. */
+/** Up to this many distinct strings of a field count as modes, such as `leader`. Further strings count as data. */
 const maxModes = 8
 
 /** Bit flags for the result of comparing two values. */
 const [less, more, different] = [1, 2, 4]
 
-/** A snapshot of a value, since its node may mutate it in place. A list is summarised by its items' hashes. */
+/** A snapshot of a value, which its node may later mutate in place. A list is summarised by its items' hashes. */
 type ValueSummary = number | string | boolean | undefined | readonly number[]
 
 interface StepFeature<Place> {
-  /** How often the feature was seen, plus a penalty for each run resumed from it. */
+  /** How often the feature was seen, plus a penalty for each run that resumed from the feature. */
   count: number
   depth: number
   place: Place
@@ -37,9 +37,9 @@ export class RareSteps<Place> {
   #paths: readonly (readonly string[])[] | undefined
   /** The latest summary of each field, indexed by node and then by field. */
   #summaries: ValueSummary[][] = []
-  readonly #modes: ValueSummary[][] = []
-  readonly #states = new Map<number, string>()
-  readonly #hashes = new Map<string, number>()
+  readonly #modesByField: ValueSummary[][] = []
+  readonly #stateValueTexts = new Map<number, string>()
+  readonly #stringIds = new Map<string, number>()
 
   constructor(readonly world: World) {}
 
@@ -65,7 +65,7 @@ export class RareSteps<Place> {
     let place: Place | undefined
     this.#summaries[node] = after
     for (let changed = 0; changed < after.length; changed++) {
-      const change = relation(after[changed], before[changed])
+      const change = compareSummaries(after[changed], before[changed])
       if (change === 0) continue
       comparisons ??= after.map((_, field) => this.#comparisonWithPeers(node, field))
       for (let field = 0; field < after.length; field++) {
@@ -93,17 +93,17 @@ export class RareSteps<Place> {
     return undefined
   }
 
-  /** Encodes, as bits, how a node's field compares with that of the other nodes, and which mode it holds. */
+  /** Encodes as bits how a node's field compares with the same field of other nodes, and the field's mode. */
   #comparisonWithPeers(node: number, field: number): number {
     const summaries = this.#summaries
     const value = summaries[node][field]
     let bits = 0
     for (let other = 0; other < summaries.length; other++)
-      if (other !== node) bits |= 1 << relation(value, summaries[other][field])
+      if (other !== node) bits |= 1 << compareSummaries(value, summaries[other][field])
     const isMode =
       typeof value === 'boolean' || (typeof value === 'string' && !this.world.model.envelopes.ids.includes(value))
     if (!isMode) return bits
-    const modes = (this.#modes[field] ??= [])
+    const modes = (this.#modesByField[field] ??= [])
     if (!modes.includes(value) && modes.length < maxModes) modes.push(value)
     return bits | ((modes.indexOf(value) + 1) << 8)
   }
@@ -111,7 +111,7 @@ export class RareSteps<Place> {
   #summariesOf(node: number): ValueSummary[] {
     const { context, shape, chart } = this.world.localOf(node)
     const summaries: ValueSummary[] = [
-      getOrMake(this.#states, shape.timeless, () => JSON.stringify(chart?.value ?? null)),
+      getOrMake(this.#stateValueTexts, shape.timeless, () => JSON.stringify(chart?.value ?? null)),
     ]
     for (const path of this.#paths!) summaries.push(this.#summaryOf(valueAt(context, path)))
     return summaries
@@ -130,7 +130,7 @@ export class RareSteps<Place> {
   /** @param levels how many levels of nested objects to include */
   #hashOf(value: unknown, levels: number): number {
     if (typeof value === 'number' || typeof value === 'boolean') return Number(value) | 0
-    if (typeof value === 'string') return getOrMake(this.#hashes, value, () => this.#hashes.size + 1)
+    if (typeof value === 'string') return getOrMake(this.#stringIds, value, () => this.#stringIds.size + 1)
     let hash = 0
     if (levels > 0 && isRecord(value))
       for (const key in value) hash = mixPair(hash, this.#hashOf(value[key], levels - 1))
@@ -156,14 +156,14 @@ function valueAt(context: object, path: readonly string[]): unknown {
   return isRecord(value) ? value[path[1]] : undefined
 }
 
-const order = (one: number, other: number): number => (one < other ? less : one > other ? more : 0)
+const compareNumbers = (one: number, other: number): number => (one < other ? less : one > other ? more : 0)
 
-/** Compares two summaries. A list that merely extends the other is `more`, but not `different`. */
-function relation(one: ValueSummary, other: ValueSummary): number {
+/** Compares two summaries. A list that merely extends the other list is `more`, but not `different`. */
+function compareSummaries(one: ValueSummary, other: ValueSummary): number {
   if (one === other) return 0
-  if (typeof one === 'number' && typeof other === 'number') return order(one, other)
+  if (typeof one === 'number' && typeof other === 'number') return compareNumbers(one, other)
   if (typeof one !== 'object' || typeof other !== 'object') return different
   let diverges = false
   for (let at = 0; at < one.length && at < other.length; at++) diverges ||= one[at] !== other[at]
-  return order(one.length, other.length) | (diverges ? different : 0)
+  return compareNumbers(one.length, other.length) | (diverges ? different : 0)
 }

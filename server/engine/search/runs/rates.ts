@@ -4,7 +4,7 @@
  */
 import type { Random } from '../random.js'
 
-/** The values from which a run draws each rate. Most are probabilities. */
+/** For each rate, the values from which a run draws. Most rates are probabilities. */
 export const rateChoices = {
   /** Whether timers fire in the order of their deadlines. Otherwise they fire at random, weighted by name. */
   timersInOrder: [true, false],
@@ -23,11 +23,11 @@ export const rateChoices = {
   /** The share of message types whose messages are all delayed, by up to half of the run. */
   slowTypes: [0, 0.15],
   duplication: [0, 0.05, 0.3],
-  /** Probability of postponing a message that its receiver would ignore now, since it may do harm later. */
+  /** Probability of postponing a message that its receiver would ignore now, since the message may do harm later. */
   deferIgnored: [0, 0.5, 0.9],
   /** Expected number of changes of the network cut per run. With `often`, the next three rates decide instead. */
   cuts: [0, 2, 5, 'often', 'often', 'often'],
-  /** Probability of changing the cut right after progress, such as an election or a commit, to leave it half done. */
+  /** Probability of changing the network cut right after progress, such as an election, to interrupt that progress. */
   cutAfterProgress: [0.05, 0.15, 0.3, 0.6, 0.7],
   cutAfterStep: [0, 0.03],
   cutAtRest: [0.15, 0.5],
@@ -35,7 +35,7 @@ export const rateChoices = {
   faultAtCut: [0, 0.15, 0.5],
   /** Probability that a crashed node restarts immediately. */
   instantRestart: [0, 0, 0.7, 1],
-  /** Probability that a cut or a crash targets the node that has just acted. */
+  /** Probability that a network cut or a crash targets the node that has just acted. */
   targeting: [0.5, 0.9, 1],
   /** Probability that an untargeted change of the cut heals the network instead. */
   healing: [0, 0.3, 0.3, 0.8],
@@ -52,7 +52,7 @@ export const rateChoices = {
 /** Candidate weights for events other than deliveries. Each run draws one per kind of event. */
 export const weights = {
   usual: [0.1, 0.3, 1, 1, 3],
-  /** Includes tiny weights, because a timer that hardly ever fires cannot repair what other events break. */
+  /** Includes tiny weights, because a timer that hardly ever fires cannot repair the damage of other events. */
   timer: [0.001, 0.01, 0.1, 0.3, 1, 1, 3],
   fault: [0.01, 0.03, 0.1, 0.3, 1],
   recovery: [0.1, 1, 10],
@@ -62,7 +62,7 @@ export const weights = {
   stabilisation: [0, 0, 0, 0.03, 0.3],
 } as const
 
-/** Intervals, as shares of a run. The fault plan draws one for each kind of input and of fault. */
+/** Intervals of a run, as fractions of its length. The fault plan draws an interval per kind of input or fault. */
 export const windows = {
   input: [
     [0, 0.1],
@@ -82,7 +82,7 @@ export const windows = {
 export type Rates = { readonly [Name in keyof typeof rateChoices]: Widened<(typeof rateChoices)[Name][number]> }
 type Widened<Value> = Value extends number ? number : Value extends 'oldest' ? Value | 'sent' : Value
 
-/** Every message arrives once, in the order in which it was sent. */
+/** Rates under which every message arrives once, in the order in which it was sent. */
 export const faultFree = {
   order: 'sent',
   eventTiming: 'any',

@@ -10,7 +10,7 @@ import { awaitTimer } from './world/time.js'
 export interface MissedGoal {
   /** The goal's index in `RunWatcher.goals`. */
   readonly goal: number
-  /** The length of the run's prefix, in moves. After it, the run is fault-free and the goal is pending. */
+  /** The length of the run's prefix, in moves. After the prefix, the run is fault-free and the goal is pending. */
   readonly stem: number
 }
 
@@ -24,7 +24,7 @@ export interface MinRecovery {
 }
 
 /** A period in which a goal is pending. If the goal must stay true, the period ends once it has held for a while. */
-interface PendingSpell {
+interface PendingPeriod {
   readonly stem: number
   readonly waits: number
   readonly now: number
@@ -52,11 +52,11 @@ export class RecoveryPhase {
     const { world, goals, pendingSince } = this.watch
     const { alarms } = world
     const [first, start] = [world.moves.length, alarms.now]
-    const spells: (PendingSpell | undefined)[] = goals.map(() => undefined)
+    const spells: (PendingPeriod | undefined)[] = goals.map(() => undefined)
     let longest = 0
     world.nodes.pick = world.setting.luck.pick
     for (let [waits, isAtRest] = [0, false]; waits < waitLimits.most; waits++) {
-      this.#settle()
+      this.#takeDueSteps()
       if (world.isEnded) return undefined
       longest = Math.max(longest, alarms.longest)
       for (let goal = 0; goal < goals.length; goal++) {
@@ -83,10 +83,10 @@ export class RecoveryPhase {
       if (isAtRest || world.isOvergrown || (!isWatched && (isLong || world.moves.length >= maxMoves))) return undefined
       const { length } = world.moves
       this.watch.afterWaiting()
-      const hasWaited = this.#wait()
+      const hasWaited = this.#waitForNextTimer()
       this.#takeFairActions(spells.findIndex(Boolean))
       isAtRest = !hasWaited && world.moves.length === length && world.network.ready().length === 0
-      // A due timer that cannot fire has no budget left, or would leave the bound. The run is truncated, not stuck.
+      // A due timer that cannot fire has no budget left, or would violate a bound. The run is truncated, not stuck.
       if (isAtRest && alarms.all.some((all, node) => all.some(({ due }) => due <= alarms.times[node]))) return undefined
       if (waits % 8 === 7) yield
     }
@@ -94,7 +94,7 @@ export class RecoveryPhase {
   }
 
   /** Advances time until the next timer is due. */
-  #wait(): boolean {
+  #waitForNextTimer(): boolean {
     const { world } = this.watch
     const { alarms } = world
     if (!Number.isFinite(alarms.soonest)) return false
@@ -104,17 +104,17 @@ export class RecoveryPhase {
     return hasWaited
   }
 
-  #settle(): void {
+  #takeDueSteps(): void {
     const { world } = this.watch
     let left = maxBurst(world.model)
-    while (left-- > 0 && !world.isOver && this.scheduler.takeDue());
+    while (left-- > 0 && !world.isOver && this.scheduler.takeDueStep());
   }
 
-  /** Takes the actions that fairness requires. @param goal the one whose fairness applies; -1 for the first */
+  /** Takes the actions that fairness requires. @param goal index of the goal whose fairness applies; -1 means 0 */
   #takeFairActions(goal: number): void {
     const { world } = this.watch
     for (const { kind, a, b } of this.#fairActions[Math.max(0, goal)] ?? []) {
-      this.#settle()
+      this.#takeDueSteps()
       if (world.isOver) return
       if (kind === ActionKind.stabilise) world.stabilise()
       else if (kind === ActionKind.heal) world.partition(0)

@@ -18,12 +18,12 @@ export function repeatMove(world: World, move: RunMove, maxMoves: number): boole
   world.repeatedId = move.id
   world.nodes.pick = repeatChoices(move.choices ?? [])
   const isTaken =
-    !world.isOver && (move.timer === undefined ? take(world, move) : place >= 0 && world.fire(move.node, place))
+    !world.isOver && (move.timer === undefined ? takeMove(world, move) : place >= 0 && world.fire(move.node, place))
   world.repeatedId = undefined
   return isTaken
 }
 
-function take(world: World, move: RunMove): boolean {
+function takeMove(world: World, move: RunMove): boolean {
   const { kind, node, operand } = move
   switch (kind) {
     case ActionKind.input:
@@ -46,18 +46,18 @@ function take(world: World, move: RunMove): boolean {
     case ActionKind.stabilise:
       return world.stabilise()
     default:
-      return takeMessage(world, move)
+      return takeMessageMove(world, move)
   }
 }
 
-function takeMessage(world: World, { kind, node, operand, flight, hasArrived }: RunMove): boolean {
+function takeMessageMove(world: World, { kind, node, operand, flight, hasArrived }: RunMove): boolean {
   const { network } = world
   const among = (all: readonly InFlightMessage[]) => counterpartOf(flight!, all)
   if (kind === ActionKind.lose) {
     const lost = among(operand < 0 ? world.rejectable(node) : network.inboxes[node])
     return lost !== undefined && (operand < 0 ? world.reject(lost) : world.lose(lost))
   }
-  const again = hasArrived ? among(network.arrived.filter((each) => network.mayArriveAgain(each))) : undefined
+  const again = hasArrived ? among(network.arrived.filter((each) => network.mayRedeliver(each))) : undefined
   const found = again ?? among(network.ready())
   return found !== undefined && world.deliver(found, kind === ActionKind.duplicate ? 'duplicate' : 'once')
 }
@@ -75,7 +75,7 @@ function counterpartOf(
   return found
 }
 
-/** Advances time until a move's timer can fire. @returns its index; -1 if the node has no such timer */
+/** Advances time until a move's timer can fire. @returns the timer's index; -1 if the node has no such timer */
 function awaitTimer(world: World, { node, timer, operand, isEarly }: RunMove, maxMoves: number): number {
   const { alarms } = world
   const find = () => {

@@ -9,18 +9,18 @@ export class RunWatcher implements RunObserver {
   readonly goals: readonly LivenessGoal[]
   /** For each goal, the move count at which it became pending; -1 if it is not pending. */
   readonly pendingSince: number[]
-  /** The property that the run has decided, which ends the run. */
+  /** Name of the property that the run has violated or witnessed. Setting this ends the run. */
   found: string | undefined
-  /** If set, the run continues until all properties are decided, and this records the move count for each. */
-  allFound: Map<string, number> | undefined
-  /** The properties that are not judged. */
+  /** If set, the run continues until every property has a verdict. Records the move count at each verdict. */
+  movesAtVerdict: Map<string, number> | undefined
+  /** Names of the properties that are not evaluated. */
   ignored: readonly string[] = []
-  /** The number of milestones that the run has passed, and how many moves that has taken. */
+  /** The number of milestones that the run has passed, and the run's length in moves at the latest milestone. */
   readonly passed = { count: 0, moves: 0 }
   readonly #judge: Judge
-  readonly #milestones: (() => boolean)[]
-  /** The latest value of each goal that requires a value to settle. */
-  readonly #values: number[] = []
+  readonly #milestoneTests: (() => boolean)[]
+  /** For each goal that requires a value to converge, the id of the latest value. */
+  readonly #lastValueIds: number[] = []
 
   constructor(
     readonly world: World,
@@ -39,10 +39,10 @@ export class RunWatcher implements RunObserver {
     this.#judge = judge
     this.goals = goalsOf(model, holds, numberOf, () => configuration)
     this.pendingSince = this.goals.map(() => -1)
-    this.#milestones = Object.entries(milestones).map(([name, predicate]) => holds(name, predicate))
+    this.#milestoneTests = Object.entries(milestones).map(([name, predicate]) => holds(name, predicate))
   }
 
-  get judgesDeadlocks(): boolean {
+  get hasDeadlockProperties(): boolean {
     return this.#judge.judgesStuck
   }
 
@@ -52,38 +52,39 @@ export class RunWatcher implements RunObserver {
     this.#judge.restart()
     if (this.ignored.length > 0) this.#judge.decide(this.ignored)
     for (let index = 0; index < this.goals.length; index++) this.pendingSince[index] = pending.includes(index) ? 0 : -1
-    this.#values.length = this.passed.count = this.passed.moves = 0
-    this.#judgeState()
+    this.#lastValueIds.length = this.passed.count = this.passed.moves = 0
+    this.#evaluateState()
   }
 
   after(move: RunMove, step: Step | undefined): void {
     const { model, views } = this.world
-    if (this.#judge.judgesSteps) this.#judgeStep(move)
+    if (this.#judge.judgesSteps) this.#evaluateStep(move)
     const keepsNodes = step ? step.silent : move.kind === ActionKind.tick && !model.times
-    if (!keepsNodes || views.networkRead || step?.observations) this.#judgeState()
+    if (!keepsNodes || views.networkRead || step?.observations) this.#evaluateState()
   }
 
-  /** Judges a state in which nothing but a fault can happen. */
+  /** Evaluates the deadlock properties in a state where nothing but a fault can happen. */
   judgeDeadlock(): void {
     const { model, nodes, configuration, messages } = this.world
     for (const node of model.nodes.keys()) nodes.interned(node)
-    this.#find(this.#judge.stuck(noConfiguration, configuration, messages.now))
+    this.#recordHits(this.#judge.stuck(noConfiguration, configuration, messages.now))
   }
 
-  /** Called when time advances. Clears each pending goal that must stay true, if it holds in the current state. */
+  /** Called when time advances. A goal that must hold forever stops being pending if it holds in the current state. */
   afterWaiting(): void {
     for (const [index, goal] of this.goals.entries())
       if (this.pendingSince[index] >= 0 && mustHoldForever(goal) && !goal.forbidden.visiting!(0))
         this.pendingSince[index] = -1
   }
 
-  #judgeState(): void {
+  #evaluateState(): void {
     const { world, goals, pendingSince, passed } = this
     const { observers } = world.model
-    if (this.#judge.judgesNodes) this.#find(this.#judge.stateBy((predicate) => predicate.computedIn(world.view)))
+    if (this.#judge.judgesNodes) this.#recordHits(this.#judge.stateBy((predicate) => predicate.computedIn(world.view)))
     for (let index = 0; index < observers.all.length; index++) {
       const { property } = observers.all[index]
-      if (observers.violated(index, world.configuration) && !this.ignored.includes(property)) this.#find([property])
+      if (observers.violated(index, world.configuration) && !this.ignored.includes(property))
+        this.#recordHits([property])
     }
     for (let index = 0; index < goals.length; index++) {
       const { property, forbidden } = goals[index]
@@ -92,18 +93,18 @@ export class RunWatcher implements RunObserver {
         continue
       }
       const value = forbidden.valueIn?.(0)
-      const hasChanged = value !== undefined && value !== (this.#values[index] ?? value)
-      if (value !== undefined) this.#values[index] = value
+      const hasChanged = value !== undefined && value !== (this.#lastValueIds[index] ?? value)
+      if (value !== undefined) this.#lastValueIds[index] = value
       if (!isPendingAfter(forbidden, pendingSince[index] >= 0, 0, hasChanged)) pendingSince[index] = -1
       else if (pendingSince[index] < 0) pendingSince[index] = world.moves.length
     }
-    while (passed.count < this.#milestones.length && this.#milestones[passed.count]()) {
+    while (passed.count < this.#milestoneTests.length && this.#milestoneTests[passed.count]()) {
       passed.count++
       passed.moves = world.moves.length
     }
   }
 
-  #judgeStep({ kind, node, operand, flight }: RunMove): void {
+  #evaluateStep({ kind, node, operand, flight }: RunMove): void {
     const { model, nodes, before, configuration, messages } = this.world
     const isPlain = kind !== ActionKind.tick && kind !== ActionKind.partition
     const a = isAboutMessage(kind)
@@ -116,15 +117,16 @@ export class RunWatcher implements RunObserver {
     const action = actionOf(model, { kind, a, b: operand }, before[node])
     const from = { configuration: noConfiguration, locals: before, network: messages.before }
     const to = { configuration: noConfiguration, locals: configuration, network: messages.now }
-    this.#find(this.#judge.stepBy((rule) => rule.allows(from, to, action)))
+    this.#recordHits(this.#judge.stepBy((rule) => rule.allows(from, to, action)))
   }
 
-  #find(names: readonly string[]): void {
+  #recordHits(names: readonly string[]): void {
     if (names.length === 0) return
-    const { world, allFound, ignored } = this
-    for (const name of names) if (allFound && !allFound.has(name)) allFound.set(name, world.moves.length)
-    const isOpen = (name: string) => !allFound!.has(name) && !ignored.includes(name)
-    if (allFound && Object.keys(world.model.protocol.properties).some(isOpen)) return
+    const { world, movesAtVerdict, ignored } = this
+    for (const name of names)
+      if (movesAtVerdict && !movesAtVerdict.has(name)) movesAtVerdict.set(name, world.moves.length)
+    const isOpen = (name: string) => !movesAtVerdict!.has(name) && !ignored.includes(name)
+    if (movesAtVerdict && Object.keys(world.model.protocol.properties).some(isOpen)) return
     this.found ??= names[0]
     world.isEnded = true
   }

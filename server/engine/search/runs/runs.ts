@@ -1,6 +1,6 @@
 /**
- * Stateless random runs, each a fault phase with its own rates followed by a recovery phase. A run that seems to decide
- * a property is only a **proposal**: it is shrunk here, and counts once the reference semantics has replayed it.
+ * Stateless random runs, each a fault phase with its own rates followed by a recovery phase. A run that seems to
+ * violate or witness a property is a **proposal**: it is shrunk, and counts once the reference semantics replays it.
  */
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { sumOf } from '../../../common/util/collections.js'
@@ -52,7 +52,7 @@ interface ResumePoint extends RunScript {
   readonly cut: NetworkCut
 }
 
-/** Candidate lengths of a fault phase, in steps per node. Most bugs need few, so only one in `longEvery` is long. */
+/** Candidate lengths of a fault phase, in steps per node. Most bugs need few steps, so 1 in `longEvery` is long. */
 const faultPhaseSteps = {
   fromStart: [4, 6, 6, 10, 10, 10, 20, 20, 20, 40],
   fromRareStep: [4, 7, 7, 14, 28],
@@ -63,19 +63,18 @@ const faultPhaseSteps = {
 /** The share of runs that resume from a rare step. */
 const rareStepShare = 0.5
 
-/** The share of fault phases without restarts or heals, if a liveness property must hold without them. */
+/** The share of fault phases that omit restarts and heals, if a liveness property must hold without those. */
 const noRecoveryShare = 0.25
 
 /** The cost of a step that mutates its context in place, in the units of `workOf`. */
 export const stepWork = 8
 
-/** Number of steps that a fault phase or a replay takes between two yields. */
 const stepsPerYield = 50
 
-/** Recovery phases that outlast the timers get `share` of all work, and each gets a budget of at least `work`. */
+/** Long recovery phases, which outlast all timers, get `share` of all work, and at least `work` units each. */
 const longRecoveries = { share: 1 / 5, work: 2000 }
 
-/** See {@link ProposedRun.recovery}. */
+/** How many moves {@link ProposedRun.recovery} keeps. */
 const keptRecoveryMoves = 200
 
 /** The work budget for shrinking a run: a base amount, plus an amount per move. */
@@ -86,11 +85,11 @@ export class RunGenerator {
   readonly watch: RunWatcher
   readonly #recovery: RecoveryPhase
   readonly #rareSteps: RareSteps<ResumePoint>
-  readonly #sources: readonly ExternalEventSource[]
-  readonly #lucks: readonly Luck[]
-  /** May a node stay down, or a partition last, in a fair run? */
+  readonly #eventSources: readonly ExternalEventSource[]
+  readonly #choicePolicies: readonly Luck[]
+  /** Whether a fair run may leave a node crashed, or the network partitioned, forever. */
   readonly #mayNotRecover: boolean
-  /** For each milestone that has been passed, a short run that ends there. */
+  /** For each milestone that has been passed, a short run that ends at that milestone. */
   readonly #milestoneRuns: RunScript[] = []
   #longRecoveryWork = 0
 
@@ -108,7 +107,7 @@ export class RunGenerator {
       this.watch,
       new FaultPhase(this.world, random, [], { ...drawRates(random), ...faultFree }, 1),
     )
-    this.#sources = eventSourcesIn(this.world, random)
+    this.#eventSources = eventSourcesIn(this.world, random)
     const { goals } = this.watch
     const isFair = goals.length > 0 && goals.every(({ fairness }) => fairness.chance === 'fair')
     const { crash, partition } = model.protocol.faults
@@ -118,7 +117,7 @@ export class RunGenerator {
         (partition?.max && labels.declaredFor('heals') === 'none'),
     )
     const even = evenLuck(model)
-    this.#lucks = isFair ? [randomLuck(random)] : [even, even, tiedLuck, randomLuck(random)]
+    this.#choicePolicies = isFair ? [randomLuck(random)] : [even, even, tiedLuck, randomLuck(random)]
   }
 
   /** Generates one random run, and returns what it found. Yields often. */
@@ -139,14 +138,14 @@ export class RunGenerator {
       const faults =
         this.#mayNotRecover && random.draw(noRecoveryShare)
           ? this.#faultPhaseWithoutRecovery(length)
-          : this.faultPhaseOf(length)
+          : this.createFaultPhase(length)
       const placeNow = () => ({ setting: world.setting, moves: world.moves.slice(), cut: faults.cut })
       if (place) faults.resume(place.cut)
       this.#rareSteps.begin()
       faults.onStep = (node) => this.#rareSteps.recordStep(node, placeNow)
       for (let left = length; left > 0 && faults.run(Math.min(left, stepsPerYield)); left -= stepsPerYield) yield
       const { length: faultsEnd } = world.moves
-      const stuck = yield* this.#recover()
+      const stuck = yield* this.#recoverWithinBudget()
       const proposal = this.#proposalOf(stuck)
       if (proposal) return proposal
       const isFurther = watch.passed.count > this.#milestoneRuns.length
@@ -159,11 +158,11 @@ export class RunGenerator {
   }
 
   /** Like {@link next}, but continues past the first violation, and returns one proposal per property. */
-  *nextForAll(): Generator<void, ProposedRun[]> {
+  *nextRunForAllProperties(): Generator<void, ProposedRun[]> {
     const { world, watch } = this
-    const found = (watch.allFound = new Map<string, number>())
+    const found = (watch.movesAtVerdict = new Map<string, number>())
     const run = yield* this.next()
-    watch.allFound = undefined
+    watch.movesAtVerdict = undefined
     const decided = [...found].map(
       ([property, length]): ProposedRun => ({
         setting: run.setting,
@@ -186,18 +185,18 @@ export class RunGenerator {
   drawSetting(): RunSetting {
     const { random, model, world } = this
     const drifts = model.clock?.drifts && random.draw(0.5) ? model.nodes.map(() => random.oneOf([-1, 0, 1])) : []
-    return { start: random.oneOf(world.starts), luck: random.oneOf(this.#lucks), drifts }
+    return { start: random.oneOf(world.starts), luck: random.oneOf(this.#choicePolicies), drifts }
   }
 
   /** Creates a fault phase that starts from the world's current state, with random rates for those not given. */
-  faultPhaseOf(length: number, rates?: Partial<Rates>, hasFaults = true): FaultPhase {
-    const sources = hasFaults ? this.#sources : this.#sources.filter(({ isFault }) => !isFault)
+  createFaultPhase(length: number, rates?: Partial<Rates>, hasFaults = true): FaultPhase {
+    const sources = hasFaults ? this.#eventSources : this.#eventSources.filter(({ isFault }) => !isFault)
     return new FaultPhase(this.world, this.random, sources, { ...drawRates(this.random), ...rates }, length)
   }
 
-  /** A fault phase without restarts or heals. An ordinary one has so many chances that it ends nearly every outage. */
+  /** Creates a fault phase without restarts or heals. An ordinary fault phase ends nearly every outage by chance. */
   #faultPhaseWithoutRecovery(length: number): FaultPhase {
-    const sources = this.#sources.filter(({ isRecovery }) => !isRecovery)
+    const sources = this.#eventSources.filter(({ isRecovery }) => !isRecovery)
     return new FaultPhase(this.world, this.random, sources, { ...drawRates(this.random), instantRestart: 0 }, length)
   }
 
@@ -219,17 +218,17 @@ export class RunGenerator {
     const sought = watch.passed.count
     let best = found
     watch.ignored = Object.keys(this.model.protocol.properties).filter((name) => name !== found.property)
-    for (const moves of this.#variantsOf(() => best.moves)) {
+    for (const moves of this.#shrinkCandidates(() => best.moves)) {
       if (world.work > maxWork) break
-      const other = yield* this.#attempt({ ...best, moves }, best.moves.length, sought)
-      if (other && this.#lengthOf(other) < this.#lengthOf(best)) best = other
+      const other = yield* this.#retest({ ...best, moves }, best.moves.length, sought)
+      if (other && this.#traceLengthOf(other) < this.#traceLengthOf(best)) best = other
     }
     watch.ignored = ignored
     if (found.claim === 'milestone') while (this.#milestoneRuns.length < sought) this.#milestoneRuns.push(best)
     return best
   }
 
-  *#variantsOf(best: () => readonly RunMove[]): Generator<readonly RunMove[], void> {
+  *#shrinkCandidates(best: () => readonly RunMove[]): Generator<readonly RunMove[], void> {
     const tick = this.model.clock?.ways.tick ?? 0
     yield* shorterLists(best, 'thorough')
     for (let at = 0; at < best().length; at++) {
@@ -240,8 +239,8 @@ export class RunGenerator {
     }
   }
 
-  /** Replays a shrinking candidate, and tests its claim. @param milestones how many a `milestone` run must pass */
-  *#attempt(wanted: ProposedRun, maxMoves: number, milestones: number): Generator<void, ProposedRun | undefined> {
+  /** Replays a shrunk run, and tests its claim. @param milestones how many milestones a `milestone` run must pass */
+  *#retest(wanted: ProposedRun, maxMoves: number, milestones: number): Generator<void, ProposedRun | undefined> {
     const { world, watch } = this
     const { crashes, timeouts } = world.events
     try {
@@ -262,13 +261,13 @@ export class RunGenerator {
       if (!(error instanceof ProtocolError)) throw error
       return undefined
     } finally {
-      // A replay does not count as a run, so its events do not count either.
+      // A replay does not count as a run, so remove its crashes and timeouts from the statistics.
       Object.assign(world.events, { crashes, timeouts })
     }
   }
 
   /** The length of a run as a counterexample, in which each tick is a separate step. */
-  #lengthOf({ moves }: RunScript): number {
+  #traceLengthOf({ moves }: RunScript): number {
     const tick = this.model.clock?.ways.tick
     return sumOf(moves, ({ kind, operand }) => (kind === ActionKind.tick ? Math.ceil(operand / tick!) : 1))
   }
@@ -279,7 +278,7 @@ export class RunGenerator {
     return this.#milestoneRuns[length > 0 && this.random.draw(0.5) ? this.random.below(length + 1) - 1 : length - 1]
   }
 
-  *#recover(): Generator<void, ProposedRun | undefined> {
+  *#recoverWithinBudget(): Generator<void, ProposedRun | undefined> {
     const { world, watch } = this
     const { work } = world
     const isLong = this.#longRecoveryWork <= longRecoveries.share * work
@@ -297,9 +296,9 @@ export class RunGenerator {
 
   *#runRecovery(least: MinRecovery, maxMoves: number | undefined): Generator<void, ProposedRun | undefined> {
     const { world, watch } = this
-    if (watch.judgesDeadlocks) this.#judgeDeadlock()
+    if (watch.hasDeadlockProperties) this.#checkForDeadlock()
     const miss = world.isEnded ? undefined : yield* this.#recovery.run(least, maxMoves)
-    if (watch.judgesDeadlocks && !miss) this.#judgeDeadlock()
+    if (watch.hasDeadlockProperties && !miss) this.#checkForDeadlock()
     if (!miss) return undefined
     const [moves, recovery] = [
       world.moves.slice(0, miss.stem),
@@ -308,8 +307,8 @@ export class RunGenerator {
     return { setting: world.setting, moves, recovery, claim: 'stuck', property: watch.goals[miss.goal].property }
   }
 
-  /** Checks for a deadlock. If an input is enabled, the state is not one, and the input is taken. */
-  #judgeDeadlock(): void {
+  /** Checks for a deadlock. If an input is enabled, the state is not deadlocked, and the input is sent. */
+  #checkForDeadlock(): void {
     const { world, watch, model } = this
     const takesInput = ({ role }: { role: string }, node: number) =>
       model.inputs.some((each, input) => each.role === role && world.sendInput(node, input))

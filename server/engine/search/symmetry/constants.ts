@@ -19,8 +19,8 @@ interface IdRenamer {
 
 export class ContextConstants {
   /** Initial context of each node, and the keys that are constants in it. */
-  readonly #initial: readonly MachineContext[]
-  readonly #keys: readonly ReadonlySet<string>[]
+  readonly #initialContexts: readonly MachineContext[]
+  readonly #constantKeys: readonly ReadonlySet<string>[]
 
   /**
    * @param initial id of each node's initial local state
@@ -32,23 +32,23 @@ export class ContextConstants {
     names: IdRenamer,
     initial: ArrayLike<number>,
   ) {
-    this.#initial = model.nodes.map((_, node) => model.localStates.all[initial[node]].context as MachineContext)
-    this.#keys = this.#findConstants(names)
+    this.#initialContexts = model.nodes.map((_, node) => model.localStates.all[initial[node]].context as MachineContext)
+    this.#constantKeys = this.#findConstants(names)
   }
 
-  /** Is a key of a node's context a constant? */
+  /** Whether a key of a node's context is a constant, such as a list of peers. */
   has(node: number, key: string): boolean {
-    return this.#keys[node].has(key)
+    return this.#constantKeys[node].has(key)
   }
 
   /** Value of a node's constant. */
   of(node: number, key: string): unknown {
-    return this.#initial[node][key]
+    return this.#initialContexts[node][key]
   }
 
   /** Returns a node's context, or a part of it, without the constants. */
   without(node: number, context: object): object {
-    const keys = this.#keys[node]
+    const keys = this.#constantKeys[node]
     if (keys.size === 0) return context
     return Object.fromEntries(Object.entries(context).filter(([key]) => !keys.has(key)))
   }
@@ -56,8 +56,8 @@ export class ContextConstants {
   /** @throws ReductionRefused if a constant has changed in the context */
   verify(node: number, context: MachineContext): void {
     const { nodes, values } = this.model
-    const initial = this.#initial[node]
-    for (const key of this.#keys[node]) {
+    const initial = this.#initialContexts[node]
+    for (const key of this.#constantKeys[node]) {
       const value = context[key]
       if (value === initial[key] || values.of(value).name === values.of(initial[key]).name) continue
       throw new ReductionRefused(
@@ -68,19 +68,19 @@ export class ContextConstants {
     }
   }
 
-  /** Finds each node's constants: keys whose initial value matches a peer's after renaming, except for the id order. */
+  /** Finds each node's constants: keys whose renamed initial value differs from a peer's only in the order of ids. */
   #findConstants(names: IdRenamer): ReadonlySet<string>[] {
     const { model, nodes } = this
     const found = model.nodes.map(() => new Set<string>())
     const key = (value: unknown) => model.values.of(value).name
     const isId = (text: string) => names.numberOf(text) !== undefined
     for (const to of nodes.generators) {
-      this.#initial.forEach((context, node) => {
-        const other = this.#initial[to[node]]
+      this.#initialContexts.forEach((context, node) => {
+        const other = this.#initialContexts[to[node]]
         for (const name of new Set([...Object.keys(context), ...Object.keys(other)])) {
           const renamed = names.value(context[name], to)
           if (key(renamed) === key(other[name])) continue
-          if (key(sortIdLists(renamed, isId)) !== key(sortIdLists(other[name], isId))) this.#refuse(node, to, name)
+          if (key(sortIdLists(renamed, isId)) !== key(sortIdLists(other[name], isId))) this.#refuseStart(node, to, name)
           for (let peer = 0; peer < found.length; peer++) {
             if (model.nodes[peer].role === model.nodes[node].role) found[peer].add(name)
           }
@@ -90,10 +90,10 @@ export class ContextConstants {
     return found
   }
 
-  #refuse(node: number, to: Permutation, key: string): never {
+  #refuseStart(node: number, to: Permutation, key: string): never {
     const { nodes } = this.model
     const [a, b] = to.flatMap((other, index) => (other === index ? [] : [index]))
-    const text = (of: number) => `${nodes[of].id}'s is ${valueText(this.#initial[of][key])}`
+    const text = (of: number) => `${nodes[of].id}'s is ${valueText(this.#initialContexts[of][key])}`
     const whose = to[node] === node ? text(node) : `${text(node)}, ${text(to[node])}`
     throw new ReductionRefused(
       'symmetry',

@@ -17,17 +17,17 @@ import type { Reduction } from '../parts.js'
 import { ReductionRefused } from '../reductions/refusal.js'
 import { pairIn, type StateTest } from '../vectorPairs.js'
 import type { PredicateReads } from './projection.js'
-import { erasedKey } from './renamedValues.js'
+import { keyWithIdsErased } from './renamedValues.js'
 import { ValueShapes } from './shapes.js'
 import type { Symmetry } from './symmetry.js'
 
 export class CoreSymmetry implements Reduction, OrbitOperations, StepListener {
   readonly report: ReductionReport
   readonly finishesLevels = true
-  /** State views for the judge, which also track what a predicate reads in the other states of an orbit. */
+  /** State views for evaluating properties. They also track what a predicate reads in the other states of an orbit. */
   readonly views: RoleViews
-  readonly #shapes: ValueShapes
-  readonly #recordStep: ReturnType<InterningJournal['registerKind']>
+  readonly #valueShapes: ValueShapes
+  readonly #journalStep: ReturnType<InterningJournal['registerKind']>
 
   constructor(
     readonly symmetry: Symmetry,
@@ -35,18 +35,18 @@ export class CoreSymmetry implements Reduction, OrbitOperations, StepListener {
   ) {
     const { model, properties } = symmetry
     this.report = { symmetry: symmetry.report }
-    this.#shapes = new ValueShapes(symmetry, moves)
+    this.#valueShapes = new ValueShapes(symmetry, moves)
     moves.listener = this
     // Journal uncached comparisons: renaming may intern new values, which a restored checkpoint must intern too.
-    const record = moves.journal.registerKind((words) => properties.compareOne(words[0], pairIn(model, words, 1)))
-    this.#recordStep = moves.journal.registerKind((words) => {
+    const record = moves.journal.registerKind((words) => properties.comparePredicate(words[0], pairIn(model, words, 1)))
+    this.#journalStep = moves.journal.registerKind((words) => {
       const [kind, a, b] = words
       properties.compareStep(pairIn(model, words, 3), { kind, a, b }, pairIn(model, words, 3 + moves.components.count))
     })
     this.views = new ComparingViews(model, (predicate, state) => {
       const index = properties.indexOf(predicate)
       const { additions } = PairMemo
-      const reads = symmetry.verifying(() => properties.compareOne(index, state))
+      const reads = symmetry.verifying(() => properties.comparePredicate(index, state))
       if (PairMemo.additions > additions) record([index], state.configuration, state.network)
       return reads
     })
@@ -56,7 +56,7 @@ export class CoreSymmetry implements Reduction, OrbitOperations, StepListener {
     return this.symmetry.bytes
   }
 
-  /** Unlike a machine's error, an asymmetry is reported even if the level decides all properties: it may be wrong. */
+  /** Throws any asymmetry found so far, even if all properties have verdicts: an asymmetry can make them wrong. */
   verifySlice(depth: number): void {
     const { refusal } = this.symmetry
     if (refusal instanceof ReductionRefused) refusal.depth = depth
@@ -72,7 +72,7 @@ export class CoreSymmetry implements Reduction, OrbitOperations, StepListener {
     const { additions } = PairMemo
     const isSettled = this.symmetry.verifying(() => this.symmetry.properties.compareStep(before, action, after))
     if (PairMemo.additions > additions)
-      this.#recordStep([kind, a, b], before.configuration, before.network, after.configuration, after.network)
+      this.#journalStep([kind, a, b], before.configuration, before.network, after.configuration, after.network)
     return isSettled
   }
 
@@ -89,12 +89,12 @@ export class CoreSymmetry implements Reduction, OrbitOperations, StepListener {
   }
 
   restore(): void {
-    this.#shapes.restore()
+    this.#valueShapes.restore()
   }
 
   symmetricHashOf(value: unknown): number {
     const { renaming } = this.symmetry
-    return hashOf(erasedKey(value, (text) => (renaming.numberOf(text) === undefined ? undefined : '#')))[0]
+    return hashOf(keyWithIdsErased(value, (text) => (renaming.numberOf(text) === undefined ? undefined : '#')))[0]
   }
 
   isOneOf(states: readonly VectorPair[]): (state: VectorPair) => boolean {
@@ -103,15 +103,15 @@ export class CoreSymmetry implements Reduction, OrbitOperations, StepListener {
   }
 
   describe(component: number, value: number): number {
-    return this.symmetry.verifying(() => this.#shapes.describe(component, value))
+    return this.symmetry.verifying(() => this.#valueShapes.describe(component, value))
   }
 
   rename(...question: RenameArguments): number {
-    return this.symmetry.verifying(() => this.#shapes.rename(...question))
+    return this.symmetry.verifying(() => this.#valueShapes.rename(...question))
   }
 
   ownSteps(local: number, environment: number): void {
-    this.symmetry.verifying(() => this.symmetry.equivariance.verifyOwn(local, environment))
+    this.symmetry.verifying(() => this.symmetry.equivariance.verifySpontaneousSteps(local, environment))
   }
 
   delivery(local: number, envelope: number): void {
@@ -119,13 +119,13 @@ export class CoreSymmetry implements Reduction, OrbitOperations, StepListener {
   }
 
   observation(observer: number, state: number, observations: number): void {
-    this.symmetry.verifying(() => this.symmetry.observers.verifyIn(observer, state, observations))
+    this.symmetry.verifying(() => this.symmetry.observers.verifyObserverState(observer, state, observations))
   }
 }
 
 /**
- * State views that compare each evaluation of a predicate with its value in the renamed states. Reads made there count
- * too, so a result is cached by configuration, projection or message count only if no renaming reads more.
+ * State views that compare each result of a predicate with its results in the renamed states. Reads in those states
+ * count too, so a result is cached by a part of the state only if no renaming reads beyond that part.
  */
 class ComparingViews extends RoleViews {
   #network: Int32Array = new Int32Array(0)

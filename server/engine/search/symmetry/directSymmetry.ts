@@ -18,17 +18,17 @@ import type { SymmetricNodes } from './symmetricNodes.js'
 import type { Symmetry } from './symmetry.js'
 
 interface Representative extends VectorPair {
-  /** Bit set of the nodes that can be swapped with the previous node of their class; see `Canonicaliser.alike`. */
+  /** Bit set of the nodes that can be swapped with the previous node of their role without changing the state. */
   readonly interchangeable: number
 }
 
 /** Symmetry reduction for a {@link DirectExpander}. */
 export class DirectSymmetry implements Reduction {
   readonly report: ReductionReport
-  readonly #actions: SymmetricActions
-  /** Whether to skip actions that are renamings of others. Not with step properties, `within` or `inFlight`. */
+  readonly #symmetricActions: SymmetricActions
+  /** Whether to skip actions that are renamings of earlier ones. Off with step properties, `within` or `inFlight`. */
   readonly #skipsSymmetricActions: boolean
-  readonly #before: VectorPair
+  readonly #expandedState: VectorPair
 
   constructor(
     readonly expander: DirectExpander,
@@ -36,10 +36,10 @@ export class DirectSymmetry implements Reduction {
   ) {
     const { model, judge, limits, successors } = expander.search
     this.report = { symmetry: symmetry.report }
-    this.#actions = new SymmetricActions(model, symmetry.nodes, symmetry.renaming)
+    this.#symmetricActions = new SymmetricActions(model, symmetry.nodes, symmetry.renaming)
     this.#skipsSymmetricActions =
       !judge.judgesSteps && model.protocol.within === undefined && limits.inFlight === undefined
-    this.#before = copyOf(successors)
+    this.#expandedState = copyOf(successors)
   }
 
   get bytes(): number {
@@ -66,7 +66,7 @@ export class DirectSymmetry implements Reduction {
 
   noteBound(state: VectorPair, configuration: number): void {
     const { search, store } = this.expander
-    // Compare initial states, which arrive as `search.successors`, and representatives that are not stored yet.
+    // Verify symmetry in initial states, which arrive as `search.successors`, and in representatives not yet stored.
     if (state === search.successors || !store.hasSelected()) this.symmetry.properties.compare(configuration, state)
   }
 
@@ -76,8 +76,8 @@ export class DirectSymmetry implements Reduction {
 
   expand(_state: number, sink: SuccessorSink): boolean {
     const { search } = this.expander
-    const actions = this.#actions
-    const before = this.#before
+    const actions = this.#symmetricActions
+    const before = this.#expandedState
     copyInto(before, search.successors)
     actions.of(this.#skipsSymmetricActions ? this.represent(before).interchangeable : 0)
     const successor: SuccessorSink['successor'] = (kind, a, b, step) => {
@@ -102,37 +102,37 @@ class SymmetricActions {
   /** Bit set of the nodes whose actions are redundant, because each can be swapped with an earlier node. */
   redundantNodes = 0
   /** Size of each group of interchangeable nodes, indexed by its first node. */
-  readonly #sizes: number[]
+  readonly #groupSizes: number[]
   /** For each node, the first node of its group of interchangeable nodes; possibly the node itself. */
-  readonly #first: number[]
+  readonly #firstInGroup: number[]
   /** Second node of each group of interchangeable nodes, indexed by its first; -1 if there is none. */
-  readonly #second: number[]
+  readonly #secondInGroup: number[]
 
   constructor(
     readonly model: Model,
     readonly nodes: SymmetricNodes,
     readonly renaming: Renaming,
   ) {
-    this.#first = model.nodes.map((_, node) => node)
-    this.#second = model.nodes.map(() => -1)
-    this.#sizes = model.nodes.map(() => 1)
+    this.#firstInGroup = model.nodes.map((_, node) => node)
+    this.#secondInGroup = model.nodes.map(() => -1)
+    this.#groupSizes = model.nodes.map(() => 1)
   }
 
-  /** Prepares for the actions of the next state. @param alike `Canonicaliser.alike` of that state */
+  /** Prepares for the actions of the next state. @param alike `Canonicaliser.interchangeable` for that state */
   of(alike: number): void {
     this.redundantNodes = alike
     for (const members of this.nodes.classes) {
       for (let i = 0; i < members.length; i++) {
         const node = members[i]
         if ((alike & (1 << node)) === 0) {
-          this.#first[node] = node
-          this.#second[node] = -1
-          this.#sizes[node] = 1
+          this.#firstInGroup[node] = node
+          this.#secondInGroup[node] = -1
+          this.#groupSizes[node] = 1
           continue
         }
-        const first = this.#first[members[i - 1]]
-        this.#first[node] = first
-        if (this.#sizes[first]++ === 1) this.#second[first] = node
+        const first = this.#firstInGroup[members[i - 1]]
+        this.#firstInGroup[node] = first
+        if (this.#groupSizes[first]++ === 1) this.#secondInGroup[first] = node
       }
     }
   }
@@ -145,11 +145,11 @@ class SymmetricActions {
   countRepresented(kind: number, a: number): number {
     if (kind === ActionKind.byzantine) return 0
     const actor = actorOf(this.model, kind, a)
-    return actor < 0 ? 0 : this.#sizes[actor] - 1
+    return actor < 0 ? 0 : this.#groupSizes[actor] - 1
   }
 
   /**
-   * Does the action concern a message that differs from another one to the same node only in names?
+   * Whether the action's message differs only in node names from another message to the same node.
    *
    * @param a see `SuccessorSink`
    */
@@ -165,7 +165,7 @@ class SymmetricActions {
       only = node
     }
     if (only < 0) return false
-    const first = this.#first[only]
-    return only !== (first === to ? this.#second[to] : first)
+    const first = this.#firstInGroup[only]
+    return only !== (first === to ? this.#secondInGroup[to] : first)
   }
 }

@@ -1,6 +1,6 @@
 /**
  * Verifies that machines treat ids as opaque names: renaming a local state and a message must rename the step's result
- * in the same way. This is checked forevery local step that a search takes, under all renamings.
+ * in the same way. This is checked for every local step that a search takes, under all renamings.
  * Not every renaming has to be computed. Let x be a local state and a message, f(x) the result of the step, and P the
  * stabiliser of x. It suffices to verify that each p in P also fixes f(x), and that f(c x) = c f(x) for one member c of
  * each coset of P. Every other renaming is a product cp, and `f(cp x) = f(c x) = c f(x) = cp f(x)`.
@@ -23,15 +23,15 @@ import {
 } from './symmetricNodes.js'
 
 export class Equivariance {
-  /** Local states whose timer, crash and restart steps are verified, separately for whether time passes. */
-  readonly #locals: readonly [untimed: boolean[], timed: boolean[]] = [[], []]
+  /** Local states whose timer, crash and restart steps are verified: one list for untimed states, one for timed. */
+  readonly #verifiedLocalStates: readonly [untimed: boolean[], timed: boolean[]] = [[], []]
   /** Local states whose steps on inputs have been compared with their renamings. */
   readonly #verifiedInputs: boolean[] = []
   /** Pairs of a local state and a message or input whose step has been compared with its renamings. */
   readonly #verifiedSteps = new PairMemo()
   readonly #comparison: StepComparison
   /** Pairs of a local state and a mailbox whose deliveries have been compared with their renamings. */
-  readonly #mailboxes = new PairMemo()
+  readonly #seenInboxes = new PairMemo()
 
   constructor(
     readonly model: Model,
@@ -52,11 +52,11 @@ export class Equivariance {
     const { localStates, mailboxes } = this.model
     for (let node = 0; node < network.length; node++) {
       const local = configuration[node]
-      this.verifyOwn(local, configuration[network.length])
+      this.verifySpontaneousSteps(local, configuration[network.length])
       const mailbox = network[node]
-      if (mailbox === emptyMailbox || !localStates.all[local].isReachable || this.#mailboxes.get(local, mailbox) >= 0)
+      if (mailbox === emptyMailbox || !localStates.all[local].isReachable || this.#seenInboxes.get(local, mailbox) >= 0)
         continue
-      this.#mailboxes.add(local, mailbox, 0)
+      this.#seenInboxes.add(local, mailbox, 0)
       for (let position = 0; position < mailboxes.count(mailbox); position++) {
         this.verifyDelivery(local, mailboxes.at(mailbox, position))
       }
@@ -69,10 +69,10 @@ export class Equivariance {
    * @param environment the environment's state, which says whether time passes. By default it does not.
    * @throws ReductionRefused as {@link verify}
    */
-  verifyOwn(local: number, environment?: number): void {
+  verifySpontaneousSteps(local: number, environment?: number): void {
     const { clock, environment: all } = this.model
     const isTimed = clock !== undefined && environment !== undefined && all.at(environment, slot.stabilise) === 0
-    const verified = this.#locals[isTimed ? 1 : 0]
+    const verified = this.#verifiedLocalStates[isTimed ? 1 : 0]
     if (!verified[local]) this.#verifyLocal(local, verified, isTimed)
     if (!this.#verifiedInputs[local]) this.#verifyInputs(local)
   }
@@ -104,13 +104,13 @@ export class Equivariance {
     const open = [first]
     verified[first] = true
     const { timers, up } = this.model.localStates.all[first]
-    // A running node with no timers that cannot crash or leave has no steps to compare, nor do its renamings.
+    // A running node has no steps to compare if it has no timers and cannot crash or leave. Nor do its renamings.
     const { faults, membership } = this.model.protocol
     if (up && timers.length === 0 && !faults.crash?.max && !membership) return
     for (let local = open.pop(); local !== undefined; local = open.pop()) {
       for (const to of this.nodes.minimalGenerators) {
         const other = this.renaming.local(local, to)
-        this.#comparison.compareOwn(local, to, isTimed)
+        this.#comparison.compareSpontaneousSteps(local, to, isTimed)
         if (verified[other]) continue
         verified[other] = true
         open.push(other)
@@ -118,7 +118,7 @@ export class Equivariance {
     }
   }
 
-  /** Verifies a local state's inputs. Its renamings accept the same inputs, since that depends only on their type. */
+  /** Verifies a local state's inputs. Renamed states accept the same inputs, since only the input's type matters. */
   #verifyInputs(local: number): void {
     this.#verifiedInputs[local] = true
     const { inputs, nodes, localStates } = this.model
@@ -126,7 +126,7 @@ export class Equivariance {
     for (let input = 0; input < inputs.length; input++) {
       if (inputs[input].role !== role || !localStates.accepts(local, inputs[input].event)) continue
       if (this.#verifiedSteps.get(local, -1 - input) >= 0) continue
-      this.#verifyOrbit(local, -1 - input, this.#inputOf(local, input))
+      this.#verifyOrbit(local, -1 - input, this.#outcomeOfInput(local, input))
     }
   }
 
@@ -139,7 +139,7 @@ export class Equivariance {
       this.renaming.numberOf(envelopes.all[envelope].event.type) === undefined
     )
       return
-    // One run suffices here: `#verifyOrbit` repeats the step, because the identity is one of the renamings.
+    // Run the step only once here: `#verifyOrbit` repeats it, because the identity is one of the renamings.
     const step = localStates.runs.once(() => localStates.onMessage(local, envelope))
     this.#verifyOrbit(local, envelope, step)
   }
@@ -162,7 +162,8 @@ export class Equivariance {
     for (const set of sets.flat()) {
       for (let i = 1; i < set.length; i++) {
         const to = nodes.exchange(set[i - 1], set[i])
-        if (!outcome || !isSameOutcome(this.#renamed(outcome, to), outcome)) this.#comparison.compare(local, cause, to)
+        if (!outcome || !isSameOutcome(this.#renamedOutcome(outcome, to), outcome))
+          this.#comparison.compare(local, cause, to)
       }
     }
     let repeated = !outcome
@@ -170,10 +171,10 @@ export class Equivariance {
       const at = renaming.local(local, to)
       const by = renaming.cause(cause, to)
       const { event } = cause < 0 ? model.inputs[-1 - by] : model.envelopes.all[by]
-      const expected = outcome && this.#renamed(outcome, to)
+      const expected = outcome && this.#renamedOutcome(outcome, to)
       const asExpected = expected && inAnyOrder(() => doesAsExpected(model, at, event, expected))
       if (!asExpected) {
-        if (!repeated) this.#repeat(local, cause)
+        if (!repeated) this.#repeatStep(local, cause)
         repeated = true
         this.#comparison.compare(local, cause, to)
       }
@@ -182,7 +183,7 @@ export class Equivariance {
   }
 
   /** Repeats a step. @throws NondeterminismError if the result differs from the first one */
-  #repeat(local: number, cause: number): void {
+  #repeatStep(local: number, cause: number): void {
     const { localStates } = this.model
     if (cause >= 0) localStates.repeat(local, { envelope: cause }, localStates.onMessage(local, cause))
     else {
@@ -191,32 +192,31 @@ export class Equivariance {
     }
   }
 
-  /** Renames the outcome of a step. */
-  #renamed({ next, sent, observations, handled, silent }: StepOutcome, to: Permutation): StepOutcome {
+  #renamedOutcome({ next, sent, observations, handled, silent }: StepOutcome, to: Permutation): StepOutcome {
     return {
       next: this.renaming.local(next, to),
-      sent: sent.length === 0 ? sent : this.#renamedList(sent, to),
+      sent: sent.length === 0 ? sent : this.#renamedMessages(sent, to),
       observations: this.observers.observations(observations, to),
       handled,
       silent,
     }
   }
 
-  #renamedList(sent: StepOutcome['sent'], to: Permutation): StepOutcome['sent'] {
+  #renamedMessages(sent: StepOutcome['sent'], to: Permutation): StepOutcome['sent'] {
     const renamed = new Int32Array(sent.length)
     for (let i = 0; i < renamed.length; i++) renamed[i] = this.renaming.envelope(sent[i], to)
     return inOrder(this.model, renamed)
   }
 
   /** Outcome of an input. If the node refuses the input, nothing changes. */
-  #inputOf(local: number, input: number): StepOutcome {
+  #outcomeOfInput(local: number, input: number): StepOutcome {
     const { localStates } = this.model
     const taken = localStates.runs.once(() => localStates.onInputs(local)).find((entry) => entry.input === input)
     return taken?.step ?? { next: local, sent: [], observations: 0, handled: false, silent: true }
   }
 }
 
-/** Are the outcomes of a step equal before and after a renaming? */
+/** Whether two step outcomes have the same next state, observations and messages. */
 const isSameOutcome = (a: StepOutcome, b: StepOutcome): boolean =>
   a.next === b.next &&
   a.observations === b.observations &&

@@ -1,6 +1,6 @@
 /**
- * Projects states onto what a predicate reads. A predicate that reads nothing else has the same value in all states
- * with the same projection. If two states have the same projection, so do their renamings.
+ * Projects states onto the data that a predicate reads. A predicate that reads nothing else has the same value in all
+ * states with the same projection. If two states have the same projection, so do their renamings.
  */
 import type { Action } from '../../../../protocols/model/index.js'
 import { sumOf } from '../../../common/util/collections.js'
@@ -23,13 +23,13 @@ export interface PredicateReads {
 }
 
 export class Projection {
-  readonly #keys = new NumberedPairs()
-  readonly #texts = new NumberedTexts()
-  /** For each local state, an id for the values of the facts that are read in it. */
-  readonly #signatures: (number | undefined)[] = []
-  /** Nodes from which any fact is read, and those whose context object itself is read. */
-  readonly #nodes: readonly number[]
-  readonly #withContext: readonly number[]
+  readonly #keyIds = new NumberedPairs()
+  readonly #textIds = new NumberedTexts()
+  /** For each local state, an id for the values that the predicate reads in that local state. */
+  readonly #readValueIds: (number | undefined)[] = []
+  /** The nodes that the predicate reads, and the nodes whose context it uses as a whole object. */
+  readonly #readNodes: readonly number[]
+  readonly #nodesWithContextRead: readonly number[]
 
   /** @param views plain views, which do not record reads */
   constructor(
@@ -39,15 +39,15 @@ export class Projection {
     const nodesWith = (facts: readonly RoleFact[]) =>
       views.model.nodes.flatMap(({ role }, node) => (facts.some((fact) => fact.role === role) ? [node] : []))
     const facts = [...reads.facts]
-    this.#nodes = nodesWith(facts)
-    this.#withContext = nodesWith(facts.filter(({ fact }) => fact === contextIdentity))
+    this.#readNodes = nodesWith(facts)
+    this.#nodesWithContextRead = nodesWith(facts.filter(({ fact }) => fact === contextIdentity))
   }
 
   get bytes(): number {
-    return this.#keys.bytes
+    return this.#keyIds.bytes
   }
 
-  /** Whether this projection includes all the given reads. */
+  /** Whether the read set of this object includes all the given reads. */
   covers({ facts, network, contents, action }: PredicateReads): boolean {
     const { reads } = this
     if ((network && !reads.network) || (contents && !reads.contents) || (action && !reads.action)) return false
@@ -55,7 +55,7 @@ export class Projection {
     return true
   }
 
-  /** Returns this projection extended by further reads. */
+  /** Returns a `Projection` whose read set also includes the given reads. */
   with({ facts, network, contents, action }: PredicateReads): Projection {
     const { reads } = this
     const joined = {
@@ -67,20 +67,20 @@ export class Projection {
     return new Projection(joined, this.views)
   }
 
-  /** An id that is equal for two sets of predicate arguments if and only if their projections are. */
+  /** An id that is equal for two sets of predicate arguments if and only if they agree on all data in the read set. */
   keyOf({ states, action }: PredicateArguments): number {
     const { reads } = this
     const { localStates, mailboxes, environment, nodes, values } = this.views.model
     let key = -1
     const add = (value: number) => {
-      key = this.#keys.of(key, value)
+      key = this.#keyIds.of(key, value)
     }
-    if (reads.action) add(this.#texts.of(values.of(action).name))
+    if (reads.action) add(this.#textIds.of(values.of(action).name))
     const contexts: object[] = []
     for (const { configuration, network } of states) {
       add(environment.at(configuration[nodes.length], slot.stabilise))
-      for (const node of this.#nodes) add(this.#signatureOf(configuration[node]))
-      for (const node of this.#withContext) {
+      for (const node of this.#readNodes) add(this.#readValueIdOf(configuration[node]))
+      for (const node of this.#nodesWithContextRead) {
         const { context } = localStates.all[configuration[node]]
         contexts.push(context)
         add(contexts.indexOf(context))
@@ -91,17 +91,17 @@ export class Projection {
       // Predicates also see the unsent messages of a node in the middle of a step.
       for (const local of configuration.subarray(0, nodes.length)) add(localStates.all[local].isSending ? local : -1)
     }
-    // A step property can compare the two views of a node with `===`, which cannot be recorded.
+    // A step property can compare a node's views before and after with `===`, and such a read cannot be recorded.
     const [before, after] = states
     if (after) for (const node of nodes.keys()) add(Number(before.configuration[node] === after.configuration[node]))
     return key
   }
 
-  #signatureOf(local: number): number {
-    return (this.#signatures[local] ??= this.#texts.of(this.#textOf(local)))
+  #readValueIdOf(local: number): number {
+    return (this.#readValueIds[local] ??= this.#textIds.of(this.#readValuesText(local)))
   }
 
-  #textOf(local: number): string {
+  #readValuesText(local: number): string {
     const { localStates, nodes, values } = this.views.model
     const { role } = nodes[localStates.all[local].node]
     const facts = [...this.reads.facts].filter((fact) => fact.role === role)

@@ -5,7 +5,7 @@ import { ReductionRefused } from '../reductions/refusal.js'
 export class SendOrderMatters extends ReductionRefused {}
 
 /** @throws SendOrderMatters if two local states of a node are about to send to the same nodes, but in another order */
-export function refuseSendOrder({ localStates, nodes }: Model, local: number, other: number): void {
+export function verifySendOrder({ localStates, nodes }: Model, local: number, other: number): void {
   const { id, sendsInAnyOrder } = nodes[localStates.all[local].node]
   const [one, two] = [local, other].map((each) => heldIn(localStates.all[each].timers).map(({ to }) => to))
   if (sendsInAnyOrder || `${one}` === `${two}` || `${one.toSorted()}` !== `${two.toSorted()}`) return

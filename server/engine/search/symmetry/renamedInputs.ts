@@ -1,6 +1,6 @@
 /**
  * Renames inputs that name nodes, and their budgets. The inputs of a role and a type are renamed if each has a
- * counterpart forevery renaming, with the same `max` and `when`. Otherwise their ids are constants, which is symmetric
+ * counterpart for every renaming, with the same `max` and `when`. Otherwise their ids are constants, which is symmetric
  * only if machines and properties ignore them.
  */
 import type { EventObject } from 'xstate'
@@ -25,11 +25,11 @@ export class RenamedInputs {
   readonly budgets: readonly NamedBudget[]
   /** For each input, the symmetric nodes that its event names. */
   readonly named: readonly (readonly number[])[]
-  /** Inputs that name nodes, by {@link #keyOf}. An input may be declared several times. */
-  readonly #byKey: ReadonlyMap<string, number[]>
+  /** Indexes of the inputs that name nodes, by {@link #keyOf}. An input may be declared several times. */
+  readonly #inputsByKey: ReadonlyMap<string, number[]>
   readonly #isRenamed: readonly boolean[]
   /** Cache of renamed inputs, keyed by the input and the new names of its nodes. */
-  readonly #images = new Map<string, number>()
+  readonly #renamedInputCache = new Map<string, number>()
 
   constructor(
     readonly model: Model,
@@ -39,10 +39,10 @@ export class RenamedInputs {
     const { inputs, environment } = model
     this.named = inputs.map(({ event }) => values.nodesIn(event))
     const naming = [...inputs.keys()].filter((input) => this.named[input].length > 0)
-    this.#byKey = Map.groupBy(naming, (input) => this.#keyOf(input))
+    this.#inputsByKey = Map.groupBy(naming, (input) => this.#keyOf(input))
     const kindOf = (input: number): string => `${inputs[input].role} ${inputs[input].event.type}`
     const asymmetric = new Set(
-      naming.filter((input) => generators.some((to) => this.#counterpart(input, to) === undefined)).map(kindOf),
+      naming.filter((input) => generators.some((to) => this.#findRenamedInput(input, to) === undefined)).map(kindOf),
     )
     this.#isRenamed = this.named.map(({ length }, input) => length > 0 && !asymmetric.has(kindOf(input)))
     this.budgets = naming
@@ -53,14 +53,14 @@ export class RenamedInputs {
       )
   }
 
-  /** Index of the renamed input. */
+  /** Index of the input that `input` becomes under the renaming `to`. */
   of(input: number, to: Permutation): number {
     if (!this.#isRenamed[input]) return input
     const key = `${input} ${this.named[input].map((node) => to[node])}`
-    return getOrMake(this.#images, key, () => this.#counterpart(input, to) as number)
+    return getOrMake(this.#renamedInputCache, key, () => this.#findRenamedInput(input, to) as number)
   }
 
-  /** Renames the event of an input. @param id the node that gets it */
+  /** Renames the event of an input. @param id id of the node that receives the input */
   event(id: string, event: EventObject, to: Permutation): EventObject {
     const { inputs, nodes } = this.model
     const role = nodes.find((node) => node.id === id)?.role
@@ -80,9 +80,9 @@ export class RenamedInputs {
     return this.model.environment.moved(environment, moves)
   }
 
-  #counterpart(input: number, to: Permutation): number | undefined {
-    const equal = this.#byKey.get(this.#keyOf(input)) as number[]
-    return this.#byKey.get(this.#keyOf(input, to))?.[equal.indexOf(input)]
+  #findRenamedInput(input: number, to: Permutation): number | undefined {
+    const equal = this.#inputsByKey.get(this.#keyOf(input)) as number[]
+    return this.#inputsByKey.get(this.#keyOf(input, to))?.[equal.indexOf(input)]
   }
 
   /** Comparison key for an input. @param to renaming to apply first */

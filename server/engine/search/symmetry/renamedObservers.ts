@@ -1,6 +1,6 @@
 /**
  * Renames the states of observers (monitors and histories), and verifies that observers treat ids as opaque names:
- * renaming a state and an observation must rename the next state. This is checked forevery observation in a search.
+ * renaming a state and an observation must rename the next state. This is checked for every observation in a search.
  * Lists of nodes in a monitor's initial context are constants, like those of nodes; see `constants.ts`.
  */
 
@@ -13,7 +13,7 @@ import type { Model } from '../../semantics/index.js'
 import { NumberedPairs, NumberedTexts } from '../reductions/numbered.js'
 import { ReductionRefused } from '../reductions/refusal.js'
 import { RenamedParts } from './renamedParts.js'
-import { erasedKey, sortIdLists } from './renamedValues.js'
+import { keyWithIdsErased, sortIdLists } from './renamedValues.js'
 import type { Renaming } from './renaming.js'
 import { movedNodes, type Permutation, type SymmetricNodes } from './symmetricNodes.js'
 
@@ -23,22 +23,22 @@ interface IdOccurrences {
   readonly support: readonly number[]
   /** The nodes of `support`, as a bit set. */
   readonly bits: number
-  /** For each node, an id for the pattern in which its name occurs; 0 if it does not occur. */
+  /** For each node, an id for the pattern in which that node's name occurs in the state; 0 if it does not occur. */
   readonly relations: Int32Array
 }
 
 type Context = Readonly<Record<string, unknown>>
 
 export class RenamedObservers {
-  /** Nodes in each state, by observer and state. */
+  /** Cache of how node ids occur in each observer state, by observer and state id. */
   readonly #occurrences: IdOccurrences[][]
-  /** Per observer, a cache of renamed states. `chains` interns its key: the state, and the new names of its nodes. */
-  readonly #images: readonly { readonly chains: NumberedPairs; readonly states: number[] }[]
+  /** Per observer, a cache of renamed states. `chains` interns the cache key: a state and its nodes' new names. */
+  readonly #renamedStateCaches: readonly { readonly chains: NumberedPairs; readonly states: number[] }[]
   readonly #observations: RenamedParts
-  /** For each observer, the pairs of a state and observations that are verified. */
-  readonly #compared: readonly PairMemo[]
-  /** Keys of the constants in each observer's context. */
-  readonly #constants: readonly ReadonlySet<string>[]
+  /** For each observer, the combinations of a state and a step's observations whose symmetry has been verified. */
+  readonly #verifiedPairs: readonly PairMemo[]
+  /** For each observer, the context keys that hold a constant list of nodes, and are not renamed. */
+  readonly #constantKeys: readonly ReadonlySet<string>[]
   /** Interns the occurrence patterns whose ids are in `relations`. */
   readonly texts = new NumberedTexts()
 
@@ -49,8 +49,8 @@ export class RenamedObservers {
   ) {
     const { all } = model.observers
     this.#occurrences = all.map(() => [])
-    this.#images = all.map(() => ({ chains: new NumberedPairs(), states: [] }))
-    this.#compared = all.map(() => new PairMemo())
+    this.#renamedStateCaches = all.map(() => ({ chains: new NumberedPairs(), states: [] }))
+    this.#verifiedPairs = all.map(() => new PairMemo())
     this.#observations = new RenamedParts(
       {
         own: (number) => model.observations.at(number).node,
@@ -63,11 +63,11 @@ export class RenamedObservers {
       },
       nodes,
     )
-    this.#constants = all.map((_, observer) => this.#constantsOf(observer))
+    this.#constantKeys = all.map((_, observer) => this.#findConstantKeys(observer))
   }
 
   get bytes(): number {
-    const tables = [...this.#images.map(({ chains }) => chains), ...this.#compared, this.#observations]
+    const tables = [...this.#renamedStateCaches.map(({ chains }) => chains), ...this.#verifiedPairs, this.#observations]
     const states = sumOf(this.#occurrences, (known) => known.length)
     return sumOf(tables, ({ bytes }) => bytes) + states * (64 + 4 * this.model.nodes.length)
   }
@@ -84,11 +84,11 @@ export class RenamedObservers {
     let stays = true
     for (let i = 0; stays && i < support.length; i++) stays = to[support[i]] === support[i]
     if (stays) return state
-    const images = this.#images[observer]
+    const images = this.#renamedStateCaches[observer]
     let chain = images.chains.of(state, -1)
     for (let i = 0; i < support.length; i++) chain = images.chains.of(-1 - chain, to[support[i]])
     images.states[chain] ??= this.model.observers.all[observer].renamed(state, (value) =>
-      this.#renamed(observer, value, to),
+      this.#renamedValue(observer, value, to),
     )
     return images.states[chain]
   }
@@ -114,14 +114,14 @@ export class RenamedObservers {
   verify(configuration: Int32Array, number: number): void {
     const { observers } = this.model
     for (let observer = 0; observer < observers.all.length; observer++) {
-      this.verifyIn(observer, configuration[observers.first + observer], number)
+      this.verifyObserverState(observer, configuration[observers.first + observer], number)
     }
   }
 
   /** Like {@link verify}, for one state of one observer. */
-  verifyIn(observer: number, first: number, number: number): void {
+  verifyObserverState(observer: number, first: number, number: number): void {
     const { observers } = this.model
-    const compared = this.#compared[observer]
+    const compared = this.#verifiedPairs[observer]
     if (compared.get(first, number) >= 0) return
     compared.add(first, number, 0)
     const open = [{ state: first, observations: number }]
@@ -131,7 +131,7 @@ export class RenamedObservers {
         const state = this.state(observer, edge.state, to)
         const observations = this.observations(edge.observations, to)
         if (this.state(observer, after, to) !== unlessThrown(() => observers.after(observer, state, observations)))
-          this.#refuse(observer, edge.observations, to)
+          this.#refuseAsymmetry(observer, edge.observations, to)
         if (compared.get(state, observations) >= 0) continue
         compared.add(state, observations, 0)
         open.push({ state, observations })
@@ -148,7 +148,7 @@ export class RenamedObservers {
       if (to) {
         throw new ReductionRefused(
           'symmetry',
-          `the state of "${property}" at the start changes when nodes are renamed (${this.#names(to)}).`,
+          `the state of "${property}" at the start changes when nodes are renamed (${this.#movedNodeNames(to)}).`,
         )
       }
     })
@@ -160,7 +160,7 @@ export class RenamedObservers {
     const support = this.renaming.nodesIn(variable)
     const relations = new Int32Array(this.model.nodes.length)
     for (const node of support) {
-      const text = erasedKey(variable, (string) => {
+      const text = keyWithIdsErased(variable, (string) => {
         const other = this.renaming.numberOf(string)
         return other === undefined ? undefined : other === node ? '*' : `#${this.nodes.classOf[other]}`
       })
@@ -175,23 +175,23 @@ export class RenamedObservers {
    * @throws ReductionRefused if a constant has changed
    */
   #withoutConstants(observer: number, data: object): unknown {
-    const constants = this.#constants[observer]
+    const constants = this.#constantKeys[observer]
     if (constants.size === 0) return data
     const { context, ...rest } = data as { context: Context }
     const initial = this.#initialContext(observer)
     for (const key of constants) {
-      if (this.#name(context[key]) === this.#name(initial[key])) continue
+      if (this.#valueKey(context[key]) === this.#valueKey(initial[key])) continue
       throw new ReductionRefused(
         'symmetry',
-        `the monitor of "${this.#property(observer)}" changes "${key}", a list of nodes in an order that cannot be renamed ` +
+        `the monitor of "${this.#propertyName(observer)}" changes "${key}", a list of nodes in an order that cannot be renamed ` +
           `(${valueText(initial[key])}, then ${valueText(context[key])}). Keep it as a Set.`,
       )
     }
     return { ...rest, context: Object.fromEntries(Object.entries(context).filter(([key]) => !constants.has(key))) }
   }
 
-  #renamed(observer: number, value: unknown, to: Permutation): unknown {
-    const constants = this.#constants[observer]
+  #renamedValue(observer: number, value: unknown, to: Permutation): unknown {
+    const constants = this.#constantKeys[observer]
     if (constants.size === 0 || typeof value !== 'object' || value === null || Array.isArray(value))
       return this.renaming.value(value, to)
     return Object.fromEntries(
@@ -206,11 +206,11 @@ export class RenamedObservers {
    * Keys of a monitor's context that are constants: renaming the nodes changes only the order of ids in their initial
    * value.
    */
-  #constantsOf(observer: number): ReadonlySet<string> {
+  #findConstantKeys(observer: number): ReadonlySet<string> {
     const context = this.#initialContext(observer)
     const isId = (text: string) => this.renaming.numberOf(text) !== undefined
     const changes = (value: unknown) =>
-      this.nodes.generators.some((to) => this.#name(this.renaming.value(value, to)) !== this.#name(value))
+      this.nodes.generators.some((to) => this.#valueKey(this.renaming.value(value, to)) !== this.#valueKey(value))
     const keys = Object.keys(context).filter((key) => changes(context[key]))
     return new Set(keys.filter((key) => !changes(sortedLists(context[key], isId))))
   }
@@ -220,27 +220,27 @@ export class RenamedObservers {
     return (all[observer].content(all[observer].initial).data as { context?: Context }).context ?? {}
   }
 
-  #name(value: unknown): string {
+  #valueKey(value: unknown): string {
     return this.model.values.of(value).name
   }
 
-  #property(observer: number): string {
+  #propertyName(observer: number): string {
     return this.model.observers.all[observer].property
   }
 
-  #names(to: Permutation): string {
+  #movedNodeNames(to: Permutation): string {
     return movedNodes(to)
       .map((node) => this.model.nodes[node].id)
       .join(', ')
   }
 
-  #refuse(observer: number, observations: number, to: Permutation): never {
+  #refuseAsymmetry(observer: number, observations: number, to: Permutation): never {
     const { node, events } = this.model.observations.at(observations)
     const types = events.map(({ type }) => `"${type}"`).join(', ')
     throw new ReductionRefused(
       'symmetry',
-      `"${this.#property(observer)}" uses ids as more than names: its state after ${types} from ${this.model.nodes[node].id} ` +
-        `changes when nodes are renamed (${this.#names(to)}).`,
+      `"${this.#propertyName(observer)}" uses ids as more than names: its state after ${types} from ${this.model.nodes[node].id} ` +
+        `changes when nodes are renamed (${this.#movedNodeNames(to)}).`,
     )
   }
 }

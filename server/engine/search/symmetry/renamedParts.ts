@@ -11,16 +11,16 @@ import type { Permutation, SymmetricNodes } from './symmetricNodes.js'
 
 /** Operations on one kind of part of a state, such as local states or mailboxes. Parts are passed by id. */
 export interface PartKind {
-  /** Node to which the part belongs; -1 if there is none. It never counts as interchangeable with another node. */
+  /** The node that owns a local state or mailbox; -1 if none. The owner is never interchangeable with another node. */
   own(part: number): number
-  /** Symmetric nodes that occur in the part, without the node to which it belongs. */
+  /** The symmetric nodes that occur in a local state, mailbox or other state part, except for the part's owner. */
   others(part: number): readonly number[]
   /**
    * Label of a node in the part. Nodes that can be exchanged have the same label, so only nodes with the same label are
    * compared.
    */
   label(part: number, node: number): string | number
-  /** Computes the renamed part. @returns its id */
+  /** Renames the nodes in a state part, without using the cache. @returns the id of the result */
   renamed(part: number, to: Permutation): number
   /** The part's sets of interchangeable nodes, if they are known from a part of another kind; otherwise `undefined`. */
   cells?(part: number): readonly number[] | undefined
@@ -28,13 +28,13 @@ export interface PartKind {
 
 export class RenamedParts {
   /** For each part (a local state, a mailbox, ...), the first of its renamings that the search saw. */
-  readonly #roots: number[] = []
-  /** For each part, its sets of interchangeable nodes (see {@link cells}), in the same order as in its {@link root}. */
-  readonly #cells: (readonly number[] | undefined)[] = []
-  readonly #chains = new NumberedPairs()
-  /** Cache of renamed parts, indexed by the id that `#chains` gives to a part's {@link root} and {@link cells}. */
-  readonly #images: (number | undefined)[] = []
-  readonly #moved: number[] = []
+  readonly #rootIds: number[] = []
+  /** For each state part, its sets of interchangeable nodes, in the same order as those of its {@link root}. */
+  readonly #cellsByPart: (readonly number[] | undefined)[] = []
+  readonly #cacheKeyIds = new NumberedPairs()
+  /** Cache of renamed state parts, indexed by the id that `#cacheKeyIds` gives to a {@link root} and {@link cells}. */
+  readonly #renamedPartCache: (number | undefined)[] = []
+  readonly #renamedCells: number[] = []
 
   constructor(
     readonly kind: PartKind,
@@ -42,32 +42,32 @@ export class RenamedParts {
   ) {}
 
   get bytes(): number {
-    return this.#chains.bytes + 8 * this.#images.length
+    return this.#cacheKeyIds.bytes + 8 * this.#renamedPartCache.length
   }
 
-  /** Renames a part. @returns the id of the renamed part */
+  /** Renames the nodes in a state part, such as a local state or a mailbox. @returns the id of the result */
   of(part: number, to: Permutation): number {
     const cells = this.cells(part)
-    const moved = this.#moved
+    const moved = this.#renamedCells
     let stays = true
     for (let i = 0; i < cells.length; i++) {
       moved[i] = renamedBits(cells[i], to)
       if (moved[i] !== cells[i]) stays = false
     }
     if (stays) return part
-    const root = this.#roots[part]
-    // The owner's cell is 0 either for all renamings of a root or for none, so a 0 can be left out of the cache key.
+    const root = this.#rootIds[part]
+    // The owner's bit mask is 0 either in all renamings of a part or in none, so the cache key can omit a 0.
     const first = cells[0] === 0 ? 1 : 0
-    let chain = this.#chains.of(root, -1 - moved[first])
-    for (let i = first + 1; i < cells.length; i++) chain = this.#chains.of(-1 - chain, moved[i])
-    const known = this.#images[chain]
+    let chain = this.#cacheKeyIds.of(root, -1 - moved[first])
+    for (let i = first + 1; i < cells.length; i++) chain = this.#cacheKeyIds.of(-1 - chain, moved[i])
+    const known = this.#renamedPartCache[chain]
     if (known !== undefined) return known
     const there = moved.slice(0, cells.length)
     const image = this.kind.renamed(part, to)
-    this.#images[chain] = image
-    if (this.#cells[image] === undefined) {
-      this.#cells[image] = there
-      this.#roots[image] = root
+    this.#renamedPartCache[chain] = image
+    if (this.#cellsByPart[image] === undefined) {
+      this.#cellsByPart[image] = there
+      this.#rootIds[image] = root
     }
     return image
   }
@@ -77,20 +77,20 @@ export class RenamedParts {
    * which the part belongs; it is 0 if that node is not symmetric.
    */
   cells(part: number): readonly number[] {
-    return this.#cells[part] ?? this.#findCells(part)
+    return this.#cellsByPart[part] ?? this.#findCells(part)
   }
 
-  /** The first part seen among all renamings of this one. */
+  /** The id of the first renaming of a state part that the search saw. That renaming represents all the others. */
   root(part: number): number {
     this.cells(part)
-    return this.#roots[part]
+    return this.#rootIds[part]
   }
 
   /** Node of the part's {@link root} that corresponds to `node`; -1 if `node` does not occur in the part. */
-  inRoot(part: number, node: number): number {
+  correspondingRootNode(part: number, node: number): number {
     const cells = this.cells(part)
     for (let i = 1; i < cells.length; i++) {
-      if ((cells[i] & (1 << node)) !== 0) return 31 - Math.clz32(this.cells(this.#roots[part])[i])
+      if ((cells[i] & (1 << node)) !== 0) return 31 - Math.clz32(this.cells(this.#rootIds[part])[i])
     }
     return -1
   }
@@ -116,8 +116,8 @@ export class RenamedParts {
   }
 
   #registerRoot(part: number, cells: readonly number[]): readonly number[] {
-    this.#roots[part] = part
-    this.#cells[part] = cells
+    this.#rootIds[part] = part
+    this.#cellsByPart[part] = cells
     return cells
   }
 }

@@ -22,7 +22,7 @@ export function renameIds(value: unknown, rename: (text: string) => string): unk
  *
  * @param erase returns an id's placeholder, which must not begin like a JSON value; `undefined` for other strings
  */
-export function erasedKey(value: unknown, erase: (text: string) => string | undefined): string {
+export function keyWithIdsErased(value: unknown, erase: (text: string) => string | undefined): string {
   const text = (string: string) => erase(string) ?? JSON.stringify(string)
   switch (typeof value) {
     case 'string':
@@ -38,35 +38,35 @@ export function erasedKey(value: unknown, erase: (text: string) => string | unde
   }
   if (value === null) return 'null'
   const opaque = opaqueName(value)
-  if (opaque !== undefined) return `<${JSON.stringify(opaque)}${numberOf(value)}>`
+  if (opaque !== undefined) return `<${JSON.stringify(opaque)}${identityIdOf(value)}>`
   const instance = instanceOf(value as object)
-  if (instance) return `<${numberOf(Object.getPrototypeOf(value))}>${erasedKey(instance.fields, erase)}`
+  if (instance) return `<${identityIdOf(Object.getPrototypeOf(value))}>${keyWithIdsErased(instance.fields, erase)}`
   if (Array.isArray(value))
-    return `[${Array.from(value, (item, at) => (at in value ? erasedKey(item, erase) : 'hole')).join()}]`
+    return `[${Array.from(value, (item, at) => (at in value ? keyWithIdsErased(item, erase) : 'hole')).join()}]`
   if (value instanceof Map) {
-    const entries = [...value].map(([key, item]) => `${erasedKey(key, erase)}:${erasedKey(item, erase)}`)
+    const entries = [...value].map(([key, item]) => `${keyWithIdsErased(key, erase)}:${keyWithIdsErased(item, erase)}`)
     return `M[${entries.sort().join()}]`
   }
   if (value instanceof Set) {
-    const items = [...value].map((item) => erasedKey(item, erase))
+    const items = [...value].map((item) => keyWithIdsErased(item, erase))
     return `S[${items.sort().join()}]`
   }
-  const entries = Object.entries(value as object).map(([key, item]) => `${text(key)}:${erasedKey(item, erase)}`)
+  const entries = Object.entries(value as object).map(([key, item]) => `${text(key)}:${keyWithIdsErased(item, erase)}`)
   return `{${entries.sort().join()}}`
 }
 
-const numbers = new WeakMap<object, number>()
+const objectIds = new WeakMap<object, number>()
 const symbols: unknown[] = []
-let count = 0
+let objectCount = 0
 
 /** Id of an object or symbol that is compared by identity. */
-function numberOf(unique: unknown): number {
+function identityIdOf(unique: unknown): number {
   if (typeof unique === 'symbol') return symbols.includes(unique) ? symbols.indexOf(unique) : symbols.push(unique) - 1
-  if (!numbers.has(unique as object)) numbers.set(unique as object, count++)
-  return numbers.get(unique as object) as number
+  if (!objectIds.has(unique as object)) objectIds.set(unique as object, objectCount++)
+  return objectIds.get(unique as object) as number
 }
 
-/** Returns a copy of the value in which lists that contain only ids are sorted, so that their order does not count. */
+/** Returns a copy of the value in which each list that contains only node ids is sorted, so its order is ignored. */
 export function sortIdLists(value: unknown, isId: (text: string) => boolean): unknown {
   if (typeof value !== 'object' || value === null || isOpaque(value) || instanceOf(value)) return value
   if (Array.isArray(value)) {

@@ -14,7 +14,7 @@ import { envelopesIn } from '../vectorPairs.js'
 import { ContextConstants, type MachineContext } from './constants.js'
 import { RenamedInputs } from './renamedInputs.js'
 import { nodesOf, RenamedParts } from './renamedParts.js'
-import { erasedKey, renameIds } from './renamedValues.js'
+import { keyWithIdsErased, renameIds } from './renamedValues.js'
 import type { Permutation, SymmetricNodes } from './symmetricNodes.js'
 
 export class Renaming {
@@ -26,24 +26,23 @@ export class Renaming {
   readonly #contexts: RenamedParts
   readonly #allContexts: { readonly node: number; readonly context: MachineContext }[] = []
   /** Per node, the index of each context in `#allContexts`. */
-  readonly #contextNumbers: readonly Map<object, number>[]
-  /** Context index of each local state; -1 if the local state is not plain. */
-  readonly #contextOf: number[] = []
+  readonly #contextIndexes: readonly Map<object, number>[]
+  /** For each local state, its index in `#allContexts`; -1 if it has timers or other data besides its context. */
+  readonly #contextIndexByLocal: number[] = []
   readonly envelopes: RenamedParts
   readonly mailboxes: RenamedParts
   readonly inputs: RenamedInputs
   readonly #envelopeSupport: (readonly number[] | undefined)[] = []
   readonly #erasedKeys = new NumberedPairs()
-  readonly #erasedNumbers: (number | undefined)[] = []
-  readonly #texts = new NumberedTexts()
+  readonly #erasedTextIds: (number | undefined)[] = []
+  readonly #erasedTexts = new NumberedTexts()
   readonly #textHashes: (number | undefined)[] = []
-  /** Cached hash of each envelope with ids erased, indexed by the marked node plus 1. */
+  /** Cached hash of each envelope with node ids erased, by envelope id and then by `marked` plus 1. */
   readonly #envelopeHashes: ((number | undefined)[] | undefined)[] = []
-  /** Index of each symmetric node, by id. */
-  readonly #numbers: ReadonlyMap<string, number>
+  readonly #nodeIndexById: ReadonlyMap<string, number>
   readonly #constants: ContextConstants
   /** Index of each network partition plus 1, keyed by the links that it cuts. */
-  readonly #partitions: ReadonlyMap<string, number>
+  readonly #partitionNumbers: ReadonlyMap<string, number>
 
   /**
    * @param initial id of each node's initial local state
@@ -55,17 +54,17 @@ export class Renaming {
     initial: ArrayLike<number>,
   ) {
     const symmetric = model.nodes.flatMap(({ id }, node) => (nodes.classOf[node] >= 0 ? [[id, node] as const] : []))
-    this.#numbers = new Map(symmetric)
+    this.#nodeIndexById = new Map(symmetric)
     this.inputs = new RenamedInputs(model, nodes, this)
     this.#constants = new ContextConstants(model, nodes, this, initial)
-    this.#partitions = new Map(model.partitions.map(({ key }, index) => [key, index + 1]))
-    this.#contextNumbers = model.nodes.map(() => new Map())
+    this.#partitionNumbers = new Map(model.partitions.map(({ key }, index) => [key, index + 1]))
+    this.#contextIndexes = model.nodes.map(() => new Map())
     const { all } = model.localStates
     this.#contexts = new RenamedParts(
       {
         own: (part) => this.#allContexts[part].node,
         others: (part) => this.#nodesInContext(part),
-        label: (part, node) => this.#erased(this.#variableContext(part), this.#allContexts[part].node, node),
+        label: (part, node) => this.#erasedText(this.#variableContext(part), this.#allContexts[part].node, node),
         renamed: (part, to) => this.#renamedContext(part, to),
       },
       nodes,
@@ -74,10 +73,10 @@ export class Renaming {
       {
         own: (local) => all[local].node,
         others: (local) => this.nodesIn(this.#renamableParts(local)).filter((other) => other !== all[local].node),
-        label: (local, node) => this.#erasedLocal(local, node),
+        label: (local, node) => this.#erasedLocalText(local, node),
         renamed: (local, to) => this.#renamedLocal(local, to),
         cells: (local) => {
-          const context = this.#contextNumber(local)
+          const context = this.#contextIndexOf(local)
           return context < 0 ? undefined : this.#contexts.cells(context)
         },
       },
@@ -97,11 +96,11 @@ export class Renaming {
     )
     this.mailboxes = new RenamedParts(
       {
-        own: (mailbox) => this.#receiver(mailbox),
+        own: (mailbox) => this.#receiverOf(mailbox),
         others: (mailbox) => {
-          const receiver = this.#receiver(mailbox)
+          const receiver = this.#receiverOf(mailbox)
           const found = envelopesIn(model, mailbox).flatMap((envelope) => this.envelopeSupport(envelope))
-          return sorted(found.filter((node) => node !== receiver))
+          return sortedUnique(found.filter((node) => node !== receiver))
         },
         label: (mailbox, node) => this.mailboxHash(mailbox, node),
         renamed: (mailbox, to) => model.mailboxes.map(mailbox, (envelope) => this.envelope(envelope, to)),
@@ -112,31 +111,31 @@ export class Renaming {
 
   get bytes(): number {
     const tables = [this.locals, this.#contexts, this.envelopes, this.mailboxes, this.#erasedKeys]
-    return tables.reduce((sum, { bytes }) => sum + bytes, 8 * this.#erasedNumbers.length)
+    return tables.reduce((sum, { bytes }) => sum + bytes, 8 * this.#erasedTextIds.length)
   }
 
   /** Returns a copy of the value with renamed ids. */
   value(value: unknown, to: Permutation): unknown {
     return renameIds(value, (text) => {
-      const node = this.#numbers.get(text)
+      const node = this.#nodeIndexById.get(text)
       return node === undefined ? text : this.model.nodes[to[node]].id
     })
   }
 
   /** Index of the symmetric node with this id; `undefined` if there is none. */
   numberOf(text: string): number | undefined {
-    return this.#numbers.get(text)
+    return this.#nodeIndexById.get(text)
   }
 
   /** Symmetric nodes whose ids occur in a value. */
   nodesIn(value: unknown): number[] {
     const found: number[] = []
     renameIds(value, (text) => {
-      const node = this.#numbers.get(text)
+      const node = this.#nodeIndexById.get(text)
       if (node !== undefined) found.push(node)
       return text
     })
-    return sorted(found)
+    return sortedUnique(found)
   }
 
   local(local: number, to: Permutation): number {
@@ -168,14 +167,14 @@ export class Renaming {
     if (inForce === 0) return environment
     const key = new Uint8Array(nodes.length * nodes.length)
     for (const [a, b] of partitions[inForce - 1].links) key[to[a] * nodes.length + to[b]] = 1
-    const renamed = this.#partitions.get(key.join(''))
+    const renamed = this.#partitionNumbers.get(key.join(''))
     if (renamed === undefined) {
       throw new ReductionRefused('symmetry', 'the partitions that may happen are not the same for all nodes of a role.')
     }
     return all.part(environment, renamed)
   }
 
-  /** Symmetric nodes that occur in a local state, without the node to which it belongs. */
+  /** The symmetric nodes that occur in a local state, except for the node that owns the local state. */
   localSupport(local: number): readonly number[] {
     return nodesOf(othersOf(this.locals.cells(local)))
   }
@@ -189,7 +188,7 @@ export class Renaming {
   /** Symmetric nodes that occur in an envelope, including its sender and its receiver. */
   envelopeSupport(envelope: number): readonly number[] {
     const { from, to, sent } = this.model.envelopes.all[envelope]
-    this.#envelopeSupport[envelope] ??= sorted([
+    this.#envelopeSupport[envelope] ??= sortedUnique([
       ...[from, to].filter((node) => this.nodes.classOf[node] >= 0),
       ...this.nodesIn(sent),
     ])
@@ -203,28 +202,28 @@ export class Renaming {
 
   /** Id of a local state with node ids erased. @param marked node whose id becomes a special mark; -1 for none */
   erasedLocal(local: number, marked: number): number {
-    return this.#erasedNumber(this.locals, local, marked)
+    return this.#erasedTextIdOf(this.locals, local, marked)
   }
 
   /** Like {@link erasedLocal}, for a mailbox. */
   erasedMailbox(mailbox: number, marked: number): number {
-    return mailbox === 0 ? 0 : this.#erasedNumber(this.mailboxes, mailbox, marked)
+    return mailbox === 0 ? 0 : this.#erasedTextIdOf(this.mailboxes, mailbox, marked)
   }
 
-  #erasedNumber(parts: RenamedParts, part: number, marked: number): number {
+  #erasedTextIdOf(parts: RenamedParts, part: number, marked: number): number {
     const [root, isLocal] = [parts.root(part), parts === this.locals]
-    const node = marked < 0 ? -1 : parts.inRoot(part, marked)
+    const node = marked < 0 ? -1 : parts.correspondingRootNode(part, marked)
     const key = this.#erasedKeys.of(isLocal ? root : -1 - root, node)
-    this.#erasedNumbers[key] ??= this.#texts.of(
-      isLocal ? this.#erasedLocal(root, node) : this.#erasedMailbox(root, node),
+    this.#erasedTextIds[key] ??= this.#erasedTexts.of(
+      isLocal ? this.#erasedLocalText(root, node) : this.#erasedMailboxText(root, node),
     )
-    return this.#erasedNumbers[key]
+    return this.#erasedTextIds[key]
   }
 
   /** Hash of the text behind {@link erasedLocal}, independent of the order in which the search numbers values. */
   localHash(local: number, marked: number): number {
     const text = this.erasedLocal(local, marked)
-    return (this.#textHashes[text] ??= hashOf(this.#texts.at(text))[0])
+    return (this.#textHashes[text] ??= hashOf(this.#erasedTexts.at(text))[0])
   }
 
   /** Like {@link localHash}, for a mailbox. Sums cached hashes of its messages, because mailboxes are numerous. */
@@ -237,7 +236,7 @@ export class Renaming {
       place = from === sender && mailboxes.discipline === 'fifo' ? place + 1 : 0
       sender = from
       const hashes = (this.#envelopeHashes[envelope] ??= new Array(nodes.length + 1))
-      hashes[marked + 1] ??= hashOf(this.#erasedEnvelope(envelope, marked))[0]
+      hashes[marked + 1] ??= hashOf(this.#erasedEnvelopeText(envelope, marked))[0]
       sum = (sum + mixPair(hashes[marked + 1]!, place)) | 0
     }
     return sum
@@ -246,10 +245,10 @@ export class Renaming {
   #renamedLocal(local: number, to: Permutation): number {
     const { localStates, values } = this.model
     const { node } = localStates.all[local]
-    const number = this.#contextNumber(local)
+    const number = this.#contextIndexOf(local)
     if (number < 0) {
       return localStates.renamed(local, to[node], {
-        context: (context) => this.#contextOfNode(context as MachineContext, node, to),
+        context: (context) => this.#renameContextFields(context as MachineContext, node, to),
         value: (value) => this.value(value, to),
       })
     }
@@ -257,31 +256,31 @@ export class Renaming {
     return localStates.table.withContext(local, to[node], values.of(context))
   }
 
-  /** Index of a local state's context; -1 if the local state is not plain. */
-  #contextNumber(local: number): number {
-    const known = this.#contextOf[local]
+  /** Index of a local state's context; -1 if the local state has timers or other data besides its context. */
+  #contextIndexOf(local: number): number {
+    const known = this.#contextIndexByLocal[local]
     if (known !== undefined) return known
     const { node, context, snapshot, timers, survivors } = this.model.localStates.all[local]
     const isMore = !snapshot || timers.length > 0 || survivors !== undefined || beyondContext(snapshot) !== undefined
     this.#constants.verify(node, context as MachineContext)
-    const number = isMore ? -1 : this.#numberOfContext(node, context as MachineContext)
-    this.#contextOf[local] = number
+    const number = isMore ? -1 : this.#internContext(node, context as MachineContext)
+    this.#contextIndexByLocal[local] = number
     return number
   }
 
-  /** @param context in canonical form */
-  #numberOfContext(node: number, context: MachineContext): number {
-    const numbers = this.#contextNumbers[node]
+  /** Returns the context's index in `#allContexts`. @param context in canonical form */
+  #internContext(node: number, context: MachineContext): number {
+    const numbers = this.#contextIndexes[node]
     return getOrMake(numbers, context, () => this.#allContexts.push({ node, context }) - 1)
   }
 
   #renamedContext(number: number, to: Permutation): number {
     const { node, context } = this.#allContexts[number]
-    const renamed = this.model.values.of(this.#contextOfNode(context, node, to)).value
-    return this.#numberOfContext(to[node], renamed as MachineContext)
+    const renamed = this.model.values.of(this.#renameContextFields(context, node, to)).value
+    return this.#internContext(to[node], renamed as MachineContext)
   }
 
-  #contextOfNode(context: MachineContext, node: number, to: Permutation): object {
+  #renameContextFields(context: MachineContext, node: number, to: Permutation): object {
     const renamed: Record<string, unknown> = {}
     for (const key of Object.keys(context)) {
       const [name, value] = this.#constants.has(node, key)
@@ -311,20 +310,20 @@ export class Renaming {
     return this.#constants.without(node, context)
   }
 
-  #receiver(mailbox: number): number {
+  #receiverOf(mailbox: number): number {
     return this.model.envelopes.all[this.model.mailboxes.at(mailbox, 0)].to
   }
 
-  /** Parts of a local state that can contain ids, without the constants. */
+  /** The data of a local state that can contain node ids, without constant lists of nodes such as `peers`. */
   #renamableParts(local: number): unknown {
     const { node, context, timers, snapshot, survivors } = this.model.localStates.all[local]
     const own = (of: object) => this.#constants.without(node, of)
     const pending = timers.map(({ id, event, to, left }) => [id, event, to, left])
     const surviving = survivors?.map(({ value }) => own(value as object))
-    return [own(context), unordered(pending), beyondContext(snapshot), surviving && unordered(surviving)]
+    return [own(context), asUnordered(pending), beyondContext(snapshot), surviving && asUnordered(surviving)]
   }
 
-  #erasedLocal(local: number, marked: number): string {
+  #erasedLocalText(local: number, marked: number): string {
     const { node, snapshot, isAbsent } = this.model.localStates.all[local]
     const chart = snapshot
       ? snapshotKey({ ...withoutData(snapshot), context: {} }, this.model.values).key
@@ -332,28 +331,28 @@ export class Renaming {
         ? 'absent'
         : ''
     const whose = this.nodes.classOf[node] < 0 ? this.model.nodes[node].id : this.model.nodes[node].role
-    return `${whose}|${chart}|${this.#erased(this.#renamableParts(local), node, marked)}`
+    return `${whose}|${chart}|${this.#erasedText(this.#renamableParts(local), node, marked)}`
   }
 
-  #erasedMailbox(mailbox: number, marked: number): string {
+  #erasedMailboxText(mailbox: number, marked: number): string {
     const { envelopes, mailboxes } = this.model
     // Unless the network is FIFO, each message is a queue of its own.
     const queues: string[] = []
     for (const [position, envelope] of envelopesIn(this.model, mailbox).entries()) {
       const queue = mailboxes.discipline === 'fifo' ? envelopes.all[envelope].from : position
-      queues[queue] = `${queues[queue] ?? ''}>${this.#erasedEnvelope(envelope, marked)}`
+      queues[queue] = `${queues[queue] ?? ''}>${this.#erasedEnvelopeText(envelope, marked)}`
     }
     return `@${queues.flat().sort().join()}`
   }
 
-  #erasedEnvelope(envelope: number, marked: number): string {
+  #erasedEnvelopeText(envelope: number, marked: number): string {
     const { from, to, sent, left, arrived } = this.model.envelopes.all[envelope]
-    return this.#erased([this.model.nodes[from].id, sent, left, arrived], to, marked)
+    return this.#erasedText([this.model.nodes[from].id, sent, left, arrived], to, marked)
   }
 
-  #erased(value: unknown, own: number, marked: number): string {
-    return erasedKey(value, (text) => {
-      const node = this.#numbers.get(text)
+  #erasedText(value: unknown, own: number, marked: number): string {
+    return keyWithIdsErased(value, (text) => {
+      const node = this.#nodeIndexById.get(text)
       if (node === undefined) return undefined
       return node === own ? '@' : node === marked ? '*' : `#${this.nodes.classOf[node]}`
     })
@@ -364,6 +363,6 @@ export class Renaming {
 const othersOf = (cells: readonly number[]): number => cells.reduce((bits, cell, index) => (index ? bits | cell : 0), 0)
 
 /** Converts a list whose order does not count into a Set, because comparisons ignore the order of a Set. */
-const unordered = (values: readonly unknown[]): unknown => (values.length > 1 ? new Set(values) : values)
+const asUnordered = (values: readonly unknown[]): unknown => (values.length > 1 ? new Set(values) : values)
 
-const sorted = (nodes: readonly number[]): number[] => [...new Set(nodes)].sort((a, b) => a - b)
+const sortedUnique = (nodes: readonly number[]): number[] => [...new Set(nodes)].sort((a, b) => a - b)

@@ -1,4 +1,4 @@
-/** Describes and renames the values of components for the core; see core/assembly/symmetry/shapes.ts. */
+/** Describes and renames the values of state components for the core; see core/assembly/symmetry/shapes.ts. */
 
 import { mixPair } from '../../interning/index.js'
 import { emptyMailbox, slot } from '../../semantics/index.js'
@@ -8,22 +8,22 @@ import { type InterningJournal, StepMismatch } from '../core/journal.js'
 import type { MoveLists } from '../core/moveLists.js'
 import { NumberedPairs } from '../reductions/numbered.js'
 import { type PartKind, RenamedParts } from './renamedParts.js'
-import { erasedKey } from './renamedValues.js'
+import { keyWithIdsErased } from './renamedValues.js'
 import type { Permutation } from './symmetricNodes.js'
 import type { Symmetry } from './symmetry.js'
 
 export class ValueShapes {
   /** The symmetric nodes, in the core's numbering. */
-  readonly #nodes: readonly number[]
+  readonly #symmetricNodes: readonly number[]
   readonly #renamers: readonly ComponentRenamer[]
   readonly #hashes: ValueHashes
-  readonly #families = new NumberedPairs()
+  readonly #orbitIds = new NumberedPairs()
   /** Addresses of the core's hash tables that cache the descriptions and the renamings of values. */
-  readonly #shapes: number
-  readonly #images: number
-  /** The words that tell the core which nodes are interchangeable. */
-  readonly #setup: number[]
-  readonly #record: Record<'shape' | 'image', ReturnType<InterningJournal['registerKind']>>
+  readonly #shapeTableAddress: number
+  readonly #renamingTableAddress: number
+  /** The 32-bit words that tell the core which nodes are interchangeable. */
+  readonly #setupWords: number[]
+  readonly #journalWriters: Record<'shape' | 'image', ReturnType<InterningJournal['registerKind']>>
 
   constructor(
     readonly symmetry: Symmetry,
@@ -32,30 +32,30 @@ export class ValueShapes {
     const { memory, components } = moves
     const { classes } = symmetry.nodes
     const nodes = classes.flat()
-    this.#nodes = nodes
+    this.#symmetricNodes = nodes
     this.#renamers = componentRenamersOf(symmetry)
     this.#hashes = new ValueHashes(symmetry.model)
-    this.#shapes = memory.createMemo()
-    this.#images = memory.createMemo()
+    this.#shapeTableAddress = memory.createMemo()
+    this.#renamingTableAddress = memory.createMemo()
     const firsts = packNibbles(classes.flatMap((members) => members.map(() => nodes.indexOf(members[0]))))
     const places = nodes.flatMap((node) => [node, components.width + node])
-    this.#setup = [...firsts, nodes.length, this.#shapes, this.#images, ...places]
-    memory.set(field.symmetry, memory.store(this.#setup))
-    this.#record = {
+    this.#setupWords = [...firsts, nodes.length, this.#shapeTableAddress, this.#renamingTableAddress, ...places]
+    memory.set(field.symmetry, memory.store(this.#setupWords))
+    this.#journalWriters = {
       shape: moves.journal.registerKind(([component, number]) => {
-        if (!memory.core.memoGet(this.#shapes, component, number, 0)) this.describe(component, number)
+        if (!memory.core.memoGet(this.#shapeTableAddress, component, number, 0)) this.describe(component, number)
       }),
       image: moves.journal.registerKind(([component, number, toLow, toHigh, image]) => {
-        if (this.#renamed(component, number, toLow, toHigh).image !== image) throw new StepMismatch()
+        if (this.#renameValue(component, number, toLow, toHigh).image !== image) throw new StepMismatch()
       }),
     }
   }
 
-  /** @throws StepMismatch if other nodes are interchangeable in the memory that a checkpoint has restored */
+  /** @throws StepMismatch if the restored checkpoint has different sets of interchangeable nodes */
   restore(): void {
     const { memory } = this.moves
     const address = memory.get(field.symmetry)
-    if (this.#setup.some((word, index) => memory.at(address + 4 * index) !== (word | 0))) throw new StepMismatch()
+    if (this.#setupWords.some((word, index) => memory.at(address + 4 * index) !== (word | 0))) throw new StepMismatch()
     memory.core.forgetShapes()
   }
 
@@ -64,48 +64,48 @@ export class ValueShapes {
     const { memory, components } = this.moves
     const value = components.modelIdOf(component, number)
     const parts = this.#renamers[component]
-    const owner = this.#nodes.indexOf(parts.own)
+    const owner = this.#symmetricNodes.indexOf(parts.own)
     const cells = parts.cells(value).filter((cell) => cell !== 0)
-    // These hashes sort the nodes, so they must not reveal a value's owner, unless that node is never renamed.
+    // Nodes are sorted by these hashes, so a hash may depend on a value's owner only if the owner is never renamed.
     const place = owner < 0 ? component : -1 - parts.kind
     const weightOf = (cell: number, at: number) =>
       mixPair(place, parts.weight(value, at === 0 && owner >= 0 ? -1 : 31 - Math.clz32(cell)))
     const shape = memory.store([
-      ...packNibbles(this.#nodes.map((node) => 1 + cells.findIndex((cell) => (cell & (1 << node)) !== 0))),
+      ...packNibbles(this.#symmetricNodes.map((node) => 1 + cells.findIndex((cell) => (cell & (1 << node)) !== 0))),
       ...this.#hashOf(component, value),
-      this.#families.of(parts.kind, parts.root(value)),
+      this.#orbitIds.of(parts.kind, parts.root(value)),
       owner,
       Number(component >= components.width),
       ...cells.map(weightOf),
     ])
-    memory.memoSet(this.#shapes, component, number, 0, shape)
-    this.#record.shape([component, number])
+    memory.memoSet(this.#shapeTableAddress, component, number, 0, shape)
+    this.#journalWriters.shape([component, number])
     return shape
   }
 
   /** Renames the nodes in a component's value, at the core's request. See `rename` in assembly/imports.ts. */
   rename(...[component, number, toLow, toHigh, family, low, high]: RenameArguments): number {
-    const { place, image } = this.#renamed(component, number, toLow, toHigh)
-    this.#record.image([component, number, toLow, toHigh, image])
-    return this.moves.record(place, image, [this.#images, family, low, high])
+    const { place, image } = this.#renameValue(component, number, toLow, toHigh)
+    this.#journalWriters.image([component, number, toLow, toHigh, image])
+    return this.moves.record(place, image, [this.#renamingTableAddress, family, low, high])
   }
 
   /** @returns the component that holds the renamed value, and the value's id in the model */
-  #renamed(component: number, number: number, toLow: number, toHigh: number): { place: number; image: number } {
+  #renameValue(component: number, number: number, toLow: number, toHigh: number): { place: number; image: number } {
     const { own, renamed } = this.#renamers[component]
     const to = this.symmetry.model.nodes.map((_, node) => node)
-    this.#nodes.forEach((node, at) => {
-      to[node] = this.#nodes[((at < 8 ? toLow : toHigh) >>> (4 * (at % 8))) & 15]
+    this.#symmetricNodes.forEach((node, at) => {
+      to[node] = this.#symmetricNodes[((at < 8 ? toLow : toHigh) >>> (4 * (at % 8))) & 15]
     })
     const image = renamed(this.moves.components.modelIdOf(component, number), to)
     return { place: own < 0 ? component : component - own + to[own], image }
   }
 
-  /** Content hash of a value. Observers that can be renamed have one too: their contents use no internal numbers. */
+  /** Content hash of a value. Renamable observer states have a hash too, because they contain no interned ids. */
   #hashOf(component: number, value: number): readonly number[] {
     const { all, first } = this.symmetry.model.observers
     const content = all[component - first]?.content(value)
-    return content ? hashOf(erasedKey(content, () => undefined)) : this.#hashes.of(component, value)
+    return content ? hashOf(keyWithIdsErased(content, () => undefined)) : this.#hashes.of(component, value)
   }
 }
 
@@ -117,13 +117,13 @@ function packNibbles(items: readonly number[]): readonly [low: number, high: num
 
 /** Renaming operations for the values of one state component. */
 interface ComponentRenamer {
-  /** Node to which the values belong; -1 if there is none. */
+  /** Index of the node that owns the component; -1 if there is none. */
   readonly own: number
-  /** Equal for components whose values can be renamings of each other. */
+  /** A code that is equal for components whose values can be renamings of each other. */
   readonly kind: number
   /** The sets of nodes that can be swapped without changing the value, as bit masks. See {@link RenamedParts.cells}. */
   cells(value: number): readonly number[]
-  /** The value that represents all renamings of this one. See {@link RenamedParts.root}. */
+  /** The id of the value that represents all renamings of `value`. See {@link RenamedParts.root}. */
   root(value: number): number
   /** Hash of a value with ids erased. @param marked node whose id gets a distinct placeholder; -1 for none */
   weight(value: number, marked: number): number
@@ -141,11 +141,11 @@ function componentRenamersOf(symmetry: Symmetry): readonly ComponentRenamer[] {
   ]
 }
 
-const kinds = { local: 0, mailbox: 1, environment: 2, firstObserver: 3 } as const
+const componentKinds = { local: 0, mailbox: 1, environment: 2, firstObserver: 3 } as const
 
 const localStates = ({ renaming }: Symmetry, own: number): ComponentRenamer => ({
   own,
-  kind: kinds.local,
+  kind: componentKinds.local,
   cells: (local) => renaming.locals.cells(local),
   root: (local) => renaming.locals.root(local),
   weight: (local, marked) => renaming.localHash(local, marked),
@@ -154,7 +154,7 @@ const localStates = ({ renaming }: Symmetry, own: number): ComponentRenamer => (
 
 const mailboxes = ({ renaming, nodes }: Symmetry, own: number): ComponentRenamer => ({
   own,
-  kind: kinds.mailbox,
+  kind: componentKinds.mailbox,
   // All nodes share the empty mailbox, but the core gives it a separate id for each node.
   cells: (mailbox) =>
     mailbox === emptyMailbox ? [nodes.classOf[own] < 0 ? 0 : 1 << own] : renaming.mailboxes.cells(mailbox),
@@ -174,7 +174,7 @@ function environment(symmetry: Symmetry): ComponentRenamer {
       .map((budget) => model.environment.at(value, budget.slot))
       .sort()
   const isDown = (value: number, node: number) => model.environment.isDown(value, node)
-  return unownedComponent(symmetry, kinds.environment, {
+  return unownedComponent(symmetry, componentKinds.environment, {
     others: (value) =>
       nodes.classes
         .flat()
@@ -191,7 +191,7 @@ function environment(symmetry: Symmetry): ComponentRenamer {
 
 function observerStates(symmetry: Symmetry, observer: number): ComponentRenamer {
   const { observers } = symmetry
-  return unownedComponent(symmetry, kinds.firstObserver + observer, {
+  return unownedComponent(symmetry, componentKinds.firstObserver + observer, {
     others: (state) => observers.of(observer, state).support,
     label: (state, node) => observers.texts.at(observers.of(observer, state).relations[node]),
     renamed: (state, to) => observers.state(observer, state, to),

@@ -8,12 +8,11 @@ import { walk } from '../../code/walk.js'
 import { restartFor } from '../../confinement/index.js'
 import { haveMadeIds, heldIn, type Model, outcomesOf, type Step } from '../../semantics/index.js'
 import { ReductionRefused } from '../reductions/refusal.js'
-import { refuseSendOrder } from './refusal.js'
+import { verifySendOrder } from './refusal.js'
 import type { RenamedObservers } from './renamedObservers.js'
 import type { Renaming } from './renaming.js'
 import { movedNodes, type Permutation, type SymmetricNodes } from './symmetricNodes.js'
 
-/** An error message lists at most this many outcomes of a step. */
 const maxOutcomesShown = 4
 
 export class StepComparison {
@@ -38,7 +37,7 @@ export class StepComparison {
       if (by < 0) this.#compareInput(at, other, -1 - by, to)
       else this.#compareDelivery(at, by, other, renaming.envelope(by, to), to)
     } catch (error) {
-      this.#explain(to, at, by, error)
+      this.#throwForSwap(to, at, by, error)
     }
   }
 
@@ -46,7 +45,7 @@ export class StepComparison {
     const { localStates } = this.model
     const occasion = () => `on ${this.#messageText(message)}`
     const step = localStates.onMessage(at, message)
-    this.#compare(at, to, step, () => localStates.onMessage(otherAt, otherMessage), occasion)
+    this.#compareSteps(at, to, step, () => localStates.onMessage(otherAt, otherMessage), occasion)
   }
 
   /**
@@ -56,10 +55,10 @@ export class StepComparison {
    * @param occasion the envelope's id, or -1 minus the input's index. For other steps, whether time passes.
    * @param error thrown if no swap causes a difference
    */
-  #explain(to: Permutation, local: number, occasion: number | boolean, error: unknown): never {
+  #throwForSwap(to: Permutation, local: number, occasion: number | boolean, error: unknown): never {
     let at = local
     let by = occasion
-    for (const exchange of this.nodes.exchangesOf(to)) {
+    for (const exchange of this.nodes.decomposeIntoSwaps(to)) {
       const other = this.renaming.local(at, exchange)
       if (typeof by === 'boolean') {
         this.#compareOwn(at, other, exchange, by)
@@ -82,11 +81,11 @@ export class StepComparison {
    * @param isTimed whether time passes in the state
    * @throws ReductionRefused if a renamed step differs
    */
-  compareOwn(local: number, to: Permutation, isTimed: boolean): void {
+  compareSpontaneousSteps(local: number, to: Permutation, isTimed: boolean): void {
     try {
       this.#compareOwn(local, this.renaming.local(local, to), to, isTimed)
     } catch (error) {
-      this.#explain(to, local, isTimed, error)
+      this.#throwForSwap(to, local, isTimed, error)
     }
   }
 
@@ -108,19 +107,19 @@ export class StepComparison {
       if (!step) return
       const occasion = () => `when timer ${timers[index].name} fires`
       const otherIndex = renamedTimer(index)
-      if (otherIndex < 0) this.#refuse(local, to, occasion(), 'it sets that timer', 'it sets another one')
-      this.#compare(local, to, step, () => firing(other)[otherIndex] as Step, occasion)
+      if (otherIndex < 0) this.#refuseAsymmetry(local, to, occasion(), 'it sets that timer', 'it sets another one')
+      this.#compareSteps(local, to, step, () => firing(other)[otherIndex] as Step, occasion)
     })
     if (protocol.membership && this.renaming.local(localStates.left(local), to) !== localStates.left(other)) {
-      this.#refuse(local, to, 'when it leaves', 'some keys survive', 'others do')
+      this.#refuseAsymmetry(local, to, 'when it leaves', 'some keys survive', 'others do')
     }
     if (!up) {
       const occasion = () => 'when it starts again'
-      this.#compare(local, to, localStates.restart(local), () => localStates.restart(other), occasion)
+      this.#compareSteps(local, to, localStates.restart(local), () => localStates.restart(other), occasion)
     } else if (protocol.faults.crash?.max) {
       const after = localStates.crashes(local).map((next) => this.renaming.local(next, to))
       if (sortedText(after) !== sortedText(localStates.crashes(other))) {
-        this.#refuse(local, to, 'when it crashes', 'some keys survive', 'others do')
+        this.#refuseAsymmetry(local, to, 'when it crashes', 'some keys survive', 'others do')
       }
     }
   }
@@ -133,11 +132,11 @@ export class StepComparison {
     const there = this.#runRenamed(local, to, occasion, () =>
       localStates.runs.once(() => taken(other, this.renaming.inputs.of(input, to))),
     )
-    if (here && there ? this.#same(here.step, there.step, to) : here === there) return
+    if (here && there ? this.#haveSameOutcomes(here.step, there.step, to) : here === there) return
     if (this.renaming.inputs.isAsymmetric(input)) this.#refuseInput(input)
     if (here && there) this.#refuseSteps(local, to, occasion, here.step, there.step)
     const [one, two] = [here, there].map((entry) => (entry ? 'it takes it' : 'it refuses it'))
-    this.#refuse(local, to, occasion(), one, two)
+    this.#refuseAsymmetry(local, to, occasion(), one, two)
   }
 
   #refuseInput(input: number): never {
@@ -150,20 +149,20 @@ export class StepComparison {
     )
   }
 
-  #compare(local: number, to: Permutation, step: Step, two: () => Step, occasion: () => string): void {
+  #compareSteps(local: number, to: Permutation, step: Step, two: () => Step, occasion: () => string): void {
     const other = this.#runRenamed(local, to, occasion, () => this.model.localStates.runs.once(two))
-    if (!this.#same(step, other, to)) this.#refuseSteps(local, to, occasion, step, other)
+    if (!this.#haveSameOutcomes(step, other, to)) this.#refuseSteps(local, to, occasion, step, other)
   }
 
-  /** Steps that make choices must have the same outcomes, in any order. */
-  #same(step: Step, other: Step, to: Permutation): boolean {
-    const renamed = new Set(outcomesOf(step).map((outcome) => this.#key(outcome, to)))
-    const others = new Set(outcomesOf(other).map((outcome) => this.#key(outcome, undefined)))
+  /** Whether `step`, renamed by `to`, has the same outcomes as `other`, in any order. */
+  #haveSameOutcomes(step: Step, other: Step, to: Permutation): boolean {
+    const renamed = new Set(outcomesOf(step).map((outcome) => this.#outcomeKey(outcome, to)))
+    const others = new Set(outcomesOf(other).map((outcome) => this.#outcomeKey(outcome, undefined)))
     return renamed.size === others.size && [...renamed].every((key) => others.has(key))
   }
 
   /** Comparison key for the outcome of a step. @param to renaming to apply first */
-  #key({ handled, silent, next, observations, sent }: Step, to: Permutation | undefined): string {
+  #outcomeKey({ handled, silent, next, observations, sent }: Step, to: Permutation | undefined): string {
     const { renaming, observers } = this
     const messages = Int32Array.from(sent, (envelope) => (to ? renaming.envelope(envelope, to) : envelope))
     const results = to ? [renaming.local(next, to), observers.observations(observations, to)] : [next, observations]
@@ -179,13 +178,13 @@ export class StepComparison {
       return run()
     } catch (error) {
       if (error instanceof ReductionRefused || restartFor(error, 'order')) throw error
-      return this.#refuse(local, to, occasion(), 'it works', `it fails (${errorMessage(error)})`)
+      return this.#refuseAsymmetry(local, to, occasion(), 'it works', `it fails (${errorMessage(error)})`)
     }
   }
 
   #refuseSteps(local: number, to: Permutation, occasion: () => string, step: Step, other: Step): never {
     for (const { next } of outcomesOf(step)) {
-      for (const outcome of outcomesOf(other)) refuseSendOrder(this.model, outcome.next, this.renaming.local(next, to))
+      for (const outcome of outcomesOf(other)) verifySendOrder(this.model, outcome.next, this.renaming.local(next, to))
     }
     const { localStates, nodes } = this.model
     const ids = movedNodes(to).map((index) => nodes[index].id)
@@ -193,7 +192,7 @@ export class StepComparison {
     const hasId = (text: string) => ids.some((id) => text.includes(id)) && !nodes.some(({ id }) => id === text)
     const text = own.find((each) => hasId(each) && !others.includes(each))
     if (text === undefined)
-      return this.#refuse(local, to, occasion(), this.#stepText(step, local), this.#stepText(other, undefined))
+      return this.#refuseAsymmetry(local, to, occasion(), this.#stepText(step, local), this.#stepText(other, undefined))
     const { role } = nodes[localStates.all[local].node]
     throw new ReductionRefused('symmetry', `${role} puts an id into a string, such as “${valueText(text)}”.`)
   }
@@ -215,7 +214,7 @@ export class StepComparison {
     return strings
   }
 
-  #refuse(local: number, to: Permutation, occasion: string, one: string, two: string): never {
+  #refuseAsymmetry(local: number, to: Permutation, occasion: string, one: string, two: string): never {
     const { localStates, nodes } = this.model
     const { node, snapshot } = localStates.all[local]
     const [a, b, ...others] = movedNodes(to).map((index) => nodes[index].id)

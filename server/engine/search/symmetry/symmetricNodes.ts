@@ -10,15 +10,15 @@ export class SymmetricNodes {
   /** Nodes of each symmetric role, in increasing order. */
   readonly classes: readonly (readonly number[])[]
   readonly roles: readonly string[]
-  /** Index of each node's class; -1 if its role is not symmetric. */
+  /** For each node, the index of its role in {@link classes}; -1 if the role is not symmetric. */
   readonly classOf: readonly number[]
-  /** Swaps of adjacent nodes in a class. They generate every permutation. */
+  /** Swaps of adjacent nodes of a role. These swaps generate the whole symmetry group. */
   readonly generators: readonly Permutation[]
-  /** A smaller set of generators: for each class, the swap of its first two nodes and the rotation of all its nodes. */
+  /** A smaller set of generators: for each role, the swap of its first two nodes and the rotation of all its nodes. */
   readonly minimalGenerators: readonly Permutation[]
-  /** Order of the group. */
+  /** Number of permutations in the symmetry group. */
   readonly size: number
-  readonly #exchanges: (Permutation | undefined)[] = []
+  readonly #swapCache: (Permutation | undefined)[] = []
 
   /** @param wanted see {@link symmetricRoles} */
   constructor(
@@ -38,16 +38,15 @@ export class SymmetricNodes {
     })
   }
 
-  /** Permutation that exchanges two nodes. */
   exchange(a: number, b: number): Permutation {
     const { length } = this.model.nodes
     const pair = a < b ? a * length + b : b * length + a
-    this.#exchanges[pair] ??= this.model.nodes.map((_, node) => (node === a ? b : node === b ? a : node))
-    return this.#exchanges[pair]
+    this.#swapCache[pair] ??= this.model.nodes.map((_, node) => (node === a ? b : node === b ? a : node))
+    return this.#swapCache[pair]
   }
 
   /** Decomposes a permutation into swaps of adjacent nodes. */
-  exchangesOf(to: Permutation): readonly Permutation[] {
+  decomposeIntoSwaps(to: Permutation): readonly Permutation[] {
     const found: Permutation[] = []
     for (const nodes of this.classes) {
       const places = nodes.map((node) => to[node])
@@ -66,7 +65,7 @@ export class SymmetricNodes {
     return found
   }
 
-  /** Permutation that rotates the nodes of a class by one. */
+  /** Permutation that rotates the nodes of a role by one place. */
   #rotation(nodes: readonly number[]): Permutation {
     const to = this.model.nodes.map((_, node) => node)
     for (const [place, node] of nodes.entries()) to[node] = nodes[(place + 1) % nodes.length]

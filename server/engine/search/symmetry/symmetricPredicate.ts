@@ -26,15 +26,14 @@ import { type PredicateArguments, type PredicateReads, Projection } from './proj
 import { countArrangements, forEachArrangement, movedNodes, type Permutation } from './symmetricNodes.js'
 
 /** Limit on evaluations for one state. This many take a few seconds, during which the check cannot be interrupted. */
-const maxArrangements = 500_000
-/** Limits on the cache of verified projections. Clearing it only costs evaluations. */
+const maxRenamingsPerState = 500_000
+/** Limits on the cache of verified predicate inputs. Clearing the cache only costs repeated evaluations. */
 const cacheLimits = { projections: 64, bytes: 64 * 2 ** 20 }
 
 class SymmetricPredicate {
-  /** For each projection, the verified keys: in all their renamings the predicate agrees, and reads nothing more. */
+  /** For each read set, keys of the verified inputs: in all their renamings, the predicate agrees and reads no more. */
   readonly #verified = new Map<Projection, Set<number>>()
-  /** Vectors of the renamed states. */
-  readonly #renamed: readonly VectorPair[]
+  readonly #renamedStates: readonly VectorPair[]
 
   /** @param name how error messages refer to the predicate */
   constructor(
@@ -44,7 +43,7 @@ class SymmetricPredicate {
     readonly views: FactViews,
   ) {
     const { configuration, network } = canonical
-    this.#renamed = [0, 1].map(() => ({ configuration: configuration.slice(), network: network.slice() }))
+    this.#renamedStates = [0, 1].map(() => ({ configuration: configuration.slice(), network: network.slice() }))
   }
 
   get bytes(): number {
@@ -69,24 +68,24 @@ class SymmetricPredicate {
     }
   }
 
-  /** @returns the reads of a renaming that go beyond the projection; `undefined` if all renamings agree */
+  /** @returns the reads of a renaming that reads data outside `projection`; `undefined` if all renamings agree */
   #tryRenamings(subject: PredicateArguments, value: TruthValue, projection: Projection): PredicateReads | undefined {
     const { nodes } = this.canonical
     const key = projection.keyOf(subject)
-    const sets = this.#setsOf(subject, projection, key)
+    const sets = this.#interchangeableSetsOf(subject, projection, key)
     const count = countArrangements(sets)
-    if (count > maxArrangements) this.#refuseCount(count)
+    if (count > maxRenamingsPerState) this.#refuseTooManyRenamings(count)
     const keys = new Set([key])
     let more: PredicateReads | undefined
     forEachArrangement(nodes, sets, (to) => {
       if (more) return
-      const renamed = this.#rename(subject, projection, to)
+      const renamed = this.#renameArguments(subject, projection, to)
       const key = projection.keyOf(renamed)
       if (keys.has(key)) return
       keys.add(key)
       const there = this.#evaluate(renamed)
       if (!projection.covers(there.reads)) more = there.reads
-      else if (there.value !== value) this.#refuse(to)
+      else if (there.value !== value) this.#refuseAsymmetry(to)
     })
     if (more) return more
     const verified = this.#verified.get(projection) ?? new Set()
@@ -95,14 +94,14 @@ class SymmetricPredicate {
     return undefined
   }
 
-  /** Splits each class into sets of nodes that can be swapped without changing the projection's `key`. */
-  #setsOf(subject: PredicateArguments, projection: Projection, key: number): number[][][] {
+  /** Splits each role into sets of nodes that can be swapped without changing the data that the predicate reads. */
+  #interchangeableSetsOf(subject: PredicateArguments, projection: Projection, key: number): number[][][] {
     const { nodes } = this.canonical
     return nodes.classes.map((members) => {
       const sets: number[][] = []
       for (const node of members) {
         const isLike = ([other]: readonly number[]) =>
-          projection.keyOf(this.#rename(subject, projection, nodes.exchange(other, node))) === key
+          projection.keyOf(this.#renameArguments(subject, projection, nodes.exchange(other, node))) === key
         const set = sets.find(isLike)
         if (set) set.push(node)
         else sets.push([node])
@@ -112,9 +111,9 @@ class SymmetricPredicate {
   }
 
   /** Renames the predicate's arguments, skipping messages and action if unread. The next call overwrites the result. */
-  #rename({ states, action }: PredicateArguments, { reads }: Projection, to: Permutation): PredicateArguments {
+  #renameArguments({ states, action }: PredicateArguments, { reads }: Projection, to: Permutation): PredicateArguments {
     const renamed = states.map(({ configuration, network }, index) => {
-      const into = this.#renamed[index]
+      const into = this.#renamedStates[index]
       if (reads.contents) this.canonical.image(configuration, network, to, into)
       else this.canonical.imageOfConfiguration(configuration, to, into)
       return reads.contents ? into : { configuration: into.configuration, network }
@@ -122,7 +121,7 @@ class SymmetricPredicate {
     return { states: renamed, action: action && reads.action ? this.#renameAction(action, renamed[1], to) : action }
   }
 
-  /** The action that the renamed nodes take. @param after the renamed state after it */
+  /** The action that the renamed nodes take. @param after the renamed state after the action */
   #renameAction(action: Action, after: VectorPair, to: Permutation): Action {
     const { model, renaming } = this.canonical
     if (action.type === 'input') {
@@ -141,7 +140,7 @@ class SymmetricPredicate {
     return { ...action, blocked: blockedLinks(model, partition) }
   }
 
-  /** The facts in the result are valid until the next call. */
+  /** Evaluates the predicate and records what it reads. The returned `reads.facts` is valid until the next call. */
   #evaluate({ states, action }: PredicateArguments): { readonly value: TruthValue; readonly reads: PredicateReads } {
     const { views } = this
     let isActionRead = false
@@ -158,7 +157,7 @@ class SymmetricPredicate {
     return { value, reads }
   }
 
-  #refuse(to: Permutation): never {
+  #refuseAsymmetry(to: Permutation): never {
     const { nodes } = this.canonical.model
     const names = movedNodes(to).map((node) => `${nodes[node].id} → ${nodes[to[node]].id}`)
     throw new ReductionRefused(
@@ -168,11 +167,11 @@ class SymmetricPredicate {
     )
   }
 
-  #refuseCount(count: number): never {
+  #refuseTooManyRenamings(count: number): never {
     throw new ReductionRefused(
       'symmetry',
       `to establish that ${this.name} treats all nodes alike, it would have to be evaluated in ${number(count)} ` +
-        `renamings of one state; the limit is ${number(maxArrangements)}. Use fewer nodes, let it read less of each node, ` +
+        `renamings of one state; the limit is ${number(maxRenamingsPerState)}. Use fewer nodes, let it read less of each node, ` +
         'or check without `symmetry`.',
     )
   }
@@ -192,12 +191,12 @@ export function truthOf(evaluate: () => unknown): TruthValue {
 
 /**
  * Verifies that the properties, the bound and the conditions of inputs are symmetric. A predicate that names a node or
- * an index can have different values in a state and in its renaming. So each predicate is compared in the states that a
- * search judges and in all their renamings; see {@link SymmetricPredicate}.
+ * an index can have different values in a state and in its renaming. So each predicate is compared in the states where
+ * a search evaluates it, and in all their renamings; see {@link SymmetricPredicate}.
  */
 export class SymmetricProperties {
-  /** State predicates. `settled` marks the configurations in which one is verified and reads no messages. */
-  readonly #predicates: {
+  /** State predicates. `settled` marks the configurations in which the predicate is verified and reads no messages. */
+  readonly #statePredicates: {
     readonly symmetric: SymmetricPredicate
     readonly action?: Action
     readonly settled: boolean[]
@@ -211,7 +210,7 @@ export class SymmetricProperties {
     const views = new FactViews(model, (text) => renaming.numberOf(text) !== undefined)
     const { within } = model.protocol
     const add = (name: string, predicate: (state: never) => unknown) =>
-      this.#predicates.push({ symmetric: new SymmetricPredicate(name, predicate, canonical, views), settled: [] })
+      this.#statePredicates.push({ symmetric: new SymmetricPredicate(name, predicate, canonical, views), settled: [] })
     for (const [name, property] of propertiesOf(model.protocol)) {
       switch (property.decidedBy) {
         case 'state':
@@ -245,14 +244,18 @@ export class SymmetricProperties {
         const isAllowed = (state: never, action: Action & { type: 'input' }) =>
           when!(state, { node: state[role][ids[role].indexOf(action.node)], event: action.event })
         const symmetric = getOrMake(ofInputs, declared, () => new SymmetricPredicate(name, isAllowed, canonical, views))
-        this.#predicates.push({ symmetric, action: { type: 'input', node: model.nodes[node].id, event }, settled: [] })
+        this.#statePredicates.push({
+          symmetric,
+          action: { type: 'input', node: model.nodes[node].id, event },
+          settled: [],
+        })
       }
     }
     if (within) add('`within`', within as (state: never) => unknown)
   }
 
   get bytes(): number {
-    const all = new Set([...this.#predicates.map(({ symmetric }) => symmetric), ...this.#steps.values()])
+    const all = new Set([...this.#statePredicates.map(({ symmetric }) => symmetric), ...this.#steps.values()])
     return sumOf(all, ({ bytes }) => bytes)
   }
 
@@ -263,23 +266,23 @@ export class SymmetricProperties {
    * @throws ReductionRefused if a predicate has a different value in a renaming of the state
    */
   compare(number: number, state: VectorPair): void {
-    for (const { symmetric, action, settled } of this.#predicates) {
+    for (const { symmetric, action, settled } of this.#statePredicates) {
       settled[number] ||= !symmetric.verify({ states: [state], action }).network
     }
   }
 
   forgetConfigurations(): void {
-    for (const { settled } of this.#predicates) settled.length = 0
+    for (const { settled } of this.#statePredicates) settled.length = 0
   }
 
-  /** Index of a state predicate, for {@link compareOne}; -1 for any other function. */
+  /** Index of a state predicate, for {@link comparePredicate}; -1 for any other function. */
   indexOf(predicate: unknown): number {
-    return this.#predicates.findIndex(({ symmetric }) => symmetric.predicate === predicate)
+    return this.#statePredicates.findIndex(({ symmetric }) => symmetric.predicate === predicate)
   }
 
-  /** Like {@link compare}, for one predicate. @returns what it reads in the renamings */
-  compareOne(index: number, state: VectorPair): PredicateReads | undefined {
-    return this.#predicates[index]?.symmetric.verify({ states: [state] })
+  /** Like {@link compare}, for one predicate. @returns what the predicate reads in the state and its renamings */
+  comparePredicate(index: number, state: VectorPair): PredicateReads | undefined {
+    return this.#statePredicates[index]?.symmetric.verify({ states: [state] })
   }
 
   /**

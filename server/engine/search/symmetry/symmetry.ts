@@ -13,7 +13,7 @@ import type { SearchPlan } from '../plan.js'
 import { ReductionRefused } from '../reductions/refusal.js'
 import { Canonicaliser } from './canonical.js'
 import { Equivariance } from './equivariance.js'
-import { refuseSendOrder } from './refusal.js'
+import { verifySendOrder } from './refusal.js'
 import { RenamedObservers } from './renamedObservers.js'
 import { Renaming } from './renaming.js'
 import { type Permutation, SymmetricNodes } from './symmetricNodes.js'
@@ -26,7 +26,7 @@ export class Symmetry {
   readonly canonical: Canonicaliser
   readonly equivariance: Equivariance
   readonly properties: SymmetricProperties
-  /** The first error of {@link verifying}. */
+  /** The first error that a call of {@link verifying} threw. */
   refusal: ProtocolError | undefined
 
   /** @throws ReductionRefused if the nodes are not interchangeable at the start */
@@ -36,14 +36,14 @@ export class Symmetry {
   ) {
     const { model } = nodes
     this.model = model
-    // Start 0 gives all nodes of a role the same input, even if it is not a real initial state.
+    // Start index 0 gives all nodes of a role the same input, even if the result is not a real initial state.
     successors.initialise(0)
     this.renaming = new Renaming(model, nodes, successors.configuration)
     this.observers = new RenamedObservers(model, nodes, this.renaming)
     this.canonical = new Canonicaliser(model, nodes, this.renaming, this.observers)
     this.equivariance = new Equivariance(model, nodes, this.renaming, this.observers)
     this.properties = new SymmetricProperties(this.canonical)
-    this.#verifyInitial()
+    this.#verifyInitialStates()
   }
 
   get report(): NonNullable<ReductionReport['symmetry']> {
@@ -55,7 +55,7 @@ export class Symmetry {
     return this.renaming.bytes + this.canonical.bytes + this.observers.bytes + this.properties.bytes
   }
 
-  /** Runs a verification. Its error is also kept in {@link refusal}, because a second attempt would hit the cache. */
+  /** Runs a symmetry check. Its error is kept in {@link refusal}, because a second attempt would hit the cache. */
   verifying<T>(work: () => T): T {
     try {
       return work()
@@ -77,7 +77,7 @@ export class Symmetry {
   }
 
   /** @throws ReductionRefused if a renaming changes the set of initial states */
-  #verifyInitial(): void {
+  #verifyInitialStates(): void {
     const { successors, nodes } = this
     const { configuration, network } = successors
     const known = new Set<string>()
@@ -91,15 +91,15 @@ export class Symmetry {
       if (!this.model.starts.areSeveral) this.observers.verifyInitial(configuration)
       for (const to of nodes.generators) {
         this.canonical.image(configuration, network, to, renamed)
-        if (!known.has(`${renamed.configuration} ${renamed.network}`)) this.#refuseInitial(to, renamed)
+        if (!known.has(`${renamed.configuration} ${renamed.network}`)) this.#refuseInitialState(to, renamed)
       }
     }
   }
 
-  #refuseInitial(to: Permutation, renamed: VectorPair): never {
+  #refuseInitialState(to: Permutation, renamed: VectorPair): never {
     const { configuration, network } = this.successors
     const { nodes } = this.model
-    for (const node of nodes.keys()) refuseSendOrder(this.model, configuration[node], renamed.configuration[node])
+    for (const node of nodes.keys()) verifySendOrder(this.model, configuration[node], renamed.configuration[node])
     const [a, b] = to.flatMap((other, index) => (other === index ? [] : [nodes[index].id]))
     const differs = nodes.find(
       (_, index) => configuration[index] !== renamed.configuration[index] || network[index] !== renamed.network[index],

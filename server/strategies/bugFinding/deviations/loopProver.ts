@@ -5,7 +5,7 @@
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { unlessThrown } from '../../../common/util/errors.js'
 import { numbersIn, objectsIn } from '../../../engine/code/digest.js'
-import { roundsToTake } from '../../../engine/search/growth/limits.js'
+import { loopRoundsToRun } from '../../../engine/search/growth/limits.js'
 import { LabelLevel } from '../../../engine/search/liveness/fairGraph.js'
 import type { LivenessGoal } from '../../../engine/search/liveness/goals.js'
 import { FairnessObligations } from '../../../engine/search/liveness/obligations.js'
@@ -101,7 +101,7 @@ export class LoopProver {
     const passed: string[] = []
     let round: LoopRound | undefined = first
     this.isConfirming = true
-    for (let left = roundsToTake(protocol, keys, first.length - 1); round && left > 0; left--) {
+    for (let left = loopRoundsToRun(protocol, keys, first.length - 1); round && left > 0; left--) {
       const from = backlogs.removedFrom(round.at(-1)!)
       const key = [goal.property, goal.instance, first.length, from.configuration, from.network].join()
       const { computed } = localStates
@@ -138,7 +138,7 @@ export class LoopProver {
     }
     const dependsOnChance =
       goal.fairness.chance === 'fair' && round.slice(1).some((each) => this.#dependsOnChance(each))
-    return !dependsOnChance && round.every(isInside) && goals.isMissedIn(goal, round)
+    return !dependsOnChance && round.every(isInside) && goals.isViolatedByLoop(goal, round)
   }
 
   /** Whether the step made a random choice, or chance decides if a timer fires next. */

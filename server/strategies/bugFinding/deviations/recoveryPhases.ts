@@ -123,7 +123,7 @@ export class RecoveryPhases {
         }
         const next = yield* this.#nextQuiet(goal, point, policy)
         if (next === point) return (yield* this.#prove(goal, trail, trail)) ?? 'harmless'
-        if (next && !mustHoldForever(goal) && !stepper.goals.isMissedIn(goal, this.#statesOf(trail, next.trail)))
+        if (next && !mustHoldForever(goal) && !stepper.goals.isViolatedByLoop(goal, this.#statesOf(trail, next.trail)))
           return 'harmless'
         point = next
         yield

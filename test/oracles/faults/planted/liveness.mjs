@@ -4,7 +4,7 @@
 export const liveness = {
   weakIsStrong: {
     file: 'server/engine/search/liveness/fairComponents.ts',
-    replace: 'else if (this.#counts[label] === states) return undefined',
+    replace: 'else if (this.#enablingStateCounts[label] === states) return undefined',
     by: 'else return undefined',
     trap: 'test/server/engine/search/liveness/fairnessTraps.test.ts',
     test: 'only strong fairness takes a way out that comes and goes',
@@ -137,7 +137,7 @@ export const liveness = {
   },
   messageBoundExcuses: {
     file: 'server/engine/search/liveness/liveness.ts',
-    replace: 'yield* isCutByCount(graph)',
+    replace: 'yield* isCutByMessageCount(graph)',
     by: 'false',
     trap: 'test/server/engine/search/liveness/underBound.slow.test.ts',
     test: 'a bound on the number of messages does not excuse',

@@ -11,8 +11,8 @@ export const reductions = {
   },
   reducedSearchAlwaysRests: {
     file: 'server/engine/search/liveness/blindSpots.ts',
-    replace: '!hasGraph || (yield* mayNeverRest(search))',
-    by: 'hasGraph && (yield* mayNeverRest(search))',
+    replace: '!hasGraph || (yield* mayNeverQuiesce(search))',
+    by: 'hasGraph && (yield* mayNeverQuiesce(search))',
     trap: 'test/server/audits/vacuity/traps.test.ts',
     test: 'each kind of search tells whether runs come to rest',
   },

@@ -6,7 +6,7 @@ import type { Luck } from '../../luck.js'
 
 /** The deadlines of a pending timer, in microseconds on its node's clock. */
 export interface Alarm {
-  /** The delay as XState reports it. */
+  /** The timer's delay in milliseconds, as XState reports it. */
   readonly delay: number
   /** When the timer fires in the fault-free schedule; infinite if it never does. */
   due: number
@@ -33,8 +33,8 @@ export class Alarms {
   readonly times: number[]
   /** The real time since the start of the run, in microseconds. */
   now = 0
-  #timing!: TimingChoices
-  #turns = 0
+  #timingChoices!: TimingChoices
+  #nextTurn = 0
 
   /** @param configuration the run's current configuration, shared with its `World` */
   constructor(
@@ -48,7 +48,7 @@ export class Alarms {
   /** Resets the clocks for a new run. @param steps each node's initial step; `undefined` after a `from` prefix */
   begin(timing: TimingChoices, steps: readonly Step[] | undefined): void {
     const { localStates, clock } = this.model
-    this.#timing = timing
+    this.#timingChoices = timing
     this.now = 0
     this.times.fill(0)
     for (let node = 0; node < this.all.length; node++) {
@@ -62,7 +62,7 @@ export class Alarms {
         }
     }
     // The timers of a `from` prefix are numbered from 0, so new timers must come after them.
-    this.#turns += this.all.reduce((sum, { length }) => sum + length, 0)
+    this.#nextTurn += this.all.reduce((sum, { length }) => sum + length, 0)
   }
 
   /** Applies a step's timer changes. The configuration must already hold the node's new local state. */
@@ -80,7 +80,7 @@ export class Alarms {
     }
   }
 
-  /** Does the timing model allow this timer to fire now? */
+  /** Whether the timing model allows a timer to fire now. @param place index among the node's timers */
   mayFire(node: number, place: number): boolean {
     const { earliest, latest, turn } = this.all[node][place]
     return earliest <= this.times[node] && !this.all[node].some((other) => other.latest === latest && other.turn < turn)
@@ -116,9 +116,9 @@ export class Alarms {
     return slack
   }
 
-  /** Do the clocks that machines read go at different rates in this run? */
+  /** Whether the clocks that machines read advance at different rates in this run. */
   get areDrifting(): boolean {
-    return this.model.times !== undefined && this.#timing.drifts.length > 0
+    return this.model.times !== undefined && this.#timingChoices.drifts.length > 0
   }
 
   /** Advances time. @param way how far each node's clock advances. Default: all by the same amount. */
@@ -132,7 +132,7 @@ export class Alarms {
    *
    * @param longest the maximum length of the tick, in microseconds
    */
-  nextWay(longest: number, isTimed: boolean): Way | undefined {
+  nextDriftingTick(longest: number, isTimed: boolean): Way | undefined {
     const { clock, nodes, localStates } = this.model
     const stops = this.all.map((alarms, node) => {
       const ahead = (moment: number) => moment - this.times[node]
@@ -150,7 +150,7 @@ export class Alarms {
     }
     const most = Math.max(1000 * clock!.timing.skew!, spreadAfter())
     const meritOf = ({ length, clocks }: Way) =>
-      clocks.reduce((sum, time, node) => sum + this.#timing.drifts[node] * (time - length), length)
+      clocks.reduce((sum, time, node) => sum + this.#timingChoices.drifts[node] * (time - length), length)
     const ways = clock!.ways.from(longest, stops).filter((way) => spreadAfter(way) <= most)
     return ways.reduce<Way | undefined>((best, way) => (best && meritOf(best) >= meritOf(way) ? best : way), undefined)
   }
@@ -161,22 +161,22 @@ export class Alarms {
     earliest: 0,
     latest: Number.POSITIVE_INFINITY,
     span: Number.POSITIVE_INFINITY,
-    turn: this.#turns++,
+    turn: this.#nextTurn++,
   })
 
-  /** Computes a timer's deadlines. @param known its remaining ticks; `undefined` if it has just been set */
+  /** Computes a timer's deadlines. @param known the timer's remaining ticks; `undefined` if it has just been set */
   #schedule(node: number, place: number, known: { earliest: number; latest: number; turn?: number } | undefined): void {
     const { model } = this
     const [alarm, time] = [this.all[node][place], this.times[node]]
-    const duration = 1000 * durationOf(model, alarm.delay, node, this.#timing.luck.spread)
+    const duration = 1000 * durationOf(model, alarm.delay, node, this.#timingChoices.luck.spread)
     alarm.due = time + duration
     if (!model.clock) return
     const { name, delay, outcome } = model.localStates.all[this.configuration[node]].timers[place]
     const left =
       known ?? model.clock.left(model.nodes[node], name, outcome ? delay : alarm.delay, outcome !== undefined)
     const [least, most] = [model.clock.ways.timeOf(left.earliest), model.clock.ways.timeOf(left.latest)]
-    // Where machines cannot read their clocks, drift only widens the delays.
-    const drift = model.times ? 0 : (this.#timing.drifts[node] ?? 0)
+    // If machines cannot read their clocks, drift only widens the range of each delay.
+    const drift = model.times ? 0 : (this.#timingChoices.drifts[node] ?? 0)
     const preferred = drift > 0 ? least : drift < 0 && Number.isFinite(most) ? most : duration
     if (Number.isFinite(duration)) alarm.due = time + Math.min(most, Math.max(least, preferred))
     alarm.earliest = time + least

@@ -7,7 +7,7 @@ export interface RunMove {
   readonly id: number
   /** An `ActionKind`. */
   readonly kind: number
-  /** The node that acts, or whose message it is about; -1 if there is none. */
+  /** Index of the node that acts, or that the message is addressed to; -1 if there is no such node. */
   readonly node: number
   /**
    * For a message, its index on its link, or -1 minus that index if a full queue rejects it. For a timer, its index;
@@ -16,7 +16,7 @@ export interface RunMove {
    */
   readonly operand: number
   readonly flight: InFlightMessage | undefined
-  /** The name of the timer. */
+  /** The name of the timer that fires, if the move fires a timer. */
   readonly timer: string | undefined
   /** True if the timer fired before it was due. */
   readonly isEarly: boolean

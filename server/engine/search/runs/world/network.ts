@@ -13,26 +13,26 @@ export interface InFlightMessage {
   envelope: Envelope
   readonly from: number
   readonly to: number
-  /** The id of the move that has sent it, and its index among the messages of that step. */
+  /** The id of the move that sent the message, and the message's index among those that the move sent. */
   readonly origin: number
   readonly ordinal: number
   /** A sequence number that increases with each message sent in the run. */
   readonly sequence: number
-  /** Microseconds until its deadline, in a timed model. */
+  /** Microseconds until the message's delivery deadline, in a timed model. */
   left: number
-  /** The local state in which its receiver has last deferred it. */
+  /** Id of the local state in which the receiver last deferred the message; -1 if there is none. */
   deferredIn: number
   /** Set by the scheduler: the earliest step at which the message may arrive; -1 if not decided yet. */
-  dueAt: number
+  dueStep: number
 }
 
-/** A set network may redeliver any message at any time. A run remembers only this many delivered ones. */
-const maxArrived = 64
+/** A network of kind `set` may redeliver any message at any time. A run remembers only this many deliveries. */
+const maxRememberedDeliveries = 64
 
 export class Network {
-  /** By receiver, the oldest first. */
+  /** The messages in flight to each node, oldest first. */
   inboxes: InFlightMessage[][]
-  /** The delivered messages that a set network may deliver again. */
+  /** The delivered messages that a network of kind `set` may deliver again. */
   arrived: InFlightMessage[] = []
   /** The total number of messages examined, which counts towards the run's work. */
   scannedMessages = 0
@@ -41,11 +41,11 @@ export class Network {
   readonly links: LinkQueues
   readonly isSet: boolean
   readonly #isFifo: boolean
-  readonly #delta: number
-  readonly #ready: InFlightMessage[] = []
+  readonly #maxDelayMicroseconds: number
+  readonly #readyMessages: InFlightMessage[] = []
   /** Scratch space for {@link ready}: by sender, the previous message in the inbox being scanned. */
-  readonly #ahead: (InFlightMessage | undefined)[]
-  #sent = 0
+  readonly #previousBySender: (InFlightMessage | undefined)[]
+  #sentCount = 0
 
   /** @param configuration the run's current configuration, shared with its `World` */
   constructor(
@@ -54,14 +54,14 @@ export class Network {
   ) {
     const { nodes, mailboxes, clock, localStates, envelopes } = model
     this.inboxes = nodes.map(() => [])
-    this.#ahead = nodes.map(() => undefined)
+    this.#previousBySender = nodes.map(() => undefined)
     this.isSet = mailboxes.discipline === 'set'
     this.#isFifo = mailboxes.discipline === 'fifo'
-    this.#delta = clock ? clock.ways.timeOf(clock.delta) : 0
+    this.#maxDelayMicroseconds = clock ? clock.ways.timeOf(clock.delta) : 0
     this.links = {
       isUp: (node) => localStates.all[configuration[node]].up,
       queue: (from, to) => this.link(from, to).map(({ envelope }) => envelope.content),
-      put: (notice) => this.#put(envelopes.all[notice], -1, this.#delta),
+      put: (notice) => this.#addToInbox(envelopes.all[notice], -1, this.#maxDelayMicroseconds),
       truncate: (from, to, start) => {
         for (const flight of this.link(from, to).slice(start)) this.remove(flight)
       },
@@ -73,11 +73,11 @@ export class Network {
     const { mailboxes, envelopes, clock } = this.model
     this.inboxes = this.inboxes.map(() => [])
     this.arrived = []
-    this.#sent = 0
+    this.#sentCount = 0
     for (let node = 0; node < network.length; node++) {
       for (let position = 0; position < mailboxes.count(network[node]); position++) {
         const { content, left = 0, arrived } = envelopes.all[mailboxes.at(network[node], position)]
-        this.#put(envelopes.all[content], position, clock?.ways.timeOf(left) ?? 0)
+        this.#addToInbox(envelopes.all[content], position, clock?.ways.timeOf(left) ?? 0)
         if (arrived) this.arrived.push(this.inboxes[node].pop()!)
       }
     }
@@ -89,14 +89,14 @@ export class Network {
     return count
   }
 
-  /** @param sent ids of the envelopes of a step */
+  /** Puts a step's messages in flight. @param sent their envelope ids */
   send(sent: readonly number[]): void {
     const { envelopes, connections } = this.model
     for (let ordinal = 0; ordinal < sent.length; ordinal++) {
       const envelope = envelopes.all[sent[ordinal]]
       envelopes.release(sent[ordinal])
-      if (!envelopes.arrives(envelope.from, envelope.to) || (this.isSet && this.#merges(envelope))) continue
-      this.#put(envelope, ordinal, this.#delta)
+      if (!envelopes.arrives(envelope.from, envelope.to) || (this.isSet && this.#mergesWithEqual(envelope))) continue
+      this.#addToInbox(envelope, ordinal, this.#maxDelayMicroseconds)
       connections?.afterSending(this.links, sent[ordinal])
     }
   }
@@ -109,7 +109,7 @@ export class Network {
   /** The messages that can arrive now, by receiver. The list is valid until the next call. */
   ready(): InFlightMessage[] {
     const { localStates, envelopes, protocol } = this.model
-    const [ready, ahead] = [this.#ready, this.#ahead]
+    const [ready, ahead] = [this.#readyMessages, this.#previousBySender]
     ready.length = 0
     for (let to = 0; to < this.inboxes.length; to++) {
       const inbox = this.inboxes[to]
@@ -131,18 +131,18 @@ export class Network {
     return ready
   }
 
-  /** Can a set network redeliver this message now? @param flight a message in {@link arrived} */
-  mayArriveAgain(flight: InFlightMessage): boolean {
+  /** Whether a network of kind `set` can redeliver a message now. @param flight a message in {@link arrived} */
+  mayRedeliver(flight: InFlightMessage): boolean {
     const { isReachable, isSending } = this.model.localStates.all[this.configuration[flight.to]]
     return isReachable && !isSending && !this.isCutOff(flight)
   }
 
-  /** Does a declared partition block this message? */
+  /** Whether a declared partition blocks this message. */
   isCutOff(flight: InFlightMessage): boolean {
     return this.#isPartitioned(flight) && !flight.envelope.isNotice
   }
 
-  /** Is it fair never to deliver this message? It is if the receiver is using a different connection. */
+  /** Whether a fair run may never deliver this message, because the receiver is using a different connection. */
   isOptional(flight: InFlightMessage): boolean {
     const { from, to } = flight
     if (!this.model.envelopes.overlaps(from, to)) return false
@@ -153,7 +153,6 @@ export class Network {
     )
   }
 
-  /** Takes a message out of its inbox. */
   remove(flight: InFlightMessage): void {
     const inbox = this.inboxes[flight.to]
     const at = inbox.indexOf(flight)
@@ -171,12 +170,12 @@ export class Network {
       const { lost, replaced } = isPlain
         ? { lost: 0, replaced: undefined }
         : changeByDelivery(queue, link.indexOf(flight))
-      if (replaced !== undefined) this.#replace(link[replaced])
+      if (replaced !== undefined) this.#replaceNotice(link[replaced])
       for (const each of link.slice(0, lost)) this.remove(each)
     }
     this.remove(flight)
     if (!this.isSet || this.arrived.includes(flight)) return
-    if (this.arrived.push(flight) > maxArrived) this.arrived.shift()
+    if (this.arrived.push(flight) > maxRememberedDeliveries) this.arrived.shift()
   }
 
   /** Converts a node's inbox to the semantics' interned mailbox, and lists its messages in mailbox order. */
@@ -222,7 +221,7 @@ export class Network {
     this.arrived = this.arrived.filter(({ left }) => left >= 0)
   }
 
-  /** A copy of the lists, for {@link restore}. */
+  /** A copy of the inboxes and of the delivered messages, for {@link restore}. */
   saved(): Pick<Network, 'inboxes' | 'arrived'> {
     return { inboxes: this.inboxes.map((inbox) => inbox.slice()), arrived: this.arrived.slice() }
   }
@@ -239,24 +238,24 @@ export class Network {
     return inForce > 0 && partitions[inForce - 1].blocks(from, to)
   }
 
-  #replace(notice: InFlightMessage): void {
+  #replaceNotice(notice: InFlightMessage): void {
     const { envelopes } = this.model
     const inbox = this.inboxes[notice.to]
     inbox[inbox.indexOf(notice)] = { ...notice, envelope: envelopes.all[envelopes.replaced(notice.envelope.content)] }
   }
 
-  /** Does the set network already hold this message? Without deadlines, resending also makes it undelivered again. */
-  #merges(envelope: Envelope): boolean {
+  /** Whether a `set` network already holds this message. Without deadlines, a resent message counts as undelivered. */
+  #mergesWithEqual(envelope: Envelope): boolean {
     if (!this.model.clock) this.arrived = this.arrived.filter((flight) => flight.envelope !== envelope)
     const equal = this.inboxes[envelope.to].find(
-      (flight) => flight.envelope === envelope && flight.left === this.#delta,
+      (flight) => flight.envelope === envelope && flight.left === this.#maxDelayMicroseconds,
     )
-    // The scheduler may have postponed the earlier copy for ever, so let it decide again.
-    if (equal) equal.dueAt = -1
+    // The scheduler may have postponed the earlier copy forever, so let the scheduler choose a new delay.
+    if (equal) equal.dueStep = -1
     return equal !== undefined
   }
 
-  #put(envelope: Envelope, ordinal: number, left: number): void {
+  #addToInbox(envelope: Envelope, ordinal: number, left: number): void {
     const { from, to } = envelope
     const { origin } = this
     this.inboxes[to].push({
@@ -265,10 +264,10 @@ export class Network {
       to,
       origin,
       ordinal,
-      sequence: this.#sent++,
+      sequence: this.#sentCount++,
       left,
       deferredIn: -1,
-      dueAt: -1,
+      dueStep: -1,
     })
   }
 }

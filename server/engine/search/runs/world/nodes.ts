@@ -1,6 +1,6 @@
 /**
- * Executes the nodes' steps in a random run. It starts with the general, cached steps. If the cache misses too often,
- * each node takes ownership of its data where possible, and mutates it in place without copying or interning.
+ * Executes the nodes' steps in a random run. Steps are cached at first. If the cache misses too often, each node takes
+ * ownership of its data where possible, and mutates that data in place without copying or interning.
  */
 import type { EventObject } from 'xstate'
 import {
@@ -20,10 +20,10 @@ import { sizeOf } from '../../growth/sites.js'
 /** Resolves a machine's nondeterministic choice. @returns the index of the chosen option */
 export type ChoicePicker = (options: number, place: number) => number
 
-/** Costs relative to an in-place step: starting a node, a cache hit, a cache miss, and the context values per unit. */
+/** Costs in units of one in-place step. A context adds one unit for every `valuesPerStep` values that it holds. */
 const workCosts = { start: 3, cachedStep: 0.5, newStep: 12, valuesPerStep: 64 }
 
-/** The cache is abandoned once a window of `steps` general steps has a miss rate of `newShare`. */
+/** The step cache is abandoned once its miss rate over a window of `steps` steps reaches `newShare`. */
 const cacheTrial = { steps: 2000, newShare: 1 / 3 }
 
 /** The size of a node's context is measured once in this many of its steps. */
@@ -39,13 +39,13 @@ export class Nodes {
   usesCache = true
   /** The size of the largest context in the current run, as a count of values. */
   largest = 0
-  #window = { steps: 0, newSteps: 0 }
-  readonly #canOwn: readonly boolean[]
-  readonly #owned: (OwnedNode | undefined)[] = []
-  readonly #steps: number[]
-  readonly #sizes: number[]
-  readonly #picking = new PickingAtOnce(({ length }, _, place) => this.pick(length, place))
-  /** Can messages for a node skip interning? Not in a set network, where equal messages must merge. */
+  #cacheWindow = { steps: 0, newSteps: 0 }
+  readonly #canMutateInPlace: readonly boolean[]
+  readonly #ownedNodes: (OwnedNode | undefined)[] = []
+  readonly #stepCounts: number[]
+  readonly #contextSizes: number[]
+  readonly #choicePicking = new PickingAtOnce(({ length }, _, place) => this.pick(length, place))
+  /** Whether messages to a node can skip interning. A `set` network needs interning to merge equal messages. */
   readonly #skipsInterning: (node: number) => boolean
 
   /** @param locals the run's local states, by node */
@@ -55,40 +55,40 @@ export class Nodes {
     needsPast: boolean,
   ) {
     this.mayOwn = !needsPast
-    this.#canOwn = model.nodes.map(
+    this.#canMutateInPlace = model.nodes.map(
       (node) => mayOwnData(node) && !keepsVersions(node) && !node.breaksOff && !node.kind.isGenerated,
     )
-    this.#steps = model.nodes.map(() => 0)
-    this.#sizes = model.nodes.map(() => 0)
-    this.#skipsInterning = (node) => this.#canOwn[node] && model.mailboxes.discipline !== 'set'
+    this.#stepCounts = model.nodes.map(() => 0)
+    this.#contextSizes = model.nodes.map(() => 0)
+    this.#skipsInterning = (node) => this.#canMutateInPlace[node] && model.mailboxes.discipline !== 'set'
   }
 
   begin(): void {
     this.work += workCosts.start * this.model.nodes.length
-    this.#owned.length = 0
-    this.#steps.fill(0)
-    this.#sizes.fill(0)
+    this.#ownedNodes.length = 0
+    this.#stepCounts.fill(0)
+    this.#contextSizes.fill(0)
     this.largest = 0
   }
 
   /** @returns the number of values in the largest context */
-  measureAll(): number {
-    for (const node of this.model.nodes.keys()) this.#measure(node)
+  measureAllContexts(): number {
+    for (const node of this.model.nodes.keys()) this.#measureContext(node)
     return this.largest
   }
 
-  /** Interns a node's data, which ends its in-place mutation. @returns the id of its local state */
+  /** Interns a node's data, which ends in-place mutation. @returns the id of the node's local state */
   interned(node: number): number {
-    const owned = this.#owned[node]
+    const owned = this.#ownedNodes[node]
     if (owned?.isOwner) {
       this.locals[node] = owned.intern()
       this.work += workCosts.newStep
     }
-    this.#owned[node] = undefined
+    this.#ownedNodes[node] = undefined
     return this.locals[node]
   }
 
-  /** The id of an interned envelope that equals the given one. */
+  /** The id of the interned envelope that equals `envelope`. */
   idOf(envelope: Envelope): number {
     const { envelopes, values } = this.model
     const { from, to, sent, content } = envelope
@@ -97,23 +97,23 @@ export class Nodes {
 
   /** Delivers a message. Like `fire` and `sendInput`, it may mutate the node, unless the step is `silent`. */
   deliver(node: number, envelope: Envelope): Step {
-    const owned = envelope.order || envelope.isNotice ? undefined : this.#owner(node)
-    if (owned) return this.#inPlace(node, owned, 'message', envelope)
+    const owned = envelope.order || envelope.isNotice ? undefined : this.#ownedNodeForStep(node)
+    if (owned) return this.#stepInPlace(node, owned, 'message', envelope)
     return this.general(() => this.model.localStates.onMessage(this.interned(node), this.idOf(envelope)))
   }
 
   fire(node: number, place: number): Step {
-    const owned = this.#owner(node)
-    if (owned) return this.#inPlace(node, owned, 'timer', place)
+    const owned = this.#ownedNodeForStep(node)
+    if (owned) return this.#stepInPlace(node, owned, 'timer', place)
     return this.general(() => this.model.localStates.onTimer(this.interned(node), place))
   }
 
   /** @returns `undefined` if the input has no effect */
   sendInput(node: number, input: number): Step | undefined {
     const { localStates, inputs } = this.model
-    const owned = this.#owner(node)
+    const owned = this.#ownedNodeForStep(node)
     if (!owned) return this.general(() => localStates.onInput(this.interned(node), input))
-    const step = this.#inPlace(node, owned, 'input', inputs[input].event)
+    const step = this.#stepInPlace(node, owned, 'input', inputs[input].event)
     this.locals[node] = step.next
     return step.handled || !step.silent ? step : undefined
   }
@@ -123,7 +123,7 @@ export class Nodes {
     const { localStates } = this.model
     const { computed } = localStates
     const step = stepOf()
-    this.#count(localStates.computed - computed)
+    this.#countCachedStep(localStates.computed - computed)
     let outcomes = step?.outcomes?.steps
     if (!outcomes) return step
     for (let place = 0; place < outcomes[0].choices!.length; place++) {
@@ -133,39 +133,39 @@ export class Nodes {
     return outcomes[0] as Found
   }
 
-  #count(newSteps: number): void {
-    const window = this.#window
+  #countCachedStep(newSteps: number): void {
+    const window = this.#cacheWindow
     this.work += workCosts.cachedStep + workCosts.newStep * newSteps
     window.newSteps += newSteps
     if (++window.steps < cacheTrial.steps) return
     this.usesCache &&= window.newSteps < cacheTrial.newShare * window.steps
-    this.#window = { steps: 0, newSteps: 0 }
+    this.#cacheWindow = { steps: 0, newSteps: 0 }
   }
 
-  #owner(node: number): OwnedNode | undefined {
-    if (this.#steps[node]++ % measureIntervalSteps === 0) this.#measure(node)
-    this.work += this.#sizes[node] / workCosts.valuesPerStep
-    const owned = this.#owned[node]
+  #ownedNodeForStep(node: number): OwnedNode | undefined {
+    if (this.#stepCounts[node]++ % measureIntervalSteps === 0) this.#measureContext(node)
+    this.work += this.#contextSizes[node] / workCosts.valuesPerStep
+    const owned = this.#ownedNodes[node]
     if (owned?.isOwner) return owned
     const { localStates } = this.model
     if (
       this.usesCache ||
       !this.mayOwn ||
-      !this.#canOwn[node] ||
+      !this.#canMutateInPlace[node] ||
       localStates.all[this.locals[node]].chart?.status !== 'active'
     )
       return undefined
     this.work++
-    return (this.#owned[node] = localStates.own(this.locals[node], false, this.#skipsInterning))
+    return (this.#ownedNodes[node] = localStates.own(this.locals[node], false, this.#skipsInterning))
   }
 
-  #measure(node: number): void {
-    this.#sizes[node] = sizeOf(this.model.localStates.all[this.locals[node]].context)
-    this.largest = Math.max(this.largest, this.#sizes[node])
+  #measureContext(node: number): void {
+    this.#contextSizes[node] = sizeOf(this.model.localStates.all[this.locals[node]].context)
+    this.largest = Math.max(this.largest, this.#contextSizes[node])
   }
 
-  #inPlace(node: number, owned: OwnedNode, kind: 'message' | 'timer' | 'input', cause: unknown): Step {
-    const [picking, before] = [this.#picking, this.locals[node]]
+  #stepInPlace(node: number, owned: OwnedNode, kind: 'message' | 'timer' | 'input', cause: unknown): Step {
+    const [picking, before] = [this.#choicePicking, this.locals[node]]
     const level = picking.begin()
     this.work++
     try {

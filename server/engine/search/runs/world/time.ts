@@ -35,7 +35,7 @@ export function awaitTimer(world: World): boolean {
   return Number.isFinite(soonest) && world.wait(soonest)
 }
 
-/** Takes a delivery or timer whose deadline has been reached, and which therefore blocks time from advancing. */
+/** Delivers a message or fires a timer that has reached its deadline, and therefore keeps time from advancing. */
 export function takeOverdue(world: World, pick: ChoicePicker): boolean {
   const { all, times } = world.alarms
   if (!world.isTimed) return false

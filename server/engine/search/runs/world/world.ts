@@ -33,19 +33,18 @@ export interface RunSetting extends TimingChoices {
   readonly start: number
 }
 
-/** Is notified at the start of a run, and after each move. */
+/** Receives a call at the start of a run, and after each move. */
 export interface RunObserver {
   begin(setting: RunSetting): void
   /** @param step the machine's step; `undefined` if the move ran no machine */
   after(move: RunMove, step: Step | undefined): void
 }
 
-/** Scanning this many messages costs as much as one step. */
 const scannedMessagesPerStep = 48
 
 export class World {
   readonly configuration: Int32Array
-  /** The configuration before the latest move, if a property judges steps. */
+  /** The configuration before the latest move. It is kept only if a step property or a bound needs it. */
   readonly before: Int32Array
   readonly nodes: Nodes
   readonly network: Network
@@ -58,20 +57,20 @@ export class World {
   moves: RunMove[] = []
   /** The machine step of the latest move, if it had one. */
   step: Step | undefined
-  /** True if that step changed its machine's active states, and not only the context. */
+  /** True if the latest machine step changed the machine's active states, and not only its context. */
   hasChangedState = false
-  /** True if the run has left the bound irreversibly, or its observer has ended it. */
+  /** True if the run has exceeded a bound irreversibly, or the run's observer has ended the run. */
   isEnded = false
   observer: RunObserver | undefined
   /** During a replay, the id to give the next move. */
   repeatedId: number | undefined
   readonly #successors: Successors
-  readonly #starts = new Map<number, { state: VectorPair; steps: readonly Step[] }>()
-  readonly #keepsPast: boolean
-  #past: ReturnType<Network['saved']> | undefined
-  #ids = 0
-  #waited = 0
-  #firstSize = 0
+  readonly #initialStates = new Map<number, { state: VectorPair; steps: readonly Step[] }>()
+  readonly #keepsPreviousState: boolean
+  #previousNetwork: ReturnType<Network['saved']> | undefined
+  #lastMoveId = 0
+  #waitedMicroseconds = 0
+  #initialContextSize = 0
 
   /**
    * @param model a model for this world's exclusive use
@@ -84,16 +83,16 @@ export class World {
     const { protocol, localStates } = model
     const configuration = new Int32Array(model.width)
     const judgesSteps = propertiesOf(protocol).some(([, { decidedBy }]) => decidedBy === 'step')
-    this.#keepsPast = judgesSteps || protocol.within !== undefined || Number.isFinite(maxInFlight)
+    this.#keepsPreviousState = judgesSteps || protocol.within !== undefined || Number.isFinite(maxInFlight)
     this.configuration = configuration
     this.before = configuration.slice()
-    // In-place steps cannot be undone when deferred or out of bounds, and detecting premature timeouts needs interning.
-    const interns = this.#keepsPast || protocol.network.unhandled === 'keep' || model.premature !== undefined
+    // Deferred and out-of-bounds steps must be undone, and premature timeouts need ids, so these cases need interning.
+    const interns = this.#keepsPreviousState || protocol.network.unhandled === 'keep' || model.premature !== undefined
     this.nodes = new Nodes(model, configuration, interns)
     this.network = new Network(model, configuration)
     this.alarms = new Alarms(model, configuration)
     const flightsIn = (vector: Int32Array) => {
-      const { inboxes, arrived } = vector === this.messages.before ? this.#past! : this.network
+      const { inboxes, arrived } = vector === this.messages.before ? this.#previousNetwork! : this.network
       return [...inboxes.flat(), ...arrived]
     }
     this.views = new RunViews(
@@ -117,21 +116,21 @@ export class World {
     return this.nodes.work + this.network.scannedMessages / scannedMessagesPerStep
   }
 
-  /** Has a context grown so much that each step is slow? */
+  /** Whether a context has grown so large that each step is slow. */
   get isOvergrown(): boolean {
-    return isOvergrown(this.nodes.largest, this.#firstSize)
+    return isOvergrown(this.nodes.largest, this.#initialContextSize)
   }
 
   get isOver(): boolean {
     return this.isEnded || this.isOvergrown
   }
 
-  /** Are the time bounds of messages and timers in force? */
+  /** Whether the time bounds of messages and timers are in force. */
   get isTimed(): boolean {
     return this.model.clock !== undefined && !this.hasBudget(slot.stabilise)
   }
 
-  /** Is time a step of the model? Otherwise it only orders the timers. */
+  /** Whether the passage of time is a step of the model. Otherwise time only orders the timers. */
   get hasTicks(): boolean {
     return this.model.times !== undefined || this.isTimed
   }
@@ -145,34 +144,34 @@ export class World {
     return this.model.localStates.all[this.configuration[node]]
   }
 
-  /** Is any of this budget left? */
+  /** Whether any of a budget is left. @param budget the budget's slot in the environment's state */
   hasBudget(budget: number): boolean {
-    return this.model.environment.at(this.#environment, budget) !== 0
+    return this.model.environment.at(this.#environmentId, budget) !== 0
   }
 
   budgetLeft(budget: number): number {
-    const left = this.model.environment.at(this.#environment, budget)
+    const left = this.model.environment.at(this.#environmentId, budget)
     return left < 0 ? Number.POSITIVE_INFINITY : left
   }
 
   begin(setting: RunSetting): void {
     this.alarms.times.fill(0)
-    const { state, steps } = getOrMake(this.#starts, setting.start, () => {
+    const { state, steps } = getOrMake(this.#initialStates, setting.start, () => {
       const steps = this.#successors.initialise(setting.start)
       return { steps, state: copyOf(this.#successors) }
     })
     this.setting = setting
     this.moves = []
     this.step = undefined
-    this.#waited = 0
+    this.#waitedMicroseconds = 0
     this.configuration.set(state.configuration)
     this.nodes.begin()
     this.nodes.pick = setting.luck.pick
-    this.#firstSize ||= this.nodes.measureAll()
+    this.#initialContextSize ||= this.nodes.measureAllContexts()
     this.network.origin = 0
     this.network.begin(state.network)
     this.alarms.begin(setting, this.model.prefixRuns ? undefined : steps)
-    this.isEnded = !this.#isInside
+    this.isEnded = !this.#isWithinBounds
     if (!this.isEnded) this.observer?.begin(setting)
   }
 
@@ -184,7 +183,12 @@ export class World {
     const { model, network, configuration } = this
     const { to } = flight
     const isDuplicate = how === 'duplicate' && !network.isSet && this.hasBudget(slot.duplication)
-    const move = this.#begin(isDuplicate ? ActionKind.duplicate : ActionKind.deliver, to, this.#placeOf(flight), flight)
+    const move = this.#begin(
+      isDuplicate ? ActionKind.duplicate : ActionKind.deliver,
+      to,
+      this.#indexOnLink(flight),
+      flight,
+    )
     const wasReachable = this.localOf(to).isReachable
     const step = this.nodes.deliver(to, flight.envelope)
     const keeps = model.protocol.network.unhandled === 'keep'
@@ -193,31 +197,31 @@ export class World {
       if (keeps) flight.deferredIn = step.next
       return this.#discardMove()
     }
-    if (!wasReachable) this.#environment = model.environment.afterRecovery(this.#environment, to)
-    if (isDuplicate) this.#spend(slot.duplication)
+    if (!wasReachable) this.#environmentId = model.environment.afterRecovery(this.#environmentId, to)
+    if (isDuplicate) this.#spendBudget(slot.duplication)
     else network.deliver(flight)
-    return this.#end(move, step)
+    return this.#finishMove(move, step)
   }
 
-  /** Drops a message, spending the loss budget unless a fault excuses it. @param flight any message in an inbox */
+  /** Drops a message, spending loss budget unless a fault explains the loss. @param flight any message in an inbox */
   lose(flight: InFlightMessage): boolean {
     const isFree = this.lossCauseOf(flight) !== undefined
     if (!isFree && !this.hasBudget(slot.loss)) return false
-    const move = this.#begin(ActionKind.lose, flight.to, this.#placeOf(flight), flight)
-    if (!isFree) this.#spend(slot.loss)
+    const move = this.#begin(ActionKind.lose, flight.to, this.#indexOnLink(flight), flight)
+    if (!isFree) this.#spendBudget(slot.loss)
     this.network.remove(flight)
-    return this.#end(move)
+    return this.#finishMove(move)
   }
 
-  /** May a crash or a partition lose a message now? */
+  /** Whether a crash or a partition can cause a message to be lost now. */
   get mayLoseToFault(): boolean {
-    return this.model.losses.arePossibleIn(this.#environment)
+    return this.model.losses.arePossibleIn(this.#environmentId)
   }
 
-  /** See `Losses.causeOf`. */
+  /** The fault that allows a message to be lost without spending loss budget, if any; see `Losses.causeOf`. */
   lossCauseOf(flight: InFlightMessage): LossCause | undefined {
     const { losses } = this.model
-    const cause = losses.causeOf(flight.envelope, this.#environment, false)
+    const cause = losses.causeOf(flight.envelope, this.#environmentId, false)
     const isFollowed =
       cause === 'sender' && losses.needSuffix && this.network.link(flight.from, flight.to).at(-1) !== flight
     return isFollowed ? undefined : cause
@@ -235,14 +239,14 @@ export class World {
   /** Rejects a message at a full queue. @param flight a message from {@link rejectable} */
   reject(flight: InFlightMessage): boolean {
     const { queues, envelopes } = this.model
-    const move = this.#begin(ActionKind.lose, flight.to, -1 - this.#placeOf(flight), flight)
+    const move = this.#begin(ActionKind.lose, flight.to, -1 - this.#indexOnLink(flight), flight)
     const refusal = queues!.refusedBy(this.nodes.idOf(flight.envelope))
     const step = refusal === undefined ? undefined : this.nodes.deliver(flight.to, envelopes.all[refusal])
     this.network.remove(flight)
-    return this.#end(move, step)
+    return this.#finishMove(move, step)
   }
 
-  /** Does the model let a timer fire now, apart from its budget? */
+  /** Whether the model lets a timer fire now, ignoring the timer's budget. */
   mayFire(node: number, place: number): boolean {
     const { nextHeld } = this.localOf(node).timerList
     return nextHeld >= 0 ? place === nextHeld : !this.isTimed || this.alarms.mayFire(node, place)
@@ -252,19 +256,19 @@ export class World {
     const timer = this.localOf(node).timers[place]
     const budget = this.model.timerBudgets.slotOf(timer)
     if (!this.mayFire(node, place) || (budget !== undefined && !this.hasBudget(budget))) return false
-    const early = this.#prematureSlot(node, place)
+    const early = this.#prematureBudgetSlot(node, place)
     if (early !== undefined && !this.hasBudget(early)) return false
     const isEarly = this.alarms.all[node][place].due > this.alarms.times[node]
     const move = this.#begin(ActionKind.timer, node, place, undefined, timer.name, isEarly)
     const step = this.nodes.fire(node, place)
-    if (budget !== undefined) this.#spend(budget)
-    if (early !== undefined) this.#spend(early)
+    if (budget !== undefined) this.#spendBudget(budget)
+    if (early !== undefined) this.#spendBudget(early)
     if (step.transitions.length > 0) this.events.timeouts++
-    return this.#end(move, step)
+    return this.#finishMove(move, step)
   }
 
   /** The budget slot of `prematureTimeouts`, if firing this timer now would be premature. */
-  #prematureSlot(node: number, place: number): number | undefined {
+  #prematureBudgetSlot(node: number, place: number): number | undefined {
     const { model, configuration, nodes } = this
     const { premature } = model
     if (!premature) return undefined
@@ -287,23 +291,23 @@ export class World {
     const move = this.#begin(ActionKind.input, node, input)
     const step = this.nodes.sendInput(node, input)
     if (!step) return this.#discardMove()
-    this.#spend(budget)
-    return this.#end(move, step)
+    this.#spendBudget(budget)
+    return this.#finishMove(move, step)
   }
 
-  /** @param pick decides which version of the durable keys survives */
+  /** Crashes a node. @param pick chooses which version of the node's durable keys survives */
   crash(node: number, pick: (versions: number) => number): boolean {
     const { protocol, environment, localStates, connections, nodes } = this.model
     const { crash } = protocol.faults
-    if (!crash || !environment.allowsCrash(this.#environment) || !this.localOf(node).up) return false
+    if (!crash || !environment.allowsCrash(this.#environmentId) || !this.localOf(node).up) return false
     if (nodes[node].byzantine || !mayHit(crash.nodes, nodes[node])) return false
     const versions = localStates.crashes(this.nodes.interned(node))
     const move = this.#begin(ActionKind.crash, node, pick(versions.length))
     this.configuration[node] = versions[move.operand]
-    this.#environment = environment.afterCrash(this.#environment, node)
+    this.#environmentId = environment.afterCrash(this.#environmentId, node)
     connections?.afterCrash(this.network.links, node)
     this.events.crashes++
-    return this.#end(move)
+    return this.#finishMove(move)
   }
 
   mayRestart(node: number): boolean {
@@ -313,8 +317,8 @@ export class World {
   restart(node: number): boolean {
     if (!this.mayRestart(node)) return false
     const move = this.#begin(ActionKind.restart, node)
-    this.#environment = this.model.environment.afterRecovery(this.#environment, node)
-    return this.#end(move, this.#startStep(node))
+    this.#environmentId = this.model.environment.afterRecovery(this.#environmentId, node)
+    return this.#finishMove(move, this.#startStep(node))
   }
 
   mayJoin(node: number): boolean {
@@ -327,8 +331,8 @@ export class World {
   join(node: number): boolean {
     if (!this.mayJoin(node)) return false
     const move = this.#begin(ActionKind.join, node)
-    this.#spend(slot.join)
-    return this.#end(move, this.#startStep(node))
+    this.#spendBudget(slot.join)
+    return this.#finishMove(move, this.#startStep(node))
   }
 
   leave(node: number): boolean {
@@ -338,13 +342,13 @@ export class World {
     if (!mayHit(protocol.membership!.leave!.nodes, nodes[node])) return false
     const local = this.nodes.interned(node)
     const move = this.#begin(ActionKind.leave, node)
-    if (!up) this.#environment = environment.afterRecovery(this.#environment, node)
-    this.#spend(slot.leave)
+    if (!up) this.#environmentId = environment.afterRecovery(this.#environmentId, node)
+    this.#spendBudget(slot.leave)
     this.configuration[node] = localStates.left(local)
-    return this.#end(move)
+    return this.#finishMove(move)
   }
 
-  /** Lets a Byzantine node send one of `Model.lies`. */
+  /** Lets a Byzantine node send a message. @param index the message's index in `Model.lies` */
   sendByzantine(index: number): boolean {
     const { node, to, envelope, step } = this.model.lies[index]
     const isEqual = (flight: InFlightMessage) =>
@@ -352,8 +356,8 @@ export class World {
     if (!this.hasBudget(slot.byzantine) || this.network.inboxes[to].some(isEqual) || this.network.arrived.some(isEqual))
       return false
     const move = this.#begin(ActionKind.byzantine, node, index)
-    this.#spend(slot.byzantine)
-    return this.#end(move, step)
+    this.#spendBudget(slot.byzantine)
+    return this.#finishMove(move, step)
   }
 
   /** Starts or heals a partition. @param number the partition's 1-based index, or 0 to heal the current one */
@@ -365,28 +369,28 @@ export class World {
     )
       return false
     const move = this.#begin(number === 0 ? ActionKind.heal : ActionKind.partition, -1, number)
-    if (number > 0) this.#spend(slot.partitions)
-    this.#environment = this.model.environment.part(this.#environment, number)
-    return this.#end(move)
+    if (number > 0) this.#spendBudget(slot.partitions)
+    this.#environmentId = this.model.environment.part(this.#environmentId, number)
+    return this.#finishMove(move)
   }
 
-  /** Breaks the connection between one of `Connections.pairs`. */
+  /** Breaks the connection between two nodes, which must be listed in `Connections.pairs`. */
   disconnect([a, b]: readonly [number, number]): boolean {
     const { connections, environment } = this.model
     const { breakSlot } = environment
     if (breakSlot === undefined || !this.hasBudget(breakSlot) || !connections!.mayBreak(this.network.links, a, b))
       return false
     const move = this.#begin(ActionKind.disconnect, a, b)
-    this.#spend(breakSlot)
+    this.#spendBudget(breakSlot)
     connections!.disconnect(this.network.links, a, b)
-    return this.#end(move)
+    return this.#finishMove(move)
   }
 
   stabilise(): boolean {
     if (!this.hasBudget(slot.stabilise)) return false
     const move = this.#begin(ActionKind.stabilise, -1)
-    this.#spend(slot.stabilise)
-    if (!this.#end(move)) return false
+    this.#spendBudget(slot.stabilise)
+    if (!this.#finishMove(move)) return false
     this.alarms.stabilise()
     return true
   }
@@ -400,12 +404,12 @@ export class World {
     const { alarms, network, isTimed } = this
     if (!this.hasTicks) {
       alarms.advance(microseconds)
-      this.#waited += microseconds
+      this.#waitedMicroseconds += microseconds
       return true
     }
     const { tick } = this.model.clock!.ways
     const slack = isTimed ? network.slack : Number.POSITIVE_INFINITY
-    const way = alarms.areDrifting && slack > 0 ? alarms.nextWay(Math.min(tick, slack), isTimed) : undefined
+    const way = alarms.areDrifting && slack > 0 ? alarms.nextDriftingTick(Math.min(tick, slack), isTimed) : undefined
     const ticks = Math.min(
       Math.ceil(microseconds / tick),
       Math.floor(Math.min(slack, isTimed ? alarms.slack : slack) / tick),
@@ -416,10 +420,10 @@ export class World {
     this.nodes.work += way ? 4 : 0.5
     alarms.advance(move.operand, way)
     network.advance(move.operand, isTimed)
-    return this.#end(move)
+    return this.#finishMove(move)
   }
 
-  /** Is nothing but a fault or an input possible? */
+  /** Whether only a fault or an input can happen next. */
   get isAtRest(): boolean {
     const mayAct = (_: unknown, node: number) =>
       this.mayRestart(node) || this.mayJoin(node) || !this.localOf(node).timers.every(isFailure)
@@ -427,29 +431,29 @@ export class World {
     return !mayArrive && !this.hasBudget(slot.partition) && !this.model.nodes.some(mayAct)
   }
 
-  get #environment(): number {
+  get #environmentId(): number {
     return this.configuration[this.model.nodes.length]
   }
 
-  set #environment(environment: number) {
+  set #environmentId(environment: number) {
     this.configuration[this.model.nodes.length] = environment
   }
 
-  get #isInside(): boolean {
+  get #isWithinBounds(): boolean {
     const { within } = this.model.protocol
     if (this.maxInFlight < Number.POSITIVE_INFINITY && this.network.count > this.maxInFlight) return false
     return !within || evaluate('within', () => truthOf(within(this.view as never)))
   }
 
-  #spend(budget: number): void {
-    this.#environment = this.model.environment.spend(this.#environment, budget)
+  #spendBudget(budget: number): void {
+    this.#environmentId = this.model.environment.spend(this.#environmentId, budget)
   }
 
   #startStep(node: number): Step {
     return this.nodes.general(() => this.model.localStates.restart(this.configuration[node]))
   }
 
-  #placeOf(flight: InFlightMessage): number {
+  #indexOnLink(flight: InFlightMessage): number {
     if (this.model.mailboxes.discipline !== 'fifo') return 0
     let place = 0
     for (const other of this.network.inboxes[flight.to]) {
@@ -461,9 +465,9 @@ export class World {
 
   /** Records a move before it is executed, so that a run whose step throws still ends with that move. */
   #begin(kind: number, node: number, operand = 0, flight?: InFlightMessage, timer?: string, isEarly = false): RunMove {
-    const id = this.repeatedId ?? ++this.#ids
+    const id = this.repeatedId ?? ++this.#lastMoveId
     const hasArrived = flight !== undefined && this.network.isSet && this.network.arrived.includes(flight)
-    const [waited, left] = [this.#waited, flight?.left ?? 0]
+    const [waited, left] = [this.#waitedMicroseconds, flight?.left ?? 0]
     const move = {
       id,
       kind,
@@ -480,9 +484,9 @@ export class World {
     }
     this.moves.push(move)
     this.network.origin = id
-    if (this.#keepsPast) {
+    if (this.#keepsPreviousState) {
       this.before.set(this.configuration)
-      this.#past = this.network.saved()
+      this.#previousNetwork = this.network.saved()
     }
     return move
   }
@@ -492,8 +496,8 @@ export class World {
     return false
   }
 
-  /** Completes a move by applying its step, or rolls it back if it leaves the bound. */
-  #end(move: RunMove, step?: Step): boolean {
+  /** Completes a move by applying its step, or rolls the move back if the new state violates a bound. */
+  #finishMove(move: RunMove, step?: Step): boolean {
     const { configuration, alarms } = this
     const { node, kind } = move
     if (step) {
@@ -503,10 +507,10 @@ export class World {
       this.network.send(step.sent)
       if (step.observations !== 0) this.model.observers.move(configuration, step.observations)
     }
-    if (this.#keepsPast && !this.#isInside) {
+    if (this.#keepsPreviousState && !this.#isWithinBounds) {
       this.isEnded = kind === ActionKind.tick
       configuration.set(this.before)
-      this.network.restore(this.#past!)
+      this.network.restore(this.#previousNetwork!)
       return this.#discardMove()
     }
     if (step) alarms.change(node, step)
@@ -514,7 +518,7 @@ export class World {
     if (step) step.taken = true
     move.choices = step?.choices
     this.step = step
-    this.#waited = 0
+    this.#waitedMicroseconds = 0
     this.events.steps++
     this.observer?.after(move, step)
     return true
