@@ -113,7 +113,7 @@ export function coreSearch(model: Model, options: SearchOptions, plan: LoadedPla
     schedule: (search) => new Levels(search),
     *chooseRun(search, finding, onShorter) {
       if (chooseRun) return yield* chooseRun(search, finding, onShorter)
-      if (store.isFull || store.memory.get(field.exhausted) || search.lastLevelOf(finding) < 0) return undefined
+      if (store.isFull || store.memory.get(field.hasThreadFailed) || search.lastLevelOf(finding) < 0) return undefined
       chooser ??= new RunChooser(search, new ContentIndex(model, store, orbits))
       return yield* chooser.runTo(finding)
     },

@@ -22,7 +22,7 @@ import { CoreImage } from './coreImage.js'
 import { ExpansionLog } from './expansionLog.js'
 import { CheckMismatch, type Resumable, readContent, UnusableCheckpoint, writeContent } from './fileFormat.js'
 
-const decidingFields = [
+const stateSpaceKeys = [
   'identity',
   'nodes',
   'initially',
@@ -41,20 +41,20 @@ const decidingFields = [
 
 /** The fields of a protocol that determine its state space and its verdicts. */
 export const stateSpaceFields = (protocol: Protocol): unknown[] => [
-  ...decidingFields.map((key) => unprepared(protocol)[key]),
+  ...stateSpaceKeys.map((key) => unprepared(protocol)[key]),
   ...(protocol.prematureTimeouts === undefined ? [] : [protocol.prematureTimeouts]),
 ]
 
 interface CheckpointHeader {
-  /** See {@link subjectOf}. `undefined` in files of earlier releases, like the next two fields. */
+  /** See {@link checkIdentityOf}. `undefined` in files of earlier releases, as are the next two fields. */
   readonly subject?: string
-  /** Digest of the protocol. On a mismatch the file is still accepted, but verified more thoroughly. */
+  /** Digest of the protocol. A file with another digest is still accepted, but is verified more thoroughly. */
   readonly protocol?: string
   /** Whether the insertion order of Sets, Maps and objects is part of a state. */
   readonly keepsOrders?: boolean
   /** Written only by earlier releases: a build-specific hash, followed by " ordered" if `keepsOrders`. */
   readonly fingerprint?: string
-  /** Rare events, such as unhandled errors, that the search was prepared for. `undefined` in older files. */
+  /** Rare events, such as unhandled errors, that the saved search was set up to model. Absent in older files. */
   readonly incidents?: readonly Incident[]
   /** `undefined` in files from releases that generated sequential ids and reused them too early. */
   readonly hasRealisticIds?: true
@@ -62,7 +62,7 @@ interface CheckpointHeader {
   readonly storesVersion?: number
   /** `undefined` in files of 0.6.0 and earlier, whose states have neither aliases nor holes. */
   readonly keepsAliases?: true
-  /** `undefined` in files of 0.8.0 and earlier, in which a crash lost fewer messages, and a partition none. */
+  /** `undefined` in files of 0.8.0 and earlier, in which a crash lost fewer messages and a partition lost none. */
   readonly losesMessages?: true
   /** `undefined` in files of 0.8.0 and earlier, where by default a node could not crash between two syncs. */
   readonly splitsAtSyncs?: true
@@ -77,7 +77,7 @@ interface CheckpointHeader {
 
 const defaultIntervalSeconds = 60
 
-/** Increment this when the library's stores change behaviour, so that older checkpoints restart instead of failing. */
+/** Increment this when the library's storage machines change, so that an older checkpoint restarts the search. */
 const storesVersion = 2
 
 export class Checkpoint {
@@ -89,14 +89,14 @@ export class Checkpoint {
   orderRead: OrderRead | undefined
   /** Why the search tracks absolute dates. Saved so that the resumed check can report it. */
   shortHorizon: ShortHorizon | undefined
-  /** The change in semantics since the file's release that invalidates it, if any. The search must then restart. */
+  /** The semantic change, made after the file's release, that invalidates the file. If set, the search restarts. */
   outdatedBy: 'ids' | 'stores' | 'aliases' | 'losses' | 'syncs' | undefined
   /** Whether the file is from a release that generated sequential ids and never reused call numbers. */
   hasNumberedIds = false
-  #hasOtherStores = false
-  #lacksAliases = false
-  #hasUnsplitSteps = false
-  readonly #resumable: Resumable
+  #hasOtherStoresVersion = false
+  #predatesAliases = false
+  #predatesSplits = false
+  readonly #searchSaver: Resumable
   readonly #identity: Required<
     Omit<CheckpointHeader, 'fingerprint' | 'orderRead' | 'shortHorizon' | 'seconds' | 'scalars'>
   >
@@ -110,10 +110,10 @@ export class Checkpoint {
     const wanted = options.checkpoint!
     this.file = typeof wanted === 'string' ? wanted : wanted.file
     this.intervalSeconds = typeof wanted === 'string' ? defaultIntervalSeconds : wanted.every
-    this.#resumable =
+    this.#searchSaver =
       expander instanceof DirectExpander ? new ExpansionLog(expander) : new CoreImage(search as CoreSearch)
     this.#identity = {
-      subject: subjectOf(search, options),
+      subject: checkIdentityOf(search, options),
       protocol: portableDigestOf(stateSpaceFields(model.protocol)),
       keepsOrders: !model.values.forgotten,
       incidents: incidentsOf(model.protocol),
@@ -130,8 +130,8 @@ export class Checkpoint {
   /**
    * Restores the search from the file. Call {@link judgeAgain} afterwards.
    *
-   * @returns wall time of the saved search; `undefined` if there is no file, or if this check has disproved its
-   * assumptions
+   * @returns the wall time of the saved search, in seconds; `undefined` if there is no file, or if the file is outdated
+   * or rests on assumptions that this check has disproved
    * @throws Restart if the saved search had restarted, with the same reason
    * @throws ProtocolError if the file belongs to another check, is damaged, or its folder is not writable
    */
@@ -146,15 +146,15 @@ export class Checkpoint {
       const { header, arrays } = readContent<CheckpointHeader>(handle.fd)
       if (!this.#canResume(header)) return undefined
       this.hasNumberedIds = !header.hasRealisticIds
-      this.#hasOtherStores = header.storesVersion !== storesVersion
-      this.#lacksAliases = !header.keepsAliases
-      this.#hasUnsplitSteps = !header.splitsAtSyncs
+      this.#hasOtherStoresVersion = header.storesVersion !== storesVersion
+      this.#predatesAliases = !header.keepsAliases
+      this.#predatesSplits = !header.splitsAtSyncs
       const isRecognised = header.protocol === this.#identity.protocol
-      await inTask(() => pure(() => this.#resumable.restore({ ...header, arrays }, isRecognised)))
+      await inTask(() => pure(() => this.#searchSaver.restore({ ...header, arrays }, isRecognised)))
       return header.seconds
     } catch (error) {
-      if (this.#noteOutdated(error)) return undefined
-      if (error instanceof UnusableCheckpoint || error instanceof StepMismatch) throw this.#error(error.message)
+      if (this.#markIfOutdated(error)) return undefined
+      if (error instanceof UnusableCheckpoint || error instanceof StepMismatch) throw this.#fileError(error.message)
       const { code, syscall, message } = error as NodeJS.ErrnoException
       if (code === 'ENOENT') return undefined
       throw syscall ? new ProtocolError(`The checkpoint "${this.file}" cannot be read: ${message}`) : error
@@ -165,38 +165,38 @@ export class Checkpoint {
 
   *judgeAgain(): Generator<void, void> {
     try {
-      yield* this.#resumable.judgeAgain()
-      // Replay may not notice that a step is split at a sync, because it can produce the same ids as an atomic step.
-      if (this.#lacksSplitSteps()) throw new StepMismatch()
+      yield* this.#searchSaver.judgeAgain()
+      // The replay can miss that a step is split at a disk sync: it may yield the same ids as the atomic step did.
+      if (this.#savedUnsplitSteps()) throw new StepMismatch()
     } catch (error) {
-      if (!this.#noteOutdated(error)) throw error instanceof StepMismatch ? this.#error(error.message) : error
+      if (!this.#markIfOutdated(error)) throw error instanceof StepMismatch ? this.#fileError(error.message) : error
     }
   }
 
-  #noteOutdated(error: unknown): boolean {
+  #markIfOutdated(error: unknown): boolean {
     if (!(error instanceof StepMismatch)) return false
     const { nodes, protocol, values, localStates } = this.search.model
     const hasStore = Object.values(protocol.nodes).some(({ machine }) => kindOf(machine).isReadyMade)
     if (this.hasNumberedIds && haveMadeIds(nodes)) {
       this.outdatedBy = 'ids'
-      // That release reused ids, so the file may still match a search that reuses them.
+      // The file's release reused generated ids, so the file may still match a search that also reuses ids.
       assertPreparedFor(protocol, ['manyIds'])
-    } else if (this.#hasOtherStores && hasStore) this.outdatedBy = 'stores'
-    else if (this.#lacksAliases && (values.hasHoles || localStates.all.some(({ chart }) => aliasingIn(chart))))
+    } else if (this.#hasOtherStoresVersion && hasStore) this.outdatedBy = 'stores'
+    else if (this.#predatesAliases && (values.hasHoles || localStates.all.some(({ chart }) => aliasingIn(chart))))
       this.outdatedBy = 'aliases'
-    else if (this.#lacksSplitSteps()) this.outdatedBy = 'syncs'
+    else if (this.#savedUnsplitSteps()) this.outdatedBy = 'syncs'
     return this.outdatedBy !== undefined
   }
 
-  /** Whether the saved search treated a step as atomic that this search splits at a sync. */
-  #lacksSplitSteps(): boolean {
+  /** Whether this search splits a step at a disk sync, whereas the saved search ran that step atomically. */
+  #savedUnsplitSteps(): boolean {
     const { nodes, localStates } = this.search.model
-    return this.#hasUnsplitSteps && localStates.all.some(({ node, isSending }) => isSending && nodes[node].onlyAtSyncs)
+    return this.#predatesSplits && localStates.all.some(({ node, isSending }) => isSending && nodes[node].onlyAtSyncs)
   }
 
   /** Saves the search, which must be paused meanwhile. On failure, the previous file is left intact. */
   async write(seconds: number): Promise<void> {
-    const { scalars, arrays } = this.#resumable.save()
+    const { scalars, arrays } = this.#searchSaver.save()
     let unmark = () => {}
     try {
       const handle = await fs.open(this.#partialFile, 'w')
@@ -228,7 +228,7 @@ export class Checkpoint {
     return `${this.file}.part`
   }
 
-  /** Errors are ignored: nothing reads this file, and the next write replaces it. */
+  /** Deletes the half-written file. Errors are ignored: nothing reads that file, and the next write replaces it. */
   #removePartialFile(): Promise<void> {
     return fs.unlink(this.#partialFile).catch(() => {})
   }
@@ -263,13 +263,13 @@ export class Checkpoint {
   }
 
   /** @param what the problem with the file, worded to follow its name in a sentence */
-  #error(what: string): ProtocolError {
+  #fileError(what: string): ProtocolError {
     return new ProtocolError(`The checkpoint "${this.file}" ${what}. Delete it to start again, or name another file.`)
   }
 }
 
 /** The protocol's name and the options that affect the search. A check resumes a file only if these match. */
-function subjectOf({ model, schedule, store, reductions }: Search, options: CheckOptions): string {
+function checkIdentityOf({ model, schedule, store, reductions }: Search, options: CheckOptions): string {
   const method = { order: schedule.kind, isIndexed: store.isIndexed, symmetry: reductions?.symmetry?.roles }
   const from = prefixOf(model.protocol)?.digest
   return JSON.stringify({ name: model.protocol.identity, ...optionsFor('checkpoint', options), ...method, from })

@@ -22,68 +22,68 @@ const recomputeMarker = -1
  * from its predecessor: `index, value, ..., -1`.
  */
 export class ExpansionLog implements Resumable, SuccessorSink {
-  readonly #words: Spool
-  /** Position of the next entry to replay, and the end of the restored entries. */
-  #next = 0
-  #end = 0
+  readonly #log: Spool
+  /** Offsets in the log, in words: of the next entry to replay, and of the end of the restored entries. */
+  #replayOffset = 0
+  #replayEndOffset = 0
   #checksum = 0
-  /** If the protocol's digest differs, the logged states are not trusted, and every expansion is recomputed. */
+  /** Whether the checkpoint has this protocol's digest. If not, every logged expansion is recomputed and compared. */
   #hasSameDigest = true
-  readonly #steps = new Set<Step>()
-  /** Pairs of a local state and an environment state (remaining budgets, active partition) already expanded. */
-  readonly #expanded = new PairMemo()
-  /** Components of the expanded state, and of one of its successors. */
-  readonly #parent: Int32Array
-  readonly #child: Int32Array
+  readonly #seenSteps = new Set<Step>()
+  /** The (local state, environment state) pairs expanded so far. The environment holds fault budgets and partitions. */
+  readonly #expandedPairs = new PairMemo()
+  /** Component vectors of the state being expanded, and of one of its successors. */
+  readonly #parentVector: Int32Array
+  readonly #childVector: Int32Array
   readonly #childPair: VectorPair
 
   constructor(readonly expander: DirectExpander) {
     const { model } = expander.search
-    this.#words = new Spool(expander.store.files, 1)
-    this.#parent = new Int32Array(model.width + model.nodes.length)
-    this.#child = this.#parent.slice()
-    this.#childPair = pairIn(model, this.#child)
+    this.#log = new Spool(expander.store.files, 1)
+    this.#parentVector = new Int32Array(model.width + model.nodes.length)
+    this.#childVector = this.#parentVector.slice()
+    this.#childPair = pairIn(model, this.#childVector)
     expander.log = this
   }
 
   save(): SavedSearch {
-    return { scalars: {}, arrays: [this.#words] }
+    return { scalars: {}, arrays: [this.#log] }
   }
 
   restore({ arrays: [log, ...others] }: SavedSearch, hasSameDigest = true): void {
     if (others.length > 0) throw new CheckMismatch()
     this.#hasSameDigest = hasSameDigest
-    for (const piece of log.pieces()) this.#words.push(piece)
-    this.#end = log.length
+    for (const piece of log.pieces()) this.#log.push(piece)
+    this.#replayEndOffset = log.length
   }
 
   *judgeAgain(): Generator<void, void> {
-    while (this.#next < this.#end && !this.expander.search.run(now, 0)) yield
+    while (this.#replayOffset < this.#replayEndOffset && !this.expander.search.run(now, 0)) yield
   }
 
   expand(state: number): void {
     const { successors, model } = this.expander.search
-    this.#parent.set(successors.configuration)
-    this.#parent.set(successors.network, model.width)
+    this.#parentVector.set(successors.configuration)
+    this.#parentVector.set(successors.network, model.width)
     this.#checksum = state
-    // Checksum the inputs' `when` conditions too: they read the whole state, so cached steps do not cover them.
+    // Add the inputs' `when` conditions to the checksum: they read the whole state, so no cached step covers them.
     for (let input = 0; input < model.inputs.length; input++) {
-      if (!model.inputs[input].when) this.#mix([1])
+      if (!model.inputs[input].when) this.#addToChecksum([1])
       for (const condition of model.conditions.numbersOf(input))
-        this.#mix([Number(unlessFailing(() => successors.meetsCondition(condition)) ?? 2)])
+        this.#addToChecksum([Number(unlessFailing(() => successors.meetsCondition(condition)) ?? 2)])
     }
-    if (this.#next < this.#end) this.#replay()
-    else this.#words.push(this.#computeEntry())
+    if (this.#replayOffset < this.#replayEndOffset) this.#replayEntry()
+    else this.#log.push(this.#computeEntry())
   }
 
   successor(kind: number, a: number, b: number, step: Step | undefined): boolean {
     const { configuration, network, progress } = this.expander.search.successors
-    this.#mix([kind, a, b, Number(progress)])
-    this.#mix(configuration)
-    this.#mix(network)
-    if (step && !this.#steps.has(step)) {
-      this.#steps.add(step)
-      this.#mix([step.observations, Number(step.handled), Number(step.silent), ...step.sent])
+    this.#addToChecksum([kind, a, b, Number(progress)])
+    this.#addToChecksum(configuration)
+    this.#addToChecksum(network)
+    if (step && !this.#seenSteps.has(step)) {
+      this.#seenSteps.add(step)
+      this.#addToChecksum([step.observations, Number(step.handled), Number(step.silent), ...step.sent])
     }
     return this.expander.successor(kind, a, b, step)
   }
@@ -92,40 +92,40 @@ export class ExpansionLog implements Resumable, SuccessorSink {
     const { search } = this.expander
     const { generated, judge, model } = search
     const { size } = search.states
-    const [checksum, novelty, judgesSteps] = [this.#checksum, this.#uncachedWork(), judge.judgesSteps]
-    const environment = this.#parent[model.nodes.length]
-    for (const local of this.#parent.subarray(0, model.nodes.length))
-      if (this.#expanded.get(local, environment) < 0) this.#expanded.add(local, environment, 0)
-    this.#compute()
+    const [checksum, novelty, judgesSteps] = [this.#checksum, this.#uncachedWorkCount(), judge.judgesSteps]
+    const environment = this.#parentVector[model.nodes.length]
+    for (const local of this.#parentVector.subarray(0, model.nodes.length))
+      if (this.#expandedPairs.get(local, environment) < 0) this.#expandedPairs.add(local, environment, 0)
+    this.#computeSuccessors()
     const choosesActions = search.reducers.some(({ report }) => report?.partialOrder)
-    if (this.#uncachedWork() !== novelty || judgesSteps || choosesActions || !search.successors.progress)
+    if (this.#uncachedWorkCount() !== novelty || judgesSteps || choosesActions || !search.successors.progress)
       return [recomputeMarker, this.#checksum]
     const entry = [search.generated - generated, checksum, search.states.size - size]
     for (let state = size; state < search.states.size; state++) {
       search.readState(state, this.#childPair.configuration, this.#childPair.network)
-      for (let at = 0; at < this.#child.length; at++)
-        if (this.#child[at] !== this.#parent[at]) entry.push(at, this.#child[at])
+      for (let at = 0; at < this.#childVector.length; at++)
+        if (this.#childVector[at] !== this.#parentVector[at]) entry.push(at, this.#childVector[at])
       entry.push(-1)
     }
     return entry
   }
 
-  #replay(): void {
+  #replayEntry(): void {
     const { search } = this.expander
-    const read = () => this.#words.at(this.#next++)
+    const read = () => this.#log.at(this.#replayOffset++)
     try {
       if (!this.#hasSameDigest) {
         this.#verifyEntry(read)
         return
       }
       const [successors, checksum] = [read(), read()]
-      if (successors === recomputeMarker) this.#compute()
+      if (successors === recomputeMarker) this.#computeSuccessors()
       if (checksum !== this.#checksum && !search.stopped) throw new StepMismatch()
       if (successors === recomputeMarker) return
       search.generated += successors
       for (let left = read(); left > 0 && !search.stopped; left--) {
-        this.#child.set(this.#parent)
-        for (let at = read(); at >= 0; at = read()) this.#child[at] = read()
+        this.#childVector.set(this.#parentVector)
+        for (let at = read(); at >= 0; at = read()) this.#childVector[at] = read()
         if (!this.expander.admitRecorded(this.#childPair)) throw new StepMismatch()
       }
     } catch (error) {
@@ -136,26 +136,26 @@ export class ExpansionLog implements Resumable, SuccessorSink {
 
   #verifyEntry(read: () => number): void {
     const entry = this.#computeEntry()
-    const expected = this.#words.at(this.#next) === recomputeMarker ? [recomputeMarker, this.#checksum] : entry
+    const expected = this.#log.at(this.#replayOffset) === recomputeMarker ? [recomputeMarker, this.#checksum] : entry
     if (!this.expander.search.stopped && expected.some((word) => word !== read())) throw new StepMismatch()
   }
 
-  #compute(): void {
+  #computeSuccessors(): void {
     const { search } = this.expander
     this.expander.expandLoaded(this)
-    this.#mix([search.states.size, search.outside, search.judge.judgesSteps ? 1 : 0])
+    this.#addToChecksum([search.states.size, search.outside, search.judge.judgesSteps ? 1 : 0])
   }
 
   /** A counter that increases whenever an expansion misses a cache or excludes a successor. */
-  #uncachedWork(): number {
+  #uncachedWorkCount(): number {
     const { model, outside, cutByInFlight } = this.expander.search
     const { localStates, mailboxes, queues } = model
     const flags = Number(queues?.hasOverflowed ?? 0) + Number(localStates.table.timerLists.ties.found)
     const values = localStates.all.length + mailboxes.size
-    return PairMemo.additions + localStates.computed + this.#steps.size + values + flags + outside + cutByInFlight
+    return PairMemo.additions + localStates.computed + this.#seenSteps.size + values + flags + outside + cutByInFlight
   }
 
-  #mix(words: ArrayLike<number>): void {
+  #addToChecksum(words: ArrayLike<number>): void {
     for (let at = 0; at < words.length; at++) this.#checksum = mixPair(this.#checksum, words[at]) | 0
   }
 }

@@ -63,7 +63,7 @@ export async function writeContent(handle: FileHandle, header: object, arrays: r
   size.writeUInt32LE(json.length)
   const ofHeader = checksumOf(json)
   await handle.writeFile(Buffer.concat([magic, size, json, ofHeader]))
-  // Copy each piece first: a thread that is still starting could change it between hashing and writing.
+  // Copy each piece before hashing it: a worker that is still starting could change the memory before the write.
   const copy = new Int32Array(Math.min(wordsPerPiece, Math.max(...layout.lengths)))
   for (const array of arrays) {
     const hash = createHash(checksum.algorithm).update(ofHeader)
@@ -81,34 +81,34 @@ export async function writeContent(handle: FileHandle, header: object, arrays: r
 /**
  * Reads the header. The arrays are read and verified lazily, so the file must stay open.
  *
- * @throws BadFile
+ * @throws UnusableCheckpoint if the file is damaged, or has an unsupported version
  */
 export function readContent<Header>(descriptor: number): { header: Header & FileLayout; arrays: WordStream[] } {
   const { size } = fstatSync(descriptor)
   const readInto = <Bytes extends Uint8Array>(bytes: Bytes, position: number): Bytes => {
     for (let at = 0; at < bytes.length;) {
       const count = readSync(descriptor, bytes, at, bytes.length - at, position + at)
-      if (count === 0) throw incomplete()
+      if (count === 0) throw incompleteFileError()
       at += count
     }
     return bytes
   }
   const read = (position: number, count: number): Buffer => {
-    if (position + count > size) throw incomplete()
+    if (position + count > size) throw incompleteFileError()
     return readInto(Buffer.alloc(count), position)
   }
   const first = read(0, Math.min(size, magic.length))
   if (!first.equals(magic.subarray(0, first.length)))
     throw new UnusableCheckpoint('is not a checkpoint of this tool, or is damaged')
   const json = read(magic.length + 4, read(magic.length, 4).readUInt32LE())
-  const header = parsed<Header>(json)
+  const header = parseHeader<Header>(json)
   if (header.version > version)
     throw new UnusableCheckpoint('was made by a newer version of this program, or is damaged')
   if (header.version < versionsWithoutChecksums[0])
     throw new UnusableCheckpoint('was made by an earlier version, or is damaged')
   const checksumBytes = versionsWithoutChecksums.includes(header.version) ? 0 : checksum.bytes
   const verify = (position: number, expected: Buffer) => {
-    if (checksumBytes > 0 && !read(position, checksumBytes).equals(expected)) throw damaged()
+    if (checksumBytes > 0 && !read(position, checksumBytes).equals(expected)) throw damagedFileError()
   }
   const ofHeader = checksumOf(json)
   let end = magic.length + 4 + json.length
@@ -131,22 +131,22 @@ export function readContent<Header>(descriptor: number): { header: Header & File
       },
     }
   })
-  if (end !== size) throw end > size ? incomplete() : damaged()
+  if (end !== size) throw end > size ? incompleteFileError() : damagedFileError()
   return { header, arrays }
 }
 
-function parsed<Header>(json: Buffer): Header & FileLayout {
+function parseHeader<Header>(json: Buffer): Header & FileLayout {
   try {
     const header = JSON.parse(json.toString())
     if (header.lengths.every(Number.isInteger)) return header
   } catch {
     // Every release writes a JSON header with `lengths`, so the file is damaged.
   }
-  throw damaged()
+  throw damagedFileError()
 }
 
-const incomplete = () => new UnusableCheckpoint('is incomplete or damaged')
-const damaged = () => new UnusableCheckpoint('is damaged')
+const incompleteFileError = () => new UnusableCheckpoint('is incomplete or damaged')
+const damagedFileError = () => new UnusableCheckpoint('is damaged')
 
 const checksumOf = (bytes: Uint8Array): Buffer => createHash(checksum.algorithm).update(bytes).digest()
 

@@ -4,10 +4,10 @@ import type { CoreStore } from './coreStore.js'
 
 /** Results of a condition; must match assembly/tables/conditions.ts. */
 export const answers = { false: 1, true: 2 } as const
-/** The cache is cleared once it exceeds both `minEntries` entries and one entry per `statesPerEntry` states. */
-const memoSize = { minEntries: 1 << 15, statesPerEntry: 16 }
+/** The result cache is cleared once it exceeds both `minEntries` entries and one entry per `statesPerEntry` states. */
+const memoLimit = { minEntries: 1 << 15, statesPerEntry: 16 }
 
-/** A condition's read set: the parts of a state that it has read so far. */
+/** A `when` condition's read set: the indexes of the state components that it has read so far. */
 interface ConditionReads {
   readonly parts: Set<number>
   /** The read set as last published to the core, and its address. */
@@ -19,85 +19,85 @@ interface ConditionReads {
  * has read, so the core caches it by those parts; see assembly/tables/conditions.ts.
  */
 export class CoreConditions {
-  readonly #views: NodeReads
+  readonly #readTracker: NodeReads
   readonly #state: Successors
-  readonly #reads: readonly ConditionReads[]
-  readonly #memo: number
-  readonly #block: number
+  readonly #readSets: readonly ConditionReads[]
+  readonly #resultMemo: number
+  readonly #rootAddress: number
 
   constructor(
     readonly model: Model,
     readonly store: CoreStore,
   ) {
     const { memory } = store
-    this.#views = new NodeReads(model)
-    this.#state = new Successors(model, this.#views)
-    // In a timed model, conditions can also read whether the network is stable, which is in the environment.
-    this.#reads = model.conditions.all.map(() => ({ parts: new Set(model.clock ? [model.nodes.length] : []) }))
-    this.#memo = memory.createMemo()
-    this.#block = memory.allocateWords(1 + model.conditions.count)
-    memory.put(this.#block, this.#memo)
-    memory.set(field.conditions, this.#block)
+    this.#readTracker = new NodeReads(model)
+    this.#state = new Successors(model, this.#readTracker)
+    // In a timed model, a condition can also read whether the network is stable, which the environment's state holds.
+    this.#readSets = model.conditions.all.map(() => ({ parts: new Set(model.clock ? [model.nodes.length] : []) }))
+    this.#resultMemo = memory.createMemo()
+    this.#rootAddress = memory.allocateWords(1 + model.conditions.count)
+    memory.put(this.#rootAddress, this.#resultMemo)
+    memory.set(field.conditions, this.#rootAddress)
   }
 
   /** See `judgeCondition` in assembly/imports.ts. */
   judge(condition: number): number {
-    const { parts } = this.#reads[condition]
+    const { parts } = this.#readSets[condition]
     this.store.components.readShown(this.#state.configuration, this.#state.network)
-    this.#views.forget()
-    this.#views.read = parts
+    this.#readTracker.forget()
+    this.#readTracker.read = parts
     const answer = this.#state.meetsCondition(condition) ? answers.true : answers.false
-    if (this.#views.networkRead) this.#noteNetwork(parts)
-    if (!this.#isFull) this.#remember(condition, answer)
+    if (this.#readTracker.networkRead) this.#addNetworkReads(parts)
+    if (!this.#isMemoFull) this.#cacheResult(condition, answer)
     return answer
   }
 
-  /** Empties the memo if it is full. Single-threaded. */
+  /** Empties the cache of condition results if it is full. Single-threaded. */
   makeRoom(): void {
-    if (this.#isFull) this.store.memory.core.clearMemo(this.#memo)
+    if (this.#isMemoFull) this.store.memory.core.clearMemo(this.#resultMemo)
   }
 
-  get #isFull(): boolean {
-    const entries = this.store.memory.at(this.#memo)
-    return entries > memoSize.minEntries && entries > this.store.size / memoSize.statesPerEntry
+  get #isMemoFull(): boolean {
+    const entries = this.store.memory.at(this.#resultMemo)
+    return entries > memoLimit.minEntries && entries > this.store.size / memoLimit.statesPerEntry
   }
 
-  #noteNetwork(parts: Set<number>): void {
+  #addNetworkReads(parts: Set<number>): void {
     const { nodes, width } = this.model
     parts.add(this.store.components.count)
     for (const [node, { breaksOff }] of nodes.entries()) {
-      if (this.#views.contentsRead) parts.add(width + node)
+      if (this.#readTracker.contentsRead) parts.add(width + node)
       // Messages that a node holds back in the middle of a step count as in flight.
       if (breaksOff) parts.add(node)
     }
   }
 
-  #remember(condition: number, answer: number): void {
+  #cacheResult(condition: number, answer: number): void {
     const { memory, components } = this.store
-    const { parts, address } = this.#publishReads(condition)
+    const { parts, address } = this.#publishReadSet(condition)
     const shown = memory.core.shownAddress()
     const valueIn = (part: number) =>
       part < components.count ? memory.at(shown + 4 * part) : part === components.count ? this.#state.inFlight() : 0
-    for (let at = 0, branch = address; at < parts.length && !memory.isCrowded; at += 2) {
+    for (let at = 0, branch = address; at < parts.length && !memory.mustEndRound; at += 2) {
       const first = valueIn(parts[at])
       const second = valueIn(parts[at + 1])
-      const known = memory.core.memoGet(this.#memo, branch, first, second)
-      // Branch ids are odd, so that none equals the address of a trie's root.
-      const next = known || (at + 2 === parts.length ? answer : 2 * memory.at(this.#memo) + 1)
-      if (!known) memory.memoSet(this.#memo, branch, first, second, next)
+      const known = memory.core.memoGet(this.#resultMemo, branch, first, second)
+      // Ids of inner trie nodes are odd, so that they cannot equal the address that identifies a trie's root.
+      const next = known || (at + 2 === parts.length ? answer : 2 * memory.at(this.#resultMemo) + 1)
+      if (!known) memory.memoSet(this.#resultMemo, branch, first, second, next)
       branch = next
     }
   }
 
-  /** Publishes a condition's read set if it has grown. The old list stays, because other threads may be reading it. */
-  #publishReads(condition: number): NonNullable<ConditionReads['published']> {
-    const reads = this.#reads[condition]
+  /** Writes a condition's read set to the core if it has grown. The old copy stays, as workers may be reading it. */
+  #publishReadSet(condition: number): NonNullable<ConditionReads['published']> {
+    const reads = this.#readSets[condition]
     if (reads.published?.size === reads.parts.size) return reads.published
     const { memory, components } = this.store
     const parts = [...reads.parts]
     while (parts.length === 0 || parts.length % 2 !== 0) parts.push(components.count + 1)
     const address = memory.store([parts.length, ...parts])
-    Atomics.store(memory.words, (this.#block >>> 2) + 1 + condition, address)
+    Atomics.store(memory.words, (this.#rootAddress >>> 2) + 1 + condition, address)
     reads.published = { size: reads.parts.size, parts, address }
     return reads.published
   }

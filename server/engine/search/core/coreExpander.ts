@@ -27,12 +27,12 @@ export class CoreExpander implements Expander {
   cursor = 0
   #rounds: ParallelRounds | undefined
   /** Whether the stored states are being repacked, during which the tables cannot be read. */
-  #repacking = false
+  #isRepacking = false
   #hasTriedGrouping = false
-  /** The main thread's remaining work after a parallel round; `undefined` if there is none. */
-  #restOfRound: Iterator<void, void> | undefined
+  /** Iterator over the main thread's remaining work after a parallel round; `undefined` if no work remains. */
+  #workAfterRound: Iterator<void, void> | undefined
   /** States that the workers have deferred, for the main thread to expand after the round. */
-  #deferred: number[] = []
+  #deferredIds: number[] = []
   /** Value of `cursor` once the deferred states are expanded. */
   #cursorAfterDeferred = 0
   /** Worker threads are used only if at least this many states remain in the level. */
@@ -75,7 +75,7 @@ export class CoreExpander implements Expander {
 
   recordedEdges(): RecordedEdges | undefined {
     const { memory } = this
-    if (this.store.isFull || memory.get(field.exhausted) || !this.isConsistent) return undefined
+    if (this.store.isFull || memory.get(field.hasThreadFailed) || !this.isConsistent) return undefined
     const [targets, actions] = [memory.allocate(4 * maxEdges), memory.allocate(12 * maxEdges)]
     const wordsAt = (address: number, count: number) =>
       new Int32Array(memory.block(address, 4 * count).buffer, address, count)
@@ -88,25 +88,25 @@ export class CoreExpander implements Expander {
   }
 
   get isConsistent(): boolean {
-    return !this.#restOfRound && !this.#repacking && this.#deferred.length === 0 && !this.#rounds?.isInterrupted
+    return !this.#workAfterRound && !this.#isRepacking && this.#deferredIds.length === 0 && !this.#rounds?.isInterrupted
   }
 
   advance(to: number, levelEnd: number): void {
     this.judging.conditions?.makeRoom()
     const mustFetch = !this.store.isIndexed && this.isConsistent
     const end = mustFetch ? Math.min(levelEnd, this.store.fetch(this.cursor, to, this.#rounds?.count ?? 1)) : levelEnd
-    if (this.#repacking) this.#repackPiece()
-    else if (this.#restOfRound) this.#continueRound(this.#restOfRound)
-    else if (this.#deferred.length > 0) this.#expandDeferred()
-    else if (this.#isGroupingNext()) this.#beginRepacking()
-    else if (this.#rounds && this.#isRoundNext(this.#rounds, end)) this.#advanceInRound(this.#rounds, end)
+    if (this.#isRepacking) this.#repackNextBatch()
+    else if (this.#workAfterRound) this.#continueAfterRound(this.#workAfterRound)
+    else if (this.#deferredIds.length > 0) this.#expandDeferred()
+    else if (this.#shouldTryGrouping()) this.#beginRepacking()
+    else if (this.#rounds && this.#shouldRunInParallel(this.#rounds, end)) this.#advanceInParallel(this.#rounds, end)
     else this.#advanceSingleThreaded(to)
     const { core } = this.memory
-    this.#count(0, [core.generated.value, core.outside.value, core.cutByInFlight.value])
+    this.#addThreadCounts(0, [core.generated.value, core.outside.value, core.cutByInFlight.value])
     if (this.memory.get(field.cutByStates)) this.search.cutByStates = true
   }
 
-  #count(thread: number, counts: readonly number[]): void {
+  #addThreadCounts(thread: number, counts: readonly number[]): void {
     const [generated, outside, cutByInFlight] = counts.map((count, at) => count - (this.#lastCounts[thread]?.[at] ?? 0))
     this.#lastCounts[thread] = counts
     this.search.generated += generated
@@ -121,7 +121,7 @@ export class CoreExpander implements Expander {
     } catch (error) {
       if (error instanceof WasmTrap) throw error
       this.memory.set(field.mayDefer, 0)
-      // Judge the successors buffered before the error. If they decide all properties, the error is irrelevant.
+      // Evaluate the successors buffered before the error. If they give every property a verdict, ignore the error.
       core.flushSuccessors()
       if (!this.search.stopped) throw error
     }
@@ -138,36 +138,36 @@ export class CoreExpander implements Expander {
 
   #beginRepacking(): void {
     this.memory.core.beginLayoutChange()
-    this.#repacking = true
+    this.#isRepacking = true
   }
 
-  #repackPiece(): void {
-    if (!this.#rounds?.repack()) this.#repacking = this.memory.core.repackPiece() === 0
+  #repackNextBatch(): void {
+    if (!this.#rounds?.repack()) this.#isRepacking = this.memory.core.repackPiece() === 0
   }
 
-  /** Is it time to try a key layout that groups small components? Returns `true` at most once. */
-  #isGroupingNext(): boolean {
+  /** Whether it is time to try a key layout that groups small components. Returns `true` at most once. */
+  #shouldTryGrouping(): boolean {
     if (this.#hasTriedGrouping || this.store.size < CoreExpander.minStatesForGrouping) return false
     this.#hasTriedGrouping = true
     return this.memory.core.mayBeginGrouping() !== 0
   }
 
-  /** Expands the deferred states for at most one {@link slice}, or until the search stops or must repack. */
+  /** Expands the states that workers deferred, for at most one time {@link slice}. Ends early on a stop or a repack. */
   #expandDeferred(): void {
-    const states = this.#deferred
+    const states = this.#deferredIds
     const until = now() + slice
-    this.#deferred = []
+    this.#deferredIds = []
     try {
       for (const [at, state] of states.entries()) {
         if (this.search.stopped) return
         if (at > 0 && now() >= until) {
-          this.#deferred = states.slice(at)
+          this.#deferredIds = states.slice(at)
           return
         }
         this.cursor = state
         this.#advanceSingleThreaded(state + 1)
-        if (this.#repacking) {
-          this.#deferred = states.slice(at)
+        if (this.#isRepacking) {
+          this.#deferredIds = states.slice(at)
           return
         }
       }
@@ -185,7 +185,7 @@ export class CoreExpander implements Expander {
   }
 
   /** Whether to expand the next states in a parallel round. */
-  #isRoundNext(rounds: ParallelRounds, levelEnd: number): boolean {
+  #shouldRunInParallel(rounds: ParallelRounds, levelEnd: number): boolean {
     if (rounds.isInterrupted) return true
     if (!rounds.ready || levelEnd - this.cursor < this.#minStatesForThreads) return false
     const { states } = this.search.limits
@@ -193,36 +193,36 @@ export class CoreExpander implements Expander {
     return states === undefined || this.store.size + stateLimitMargin < states
   }
 
-  /** Runs a round in all threads, and then does the work that only the main thread can do. */
-  #advanceInRound(rounds: ParallelRounds, levelEnd: number): void {
+  /** Expands a batch of states in all threads, then does the remaining work that only the main thread can do. */
+  #advanceInParallel(rounds: ParallelRounds, levelEnd: number): void {
     this.judging.judgingDeadline = now() + slice
     this.store.moves.makeRoom()
     const round = rounds.work(this.cursor, levelEnd)
-    this.#continueRound(this.#judgeRound(round))
+    this.#continueAfterRound(this.#evaluateAfterRound(round))
   }
 
-  /** Continues the work after a round, until it is done or has taken {@link slice}. */
-  #continueRound(after: Iterator<void, void>): void {
+  /** Continues the main thread's work after a parallel round, until it is done or one time {@link slice} is up. */
+  #continueAfterRound(after: Iterator<void, void>): void {
     const until = now() + slice
-    this.#restOfRound = undefined
+    this.#workAfterRound = undefined
     try {
       while (!after.next().done) {
         if (this.search.stopped || now() < until) continue
-        this.#restOfRound = after
+        this.#workAfterRound = after
         return
       }
     } catch (error) {
       // Drop the round, so that the search re-expands all its states one at a time.
-      this.#deferred = []
+      this.#deferredIds = []
       this.#rounds?.abandon()
       throw error
     }
     this.#repackIfOverflowed()
-    if (!this.#repacking) this.#expandDeferred()
+    if (!this.#isRepacking) this.#expandDeferred()
   }
 
-  /** Judges the states and transitions that could not be judged during the round. Yields often. */
-  *#judgeRound(round: ParallelRound): Generator<void, void> {
+  /** Evaluates the properties on the states and transitions that a parallel round left unevaluated. Yields often. */
+  *#evaluateAfterRound(round: ParallelRound): Generator<void, void> {
     const { from, to, isOver, reports } = round
     const { core } = this.memory
     const gaps = reports.map((report) => report.list(roundList.gaps))
@@ -230,15 +230,15 @@ export class CoreExpander implements Expander {
     const putOff = reports.flatMap((report) => [...report.list(roundList.deferred).filter((state) => state !== none)])
     const stuck = reports.flatMap((report) => [...report.list(roundList.stuck)])
     reports.forEach((report, index) => {
-      if (index > 0) this.#count(index, report.counts)
+      if (index > 0) this.#addThreadCounts(index, report.counts)
     })
-    this.#deferred = putOff.sort((a, b) => a - b)
+    this.#deferredIds = putOff.sort((a, b) => a - b)
     this.#cursorAfterDeferred = isOver ? to : from
     for (const state of reports.flatMap((report) => report.unjudgedStates)) {
       if (!this.search.stopped) this.judging.judgeShown(moved(state), this.judging.show(moved(state)))
       yield
     }
-    yield* this.#judgeStepsAfter(reports, moved, from, to)
+    yield* this.#evaluateRoundSteps(reports, moved, from, to)
     for (const state of stuck) {
       if (!this.search.stopped) this.judging.judgeStuck(state)
       yield
@@ -246,8 +246,8 @@ export class CoreExpander implements Expander {
     this.#rounds?.end(round)
   }
 
-  /** Judges the transitions that occurred for the first time in a round. Yields often. */
-  *#judgeStepsAfter(
+  /** Evaluates the step properties on the transitions that were new in a parallel round. Yields often. */
+  *#evaluateRoundSteps(
     reports: readonly RoundReport[],
     moved: (state: number) => number,
     from: number,
@@ -258,15 +258,15 @@ export class CoreExpander implements Expander {
       const steps = report.list(roundList.unjudgedSteps)
       for (let at = 0; at < steps.length && !this.search.stopped; at += 5) {
         const action = { kind: steps[at + 1], a: steps[at + 2], b: steps[at + 3] }
-        // A compacted store does not know the successor's number.
+        // A compacted store cannot look up the state number of a successor.
         const shown = steps[at + 4] === none ? undefined : this.judging.show(moved(steps[at + 4]))
         if (!this.judging.judgeStep(steps[at], action, shown)) readNetwork = true
         yield
       }
     }
     if (!readNetwork || this.search.stopped) return
-    // A step property reads the network, so judging an action once per configuration is not enough. Judge all
-    // transitions of the round again. In later rounds, the main thread expands such states.
+    // A step property reads the network, so evaluating an action once per configuration is not enough. Evaluate all
+    // transitions of this round again. In later rounds, workers defer their states to the main thread.
     this.memory.set(field.stepsReadNetwork, 1)
     this.memory.core.forgetSteps()
     const { search } = this

@@ -1,6 +1,6 @@
 import type { CoreMemory } from './coreMemory.js'
 
-/** Next capacity: one and a half times the old one. */
+/** Grows a capacity by half. */
 const nextCapacity = (capacity: number): number => capacity + (capacity >>> 1)
 
 /** A growable array of 32-bit integers in the core's memory. */
@@ -16,7 +16,6 @@ export class CoreIntArray {
     memory.put(pointerAddress, memory.allocate(4 * this.#capacity))
   }
 
-  /** Length and capacity. */
   get lengthAndCapacity(): readonly number[] {
     return [this.#length, this.#capacity]
   }
@@ -25,14 +24,14 @@ export class CoreIntArray {
     ;[this.#length, this.#capacity] = room
   }
 
-  /** Number at an index; 0 if none was set. */
+  /** The integer at an index; 0 if none was set. */
   get(index: number): number {
     return index < this.#length ? this.memory.at(this.memory.at(this.pointerAddress) + 4 * index) : 0
   }
 
   /**
-   * Sets a number. If the array is full while several threads work, it sets nothing and stops their batch; see
-   * `CoreMemory.isCrowded`.
+   * Sets the integer at an index. The array cannot grow during a parallel round, so if it is full then, the call sets
+   * nothing and interrupts the round; see `CoreMemory.mustEndRound`.
    */
   set(index: number, value: number): void {
     if (index >= this.#capacity) {
@@ -46,7 +45,7 @@ export class CoreIntArray {
     if (index >= this.#length) this.#length = index + 1
   }
 
-  /** Sets the numbers from the current length up to `length`. */
+  /** Extends the array to `length`, computing each new element with `value`. */
   extend(length: number, value: (index: number) => number): void {
     for (let index = this.#length; index < length; index++) this.set(index, value(index))
   }

@@ -15,13 +15,13 @@ import { answers, CoreConditions } from './conditions.js'
 import { type CoreImports, type CoreMemory, field, WasmTrap } from './coreMemory.js'
 import type { CoreStore } from './coreStore.js'
 
-/** Facts about a configuration, as bits; see assembly/tables/configurations.ts. */
-const flag = { judged: 1, inside: 2, dependsOnMessages: 4, decidesNothing: 8 } as const
+/** Bit flags that cache what the predicates say about a configuration; see assembly/tables/configurations.ts. */
+const flagBits = { judged: 1, inside: 2, dependsOnMessages: 4, yieldsNoVerdict: 8 } as const
 
 const none = -1
 
-/** Encodes a limit as a 32-bit word. One too large to fit is unreachable, and so means no limit. */
-const limitOf = (limit: number | undefined): number => (limit === undefined || limit >= 2 ** 32 ? none : limit)
+/** Encodes a search limit as a 32-bit word. A limit too large to fit is unreachable, and is encoded as no limit. */
+const encodeLimit = (limit: number | undefined): number => (limit === undefined || limit >= 2 ** 32 ? none : limit)
 
 const statesPerYield = 1024
 
@@ -29,38 +29,38 @@ const statesPerYield = 1024
 export interface OrbitOperations extends Pick<CoreImports, 'describe' | 'rename'> {
   /** Hash of a value that is invariant under renaming of nodes. */
   symmetricHashOf(value: unknown): number
-  /** Returns a test: is a state a renaming of one of `states`? */
+  /** Returns a function that tests whether a state equals one of `states`, up to a permutation of node ids. */
   isOneOf(states: readonly VectorPair[]): (state: VectorPair) => boolean
 }
 
 /** What the core needs to expand states in macro steps; see assembly/macroSteps.ts. */
 export interface MacroStepCallbacks extends Pick<CoreImports, 'fill'> {
-  /** The state after a macro step, as far as predicates read it. */
+  /** The state after a macro step, in which only the acting node's local state is updated. */
   vectorsAfter(state: number, action: CodedAction): StateVectors
-  /** Records that a configuration decides no property, in place of {@link HarmlessProjections}. */
+  /** Caches that a configuration gives no property a verdict. Replaces {@link HarmlessProjections} for macro steps. */
   addHarmless(configuration: number, locals: Int32Array): void
 }
 
-/** Whether any property has a predicate that runs when a state is expanded: on its steps, or on a deadlock. */
+/** Whether any property has a predicate that is evaluated when a state is expanded: on a step, or on a deadlock. */
 export const judgesSuccessors = ({ protocol }: Model): boolean =>
   propertiesOf(protocol).some(
     ([, { decidedBy, judges }]) => decidedBy === 'step' || (decidedBy === 'deadlock' && judges),
   )
 
-/** Implements the core's callbacks, which evaluate machines and properties, and tells it which results it may cache. */
+/** Implements the core's callbacks, which run machines and evaluate properties, and tells the core what to cache. */
 export class CoreJudging {
-  /** Deadline after which a parallel round stops judging states. */
+  /** Time after which evaluating properties interrupts the current parallel round. */
   judgingDeadline = 0
-  /** The first error thrown by a machine or predicate in a round. Its state is deferred, and usually throws again. */
+  /** The first error that a machine or predicate threw in a parallel round. The failing state is expanded again. */
   errorInRound: unknown
   readonly memory: CoreMemory
   readonly judge: Judge
   readonly conditions: CoreConditions | undefined
-  readonly #harmless: HarmlessProjections
+  readonly #noVerdictCache: HarmlessProjections
   /** Scratch vectors for the state that the core passes to a callback. */
   readonly #vectors: VectorPair
-  /** Number of states that were judged during rounds. */
-  #judged = 0
+  /** Number of states whose properties were evaluated during parallel rounds. */
+  #evaluatedInRounds = 0
 
   constructor(
     readonly search: Search,
@@ -73,9 +73,9 @@ export class CoreJudging {
     const { memory, moves } = store
     this.memory = memory
     this.judge = judge
-    // `within` and step properties intern every configuration anyway, so turn `HarmlessProjections` off.
+    // With `within` or step properties, every configuration is interned anyway, so turn `HarmlessProjections` off.
     if (model.protocol.within || judge.judgesSteps) views.unread.clear()
-    this.#harmless = new HarmlessProjections(memory, views)
+    this.#noVerdictCache = new HarmlessProjections(memory, views)
     this.#vectors = copyOf(search.successors)
     this.conditions = model.hasConditions ? new CoreConditions(model, store) : undefined
     memory.checker = {
@@ -87,29 +87,29 @@ export class CoreJudging {
       isPremature: (node, timer) => this.#guardCallback(() => this.#isPremature(node, timer), 0),
       describe: (component, value) => this.#guardCallback(() => orbits!.describe(component, value), 0),
       rename: (...question) => this.#guardCallback(() => orbits!.rename(...question), none),
-      judgeConfiguration: (number) => this.#guardCallback(() => this.#judgeConfiguration(number), 0),
-      isInside: (number) => this.#isInside(number),
+      judgeConfiguration: (number) => this.#guardCallback(() => this.#evaluateWithin(number), 0),
+      isInside: (number) => this.#satisfiesWithin(number),
       judgeState: (state, number) => this.judgeShown(state, number),
-      judgeInRound: (number) => this.#judgeInRound(number),
+      judgeInRound: (number) => this.#evaluateInRound(number),
       judgeStep: (state, kind, a, b, number) => Number(this.judgeStep(state, { kind, a, b }, number)),
       judgeStuck: (state) => this.judgeStuck(state),
     }
-    memory.set(field.maxStates, limitOf(limits.states))
-    memory.set(field.maxInFlight, limitOf(limits.inFlight))
-    memory.set(field.insideByCount, memory.createMemo())
+    memory.set(field.maxStates, encodeLimit(limits.states))
+    memory.set(field.maxInFlight, encodeLimit(limits.inFlight))
+    memory.set(field.withinByMessageCount, memory.createMemo())
     memory.set(field.safeObserverStates, memory.createMemo())
-    memory.set(field.judgesNodes, Number(this.#judgesNodes))
-    memory.set(field.bounded, Number(model.protocol.within !== undefined))
-    memory.set(field.judgesStuck, Number(this.judge.judgesStuck))
-    if (this.judge.judgesSteps) memory.set(field.steps, memory.allocate(8 << 20))
+    memory.set(field.predicatesReadNodes, Number(this.#predicatesReadNodes))
+    memory.set(field.hasWithin, Number(model.protocol.within !== undefined))
+    memory.set(field.checksDeadlock, Number(this.judge.judgesStuck))
+    if (this.judge.judgesSteps) memory.set(field.stepCache, memory.allocate(8 << 20))
   }
 
-  /** A search in macro steps must visit every configuration too, to track what conditions and step properties read. */
-  get #judgesNodes(): boolean {
+  /** Whether predicates read nodes. Always true with macro steps, which must track reads in every configuration. */
+  get #predicatesReadNodes(): boolean {
     return this.judge.judgesNodes || this.macros !== undefined
   }
 
-  /** Judges the stored states from `first` on. Yields often. @returns `false` if one of them is outside `within` */
+  /** Evaluates the properties in the stored states from `first` on. @returns `false` if a state violates `within` */
   *judgeStored(first: number): Generator<void, boolean> {
     const { size } = this.store
     for (let from = first; from < size && !this.search.stopped; from += statesPerYield, yield)
@@ -118,8 +118,8 @@ export class CoreJudging {
   }
 
   /**
-   * Does `within` still exclude every configuration that a restored checkpoint excluded? Also `false` if the answer
-   * depends on messages in flight, which are not stored. Yields often.
+   * Whether `within` still excludes every configuration that it excluded in the restored checkpoint. Also `false` if
+   * `within` depends on the messages in flight, because excluded states are not stored. Yields often.
    */
   *areStillOutside(): Generator<void, boolean> {
     if (!this.search.model.protocol.within) return true
@@ -128,8 +128,8 @@ export class CoreJudging {
     this.search.load(0)
     for (let number = 0; number < this.search.configurations.size; number++) {
       const flags = this.memory.core.configurationFlags(number)
-      if (flags & flag.dependsOnMessages) return false
-      if (!(flags & flag.judged) || flags & flag.inside) continue
+      if (flags & flagBits.dependsOnMessages) return false
+      if (!(flags & flagBits.judged) || flags & flagBits.inside) continue
       this.search.configurations.read(number, configuration)
       if (this.search.admitsConfiguration(this.search.successors, number) !== false) return false
       for (const each of this.search.reducers) each.noteBound?.(this.search.successors, number)
@@ -138,9 +138,7 @@ export class CoreJudging {
     return true
   }
 
-  /**
-   * Runs a callback. If a machine or predicate throws during a parallel round, saves the error and returns `nothing`.
-   */
+  /** Runs a callback. If a machine or predicate throws in a parallel round, saves the error and returns `nothing`. */
   #guardCallback(ask: () => number, nothing: number): number {
     if (!this.memory.isInParallelRound) return ask()
     try {
@@ -152,43 +150,43 @@ export class CoreJudging {
     }
   }
 
-  #judgeConfiguration(number: number): number {
-    const inside = this.search.admitsConfiguration(this.#shown(), number)
+  #evaluateWithin(number: number): number {
+    const inside = this.search.admitsConfiguration(this.#unpackedState(), number)
     for (const each of this.search.reducers) each.noteBound?.(this.#vectors, number)
-    const flags = flag.judged | (inside === undefined ? flag.dependsOnMessages : inside ? flag.inside : 0)
+    const flags = flagBits.judged | (inside === undefined ? flagBits.dependsOnMessages : inside ? flagBits.inside : 0)
     this.memory.core.setConfigurationFlags(number, flags)
     return flags
   }
 
-  #isInside(number: number): number {
-    const inside = Number(this.search.admitsNetwork(this.#shown(), number))
+  #satisfiesWithin(number: number): number {
+    const inside = Number(this.search.admitsNetwork(this.#unpackedState(), number))
     for (const each of this.search.reducers) each.noteBound?.(this.#vectors, number)
     if (this.judge.insideByCount && (inside || !this.search.border.needsEveryState)) {
       const { core } = this.memory
       const count = messagesIn(this.search.model, this.#vectors.network)
-      const memo = this.memory.get(field.insideByCount)
+      const memo = this.memory.get(field.withinByMessageCount)
       if (core.memoGet(memo, number, count, 0) === 0) this.memory.memoSet(memo, number, count, 0, 1 + inside)
     }
     return inside
   }
 
-  /** Judges the state in the core's `shown` vector. @param number id of its configuration */
+  /** Evaluates the properties in the state that the core has unpacked. @param number the state's configuration id */
   judgeShown(state: number, number: number): void {
-    const { configuration: locals, network } = this.#shown()
+    const { configuration: locals, network } = this.#unpackedState()
     if (!this.judge.knowsState(number)) this.search.judgeVectors(state, number, locals, network)
-    this.#cacheIfHarmless(number, locals)
+    this.#cacheIfNoVerdict(number, locals)
     this.updateFlags()
   }
 
   /**
-   * Judges the state in the core's `shown` vector during a parallel round.
+   * Evaluates the properties in the state that the core has unpacked, during a parallel round.
    *
-   * @returns 0 if it must be judged again after the round, because it decides a property or a predicate throws
+   * @returns 0 if the state must be evaluated again after the round: it yields a verdict, or a predicate throws
    */
-  #judgeInRound(number: number): number {
-    // End a round that takes too long. The remaining states are judged afterwards, where the search can pause.
-    if ((++this.#judged & 63) === 0 && now() > this.judgingDeadline) this.memory.endRound()
-    const { configuration: locals, network } = this.#shown()
+  #evaluateInRound(number: number): number {
+    // End a round that takes too long. Its remaining states are evaluated afterwards, when the search can pause.
+    if ((++this.#evaluatedInRounds & 63) === 0 && now() > this.judgingDeadline) this.memory.endRound()
+    const { configuration: locals, network } = this.#unpackedState()
     const { judge } = this
     try {
       if (!judge.knowsState(number) && judge.found(number, locals, network).length > 0) return 0
@@ -196,22 +194,22 @@ export class CoreJudging {
       // The predicate will throw again after the round, and the error is reported then.
       return 0
     }
-    this.#cacheIfHarmless(number, locals)
+    this.#cacheIfNoVerdict(number, locals)
     return 1
   }
 
-  /** Lets the core cache that a configuration decides no property, if that holds for any messages in flight. */
-  #cacheIfHarmless(number: number, locals: Int32Array): void {
+  /** Lets the core cache that a configuration gives no property a verdict, if that holds for any messages in flight. */
+  #cacheIfNoVerdict(number: number, locals: Int32Array): void {
     const { core } = this.memory
     for (const each of this.search.reducers) each.noteProperties?.(this.#vectors)
     if (!this.judge.knowsState(number)) return
-    core.setConfigurationFlags(number, core.configurationFlags(number) | flag.decidesNothing)
+    core.setConfigurationFlags(number, core.configurationFlags(number) | flagBits.yieldsNoVerdict)
     this.#markObserversSafe(locals)
     if (this.macros) this.macros.addHarmless(number, locals)
-    else if (this.judge.judgesNodes) this.#harmless.add(number)
+    else if (this.judge.judgesNodes) this.#noVerdictCache.add(number)
   }
 
-  /** Records that the observers' states in a configuration violate nothing. */
+  /** Caches in the core that the observer machines' states in a configuration violate no property. */
   #markObserversSafe(locals: Int32Array): void {
     const memory = this.memory
     const memo = memory.get(field.safeObserverStates)
@@ -223,10 +221,10 @@ export class CoreJudging {
   }
 
   /**
-   * Judges a step. With symmetry the core passes only a representative, so the actual successor is recomputed.
+   * Evaluates the step properties on a transition. With symmetry reduction, the actual successor is recomputed.
    *
-   * @param configuration id of the successor's configuration; `undefined` if the successor is not in `shown`
-   * @returns `true` if the same action in the same configuration need not be judged again
+   * @param configuration id of the successor's configuration; `undefined` if the core has not unpacked the successor
+   * @returns `true` if the same action from the same configuration need not be evaluated again
    */
   judgeStep(state: number, action: CodedAction, configuration: number | undefined): boolean {
     const { search } = this
@@ -234,7 +232,7 @@ export class CoreJudging {
     const after =
       this.macros?.vectorsAfter(state, action) ??
       (isShown
-        ? { configuration, locals: this.#shown().configuration, network: this.#vectors.network }
+        ? { configuration, locals: this.#unpackedState().configuration, network: this.#vectors.network }
         : vectorsAfter(search, state, action))
     const { locals, network } = after
     const isSettled = this.judge.inside(after.configuration, locals, network)
@@ -249,13 +247,13 @@ export class CoreJudging {
     this.updateFlags()
   }
 
-  /** Updates the core's flags after a judgement. */
+  /** Tells the core whether predicates still read nodes, and whether the search has stopped. Verdicts change both. */
   updateFlags(): void {
-    this.memory.set(field.judgesNodes, Number(this.#judgesNodes))
+    this.memory.set(field.predicatesReadNodes, Number(this.#predicatesReadNodes))
     if (this.search.stopped) this.memory.set(field.stopped, 1)
   }
 
-  /** Unpacks a state into the core's `shown` vector. @returns the id of its configuration */
+  /** Has the core unpack a stored state, so that `readShown` can read it. @returns the state's configuration id */
   show(state: number): number {
     const { core } = this.memory
     const configuration = core.configurationOf(state)
@@ -265,51 +263,51 @@ export class CoreJudging {
 
   #isPremature(node: number, place: number): number {
     const { premature, localStates } = this.search.model
-    const state = this.#shown()
+    const state = this.#unpackedState()
     const timer = localStates.all[state.configuration[node]].timers[place]
     return premature!.in(state)(node, place, timer) ? answers.true : answers.false
   }
 
-  /** Reads the state in the core's `shown` vector. The next call overwrites the result. */
-  #shown(): VectorPair {
+  /** Reads the state that the core has unpacked for a callback. The next call overwrites the result. */
+  #unpackedState(): VectorPair {
     this.store.components.readShown(this.#vectors.configuration, this.#vectors.network)
     return this.#vectors
   }
 }
 
 /**
- * Lets the core skip judging a state if, in all roles that predicates read, it equals a state that decided no property.
- * See assembly/tables/harmless.ts.
+ * Lets the core skip evaluating the properties in a state that, in all roles that predicates read, equals a state that
+ * gave no property a verdict. See assembly/tables/harmless.ts.
  */
 export class HarmlessProjections {
-  /** The cache is worth its memory only from this many configurations on. Tests lower it. */
+  /** The cache is worth its memory only once there are this many configurations. Tests lower it. */
   static minConfigurations = 1 << 14
-  /** Number of roles that no predicate had read when the core's cache was created; `undefined` if there is none yet. */
-  #unread: number | undefined
+  /** Number of roles that no predicate had read when the core's cache was created; `undefined` before it is created. */
+  #unreadRoles: number | undefined
 
   constructor(
     readonly memory: CoreMemory,
     readonly views: RoleViews,
   ) {}
 
-  /** Records that a configuration decides no property. The predicates must have read it through `views`. */
+  /** Caches that a configuration gives no property a verdict. The predicates must have read it through `views`. */
   add(configuration: number): void {
     const { size } = this.views.unread
-    if (size === 0 || (this.#unread === undefined && configuration < HarmlessProjections.minConfigurations)) return
+    if (size === 0 || (this.#unreadRoles === undefined && configuration < HarmlessProjections.minConfigurations)) return
     // A predicate has read another role, so start a new cache whose keys include that role.
-    if (size !== this.#unread) this.#begin()
+    if (size !== this.#unreadRoles) this.#startNewCache()
     this.memory.core.markHarmless(configuration)
   }
 
-  #begin(): void {
+  #startNewCache(): void {
     const { memory } = this
     const { model, unread } = this.views
     const read = model.nodes.flatMap(({ role }, node) => (unread.has(role) ? [] : [node]))
-    // In a timed model, predicates can also read whether the network is stable, which is in the environment.
+    // In a timed model, a predicate can also read whether the network is stable, which the environment's state holds.
     const components = model.clock ? [...read, model.nodes.length] : read
     const address = memory.allocateWords(components.length + 1)
     memory.write(address, components)
     memory.core.beginHarmless(address, components.length)
-    this.#unread = unread.size
+    this.#unreadRoles = unread.size
   }
 }

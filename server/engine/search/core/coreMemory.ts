@@ -130,52 +130,52 @@ interface CoreExports {
 
 /** Byte offsets of the header's fields; must match assembly/memory.ts. */
 export const field = {
-  top: 0,
+  heapEnd: 0,
   stopped: 4,
-  states: 8,
-  configurations: 12,
-  messages: 20,
+  stateTable: 8,
+  configurationTable: 12,
+  messageMoves: 20,
   mailboxAfterSend: 24,
-  observed: 28,
-  global: 32,
-  steps: 36,
-  nodes: 40,
-  observers: 44,
+  observerSteps: 28,
+  environmentMoves: 32,
+  stepCache: 36,
+  nodeCount: 40,
+  observerCount: 44,
   maxStates: 48,
   maxInFlight: 52,
   receivers: 56,
-  judgesStuck: 64,
-  bounded: 68,
+  checksDeadlock: 64,
+  hasWithin: 68,
   cutByStates: 72,
-  crowded: 84,
-  from: 88,
-  to: 92,
-  components: 96,
+  tableGrowthMode: 84,
+  roundStart: 88,
+  roundEnd: 92,
+  componentCount: 96,
   safeObserverStates: 100,
-  judgesNodes: 104,
-  configuration: 108,
+  predicatesReadNodes: 104,
+  configurationWidth: 108,
   stepsReadNetwork: 116,
-  insideByCount: 120,
-  exhausted: 124,
+  withinByMessageCount: 120,
+  hasThreadFailed: 124,
   spareSlots: 516,
-  own: 520,
+  ownMoves: 520,
   mailboxMoves: 524,
-  contents: 528,
-  threads: 532,
+  mailboxContents: 528,
+  threadCount: 532,
 
-  expected: 544,
+  expectedNewStates: 544,
   layoutOverflow: 548,
   messageBytes: 552,
   keyBytes: 560,
   configurationBytes: 564,
   maxCombinations: 568,
-  mayMiss: 580,
+  mayMissStates: 580,
   conditions: 588,
   queues: 592,
   macroSteps: 596,
   projections: 600,
   catalogue: 700,
-  postpones: 704,
+  usesAmpleSets: 704,
   symmetry: 708,
   nextSegment: 832,
   enlargedSegments: 836,
@@ -197,7 +197,7 @@ const addressableBytes = 65536 * pageBytes
  */
 const spareSlots = 64
 const spareSlotsPerThread = 128
-/** What a thread does about a nearly full table: enlarge it, report it, or stop; see assembly/tables/table.ts. */
+/** Values of `field.tableGrowthMode`: enlarge a nearly full table at once, report it, or stop because one is full. */
 export const crowded = { enlarge: 0, report: 1, full: 2 } as const
 /** Size of the arenas from which small blocks are allocated. */
 const arenaBytes = 4096
@@ -228,7 +228,7 @@ export class CoreMemory {
   /** Limit on the size of the memory. Tests lower it to simulate running out. */
   static maxBytes = addressableBytes
   readonly core: CoreExports
-  /** Address of the main thread's report about a round; see assembly/thread.ts. */
+  /** Address of the main thread's report on each parallel round; see assembly/thread.ts. */
   readonly report: number
   /** The compiled module, from which other threads create their instance. */
   readonly module = compiled
@@ -237,8 +237,8 @@ export class CoreMemory {
   /** Callbacks that the core calls. Must be set before the first state is added. */
   checker!: CoreImports
   #words: Int32Array
-  readonly #tables: number[] = []
-  readonly #memos: number[] = []
+  readonly #tableAddresses: number[] = []
+  readonly #memoAddresses: number[] = []
   /** The free range of the current arena for small blocks. */
   #arenaNext = 0
   #arenaEnd = 0
@@ -260,7 +260,7 @@ export class CoreMemory {
         this.files.write(file, index, this.block(from, bytes)),
     }
     this.core = new WebAssembly.Instance(compiled, { imports, env: { memory: this.shared } }).exports as CoreExports
-    this.set(field.top, pageBytes)
+    this.set(field.heapEnd, pageBytes)
     this.report = this.core.prepare()
   }
 
@@ -272,15 +272,15 @@ export class CoreMemory {
 
   /** Number of bytes in use. */
   get bytes(): number {
-    return this.get(field.top) >>> 0
+    return this.get(field.heapEnd) >>> 0
   }
 
-  /** A live view of the used memory, for {@link restoreImage}. Read it before anything writes to the memory. */
+  /** A live view of the used memory, to be saved for {@link restoreImage}. Any later write changes the view. */
   image(): Int32Array {
     return this.words.subarray(header >>> 2, this.bytes >>> 2)
   }
 
-  /** Restores a memory image. It must come from a memory that was set up for the same model. */
+  /** Restores a saved memory image, which must come from a search that was set up for the same model. */
   restoreImage(image: WordStream): void {
     const room = header + 4 * image.length + overreadBytes - this.words.byteLength
     if (room > 0) this.shared.grow(Math.ceil(room / pageBytes))
@@ -309,7 +309,7 @@ export class CoreMemory {
     this.#wordsCovering(address)[address >>> 2] = value
   }
 
-  /** Atomically publishes a pointer, so that a thread that reads it also sees all earlier writes. */
+  /** Stores a pointer atomically, so that a thread that reads the pointer also sees all earlier writes. */
   publish(address: number, value: number): void {
     Atomics.store(this.#wordsCovering(address), address >>> 2, value)
   }
@@ -322,7 +322,7 @@ export class CoreMemory {
   /** A 32-bit view of the memory that covers an address. The view is cached, because creating one is slow. */
   #wordsCovering(address: number): Int32Array {
     if (address >>> 2 < this.#words.length) return this.#words
-    // Another thread may have enlarged the memory. `grow` makes this thread notice.
+    // Another thread may have enlarged the memory. `grow(0)` refreshes this thread's view of the size.
     this.shared.grow(0)
     return this.words
   }
@@ -358,48 +358,49 @@ export class CoreMemory {
   }
 
   /**
-   * Creates a table.
+   * Creates a hash table that interns keys as consecutive ids; see assembly/tables/table.ts.
    *
    * @param bytes size of a key
-   * @param extra kind of the number that is stored with each key
+   * @param extra what is stored with each key: a flag byte or a predecessor
    * @returns the address of the table
    */
   createTable(bytes: number, extra: keyof typeof extraKinds): number {
     const at = this.allocate(tableHeaderBytes)
     this.put(at + 4, extraKinds[extra])
     this.core.initialiseTable(at, bytes)
-    this.#tables.push(at)
+    this.#tableAddresses.push(at)
     return at
   }
 
   /**
    * Prepares for a parallel round, by enlarging the memos and every table but the state table.
    *
-   * @param threads number of threads that will add keys; 1 ends the round
+   * @param threads number of threads that will add keys; pass 1 after the round, to return to single-threaded mode
    */
   beginRound(threads: number): void {
-    this.set(field.threads, threads)
+    this.set(field.threadCount, threads)
     this.set(field.spareSlots, threads > 1 ? spareSlots + threads * spareSlotsPerThread : 0)
     if (threads === 1) return
-    for (const memo of this.#memos) if (this.#isFilled(memo, 6) || this.#freeInRound(memo) < 128) this.#enlarge(memo)
-    const states = this.get(field.states)
-    for (const table of this.#tables) if (table !== states) this.core.makeRoom(table)
+    for (const memo of this.#memoAddresses)
+      if (this.#isMemoFilled(memo, 6) || this.#memoRoomInRound(memo) < 128) this.#enlargeMemo(memo)
+    const states = this.get(field.stateTable)
+    for (const table of this.#tableAddresses) if (table !== states) this.core.makeRoom(table)
     this.core.ensureDirectoryHeadroom(states)
   }
 
   /** Whether a parallel round is in progress. */
   get isInParallelRound(): boolean {
-    return this.get(field.threads) > 1
+    return this.get(field.threadCount) > 1
   }
 
-  /** Interrupts the parallel round, because something is full and can only grow while a single thread runs. */
+  /** Interrupts the parallel round, because a table, memo or array is full and can grow only while one thread runs. */
   endRound(): void {
-    this.set(field.crowded, crowded.full)
+    this.set(field.tableGrowthMode, crowded.full)
   }
 
-  /** Is a table, memo or array full, so that the round has to end? */
-  get isCrowded(): boolean {
-    return this.get(field.crowded) === crowded.full
+  /** Whether the parallel round must end, because a table, memo or array is full. */
+  get mustEndRound(): boolean {
+    return this.get(field.tableGrowthMode) === crowded.full
   }
 
   /** Creates a memo, a table from three numbers to one; see assembly/tables/memo.ts. @returns its address */
@@ -408,34 +409,34 @@ export class CoreMemory {
     const at = this.allocate(12)
     this.put(at + 4, this.allocate(16 * slots))
     this.put(at + 8, slots)
-    this.#memos.push(at)
+    this.#memoAddresses.push(at)
     return at
   }
 
   /**
-   * Adds a memo entry for a new key (a, b, c). If the memo is full during a parallel round, it adds nothing; see {@link
-   * isCrowded}.
+   * Adds a memo entry for a new key (a, b, c). If the memo is full during a parallel round, the call adds nothing and
+   * interrupts the round; see {@link mustEndRound}.
    *
    * @param value must not be 0
    */
   memoSet(memo: number, a: number, b: number, c: number, value: number): void {
     if (this.isInParallelRound) {
-      if (this.#isFilled(memo, 7)) this.endRound()
-    } else if (this.#isFilled(memo, 6)) this.#enlarge(memo)
-    if (!this.isCrowded) this.core.memoSet(memo, a, b, c, value)
+      if (this.#isMemoFilled(memo, 7)) this.endRound()
+    } else if (this.#isMemoFilled(memo, 6)) this.#enlargeMemo(memo)
+    if (!this.mustEndRound) this.core.memoSet(memo, a, b, c, value)
   }
 
-  /** Are more than `eighths` eighths of a memo's slots in use? */
-  #isFilled(memo: number, eighths: number): boolean {
+  /** Whether more than `eighths` eighths of a memo's slots are in use. */
+  #isMemoFilled(memo: number, eighths: number): boolean {
     return this.at(memo) * 8 > this.at(memo + 8) * eighths
   }
 
-  /** Number of entries that a round may add to a memo. */
-  #freeInRound(memo: number): number {
+  /** Number of entries that a parallel round may add to a memo before the memo counts as full. */
+  #memoRoomInRound(memo: number): number {
     return (this.at(memo + 8) * 7) / 8 - this.at(memo)
   }
 
-  #enlarge(memo: number): void {
+  #enlargeMemo(memo: number): void {
     const count = this.at(memo + 8)
     const slots = this.at(memo + 4)
     const larger = count + (count >>> 1)

@@ -7,7 +7,7 @@ import { MoveLists } from './moveLists.js'
 /** Must be a multiple of the core's chunk size, because only whole chunks are spilled to disk. */
 const statesPerYield = 1 << 15
 /** Id of the file of predecessors; must match assembly/storage/disk.ts. */
-const predecessorFile = 0
+const predecessorFileId = 0
 /** A compacted store keeps at most 1/256 of the states queued in memory, and caches configurations for 1/64. */
 const statesPerEntry = { queued: 256, configuration: 64 }
 
@@ -16,8 +16,8 @@ const statesPerEntry = { queued: 256, configuration: 64 }
  * demand. Once compacted, it keeps only fingerprints in memory, which are exact for keys of up to 64 bits.
  */
 export class CoreStore implements StateStore {
-  /** Minimum allowances of a compacted store: queued states per thread, and configurations. Tests lower them. */
-  static minAllowance = { queued: 1 << 13, configurations: 1 << 15 }
+  /** A compacted store may always keep this many queued states per thread, and configurations. Tests lower them. */
+  static minInMemory = { queued: 1 << 13, configurations: 1 << 15 }
   readonly memory = new CoreMemory()
   readonly files = this.memory.files
   readonly components: ComponentIds
@@ -28,10 +28,10 @@ export class CoreStore implements StateStore {
   isIndexed = true
   onRenumber?: () => void
   #wasMemoryFull = false
-  /** End of the queued states whose keys are in memory. */
-  #fetchedEnd = 0
-  /** Size of the store when states were last spilled to disk. */
-  #spilledSize = 0
+  /** State number after the last queued state whose key is in memory. */
+  #loadedStatesEnd = 0
+  /** Number of states in the store when states were last spilled to disk. */
+  #sizeAtLastSpill = 0
 
   /** Checkpoints are images of the memory, so the order of these allocations is part of their format. */
   constructor(successors: Successors) {
@@ -39,18 +39,18 @@ export class CoreStore implements StateStore {
     const { model } = successors
     const components = new ComponentIds(memory, model)
     this.components = components
-    memory.set(field.components, components.count)
-    memory.set(field.configuration, model.width)
-    memory.set(field.nodes, model.nodes.length)
-    memory.set(field.observers, model.observers.all.length)
+    memory.set(field.componentCount, components.count)
+    memory.set(field.configurationWidth, model.width)
+    memory.set(field.nodeCount, model.nodes.length)
+    memory.set(field.observerCount, model.observers.all.length)
     memory.core.layOut()
-    memory.set(field.configurations, memory.createTable(memory.get(field.configurationBytes), 'byte'))
+    memory.set(field.configurationTable, memory.createTable(memory.get(field.configurationBytes), 'byte'))
     this.table = memory.createTable(memory.get(field.keyBytes), 'predecessor')
-    memory.set(field.states, this.table)
+    memory.set(field.stateTable, this.table)
     this.moves = new MoveLists(model, successors, memory, components)
     this.configurations = {
       get size() {
-        return memory.core.size(memory.get(field.configurations))
+        return memory.core.size(memory.get(field.configurationTable))
       },
       intern: (source) => memory.core.internConfiguration(components.put(source, undefined)),
       read(id, into) {
@@ -68,18 +68,18 @@ export class CoreStore implements StateStore {
     return this.#coreBytes + this.components.bytes
   }
 
-  /** WebAssembly memory cannot shrink, so once it has been full, free blocks are not counted as used. */
+  /** Bytes used in the core's memory. That memory cannot shrink, so once it has been full, free blocks do not count. */
   get #coreBytes(): number {
     return this.memory.bytes - (this.#wasMemoryFull ? this.memory.core.freeBytes() >>> 0 : 0)
   }
 
-  /** Is the core's memory nearly used up? 1/32 is kept in reserve, because threads can only stop between batches. */
+  /** Whether the core's memory is nearly full. 1/32 is kept in reserve, because threads stop only between batches. */
   get isFull(): boolean {
     return this.#coreBytes > (CoreMemory.maxBytes * 31) / 32
   }
 
   get mayMiss(): boolean {
-    return this.memory.get(field.mayMiss) !== 0
+    return this.memory.get(field.mayMissStates) !== 0
   }
 
   get fingerprintBytes(): number {
@@ -100,7 +100,7 @@ export class CoreStore implements StateStore {
   }
 
   numberOf({ configuration, network }: VectorPair): number {
-    const at = this.components.putKnown(configuration, network)
+    const at = this.components.putIfIdsKnown(configuration, network)
     return at === 0 ? -1 : this.memory.core.findState(at)
   }
 
@@ -125,38 +125,34 @@ export class CoreStore implements StateStore {
 
   spill(): void {
     this.#forgetConfigurations()
-    this.#keepInMemory(0, 0)
+    this.#keepOnlyInMemory(0, 0)
   }
 
   /** Loads a compacted store's next queued states from disk. @returns the state number after the last one loaded */
   fetch(from: number, to: number, threads: number): number {
     const { size } = this
-    const queued = Math.max(
-      to - from,
-      CoreStore.minAllowance.queued * threads,
-      Math.floor(size / statesPerEntry.queued),
-    )
+    const queued = Math.max(to - from, CoreStore.minInMemory.queued * threads, Math.floor(size / statesPerEntry.queued))
     this.#limitConfigurations()
-    if (to > this.#fetchedEnd || size > this.#spilledSize + queued) this.#keepInMemory(from, from + queued)
-    return this.#fetchedEnd
+    if (to > this.#loadedStatesEnd || size > this.#sizeAtLastSpill + queued) this.#keepOnlyInMemory(from, from + queued)
+    return this.#loadedStatesEnd
   }
 
-  #keepInMemory(from: number, to: number): void {
+  #keepOnlyInMemory(from: number, to: number): void {
     const { memory, size } = this
-    this.files.keepOnly([predecessorFile, memory.at(this.table)])
+    this.files.keepOnly([predecessorFileId, memory.at(this.table)])
     memory.core.spillStates(0, from)
     memory.core.spillStates(to, size)
     memory.core.fetchStates(from, to)
-    this.#fetchedEnd = to
-    this.#spilledSize = size
+    this.#loadedStatesEnd = to
+    this.#sizeAtLastSpill = size
   }
 
   #limitConfigurations(): void {
-    const most = Math.max(CoreStore.minAllowance.configurations, this.size / statesPerEntry.configuration)
+    const most = Math.max(CoreStore.minInMemory.configurations, this.size / statesPerEntry.configuration)
     if (this.configurations.size > most) this.#forgetConfigurations()
   }
 
-  /** Empties the table of configurations. That is safe: it only avoids judging a configuration twice. */
+  /** Empties the configuration table. This is safe because the table only saves evaluating predicates twice. */
   #forgetConfigurations(): void {
     this.memory.core.emptyConfigurations()
     this.onRenumber?.()

@@ -5,21 +5,21 @@ export class StepMismatch extends Error {
   }
 }
 
-/** Entry kinds below this are the core's requests, which `MoveLists` records and replays itself. */
-export const firstCustomKind = 8
+/** Journal entry kinds below this are the core's requests, which `MoveLists` records and replays itself. */
+export const firstRegisteredKind = 8
 
 /**
  * Log of the calls that interned the model's values. The core's memory holds only ids, so restoring a checkpoint
  * replays these calls in order, to give each id its value back.
  */
 export class InterningJournal {
-  /** `undefined` while nothing is recorded. */
+  /** The encoded journal entries; `undefined` while journalling is off. */
   words: number[] | undefined
   readonly replayers: ((operands: Int32Array) => void)[] = []
 
   /** Registers a kind of entry with its replay function. @returns the function that records such an entry */
   registerKind(replay: (operands: Int32Array) => void): (...operands: Iterable<number>[]) => void {
-    const kind = firstCustomKind + this.replayers.push(replay) - 1
+    const kind = firstRegisteredKind + this.replayers.push(replay) - 1
     return (...operands) => {
       if (!this.words) return
       const all = operands.flatMap((part) => [...part])
@@ -27,7 +27,7 @@ export class InterningJournal {
     }
   }
 
-  /** Runs `work` without journalling the calls inside it, because replaying it repeats them. */
+  /** Runs `work` without journalling the calls that it makes, because replaying the entry for `work` repeats them. */
   unrecorded<T>(work: () => T): T {
     const { words } = this
     this.words = undefined

@@ -12,27 +12,27 @@ import {
 import type { ComponentIds } from './componentIds.js'
 import { CoreIntArray } from './coreIntArray.js'
 import { addressOf, type CoreMemory, field } from './coreMemory.js'
-import { firstCustomKind, InterningJournal, StepMismatch } from './journal.js'
+import { firstRegisteredKind, InterningJournal, StepMismatch } from './journal.js'
 
-/** Parts of the list of a node's own moves, in the order of actions: timers, inputs, and the rest. */
-const ownParts = 3
-const ownPart = (kind: number): number => (kind === ActionKind.timer ? 0 : kind === ActionKind.input ? 1 : 2)
-/** A memo's key packs `environment * nodesOfKey + node` into one word; must match assembly/tables/moveLists.ts. */
+/** Number of sections in the list of a node's moves that need no message: timers, inputs, and all other actions. */
+const ownListSections = 3
+const ownSectionOf = (kind: number): number => (kind === ActionKind.timer ? 0 : kind === ActionKind.input ? 1 : 2)
+/** A memo key packs `environment * nodeKeyFactor + node` into one word; must match assembly/tables/moveLists.ts. */
 const nodeKeyFactor = 512
 /**
  * Layout of a message in a mailbox's contents: the index of its delivery word, and the flags in its first word. Must
  * match assembly/tables/moveLists.ts.
  */
-const deliveredWord = 1
-const isBehind = 1
-const isRepeated = 2
-const isRejected = 3
+const deliveredWordIndex = 1
+const behindBit = 1
+const repeatedBit = 2
+const rejectedBits = 3
 const isFollowed = 1 << 30
 const envelopeShift = 2
 /** Flags a placeholder for the conditional moves of an input or timer; must match assembly/tables/moveLists.ts. */
-const isGate = 0x200
+const gateBit = 0x200
 
-/** Kinds of requests from the core, as in assembly/imports.ts. An entry of the journal is a kind and its operands. */
+/** Kinds of requests from the core; must match assembly/imports.ts. A journal entry is a kind and its operands. */
 const requestKind = {
   contents: 0,
   effects: 1,
@@ -43,38 +43,38 @@ const requestKind = {
   putIn: 6,
   observe: 7,
 } as const
-/** Requests that are never journalled, because checkpointed checks with gates or `capacity` use the direct expander. */
+/** Request kinds that are never journalled: a checkpointed check that needs them uses `DirectExpander` instead. */
 const unjournalledRequestKind = { gated: 8, rejections: 9 } as const
 
-/** Notified of each step after its moves are recorded. All ids are the model's. */
+/** Is notified of each step once the step is recorded for the core. All ids are the model's, not the core's. */
 export interface StepListener {
-  /** Steps that a node takes without a message. */
+  /** Reports that the steps that a node can take without a message (timers, inputs, faults) were recorded. */
   ownSteps(local: number, environment: number): void
   delivery(local: number, envelope: number): void
   observation(observer: number, state: number, observations: number): void
 }
 
-/** Records moves from `Successors` in the core's memory, so that the core can apply them without running a machine. */
+/** Records steps from `Successors` as *moves* in the core's memory. The core applies them without running machines. */
 export class MoveLists {
-  readonly #messages: number
-  readonly #own: number
-  readonly #mailboxMoves: number
-  readonly #global: number
-  readonly #mailboxAfterSend: number
-  readonly #observed: number
-  readonly #rejected: number = 0
+  readonly #messageMemo: number
+  readonly #ownMemo: number
+  readonly #mailboxMemo: number
+  readonly #environmentMemo: number
+  readonly #sendMemo: number
+  readonly #observerMemo: number
+  readonly #rejectionMemo: number = 0
   /** Number of words of a message in the contents of a mailbox. */
   readonly #messageWords: number
   /** Receiver of each envelope. */
   readonly #receivers: CoreIntArray
-  /** For each node, the address of the contents of each of its mailboxes. */
-  readonly #contents: readonly CoreIntArray[]
+  /** For each node, maps the core id of a mailbox to the address of the mailbox's contents. */
+  readonly #mailboxContents: readonly CoreIntArray[]
   /**
-   * Address of a shared empty move list with one part, followed by one with {@link ownParts}. Sharing them keeps them
-   * in the processor's cache.
+   * Address of two empty move lists, of one section and of {@link ownListSections}. All empty lists share this
+   * memory, which keeps it in the processor's cache.
    */
-  readonly #emptyList: number
-  readonly #locals: Int32Array
+  readonly #emptyLists: number
+  readonly #localStates: Int32Array
   readonly #mailboxes: Int32Array
   readonly journal = new InterningJournal()
   listener: StepListener | undefined
@@ -87,45 +87,45 @@ export class MoveLists {
     readonly memory: CoreMemory,
     readonly components: ComponentIds,
   ) {
-    this.#messages = memory.createMemo()
-    this.#own = memory.createMemo()
+    this.#messageMemo = memory.createMemo()
+    this.#ownMemo = memory.createMemo()
     // Two kinds of moves depend on a whole mailbox: Byzantine nodes never send a message that is already there, and
     // time cannot pass while a message is due.
-    this.#mailboxMoves = model.lies.length > 0 || model.clock ? memory.createMemo() : 0
-    this.#global = memory.createMemo()
-    this.#mailboxAfterSend = memory.createMemo()
-    this.#observed = memory.createMemo()
-    memory.set(field.messages, this.#messages)
-    memory.set(field.own, this.#own)
-    memory.set(field.mailboxMoves, this.#mailboxMoves)
-    memory.set(field.global, this.#global)
-    memory.set(field.mailboxAfterSend, this.#mailboxAfterSend)
-    memory.set(field.observed, this.#observed)
+    this.#mailboxMemo = model.lies.length > 0 || model.clock ? memory.createMemo() : 0
+    this.#environmentMemo = memory.createMemo()
+    this.#sendMemo = memory.createMemo()
+    this.#observerMemo = memory.createMemo()
+    memory.set(field.messageMoves, this.#messageMemo)
+    memory.set(field.ownMoves, this.#ownMemo)
+    memory.set(field.mailboxMoves, this.#mailboxMemo)
+    memory.set(field.environmentMoves, this.#environmentMemo)
+    memory.set(field.mailboxAfterSend, this.#sendMemo)
+    memory.set(field.observerSteps, this.#observerMemo)
     this.#messageWords = model.mailboxes.discipline === 'set' ? 3 : 2
     memory.set(field.messageBytes, 4 * this.#messageWords)
     this.#receivers = new CoreIntArray(memory, addressOf(field.receivers))
     const contents = memory.allocate(4 * model.nodes.length)
-    memory.set(field.contents, contents)
-    this.#contents = model.nodes.map((_, node) => new CoreIntArray(memory, contents + 4 * node))
-    this.#emptyList = memory.allocate(4 * (1 + ownParts))
-    memory.put(this.#emptyList, 4)
-    this.#locals = new Int32Array(successors.configuration.length)
+    memory.set(field.mailboxContents, contents)
+    this.#mailboxContents = model.nodes.map((_, node) => new CoreIntArray(memory, contents + 4 * node))
+    this.#emptyLists = memory.allocate(4 * (1 + ownListSections))
+    memory.put(this.#emptyLists, 4)
+    this.#localStates = new Int32Array(successors.configuration.length)
     this.#mailboxes = new Int32Array(successors.network.length)
     const { queues } = model
     if (!queues) return
-    this.#rejected = memory.createMemo()
+    this.#rejectionMemo = memory.createMemo()
     const fullAt = model.nodes.map((_, node) => Math.min(queues.fullOf(node) ?? 2 ** 30, 2 ** 30))
-    memory.set(field.queues, memory.store([this.#rejected, ...fullAt]))
+    memory.set(field.queues, memory.store([this.#rejectionMemo, ...fullAt]))
   }
 
-  /** Writes the contents of the mailboxes in an initial state, which is in the vectors of `successors`. */
+  /** Records the mailbox contents of the initial state that is loaded in `successors`. */
   begin(): void {
     this.successors.network.forEach((mailbox, node) => {
-      this.#mailbox(node, mailbox)
+      this.#internMailbox(node, mailbox)
     })
   }
 
-  /** Enlarges the arrays before a round, if they are nearly full. */
+  /** Enlarges any nearly full array in the core's memory, before a parallel round. */
   makeRoom(): void {
     for (const numbers of this.#growableArrays) numbers.makeRoom()
   }
@@ -136,7 +136,7 @@ export class MoveLists {
   }
 
   get #growableArrays(): readonly CoreIntArray[] {
-    return [this.#receivers, ...this.#contents]
+    return [this.#receivers, ...this.#mailboxContents]
   }
 
   /**
@@ -152,48 +152,55 @@ export class MoveLists {
     this.#growableArrays.forEach((numbers, index) => {
       numbers.lengthAndCapacity = room[index]
     })
-    const [width, nodes] = [this.#locals.length, this.#mailboxes.length]
+    const [width, nodes] = [this.#localStates.length, this.#mailboxes.length]
     for (let at = 0; at < journal.length;) {
       const entry = journal[at++]
-      if (entry >= firstCustomKind) {
+      if (entry >= firstRegisteredKind) {
         const operands = journal.slice(at + 1, at + 1 + journal[at])
         at += 1 + operands.length
-        this.journal.replayers[entry - firstCustomKind](operands)
+        this.journal.replayers[entry - firstRegisteredKind](operands)
       } else if (entry === requestKind.putIn) {
         const [before, envelope] = [journal[at++], journal[at++]]
         const component = this.components.width + model.envelopes.all[envelope].to
         const after = model.mailboxes.put(before, envelope)
-        this.#compare(component, after, this.#mailboxAfterSend, this.#numberOf(component, before), envelope, 0)
+        this.#verifyMemo(component, after, this.#sendMemo, this.#coreIdOf(component, before), envelope, 0)
       } else if (entry === requestKind.observe) {
         const [observer, before, observations] = [journal[at++], journal[at++], journal[at++]]
         const after = model.observers.after(observer, before, observations)
         const component = model.observers.first + observer
-        this.#compare(component, after, this.#observed, observer, this.#numberOf(component, before), observations)
+        this.#verifyMemo(
+          component,
+          after,
+          this.#observerMemo,
+          observer,
+          this.#coreIdOf(component, before),
+          observations,
+        )
         this.listener?.observation(observer, before, observations)
       } else {
         const [node, position] = [journal[at++], journal[at++]]
-        this.#locals.set(journal.subarray(at, at + width))
+        this.#localStates.set(journal.subarray(at, at + width))
         this.#mailboxes.set(journal.subarray(at + width, at + width + nodes))
         at += width + nodes
-        this.#fill(entry, node, position)
+        this.#serveRequest(entry, node, position)
       }
     }
-    this.#compareMailboxes()
+    this.#assertMailboxesMatch()
     this.journal.words = [...journal]
     this.#isRestoring = false
   }
 
   /** @throws StepMismatch if the recorded receivers or mailbox contents differ from the model's */
-  #compareMailboxes(): void {
+  #assertMailboxesMatch(): void {
     const { memory, components, model } = this
     for (const [envelope, { to }] of model.envelopes.all.slice(0, this.#receivers.lengthAndCapacity[0]).entries())
       if (this.#receivers.get(envelope) !== to) throw new StepMismatch()
-    for (const [node, contents] of this.#contents.entries()) {
+    for (const [node, contents] of this.#mailboxContents.entries()) {
       const component = components.width + node
       for (let number = 0; number < components.valueCount(component); number++) {
         const at = contents.get(number)
         if (at === 0) continue
-        const words = this.#wordsOf(components.modelIdOf(component, number))
+        const words = this.#encodeMessages(components.modelIdOf(component, number))
         const differs = (word: number, position: number) =>
           memory.at(at + 4 + 4 * this.#messageWords * position) !== word
         if (memory.at(at) !== words.length || words.some(differs)) throw new StepMismatch()
@@ -201,61 +208,62 @@ export class MoveLists {
     }
   }
 
-  /** Compares a component's new value with the recorded one, if any. @throws StepMismatch if they differ */
-  #compare(component: number, after: number, ...place: [memo: number, a: number, b: number, c: number]): void {
+  /** Checks a component's recomputed value against the memo entry at `place`, if any. @throws StepMismatch */
+  #verifyMemo(component: number, after: number, ...place: [memo: number, a: number, b: number, c: number]): void {
     const known = this.memory.core.memoGet(...place)
-    if (known !== 0 && known !== this.#numberOf(component, after) + 1) throw new StepMismatch()
+    if (known !== 0 && known !== this.#coreIdOf(component, after) + 1) throw new StepMismatch()
   }
 
   /** See `fill` in assembly/imports.ts. */
   fill(what: number, node: number, position: number): number {
-    this.components.readShown(this.#locals, this.#mailboxes)
-    this.journal.words?.push(what, node, position, ...this.#locals, ...this.#mailboxes)
-    this.#fill(what, node, position)
+    this.components.readShown(this.#localStates, this.#mailboxes)
+    this.journal.words?.push(what, node, position, ...this.#localStates, ...this.#mailboxes)
+    this.#serveRequest(what, node, position)
     return 1
   }
 
-  #notify(listener: StepListener, what: number, node: number, position: number): void {
+  #notifyListener(listener: StepListener, what: number, node: number, position: number): void {
     const nodes = this.#mailboxes.length
-    const local = this.#locals[node]
-    if (what === requestKind.own && node < nodes) listener.ownSteps(local, this.#locals[nodes])
+    const local = this.#localStates[node]
+    if (what === requestKind.own && node < nodes) listener.ownSteps(local, this.#localStates[nodes])
     if (what === requestKind.effects) listener.delivery(local, this.model.mailboxes.at(this.#mailboxes[node], position))
   }
 
-  #fill(what: number, node: number, position: number): void {
+  #serveRequest(what: number, node: number, position: number): void {
     const { successors } = this
-    successors.configuration.set(this.#locals)
+    successors.configuration.set(this.#localStates)
     successors.network.set(this.#mailboxes)
     try {
-      this.#record(what, node, position)
+      this.#recordRequested(what, node, position)
     } catch (error) {
-      // Several nodes may fail in this state. `expand` throws the error of the first one in the order of actions.
-      successors.configuration.set(this.#locals)
+      // Several nodes may fail in this state. `expand` throws the error of the first failing action, in action order.
+      successors.configuration.set(this.#localStates)
       successors.network.set(this.#mailboxes)
       successors.expand({ successor: () => true })
       throw error
     }
-    if (this.listener) this.#notify(this.listener, what, node, position)
+    if (this.listener) this.#notifyListener(this.listener, what, node, position)
   }
 
-  #record(what: number, node: number, position: number): void {
+  #recordRequested(what: number, node: number, position: number): void {
     const nodes = this.#mailboxes.length
     const mailbox = this.#mailboxes[node]
-    const environment = this.#numberOf(nodes, this.#locals[nodes])
-    if (node === nodes) this.#storeMoves(this.#global, environment, 0, 0, [this.#environmentMoves()])
-    else if (what === requestKind.contents) this.#mailbox(node, mailbox)
+    const environment = this.#coreIdOf(nodes, this.#localStates[nodes])
+    if (node === nodes) this.#storeMoves(this.#environmentMemo, environment, 0, 0, [this.#environmentMoves()])
+    else if (what === requestKind.contents) this.#internMailbox(node, mailbox)
     else if (what === requestKind.delivered || what === requestKind.lost)
       this.#recordRemoval(what, node, mailbox, position)
     else {
-      const local = this.#numberOf(node, this.#locals[node])
+      const local = this.#coreIdOf(node, this.#localStates[node])
       if (what === requestKind.effects) this.#recordMessage(node, local, environment, position)
-      else if (what === requestKind.own) this.#storeMoves(this.#own, local, environment, node, this.#ownMovesOf(node))
+      else if (what === requestKind.own)
+        this.#storeMoves(this.#ownMemo, local, environment, node, this.#ownMovesOf(node))
       else if (what === unjournalledRequestKind.gated) this.#recordGate(node, local, environment, position)
       else if (what === unjournalledRequestKind.rejections) this.#recordRejections(node, local, environment)
       else {
-        const number = this.#mailbox(node, mailbox)
+        const number = this.#internMailbox(node, mailbox)
         this.#storeMoves(
-          this.#mailboxMoves,
+          this.#mailboxMemo,
           local,
           number,
           environment * nodeKeyFactor + node,
@@ -268,7 +276,7 @@ export class MoveLists {
   #environmentMoves(): number[] {
     const { successors } = this
     const list: number[] = []
-    const sink = this.#sinkInto(() => list, successors.network.length)
+    const sink = this.#encodingSink(() => list, successors.network.length)
     successors.expandPartitions(sink)
     successors.expandTime(sink)
     return list
@@ -276,12 +284,12 @@ export class MoveLists {
 
   #ownMovesOf(node: number): number[][] {
     const { conditions, inputs } = this.model
-    const lists = Array.from({ length: ownParts }, (): number[] => [])
+    const lists = Array.from({ length: ownListSections }, (): number[] => [])
     this.successors.expandOwn(node, {
-      ...this.#sinkInto((kind) => lists[ownPart(kind)], node),
+      ...this.#encodingSink((kind) => lists[ownSectionOf(kind)], node),
       conditional: (input) =>
-        lists[ownPart(ActionKind.input)].push(
-          ActionKind.input | isGate,
+        lists[ownSectionOf(ActionKind.input)].push(
+          ActionKind.input | gateBit,
           node,
           input,
           conditions.numberOf(input, node),
@@ -289,8 +297,8 @@ export class MoveLists {
           0,
         ),
       conditionalTimer: (timer) =>
-        lists[ownPart(ActionKind.timer)].push(
-          this.#moveHeader(ActionKind.timer | isGate, undefined),
+        lists[ownSectionOf(ActionKind.timer)].push(
+          this.#moveHeader(ActionKind.timer | gateBit, undefined),
           node,
           inputs.length + 2 * timer,
           timer,
@@ -302,14 +310,14 @@ export class MoveLists {
     return lists
   }
 
-  /** Records the conditional moves behind a gate. The loaded state selects which of a timer's two gates this is. */
+  /** Records the moves of a conditional input or timer. For a timer, the loaded state determines if it is premature. */
   #recordGate(node: number, local: number, environment: number, gate: number): void {
     const { successors } = this
     const timer = (gate - this.model.inputs.length) >> 1
-    const list = this.#listOf(node, (sink) =>
+    const list = this.#encodeMoves(node, (sink) =>
       timer < 0 ? successors.expandInput(node, gate, sink) : successors.expandTimer(node, timer, sink),
     )
-    this.#storeMoves(this.#own, local, environment, (gate + 1) * nodeKeyFactor + node, [list])
+    this.#storeMoves(this.#ownMemo, local, environment, (gate + 1) * nodeKeyFactor + node, [list])
   }
 
   /** Records which messages a node's full queue may reject, and their moves; see assembly/tables/moveLists.ts. */
@@ -319,42 +327,42 @@ export class MoveLists {
     const mailbox = this.#mailboxes[node]
     const positions = successors.rejectable(node)
     for (const position of positions) {
-      const list = this.#listOf(node, (sink) => successors.expandRejection(node, position, sink))
-      const word = memory.at(this.#messageAddress(node, mailbox, position)) | isRejected
-      this.#storeMoves(this.#messages, local, word, environment, [list])
+      const list = this.#encodeMoves(node, (sink) => successors.expandRejection(node, position, sink))
+      const word = memory.at(this.#messageAddress(node, mailbox, position)) | rejectedBits
+      this.#storeMoves(this.#messageMemo, local, word, environment, [list])
     }
-    const partition = model.environment.at(this.#locals[nodes], slot.partition)
-    const stance = 1 + model.queues!.stanceOf(this.#locals[node]) * (model.partitions.length + 1) + partition
-    this.#storeMoves(this.#rejected, this.#mailbox(node, mailbox), stance, nodes + node, [positions])
-    if (this.hasRoom && memory.core.memoGet(this.#rejected, local, environment, node) === 0)
-      memory.memoSet(this.#rejected, local, environment, node, stance)
+    const partition = model.environment.at(this.#localStates[nodes], slot.partition)
+    const stance = 1 + model.queues!.stanceOf(this.#localStates[node]) * (model.partitions.length + 1) + partition
+    this.#storeMoves(this.#rejectionMemo, this.#internMailbox(node, mailbox), stance, nodes + node, [positions])
+    if (this.hasRoom && memory.core.memoGet(this.#rejectionMemo, local, environment, node) === 0)
+      memory.memoSet(this.#rejectionMemo, local, environment, node, stance)
   }
 
   /** Moves that depend on a node's whole mailbox: Byzantine messages to it, and the effect of the next time step. */
   #mailboxMovesOf(node: number): number[][] {
     const { successors, model } = this
-    const lies = this.#listOf(node, (sink) => successors.expandLies(node, sink))
+    const lies = this.#encodeMoves(node, (sink) => successors.expandLies(node, sink))
     const time: number[] = []
     const after = model.clock && successors.timeOf(node)
-    if (after) time.push(0, this.#mailbox(node, after.mailbox), 0, this.#numberOf(node, after.local), 0, 0)
+    if (after) time.push(0, this.#internMailbox(node, after.mailbox), 0, this.#coreIdOf(node, after.local), 0, 0)
     this.addReceivers()
     return [lies, time]
   }
 
   /** Records the moves of the message at a position of a node's mailbox. */
   #recordMessage(node: number, local: number, environment: number, position: number): void {
-    const list = this.#listOf(node, (sink) => this.successors.expandMessage(node, position, sink))
+    const list = this.#encodeMoves(node, (sink) => this.successors.expandMessage(node, position, sink))
     const word = this.memory.at(this.#messageAddress(node, this.#mailboxes[node], position))
-    this.#storeMoves(this.#messages, local, word, environment, [list])
+    this.#storeMoves(this.#messageMemo, local, word, environment, [list])
   }
 
   /** Records the mailbox of a node after the message at a position was delivered or lost. */
   #recordRemoval(what: number, node: number, mailbox: number, position: number): void {
     const { mailboxes } = this.model
     const isDelivery = what === requestKind.delivered
-    const word = isDelivery ? deliveredWord : this.#messageWords - 1
+    const word = isDelivery ? deliveredWordIndex : this.#messageWords - 1
     const left = isDelivery ? mailboxes.afterDelivery(mailbox, position) : mailboxes.without(mailbox, position)
-    const number = this.#mailbox(node, left)
+    const number = this.#internMailbox(node, left)
     if (!this.hasRoom) return
     const place = this.#messageAddress(node, mailbox, position) + 4 * word
     if (this.#isRestoring && ![0, number + 1].includes(this.memory.at(place))) throw new StepMismatch()
@@ -363,13 +371,13 @@ export class MoveLists {
 
   /** Address of the words of the message at a position of a mailbox. */
   #messageAddress(node: number, mailbox: number, position: number): number {
-    return this.#contents[node].get(this.#mailbox(node, mailbox)) + 4 + 4 * this.#messageWords * position
+    return this.#mailboxContents[node].get(this.#internMailbox(node, mailbox)) + 4 + 4 * this.#messageWords * position
   }
 
   /** Writes the contents of a mailbox; see assembly/tables/moveLists.ts. @returns the address */
   #writeContents(mailbox: number): number {
     const { memory } = this
-    const words = this.#wordsOf(mailbox)
+    const words = this.#encodeMessages(mailbox)
     const contents = memory.allocateWords(1 + this.#messageWords * words.length)
     memory.put(contents, words.length)
     for (let position = 0; position < words.length; position++)
@@ -377,16 +385,16 @@ export class MoveLists {
     return contents
   }
 
-  /** First word of each message in a mailbox. */
-  #wordsOf(mailbox: number): number[] {
+  /** Encodes each message of a mailbox as its first word in the core: the envelope id and the flags. */
+  #encodeMessages(mailbox: number): number[] {
     const { mailboxes, losses } = this.model
     const words: number[] = []
     for (let position = 0; position < mailboxes.count(mailbox); position++) {
       const bits = mailboxes.deliverable(mailbox, position)
         ? 0
         : mailboxes.losable(mailbox, position)
-          ? isBehind
-          : isRepeated
+          ? behindBit
+          : repeatedBit
       const followed = losses.needSuffix && mailboxes.isFollowed(mailbox, position) ? isFollowed : 0
       words.push((mailboxes.at(mailbox, position) << envelopeShift) | bits | followed)
     }
@@ -399,38 +407,36 @@ export class MoveLists {
    * @param into returns the list for moves of a kind
    * @param node the acting node, or the node count for the environment
    */
-  #sinkInto(into: (kind: number) => number[], node: number): SuccessorSink {
+  #encodingSink(into: (kind: number) => number[], node: number): SuccessorSink {
     const { successors } = this
     return {
       successor: (kind, a, b, step) => {
-        const local = node < successors.network.length ? this.#numberOf(node, successors.configuration[node]) : 0
+        const local = node < successors.network.length ? this.#coreIdOf(node, successors.configuration[node]) : 0
         const ofMessage = isAboutMessage(kind)
         const list = into(kind)
         list.push(this.#moveHeader(kind, step), ofMessage ? 0 : a, ofMessage ? withOutcome(0, outcomeIn(b)) : b, local)
-        list.push(this.#environment(), step?.observations ?? 0)
+        list.push(this.#environmentId(), step?.observations ?? 0)
         if (step) list.push(...step.sent)
         return true
       },
     }
   }
 
-  /** The moves of a node that `expand` finds, in one list. */
-  #listOf(node: number, expand: (sink: SuccessorSink) => void): number[] {
+  /** Runs `expand`, and encodes the successors that it finds as one list of the node's moves. */
+  #encodeMoves(node: number, expand: (sink: SuccessorSink) => void): number[] {
     const list: number[] = []
-    expand(this.#sinkInto(() => list, node))
+    expand(this.#encodingSink(() => list, node))
     this.addReceivers()
     return list
   }
 
-  /** Records the receivers of new envelopes. */
+  /** Writes the receiver of each new envelope to the core's memory. */
   addReceivers(): void {
     const { all } = this.model.envelopes
     this.#receivers.extend(all.length, (envelope) => all[envelope].to)
   }
 
-  /**
-   * First word of a move: its kind, a bit that is set if it is not a fault, and the number of messages that it sends.
-   */
+  /** Encodes a move's first word: its kind, a bit that is set unless it is a fault, and its count of sent messages. */
   #moveHeader(kind: number, step: Step | undefined): number {
     const word = kind | (this.successors.progress ? 0x100 : 0) | ((step?.sent.length ?? 0) << 16)
     this.successors.progress = false
@@ -443,8 +449,8 @@ export class MoveLists {
     const { to } = model.envelopes.all[envelope]
     const before = components.modelIdOf(components.width + to, mailbox)
     this.journal.words?.push(requestKind.putIn, before, envelope)
-    const after = this.#mailbox(to, model.mailboxes.put(before, envelope))
-    if (this.hasRoom) memory.memoSet(this.#mailboxAfterSend, mailbox, envelope, 0, after + 1)
+    const after = this.#internMailbox(to, model.mailboxes.put(before, envelope))
+    if (this.hasRoom) memory.memoSet(this.#sendMemo, mailbox, envelope, 0, after + 1)
     return after
   }
 
@@ -454,8 +460,8 @@ export class MoveLists {
     const component = model.observers.first + observer
     const before = components.modelIdOf(component, state)
     this.journal.words?.push(requestKind.observe, observer, before, observations)
-    const after = this.#numberOf(component, model.observers.after(observer, before, observations))
-    if (this.hasRoom) memory.memoSet(this.#observed, observer, state, observations, after + 1)
+    const after = this.#coreIdOf(component, model.observers.after(observer, before, observations))
+    if (this.hasRoom) memory.memoSet(this.#observerMemo, observer, state, observations, after + 1)
     this.listener?.observation(observer, before, observations)
     return after
   }
@@ -475,34 +481,34 @@ export class MoveLists {
   /** The core id of a value of any component. */
   numberOf(component: number, value: number): number {
     const node = component - this.components.width
-    return node < 0 ? this.#numberOf(component, value) : this.#mailbox(node, value)
+    return node < 0 ? this.#coreIdOf(component, value) : this.#internMailbox(node, value)
   }
 
   /** See {@link ComponentIds.number}. @throws StepMismatch if a replay produces a value that was never saved */
-  #numberOf(component: number, modelNumber: number): number {
+  #coreIdOf(component: number, modelNumber: number): number {
     if (this.#isRestoring && !this.components.has(component, modelNumber)) throw new StepMismatch()
     return this.components.number(component, modelNumber)
   }
 
-  #environment(): number {
+  #environmentId(): number {
     const { configuration, network } = this.successors
-    return this.#numberOf(network.length, configuration[network.length])
+    return this.#coreIdOf(network.length, configuration[network.length])
   }
 
   /** The core id of a node's mailbox. Also writes its contents if it is new. */
-  #mailbox(node: number, mailbox: number): number {
-    const number = this.#numberOf(this.components.width + node, mailbox)
-    const contents = this.#contents[node]
+  #internMailbox(node: number, mailbox: number): number {
+    const number = this.#coreIdOf(this.components.width + node, mailbox)
+    const contents = this.#mailboxContents[node]
     if (contents.get(number) === 0) contents.set(number, this.#writeContents(mailbox))
     return number
   }
 
   /**
-   * Whether all ids fit into the key layout and the arrays. If not, nothing may be recorded, because other threads
-   * could read an id that they cannot store.
+   * Whether all ids fit into the key layout and the core's arrays. If not, no move may be recorded, because another
+   * thread could read an id that does not fit into its keys.
    */
   get hasRoom(): boolean {
-    return this.memory.get(field.layoutOverflow) === 0 && !this.memory.isCrowded
+    return this.memory.get(field.layoutOverflow) === 0 && !this.memory.mustEndRound
   }
 
   #storeMoves(memo: number, a: number, b: number, c: number, list: readonly number[][]): void {
@@ -518,9 +524,9 @@ export class MoveLists {
       if (words.some((word, index) => memory.at(known + 4 * index) !== word)) throw new StepMismatch()
       return
     }
-    const isEmptyOwn = list.length === ownParts && words.length === ownParts
+    const isEmptyOwn = list.length === ownListSections && words.length === ownListSections
     const at =
-      words.length === 1 ? this.#emptyList : isEmptyOwn ? this.#emptyList + 4 : memory.allocateWords(words.length)
+      words.length === 1 ? this.#emptyLists : isEmptyOwn ? this.#emptyLists + 4 : memory.allocateWords(words.length)
     memory.write(at, words)
     memory.memoSet(memo, a, b, c, at)
   }

@@ -6,16 +6,16 @@ import { type CoreMemory, field, header, isOutOfMemory } from './coreMemory.js'
 
 /** Byte offsets of the header words that threads use to synchronise. */
 const syncOffset = { ready: 128, round: 132, done: 136, failed: 140, over: 144, repacks: 148, reports: 160 } as const
-/** Index of the word that is set when a thread has failed, so that no other thread waits for it. */
-const exhausted = field.exhausted / 4
-/** Largest number of threads, because the header has room for no more. */
+/** Index of the header word that is set when a thread has failed, so that no other thread waits for that thread. */
+const failedFlagIndex = field.hasThreadFailed / 4
+/** Maximum number of threads. The core's header has room for the report addresses of only this many. */
 export const maxThreads = 32
-/** Number of states per thread in one parallel batch. */
+/** Minimum, initial and maximum number of states per thread in a parallel round. */
 export const roundSize = { least: 1024, first: 16384, most: 65536 }
 
 /**
- * Source of the worker threads. They run only the core: machines and properties stay on the main thread. It is a
- * string, so that the bundles need no extra file.
+ * Source code of the worker threads, kept in a string so that the bundles need no extra file. Workers run only the
+ * WebAssembly core: machines and properties stay on the main thread.
  */
 const workerSource = `
 const { workerData: { module, memory, number } } = require('node:worker_threads')
@@ -42,7 +42,7 @@ for (;;) {
   } catch (error) {
     if (error.message === 'unreachable') Atomics.compareExchange(words, failed, 0, 1)
     else Atomics.store(words, failed, 2)
-    Atomics.store(words, ${exhausted}, 1)
+    Atomics.store(words, ${failedFlagIndex}, 1)
   }
   Atomics.add(words, done, 1)
   Atomics.notify(words, done)
@@ -51,57 +51,57 @@ for (;;) {
 
 export class WorkerThreads {
   readonly #workers: readonly Worker[]
-  readonly #words: Int32Array
-  #prepared = false
+  readonly #headerWords: Int32Array
+  #isPrepared = false
 
   /** @param count number of threads besides the main thread */
   constructor(
     readonly memory: CoreMemory,
     readonly count: number,
   ) {
-    this.#words = new Int32Array(memory.shared.buffer, header, 256)
+    this.#headerWords = new Int32Array(memory.shared.buffer, header, 256)
     this.#workers = Array.from({ length: count }, (_, number) => {
       const workerData = { module: memory.module, memory: memory.shared, number }
-      // An inherited `--input-type=module` would make the program a module, which has no `require`.
+      // An inherited `--input-type=module` would make the worker's source an ES module, which has no `require`.
       const worker = unguarded(() => new Worker(workerSource, { eval: true, workerData, execArgv: [] }))
       worker.unref()
       return worker
     })
   }
 
-  /** Have all threads started? */
+  /** Whether all worker threads have started. */
   get ready(): boolean {
-    return Atomics.load(this.#words, syncOffset.ready / 4) === this.count
+    return Atomics.load(this.#headerWords, syncOffset.ready / 4) === this.count
   }
 
   /** Addresses of the threads' reports on the last batch of states, starting with the main thread's. */
   get reports(): number[] {
     const first = syncOffset.reports / 4
-    return [this.memory.report, ...this.#words.subarray(first, first + this.count)]
+    return [this.memory.report, ...this.#headerWords.subarray(first, first + this.count)]
   }
 
   /** Allocates the memory that the threads need to work in parallel. @throws RangeError if memory is exhausted */
   prepare(): void {
-    if (this.#prepared) return
+    if (this.#isPrepared) return
     const { core } = this.memory
     core.prepareLists(0)
     core.preparePortions(roundSize.most * (this.count + 1))
-    this.#wake()
-    this.#wait()
-    this.#prepared = true
+    this.#wakeWorkers()
+    this.#waitForWorkers()
+    this.#isPrepared = true
     this.#assertNoWorkerFailed()
   }
 
   /** Sets up the parallel expansion of the states from `from` to `to` (exclusive). */
   open(from: number, to: number): void {
-    this.memory.set(field.from, from)
-    this.memory.set(field.to, to)
+    this.memory.set(field.roundStart, from)
+    this.memory.set(field.roundEnd, to)
     this.memory.core.openRound()
   }
 
   /**
-   * Enlarges the state table for the round, then expands the round's states in all threads. They stop when no states
-   * are left, or when the main thread needs exclusive access.
+   * Enlarges the state table for the round, then expands the round's states in all threads. The threads stop when no
+   * states are left, or when the main thread needs exclusive access.
    *
    * @returns `true` if no states are left
    * @throws RangeError if memory is exhausted
@@ -114,54 +114,54 @@ export class WorkerThreads {
     return this.memory.core.isRoundOver() !== 0
   }
 
-  /** Repacks the chosen piece of a table in all threads. @throws RangeError if memory is exhausted */
+  /** Repacks, in all threads, the keys that `chooseSharedPiece` selected. @throws RangeError if memory is exhausted */
   repack(): void {
-    Atomics.store(this.#words, syncOffset.repacks / 4, 1)
+    Atomics.store(this.#headerWords, syncOffset.repacks / 4, 1)
     this.#runInParallel(() => this.memory.core.sharePiece())
-    Atomics.store(this.#words, syncOffset.repacks / 4, 0)
+    Atomics.store(this.#headerWords, syncOffset.repacks / 4, 0)
   }
 
   /** Wakes the workers, runs the main thread's share, and waits for the workers. */
   #runInParallel(ownPart: () => void): void {
-    this.#wake()
+    this.#wakeWorkers()
     let fault: unknown
     try {
       ownPart()
     } catch (error) {
       fault = error
-      Atomics.store(this.#words, exhausted, 1)
+      Atomics.store(this.#headerWords, failedFlagIndex, 1)
     }
-    this.#wait()
-    // A thread that stops because another one has failed reports a false out-of-memory error. So any other error takes
-    // precedence.
+    this.#waitForWorkers()
+    // A thread that stops because another thread has failed reports a false out-of-memory error, so any other error
+    // takes precedence.
     if (fault !== undefined && !isOutOfMemory(fault)) throw fault
     this.#assertNoWorkerFailed()
     if (fault !== undefined) throw fault
   }
 
   #assertNoWorkerFailed(): void {
-    const failed = Atomics.load(this.#words, syncOffset.failed / 4)
+    const failed = Atomics.load(this.#headerWords, syncOffset.failed / 4)
     if (failed === 1) throw new RangeError('Array buffer allocation failed')
     if (failed) throw new Error('a thread of the search failed')
   }
 
-  /** Ends the threads. */
+  /** Terminates the worker threads. */
   close(): void {
-    Atomics.store(this.#words, syncOffset.over / 4, 1)
-    this.#wake()
+    Atomics.store(this.#headerWords, syncOffset.over / 4, 1)
+    this.#wakeWorkers()
     for (const worker of this.#workers) void worker.terminate()
   }
 
-  #wake(): void {
-    Atomics.store(this.#words, syncOffset.done / 4, 0)
-    Atomics.add(this.#words, syncOffset.round / 4, 1)
-    Atomics.notify(this.#words, syncOffset.round / 4)
+  #wakeWorkers(): void {
+    Atomics.store(this.#headerWords, syncOffset.done / 4, 0)
+    Atomics.add(this.#headerWords, syncOffset.round / 4, 1)
+    Atomics.notify(this.#headerWords, syncOffset.round / 4)
   }
 
-  #wait(): void {
+  #waitForWorkers(): void {
     const done = syncOffset.done / 4
-    for (let count = 0; count < this.count; count = Atomics.load(this.#words, done)) {
-      Atomics.wait(this.#words, done, count, 1000)
+    for (let count = 0; count < this.count; count = Atomics.load(this.#headerWords, done)) {
+      Atomics.wait(this.#headerWords, done, count, 1000)
     }
   }
 }

@@ -14,11 +14,11 @@ export class Fingerprint {
   high = 0
   low = 0
 
-  /** Computes the fingerprint of a state into `high` and `low`, so that nothing is allocated. */
+  /** Computes the fingerprint of a state into `high` and `low`, which avoids allocating a result. */
   of(configuration: Int32Array, network: Int32Array): void {
     let high = 0x243f6a88
     let low = 0x13198a2e
-    // `high` is mixed like MurmurHash3 (Austin Appleby, public domain). `low` is mixed differently, and with `high`.
+    // `high` is mixed as in MurmurHash3 (Austin Appleby, public domain). `low` uses another mix, which includes `high`.
     for (let i = 0, inside = configuration.length, all = inside + network.length; i < all; i++) {
       const word = i < inside ? configuration[i] : network[i - inside]
       let k = Math.imul(word, 0xcc9e2d51)
@@ -39,7 +39,7 @@ export class Fingerprint {
 
 /** The top bits of a fingerprint select a segment of the set, and are not stored. */
 const segmentBits = 10
-/** Mask for the remaining bits of the high half, which fit into three bytes. */
+/** Mask for the bits of a fingerprint's high half that are stored. They fit into three bytes. */
 const storedHighMask = 2 ** (32 - segmentBits) - 1
 /** Initial capacity of a segment. Capacities differ, so that the segments do not all grow at the same time. */
 const initialCapacity = (segment: number): number => 16 + (segment % 16)
@@ -87,40 +87,40 @@ export class FingerprintSet {
 /** One hash table of a fingerprint set. A slot holds three bytes of the high half, and the whole low half. */
 class FingerprintSegment {
   count = 0
-  readonly #highs: Uint8Array
-  readonly #lows: Int32Array
+  readonly #highBytes: Uint8Array
+  readonly #lowHalves: Int32Array
 
   constructor(readonly capacity: number) {
-    this.#highs = new Uint8Array(3 * capacity)
-    this.#lows = new Int32Array(capacity)
+    this.#highBytes = new Uint8Array(3 * capacity)
+    this.#lowHalves = new Int32Array(capacity)
   }
 
   get bytes(): number {
-    return this.#highs.byteLength + this.#lows.byteLength
+    return this.#highBytes.byteLength + this.#lowHalves.byteLength
   }
 
-  /** Slot that holds the fingerprint, or the free slot for it. */
+  /** Index of the slot that holds a fingerprint, or of the empty slot where the fingerprint belongs. */
   slotOf(high: number, low: number): number {
     const { capacity } = this
-    const lows = this.#lows
+    const lows = this.#lowHalves
     let slot = Math.floor(((low >>> 0) * capacity) / 2 ** 32)
     for (;;) {
-      if (lows[slot] === low && this.#high(slot) === high) return slot
+      if (lows[slot] === low && this.#highBitsAt(slot) === high) return slot
       if (this.isFree(slot)) return slot
       if (++slot === capacity) slot = 0
     }
   }
 
   isFree(slot: number): boolean {
-    return this.#lows[slot] === 0 && this.#high(slot) === 0
+    return this.#lowHalves[slot] === 0 && this.#highBitsAt(slot) === 0
   }
 
   put(slot: number, high: number, low: number): void {
     const at = 3 * slot
-    this.#highs[at] = high
-    this.#highs[at + 1] = high >>> 8
-    this.#highs[at + 2] = high >>> 16
-    this.#lows[slot] = low
+    this.#highBytes[at] = high
+    this.#highBytes[at + 1] = high >>> 8
+    this.#highBytes[at + 2] = high >>> 16
+    this.#lowHalves[slot] = low
     this.count++
   }
 
@@ -129,14 +129,14 @@ class FingerprintSegment {
     const larger = new FingerprintSegment(capacity)
     for (let slot = 0; slot < this.capacity; slot++) {
       if (this.isFree(slot)) continue
-      const [high, low] = [this.#high(slot), this.#lows[slot]]
+      const [high, low] = [this.#highBitsAt(slot), this.#lowHalves[slot]]
       larger.put(larger.slotOf(high, low), high, low)
     }
     return larger
   }
 
-  #high(slot: number): number {
-    const highs = this.#highs
+  #highBitsAt(slot: number): number {
+    const highs = this.#highBytes
     const at = 3 * slot
     return highs[at] | (highs[at + 1] << 8) | (highs[at + 2] << 16)
   }

@@ -5,18 +5,18 @@
 import { grown, StateTable, TupleTree } from '../../interning/index.js'
 import { copyInto, copyOf, type Relative, type VectorPair } from '../../semantics/index.js'
 
-/** Look-ups in `Math` are slow while `pure()` replaces `Math.random`. */
+/** Bound once, because property look-ups on `Math` are slow while `pure()` has replaced `Math.random`. */
 const { min, max } = Math
 
-/** Columns of {@link ShiftCache}: smallest and largest number, slowest clock, last shift, shifted vector's id. */
-const [leastAt, mostAt, clockAt, shiftAt, shiftedIdAt, rowWidth] = [0, 1, 2, 3, 4, 5]
+/** Columns of {@link ShiftCache}: least and greatest counter or time, slowest clock, last shift, shifted vector id. */
+const [minColumn, maxColumn, clockColumn, shiftColumn, shiftedIdColumn, rowWidth] = [0, 1, 2, 3, 4, 5]
 
-/** Cached shift data for the store's configurations or networks, one row each. */
+/** Caches, in one row per configuration id or network id, the vector's range of values and its shifted form. */
 class ShiftCache {
   /** NaN marks a cell that has not been computed. */
   cells = new Float64Array(0)
 
-  /** Index of a vector's row. The call may replace `cells`. */
+  /** Index in `cells` at which the row for a vector id starts. The call may reallocate `cells`. */
   rowOf(vector: number): number {
     const row = vector * rowWidth
     if (row + rowWidth > this.cells.length) this.#grow(row + rowWidth)
@@ -30,21 +30,21 @@ class ShiftCache {
 }
 
 export class NormalForms {
-  /** Normal form of the loaded state, and the id of its configuration. */
+  /** Normal form of the state last passed to {@link load}, and the id of that normal form's configuration. */
   readonly loaded: VectorPair
   loadedConfiguration = -1
   /** The normal forms of the stored states, indexed by state number. */
-  #table = new StateTable()
+  #stateIndex = new StateTable()
   readonly #configurations: TupleTree
   #networks: TupleTree
-  #ofConfigurations = new ShiftCache()
-  #ofNetworks = new ShiftCache()
+  #configurationShifts = new ShiftCache()
+  #networkShifts = new ShiftCache()
   readonly #scratch: VectorPair
   /** Configuration and network ids of the last normal form computed. */
-  #configuration = -1
-  #network = -1
+  #normalConfigurationId = -1
+  #normalNetworkId = -1
 
-  /** @param like any state of the model, to give the vector sizes */
+  /** @param like any state of the model; only the lengths of its vectors are used */
   constructor(
     readonly relative: Relative,
     like: VectorPair,
@@ -56,22 +56,22 @@ export class NormalForms {
   }
 
   get bytes(): number {
-    const rows = this.#ofConfigurations.cells.byteLength + this.#ofNetworks.cells.byteLength
-    return this.#table.bytes + this.#configurations.bytes + this.#networks.bytes + rows
+    const rows = this.#configurationShifts.cells.byteLength + this.#networkShifts.cells.byteLength
+    return this.#stateIndex.bytes + this.#configurations.bytes + this.#networks.bytes + rows
   }
 
-  /** Normal form of a state. It is valid until the next call. */
+  /** Returns the normal form of a state, in scratch vectors that the next call overwrites. */
   of(state: VectorPair): VectorPair {
     return this.relative.normal(state, this.#scratch)
   }
 
-  /** Loads the normal form of a stored state. @param number its state number */
+  /** Sets `loaded` to the normal form of a stored state. @param number the state's number in the store */
   load(state: VectorPair, number: number): void {
     const { configuration, network } = this.loaded
-    if (number < this.#table.size) {
-      this.loadedConfiguration = this.#table.configuration(number)
+    if (number < this.#stateIndex.size) {
+      this.loadedConfiguration = this.#stateIndex.configuration(number)
       this.#configurations.read(this.loadedConfiguration, configuration)
-      this.#networks.read(this.#table.network(number), network)
+      this.#networks.read(this.#stateIndex.network(number), network)
     } else {
       copyInto(this.loaded, this.of(state))
       this.loadedConfiguration = this.#configurations.intern(configuration)
@@ -80,14 +80,14 @@ export class NormalForms {
 
   /** Drops the state index. Normalised configurations keep their ids. */
   dropIndex(): void {
-    this.#table = new StateTable()
+    this.#stateIndex = new StateTable()
     this.#networks = new TupleTree(this.#networks.width)
   }
 
   /** Clears the caches after the store has renumbered its configurations and networks. */
-  forgetVectors(): void {
-    this.#ofConfigurations = new ShiftCache()
-    this.#ofNetworks = new ShiftCache()
+  clearShiftCaches(): void {
+    this.#configurationShifts = new ShiftCache()
+    this.#networkShifts = new ShiftCache()
   }
 
   /**
@@ -97,75 +97,75 @@ export class NormalForms {
    */
   find(state: VectorPair, configuration: number, network: number): number {
     this.#normalise(state, configuration, network)
-    return this.#table.find(this.#configuration, this.#network)
+    return this.#stateIndex.find(this.#normalConfigurationId, this.#normalNetworkId)
   }
 
-  /** Takes the arguments of {@link find}. @returns `true` if the normal form of the state is new */
+  /** Adds a state's normal form; the arguments are as for {@link find}. @returns `true` if the normal form is new */
   add(state: VectorPair, configuration: number, network: number): boolean {
     this.#normalise(state, configuration, network)
-    return this.#table.add(this.#configuration, this.#network, -1)
+    return this.#stateIndex.add(this.#normalConfigurationId, this.#normalNetworkId, -1)
   }
 
   #normalise(state: VectorPair, configuration: number, network: number): void {
     // Dead letters (messages to a permanently crashed node) depend on both vectors, so the caches do not apply.
     if (this.relative.parts.compared(state) !== state) {
-      this.#internWhole(state)
+      this.#normaliseUncached(state)
       return
     }
-    const one = this.#ofConfigurations.rowOf(configuration)
-    const other = this.#ofNetworks.rowOf(network)
-    const configurations = this.#ofConfigurations.cells
-    const networks = this.#ofNetworks.cells
-    if (Number.isNaN(configurations[one + leastAt])) this.#measureConfiguration(state, one)
-    if (Number.isNaN(networks[other + leastAt])) this.#measureNetwork(state, other)
-    const inConfiguration = configurations[one + leastAt]
-    const inNetwork = networks[other + leastAt]
+    const one = this.#configurationShifts.rowOf(configuration)
+    const other = this.#networkShifts.rowOf(network)
+    const configurations = this.#configurationShifts.cells
+    const networks = this.#networkShifts.cells
+    if (Number.isNaN(configurations[one + minColumn])) this.#cacheConfigurationRange(state, one)
+    if (Number.isNaN(networks[other + minColumn])) this.#cacheNetworkRange(state, other)
+    const inConfiguration = configurations[one + minColumn]
+    const inNetwork = networks[other + minColumn]
     const least = min(inConfiguration, inNetwork)
-    const most = max(configurations[one + mostAt], networks[other + mostAt])
-    const by = this.relative.evenDistanceFor(least, configurations[one + clockAt], most)
+    const most = max(configurations[one + maxColumn], networks[other + maxColumn])
+    const by = this.relative.evenDistanceFor(least, configurations[one + clockColumn], most)
     if (by === undefined) {
-      this.#internWhole(state)
+      this.#normaliseUncached(state)
       return
     }
-    if (configurations[one + shiftAt] !== by) this.#shiftConfiguration(state, one, by)
+    if (configurations[one + shiftColumn] !== by) this.#shiftConfiguration(state, one, by)
     const networkBy = inNetwork === Number.POSITIVE_INFINITY ? 0 : by
-    if (networks[other + shiftAt] !== networkBy) this.#shiftNetwork(state, other, networkBy)
-    this.#configuration = configurations[one + shiftedIdAt] | 0
-    this.#network = networks[other + shiftedIdAt] | 0
+    if (networks[other + shiftColumn] !== networkBy) this.#shiftNetwork(state, other, networkBy)
+    this.#normalConfigurationId = configurations[one + shiftedIdColumn] | 0
+    this.#normalNetworkId = networks[other + shiftedIdColumn] | 0
   }
 
-  #measureConfiguration({ configuration }: VectorPair, row: number): void {
-    const { cells } = this.#ofConfigurations
-    cells[row + leastAt] = this.relative.shifts.leastInConfiguration(configuration)
-    cells[row + mostAt] = this.relative.shifts.most
-    cells[row + clockAt] = this.relative.slowestClock(configuration)
+  #cacheConfigurationRange({ configuration }: VectorPair, row: number): void {
+    const { cells } = this.#configurationShifts
+    cells[row + minColumn] = this.relative.shifts.leastInConfiguration(configuration)
+    cells[row + maxColumn] = this.relative.shifts.most
+    cells[row + clockColumn] = this.relative.slowestClock(configuration)
   }
 
-  #measureNetwork({ network }: VectorPair, row: number): void {
-    this.#ofNetworks.cells[row + leastAt] = this.relative.shifts.leastInNetwork(network)
-    this.#ofNetworks.cells[row + mostAt] = this.relative.shifts.most
+  #cacheNetworkRange({ network }: VectorPair, row: number): void {
+    this.#networkShifts.cells[row + minColumn] = this.relative.shifts.leastInNetwork(network)
+    this.#networkShifts.cells[row + maxColumn] = this.relative.shifts.most
   }
 
   #shiftConfiguration(state: VectorPair, row: number, by: number): void {
-    const { cells } = this.#ofConfigurations
+    const { cells } = this.#configurationShifts
     // Shift the mailboxes too, because interned ids depend on the order in which values are first seen.
-    cells[row + shiftedIdAt] = this.#configurations.intern(
+    cells[row + shiftedIdColumn] = this.#configurations.intern(
       this.relative.shifts.shift(state, by, this.#scratch).configuration,
     )
-    cells[row + shiftAt] = by
+    cells[row + shiftColumn] = by
   }
 
   #shiftNetwork({ network }: VectorPair, row: number, by: number): void {
-    const { cells } = this.#ofNetworks
-    cells[row + shiftedIdAt] = this.#networks.intern(
+    const { cells } = this.#networkShifts
+    cells[row + shiftedIdColumn] = this.#networks.intern(
       this.relative.shifts.shiftNetwork(network, by, this.#scratch.network),
     )
-    cells[row + shiftAt] = by
+    cells[row + shiftColumn] = by
   }
 
-  #internWhole(state: VectorPair): void {
+  #normaliseUncached(state: VectorPair): void {
     const { configuration, network } = this.of(state)
-    this.#configuration = this.#configurations.intern(configuration)
-    this.#network = this.#networks.intern(network)
+    this.#normalConfigurationId = this.#configurations.intern(configuration)
+    this.#normalNetworkId = this.#networks.intern(network)
   }
 }

@@ -19,27 +19,27 @@ export class RecordFiles {
   peakBytes = 0
   readonly folder = new TemporaryFolder()
   readonly #files = new Map<number, OpenFile>()
-  #bytes = 0
+  #totalBytes = 0
 
   /** Writes the fixed-size record at `index`. @returns `false` if the disk is full */
   write(file: number, index: number, record: Uint8Array): boolean {
     const position = index * record.length
     return this.folder.tryToWrite(() => {
-      const open = this.#open(file)
+      const open = this.#openFile(file)
       const more = Math.max(0, position + record.length - open.bytes)
-      if (this.#bytes + more > RecordFiles.maxTotalBytes) throw new Error('no room is left')
-      // Loop on partial writes. If the disk is full, the next call throws the reason.
+      if (this.#totalBytes + more > RecordFiles.maxTotalBytes) throw new Error('no room is left')
+      // Loop, because a write may be partial. If the disk is full, the next write throws the error.
       for (let at = 0; at < record.length;)
         at += unguarded(() => writeSync(open.descriptor, record, at, record.length - at, position + at))
       open.bytes += more
-      this.#bytes += more
-      this.peakBytes = Math.max(this.peakBytes, this.#bytes)
+      this.#totalBytes += more
+      this.peakBytes = Math.max(this.peakBytes, this.#totalBytes)
     })
   }
 
   /** Reads the fixed-size record at `index`. @throws if it cannot be read */
   read(file: number, index: number, record: Uint8Array): void {
-    const { descriptor, path } = this.#open(file)
+    const { descriptor, path } = this.#openFile(file)
     if (readSync(descriptor, record, 0, record.length, index * record.length) < record.length)
       throw new Error(`The temporary file "${path}" of the search is incomplete.`)
   }
@@ -50,10 +50,10 @@ export class RecordFiles {
       if (kept.includes(file)) continue
       // A network file system may not report a failed write until the file is closed.
       this.folder.tryToWrite(() => closeSync(descriptor))
-      // If this fails, the file is removed later with the folder.
+      // If the removal fails, the file is removed later, along with the folder.
       tryToRemove(path)
       this.#files.delete(file)
-      this.#bytes -= bytes
+      this.#totalBytes -= bytes
     }
   }
 
@@ -63,7 +63,7 @@ export class RecordFiles {
     this.folder.remove()
   }
 
-  #open(file: number): OpenFile {
+  #openFile(file: number): OpenFile {
     return getOrMake(this.#files, file, () => {
       const path = this.folder.file(`records-${file}`)
       return { descriptor: unguarded(() => openSync(path, 'w+')), path, bytes: 0 }
@@ -73,21 +73,21 @@ export class RecordFiles {
 
 /** A search's folder in the system's temporary directory. */
 class TemporaryFolder {
-  #created: { readonly path: string; readonly unmark: () => void } | undefined
+  #createdFolder: { readonly path: string; readonly unmark: () => void } | undefined
   #writeWarning: string | undefined
   #removalWarning: string | undefined
 
   /** Path of a file in the folder. The first call creates the folder. */
   file(name: string): string {
-    return join(this.#path(), name)
+    return join(this.#ensureFolder(), name)
   }
 
-  /** Does the folder exist, or can it be created? */
+  /** Whether the folder exists or can be created. */
   get isUsable(): boolean {
-    return this.tryToWrite(() => this.#path())
+    return this.tryToWrite(() => this.#ensureFolder())
   }
 
-  /** Has a write failed? */
+  /** Whether a write to the folder has failed, which is taken to mean that the disk is full. */
   get isFull(): boolean {
     return this.#writeWarning !== undefined
   }
@@ -97,7 +97,7 @@ class TemporaryFolder {
     return [this.#writeWarning, this.#removalWarning].filter((warning) => warning !== undefined)
   }
 
-  /** @returns `false` if `write` throws */
+  /** Runs `write`, and turns an error into a warning. @returns `false` if `write` throws */
   tryToWrite(write: () => void): boolean {
     try {
       write()
@@ -111,31 +111,31 @@ class TemporaryFolder {
 
   /** Removes the folder and its files. */
   remove(): void {
-    if (!this.#created) return
-    const { path, unmark } = this.#created
-    this.#created = undefined
+    if (!this.#createdFolder) return
+    const { path, unmark } = this.#createdFolder
+    this.#createdFolder = undefined
     const error = tryToRemove(path)
     if (error) this.#removalWarning = `The temporary folder "${path}" could not be removed: ${error.message}.`
     unmark()
   }
 
-  #path(): string {
-    if (!this.#created) {
+  #ensureFolder(): string {
+    if (!this.#createdFolder) {
       const path = unguarded(() => mkdtempSync(join(tmpdir(), 'protocol-notebook-search-')))
-      this.#created = { path, unmark: markTemporary(path) }
+      this.#createdFolder = { path, unmark: markTemporary(path) }
     }
-    return this.#created.path
+    return this.#createdFolder.path
   }
 }
 
-const chunkWords = 1 << 12
+const wordsPerChunk = 1 << 12
 
 /** An append-only list of 32-bit words in a temporary file. Chunks stay in memory if the disk is full. */
 export class Spool {
   length = 0
-  readonly #inMemory = new Map<number, Int32Array>()
-  #tail = new Int32Array(chunkWords)
-  readonly #cached = { index: -1, words: new Int32Array(chunkWords) }
+  readonly #unwrittenChunks = new Map<number, Int32Array>()
+  #lastChunk = new Int32Array(wordsPerChunk)
+  readonly #cachedChunk = { index: -1, words: new Int32Array(wordsPerChunk) }
 
   constructor(
     readonly files: RecordFiles,
@@ -143,34 +143,34 @@ export class Spool {
   ) {}
 
   get bytes(): number {
-    return 4 * chunkWords * (2 + this.#inMemory.size)
+    return 4 * wordsPerChunk * (2 + this.#unwrittenChunks.size)
   }
 
   push(words: ArrayLike<number>): void {
     for (let at = 0; at < words.length; at++) {
-      this.#tail[this.length++ % chunkWords] = words[at]
-      if (this.length % chunkWords > 0) continue
-      const index = this.length / chunkWords - 1
-      if (!this.files.write(this.file, index, new Uint8Array(this.#tail.buffer)))
-        this.#inMemory.set(index, this.#tail.slice())
+      this.#lastChunk[this.length++ % wordsPerChunk] = words[at]
+      if (this.length % wordsPerChunk > 0) continue
+      const index = this.length / wordsPerChunk - 1
+      if (!this.files.write(this.file, index, new Uint8Array(this.#lastChunk.buffer)))
+        this.#unwrittenChunks.set(index, this.#lastChunk.slice())
     }
   }
 
-  /** @throws if the file cannot be read */
+  /** Reads the word at an index. @throws if the file cannot be read */
   at(position: number): number {
-    return this.#chunk(Math.floor(position / chunkWords))[position % chunkWords]
+    return this.#chunkAt(Math.floor(position / wordsPerChunk))[position % wordsPerChunk]
   }
 
   /** Iterates over all words in chunks. Each chunk is valid only until the next is requested. */
   *pieces(): Iterable<Int32Array> {
-    for (let at = 0; at < this.length; at += chunkWords)
-      yield this.#chunk(at / chunkWords).subarray(0, this.length - at)
+    for (let at = 0; at < this.length; at += wordsPerChunk)
+      yield this.#chunkAt(at / wordsPerChunk).subarray(0, this.length - at)
   }
 
-  #chunk(index: number): Int32Array {
-    const cached = this.#cached
+  #chunkAt(index: number): Int32Array {
+    const cached = this.#cachedChunk
     if (index === cached.index) return cached.words
-    const words = (index + 1) * chunkWords > this.length ? this.#tail : this.#inMemory.get(index)
+    const words = (index + 1) * wordsPerChunk > this.length ? this.#lastChunk : this.#unwrittenChunks.get(index)
     if (words) return words
     this.files.read(this.file, index, new Uint8Array(cached.words.buffer))
     cached.index = index

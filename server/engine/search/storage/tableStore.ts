@@ -11,50 +11,50 @@ const statesPerYield = 4096
 
 /** State store in TypeScript: a hash table of (configuration, network) ids or, once compacted, vectors on disk. */
 export class TableStore implements StateStore {
-  /** Bytes that a compact store may use to cache vectors, or 5% of its fingerprints' size if more. Tests lower it. */
+  /** Bytes that a compacted store may use to cache vectors, or 5% of the fingerprints' size if more. Tests lower it. */
   cacheBytes = 2 ** 19
   readonly files = new RecordFiles()
   readonly isFull = false
   configurations: TupleTree
   networks: TupleTree
   onRenumber?: () => void
-  /** Normal forms, if states are compared up to a shift of counters and times. They then serve as the state index. */
+  /** Set if states are compared up to a shift of counters and times. The normal forms then serve as the state index. */
   readonly normal: NormalForms | undefined
   #table = new StateTable()
-  /** After {@link compact}: the predecessor and the vectors of each state, and the fingerprints. */
-  #disk: { readonly records: Spool; readonly visited: FingerprintSet } | undefined
-  readonly #recordWords: number
-  readonly #vectors: VectorPair
+  /** Set by {@link compact}: a file with each state's predecessor and vectors, and the visited states' fingerprints. */
+  #compacted: { readonly records: Spool; readonly visited: FingerprintSet } | undefined
+  readonly #wordsPerRecord: number
+  readonly #scratchVectors: VectorPair
   readonly #fingerprint = new Fingerprint()
-  /** The selected state, and the ids of its vectors. The network id is computed lazily, and is -1 until then. */
-  #selected: VectorPair
-  #configuration = -1
-  #network = -1
+  /** The state last passed to {@link select}, and the ids of its vectors. The network id is -1 until it is needed. */
+  #selectedState: VectorPair
+  #selectedConfigurationId = -1
+  #selectedNetworkId = -1
 
-  /** @param relative merges states with the same normal form, keeping the first one found */
+  /** @param relative if given, states with the same normal form are merged, and the first state found is kept */
   constructor(
     readonly successors: Successors,
     relative?: Relative,
   ) {
     this.configurations = new TupleTree(successors.configuration.length)
     this.networks = new TupleTree(successors.network.length)
-    this.#vectors = copyOf(successors)
+    this.#scratchVectors = copyOf(successors)
     this.normal = relative && new NormalForms(relative, successors)
-    this.#recordWords = 1 + this.configurations.width + this.networks.width
-    this.#selected = successors
+    this.#wordsPerRecord = 1 + this.configurations.width + this.networks.width
+    this.#selectedState = successors
   }
 
   get bytes(): number {
-    const tables = [this.#table, this.configurations, this.networks, this.normal, this.#disk?.records]
+    const tables = [this.#table, this.configurations, this.networks, this.normal, this.#compacted?.records]
     return tables.reduce((sum, table) => sum + (table?.bytes ?? 0), this.fingerprintBytes)
   }
 
   get fingerprintBytes(): number {
-    return this.#disk?.visited.bytes ?? 0
+    return this.#compacted?.visited.bytes ?? 0
   }
 
   get isIndexed(): boolean {
-    return !this.#disk
+    return !this.#compacted
   }
 
   get mayMiss(): boolean {
@@ -62,28 +62,28 @@ export class TableStore implements StateStore {
   }
 
   get size(): number {
-    return this.#disk ? this.#disk.records.length / this.#recordWords : this.#table.size
+    return this.#compacted ? this.#compacted.records.length / this.#wordsPerRecord : this.#table.size
   }
 
   configuration(state: number): number {
-    return this.#disk
+    return this.#compacted
       ? this.configurations.intern(this.#vectorsOf(state).configuration)
       : this.#table.configuration(state)
   }
 
   network(state: number): number {
-    return this.#disk ? this.networks.intern(this.#vectorsOf(state).network) : this.#table.network(state)
+    return this.#compacted ? this.networks.intern(this.#vectorsOf(state).network) : this.#table.network(state)
   }
 
   predecessor(state: number): number {
-    return this.#disk ? this.#disk.records.at(state * this.#recordWords) : this.#table.predecessor(state)
+    return this.#compacted ? this.#compacted.records.at(state * this.#wordsPerRecord) : this.#table.predecessor(state)
   }
 
   read(state: number, locals: Int32Array, network: Int32Array): void {
-    if (this.#disk) {
-      let at = state * this.#recordWords + 1
+    if (this.#compacted) {
+      let at = state * this.#wordsPerRecord + 1
       for (const vector of [locals, network])
-        for (let i = 0; i < vector.length; i++) vector[i] = this.#disk.records.at(at++)
+        for (let i = 0; i < vector.length; i++) vector[i] = this.#compacted.records.at(at++)
     } else {
       this.configurations.read(this.#table.configuration(state), locals)
       this.networks.read(this.#table.network(state), network)
@@ -93,7 +93,7 @@ export class TableStore implements StateStore {
   /** Copies a state into `successors`, so that {@link select} only has to intern what a step changes. */
   load(state: number): void {
     const { configuration, network } = this.successors
-    const isDue = this.#disk && state % 256 === 0
+    const isDue = this.#compacted && state % 256 === 0
     if (
       isDue &&
       this.configurations.bytes + this.networks.bytes > Math.max(this.cacheBytes, this.fingerprintBytes / 20)
@@ -106,40 +106,40 @@ export class TableStore implements StateStore {
   /** Selects a state, usually a successor of the loaded one, for look-up or insertion. @returns its configuration id */
   select(state: VectorPair): number {
     const changed = state === this.successors ? this.successors.changedLocals : -1
-    this.#selected = state
-    this.#network = -1
-    this.#configuration = this.configurations.internChanged(state.configuration, changed)
-    return this.#configuration
+    this.#selectedState = state
+    this.#selectedNetworkId = -1
+    this.#selectedConfigurationId = this.configurations.internChanged(state.configuration, changed)
+    return this.#selectedConfigurationId
   }
 
-  /** Number of the selected state; -1 if it is unknown, or if there is no index. */
+  /** State number of the state passed to {@link select}; -1 if it is not stored, or if the store is compacted. */
   get selectedNumber(): number {
-    const network = this.#selectedNetwork()
-    if (this.normal) return this.normal.find(this.#selected, this.#configuration, network)
-    return this.#table.find(this.#configuration, network)
+    const network = this.#internSelectedNetwork()
+    if (this.normal) return this.normal.find(this.#selectedState, this.#selectedConfigurationId, network)
+    return this.#table.find(this.#selectedConfigurationId, network)
   }
 
   hasSelected(): boolean {
-    if (!this.#disk) return this.selectedNumber >= 0
-    const { high, low } = this.#fingerprintOf(this.#selected)
-    return this.#disk.visited.has(high, low)
+    if (!this.#compacted) return this.selectedNumber >= 0
+    const { high, low } = this.#fingerprintOf(this.#selectedState)
+    return this.#compacted.visited.has(high, low)
   }
 
-  /** @returns `true` if the state is new */
+  /** Adds the state passed to {@link select}. @returns `true` if the state is new */
   addSelected(predecessor: number): boolean {
-    if (this.#disk) return this.#addToDisk(predecessor)
-    const network = this.#selectedNetwork()
-    if (!this.normal) return this.#table.add(this.#configuration, network, predecessor)
-    const isNew = this.normal.add(this.#selected, this.#configuration, network)
-    if (isNew) this.#table.append(this.#configuration, network, predecessor)
+    if (this.#compacted) return this.#addToDisk(predecessor)
+    const network = this.#internSelectedNetwork()
+    if (!this.normal) return this.#table.add(this.#selectedConfigurationId, network, predecessor)
+    const isNew = this.normal.add(this.#selectedState, this.#selectedConfigurationId, network)
+    if (isNew) this.#table.append(this.#selectedConfigurationId, network, predecessor)
     return isNew
   }
 
   #addToDisk(predecessor: number): boolean {
-    const { visited, records } = this.#disk!
-    const { high, low } = this.#fingerprintOf(this.#selected)
+    const { visited, records } = this.#compacted!
+    const { high, low } = this.#fingerprintOf(this.#selectedState)
     const isNew = visited.add(high, low)
-    if (isNew) append(records, predecessor, this.#selected)
+    if (isNew) appendStateRecord(records, predecessor, this.#selectedState)
     return isNew
   }
 
@@ -159,7 +159,7 @@ export class TableStore implements StateStore {
     return this.addSelected(predecessor)
   }
 
-  /** Adds a path of consecutive states after the state `from`. @returns the number of the last one */
+  /** Adds a path of consecutive states after the state `from`. @returns the state number of the path's last state */
   addPath(path: readonly VectorPair[], from = -1): number {
     return path.reduce((before, state) => (this.add(state, before) ? this.size - 1 : this.selectedNumber), from)
   }
@@ -170,11 +170,11 @@ export class TableStore implements StateStore {
     const visited = new FingerprintSet()
     const { size } = this
     for (let state = 0; state < size; state++) {
-      append(records, this.predecessor(state), this.#vectorsOf(state))
+      appendStateRecord(records, this.predecessor(state), this.#vectorsOf(state))
       if (isMemoryFull && this.files.folder.isFull) return
       if (state % statesPerYield === 0) yield (state + 1) / size / 2
     }
-    this.#disk = { records, visited }
+    this.#compacted = { records, visited }
     this.#table = new StateTable()
     this.normal?.dropIndex()
     this.spill()
@@ -189,19 +189,20 @@ export class TableStore implements StateStore {
   spill(): void {
     this.configurations = new TupleTree(this.configurations.width)
     this.networks = new TupleTree(this.networks.width)
-    this.normal?.forgetVectors()
+    this.normal?.clearShiftCaches()
     this.onRenumber?.()
   }
 
   #vectorsOf(state: number): VectorPair {
-    this.read(state, this.#vectors.configuration, this.#vectors.network)
-    return this.#vectors
+    this.read(state, this.#scratchVectors.configuration, this.#scratchVectors.network)
+    return this.#scratchVectors
   }
 
-  #selectedNetwork(): number {
-    const changed = this.#selected === this.successors ? this.successors.changedMailboxes : -1
-    if (this.#network < 0) this.#network = this.networks.internChanged(this.#selected.network, changed)
-    return this.#network
+  #internSelectedNetwork(): number {
+    const changed = this.#selectedState === this.successors ? this.successors.changedMailboxes : -1
+    if (this.#selectedNetworkId < 0)
+      this.#selectedNetworkId = this.networks.internChanged(this.#selectedState.network, changed)
+    return this.#selectedNetworkId
   }
 
   #fingerprintOf(state: VectorPair): Fingerprint {
@@ -211,7 +212,7 @@ export class TableStore implements StateStore {
   }
 }
 
-function append(records: Spool, predecessor: number, { configuration, network }: VectorPair): void {
+function appendStateRecord(records: Spool, predecessor: number, { configuration, network }: VectorPair): void {
   for (const words of [[predecessor], configuration, network]) records.push(words)
 }
 

@@ -9,20 +9,20 @@ import { unguarded } from '../../confinement/index.js'
 const paths = new Set<string>()
 let onChange: (paths: readonly string[]) => void = () => {}
 
-/** @param listener gets all paths after each change */
+/** Sets the listener that receives the paths of all temporary files, whenever the set of paths changes. */
 export function watchTemporaryFiles(listener: typeof onChange): void {
   onChange = listener
 }
 
-/** @returns a function to call when the file has been removed or renamed */
+/** Registers a file or folder for removal at exit. @returns a function to call once it is removed or renamed */
 export function markTemporary(path: string): () => void {
   const absolute = resolve(path)
-  if (paths.size === 0) process.on('exit', removeAll)
+  if (paths.size === 0) process.on('exit', removeTemporaryFiles)
   paths.add(absolute)
   unguarded(() => onChange([...paths]))
   return () => {
     paths.delete(absolute)
-    if (paths.size === 0) process.off('exit', removeAll)
+    if (paths.size === 0) process.off('exit', removeTemporaryFiles)
     unguarded(() => onChange([...paths]))
   }
 }
@@ -37,6 +37,6 @@ export function tryToRemove(path: string): Error | undefined {
   }
 }
 
-function removeAll(): void {
+function removeTemporaryFiles(): void {
   for (const path of paths) tryToRemove(path)
 }

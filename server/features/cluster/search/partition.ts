@@ -45,7 +45,7 @@ export class Partition {
     this.search = coreSearch(model, options)
     this.memory = this.search.store.memory
     this.dictionary = new Dictionary(this.search)
-    this.#judgedSteps = this.memory.get(field.steps)
+    this.#judgedSteps = this.memory.get(field.stepCache)
     this.memory.checker.judgeState = (state, configuration) => {
       try {
         this.search.expander.judging.judgeShown(state, configuration)
@@ -80,7 +80,7 @@ export class Partition {
     this.levelStart = this.level++ === 0 && this.partition === 0 ? 0 : this.search.states.size
     this.search.expander.cursor = this.levelStart
     memory.core.received.value = 0
-    memory.set(field.steps, 0)
+    memory.set(field.stepCache, 0)
   }
 
   /** Ends the receiving of the current level. */
@@ -134,7 +134,7 @@ export class Partition {
   beginExpansion(): Outbox {
     const { memory, search, level } = this
     const { core } = memory
-    memory.set(field.steps, this.#judgedSteps)
+    memory.set(field.stepCache, this.#judgedSteps)
     core.beginSending(search.schedule.queue)
     core.beginShards(this.partitions, level)
     core.generated.value = core.outside.value = core.cutByInFlight.value = 0

@@ -47,7 +47,7 @@ export class AmpleSetCatalogue extends ContentIndex {
     this.#anchors = memory.createMemo()
     this.reduced = new CoreIntArray(memory, this.address + catalogueOffset.reduced)
     memory.put(this.address + catalogueOffset.anchors, this.#anchors)
-    memory.set(field.postpones, 1)
+    memory.set(field.usesAmpleSets, 1)
   }
 
   get invalidatedChecksum(): number {
@@ -106,7 +106,7 @@ export class AmpleSetCatalogue extends ContentIndex {
     for (const { address } of this.#invalidated) memory.put(address + ampleSetOffset.status, status.retired)
     this.#invalidated = isUnsound ? this.#entries.filter((entry) => this.isSound(entry) && isUnsound(entry.ample)) : []
     for (const { address } of this.#invalidated) memory.put(address + ampleSetOffset.status, status.invalidated)
-    memory.set(field.postpones, Number(this.#invalidated.length === 0))
+    memory.set(field.usesAmpleSets, Number(this.#invalidated.length === 0))
     return this.#invalidated[0]?.since
   }
 

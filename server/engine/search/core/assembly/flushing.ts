@@ -1,29 +1,29 @@
 /**
- * Looks up the buffered successors in the state table, adds the new ones, and has them judged. If a successor needs the
- * checker, a worker thread defers its parent to the main thread.
+ * Looks up the buffered successors in the state table, adds the new states, and has their properties evaluated. If a
+ * successor needs a callback into TypeScript, a worker thread defers the parent state to the main thread.
  */
 import { keyOfState } from './storage/disk'
 import { group, storedKey, expandKey } from './tables/combinations'
-import { flag_decidesNothing, flag_dependsOnMessages, flagsOf, isOutside, configurationIdOf, unknownId } from './tables/configurations'
+import { flag_yieldsNoVerdict, flag_dependsOnMessages, flagsOf, isOutsideWithin, configurationIdOf, unknownId } from './tables/configurations'
 import { prefetchSentCache, isSending, send } from './cluster/sending'
 import { isInside, judgeConfiguration, judgeInRound, judgeState, judgeStep } from './imports'
 import { outcomeShift } from './tables/moveLists'
 import { isStepCached, cacheStep, stepCacheSlot } from './judgedSteps'
 import { component, unpack } from './tables/layout'
 import { memoGet } from './tables/memo'
-import { field_bounded, field_components, field_configuration, field_contents, field_cutByStates, field_insideByCount, field_judgesNodes, field_maxInFlight, field_maxStates, field_nodes, field_observers, field_safeObserverStates, field_states, field_steps, field_stepsReadNetwork, field_stopped, field_keyWords, getField, header } from './memory'
-import { isCompact, bucketOfFingerprint } from './tables/fingerprints'
+import { field_hasWithin, field_componentCount, field_configurationWidth, field_mailboxContents, field_cutByStates, field_withinByMessageCount, field_predicatesReadNodes, field_maxInFlight, field_maxStates, field_nodeCount, field_observerCount, field_safeObserverStates, field_stateTable, field_stepCache, field_stepsReadNetwork, field_stopped, field_keyWords, getField, header } from './memory'
+import { isStateTableCompacted, bucketOfFingerprint } from './tables/fingerprints'
 import { isHarmless } from './tables/harmless'
 import { size } from './tables/keys'
-import { noteRecent } from './tables/recent'
+import { cacheRecentState } from './tables/recent'
 import { firstKeyToCompare, firstSlotOf } from './tables/table'
-import { isSingleThreaded, countCut, countGenerated, countOutside, reportStep, reportUnjudged, mayCallChecker, deferState, shown, stopAt } from './thread'
+import { isSingleThreaded, countOverInFlightLimit, countSuccessors, countOutsideWithin, reportUnevaluatedStep, reportUnevaluatedState, mayCallChecker, deferState, checkerVector, setStoppedAtState } from './thread'
 import { countSkipped, endFlush, successorBytes, successor_a, successor_b, successor_parentConfiguration, successor_configuration, successor_flags, successor_hash, successor_key, successor_kind, successor_parent, successor_prefetch, successor_isDeferred, successor_skipped, successor_skippedOutside, successorBuffer, flushingCount, scratchKey, beginFlush } from './successorBuffer'
-import { fingerprintOfState, isNew, isVisited, visit } from './storage/visited'
+import { fingerprintOfState, wasStateNew, isVisited, visit } from './storage/visited'
 
-/** Values of the memo that says whether a configuration with a number of messages in flight is inside `within`. */
-const byCount_outside: u32 = 1
-const byCount_inside: u32 = 2
+/** Values in the memo that caches whether a configuration satisfies `within` with a given message count. */
+const cached_violatesWithin: u32 = 1
+const cached_satisfiesWithin: u32 = 2
 
 /**
  * Sum of the words that `prefetchStates` reads to prefetch them. It is exported, because the compiler would remove the
@@ -31,10 +31,10 @@ const byCount_inside: u32 = 2
  */
 export let prefetchSum: u32 = 0
 
-/** Looks up all buffered successors, adds the new states, and has them judged. */
+/** Looks up all buffered successors, adds the new states, and has the properties evaluated in those states. */
 export function flushSuccessors(): void {
   const count = beginFlush()
-  if (!isSingleThreaded && (getField(field_bounded) | getField(field_stepsReadNetwork))) deferIfCheckerNeeded(count)
+  if (!isSingleThreaded && (getField(field_hasWithin) | getField(field_stepsReadNetwork))) deferIfCheckerNeeded(count)
   if (isSending) prefetchSum = prefetchSentCache(count)
   else prefetchStates(count)
   for (let i: u32 = 0; i < count; i++) {
@@ -43,7 +43,7 @@ export function flushSuccessors(): void {
     const parent = load<u32>(at, successor_parent)
     processSuccessor(i)
     if (getField(field_stopped)) {
-      stopAt(parent)
+      setStoppedAtState(parent)
       break
     }
   }
@@ -77,13 +77,13 @@ function needsMainThread(at: u32): bool {
   if (getField(field_stepsReadNetwork)) return true
   const configuration = load<u32>(at, successor_configuration)
   const flags = flagsOfSuccessor(at)
-  // The configuration has not been judged, and this thread may not ask the checker.
+  // `within` has not been evaluated for this configuration, and a worker thread cannot call the checker to do so.
   if (flags === 0) return true
   if ((flags & flag_dependsOnMessages) === 0) return false
-  return memoGet(getField(field_insideByCount), configuration, messagesIn(at + successor_key), 0) === 0
+  return memoGet(getField(field_withinByMessageCount), configuration, countMessagesIn(at + successor_key), 0) === 0
 }
 
-/** Flags of a successor's configuration, which is judged on demand; 0 if this thread may not ask the checker. */
+/** Flags of a successor's configuration, evaluating `within` on demand; 0 if this thread may not call the checker. */
 function flagsOfSuccessor(at: u32): u32 {
   let flags = load<u32>(at, successor_flags)
   if (flags !== 0) return flags
@@ -91,7 +91,7 @@ function flagsOfSuccessor(at: u32): u32 {
   if (configuration === unknownId) return 0
   flags = flagsOf(configuration)
   if (flags === 0 && mayCallChecker) {
-    showState(at + successor_key)
+    unpackForChecker(at + successor_key)
     flags = judgeConfiguration(configuration)
   }
   store<u32>(at, flags, successor_flags)
@@ -103,35 +103,35 @@ function flagsOfSuccessor(at: u32): u32 {
  * processor can overlap many cache misses.
  */
 export function prefetchStates(count: u32): void {
-  const table = getField(field_states)
-  const bounded = getField(field_bounded)
+  const table = getField(field_stateTable)
+  const bounded = getField(field_hasWithin)
   const end = successorBuffer + count * successorBytes
   const bytes = successorBytes
   for (let at = successorBuffer; at < end; at += bytes) {
     const isPrefetched =
-      load<u32>(at, successor_isDeferred) === 0 && !(bounded && isOutside(load<u32>(at, successor_flags)))
+      load<u32>(at, successor_isDeferred) === 0 && !(bounded && isOutsideWithin(load<u32>(at, successor_flags)))
     store<u32>(at, isPrefetched ? firstProbeAddress(table, at) : 0, successor_prefetch)
   }
-  prefetchSum = prefetch(end)
-  if (isCompact()) return
+  prefetchSum = readPrefetchAddresses(end)
+  if (isStateTableCompacted()) return
   for (let at = successorBuffer; at < end; at += bytes) {
     const place = load<u32>(at, successor_prefetch)
     if (place !== 0)
       store<u32>(at, firstKeyToCompare(table, load<u32>(at, successor_hash), load<u32>(place)), successor_prefetch)
   }
-  prefetchSum += prefetch(end)
+  prefetchSum += readPrefetchAddresses(end)
 }
 
 /** Address at which a successor's look-up begins. */
 @inline
 function firstProbeAddress(table: u32, at: u32): u32 {
-  if (isCompact()) return bucketOfFingerprint(fingerprintOfState(storedKey(at + successor_key)))
+  if (isStateTableCompacted()) return bucketOfFingerprint(fingerprintOfState(storedKey(at + successor_key)))
   return firstSlotOf(table, load<u32>(at, successor_hash))
 }
 
-/** Prefetches each successor's `successor_prefetch`. Those without one read address 0, which is harmless. */
+/** Reads the address in each buffered successor's `successor_prefetch`. If unset, it is 0, which is safe to read. */
 @inline
-function prefetch(end: u32): u32 {
+function readPrefetchAddresses(end: u32): u32 {
   const bytes = successorBytes
   let sum: u32 = 0
   for (let at = successorBuffer; at < end; at += bytes) sum += load<u32>(load<u32>(at, successor_prefetch))
@@ -139,10 +139,10 @@ function prefetch(end: u32): u32 {
 }
 
 /** Number of messages in flight in a state. */
-export function messagesIn(key: u32): u32 {
-  const nodes = getField(field_nodes)
-  const first = getField(field_configuration)
-  const contents = getField(field_contents)
+export function countMessagesIn(key: u32): u32 {
+  const nodes = getField(field_nodeCount)
+  const first = getField(field_configurationWidth)
+  const contents = getField(field_mailboxContents)
   let sum: u32 = 0
   for (let node: u32 = 0; node < nodes; node++) {
     // The contents of a mailbox begin with the number of messages; see moves.ts.
@@ -151,45 +151,45 @@ export function messagesIn(key: u32): u32 {
   return sum
 }
 
-/** Processes one buffered successor: counts it, stores it if it is new, and has it judged. */
+/** Processes one buffered successor: counts it and, if it is new, stores it and has its properties evaluated. */
 function processSuccessor(index: u32): void {
-  const states = getField(field_states)
+  const states = getField(field_stateTable)
   let at = successorBuffer + index * successorBytes
-  countGenerated(1)
+  countSuccessors(1)
   countSkipped(load<u32>(at, successor_skipped), load<u32>(at, successor_skippedOutside))
   let mayBeOutside = false
-  if (getField(field_bounded)) {
+  if (getField(field_hasWithin)) {
     const configuration = load<u32>(at, successor_configuration)
     const flags = flagsOfSuccessor(at)
-    if (isOutside(flags)) {
-      dropOutside(at)
+    if (isOutsideWithin(flags)) {
+      dropExcludedSuccessor(at)
       return
     }
     if (flags & flag_dependsOnMessages) {
-      const known = memoGet(getField(field_insideByCount), configuration, messagesIn(at + successor_key), 0)
-      if (known === byCount_outside) {
-        dropOutside(at)
+      const known = memoGet(getField(field_withinByMessageCount), configuration, countMessagesIn(at + successor_key), 0)
+      if (known === cached_violatesWithin) {
+        dropExcludedSuccessor(at)
         return
       }
-      mayBeOutside = known !== byCount_inside
+      mayBeOutside = known !== cached_satisfiesWithin
     }
   }
   const most = getField(field_maxInFlight)
-  if (most !== 0xffffffff && messagesIn(at + successor_key) > most) {
-    // A state that `within` excludes anyway does not count as cut, which would turn `holds` into `unknownId`.
-    if (mayBeOutside && !isSuccessorInside(at)) dropOutside(at)
-    else countCut()
+  if (most !== 0xffffffff && countMessagesIn(at + successor_key) > most) {
+    // A state that `within` excludes anyway must not count as cut by the limit, or `holds` would become `unknown`.
+    if (mayBeOutside && !satisfiesWithin(at)) dropExcludedSuccessor(at)
+    else countOverInFlightLimit()
     return
   }
   const hash = load<u32>(at, successor_hash)
-  if (mayBeOutside && !isVisited(storedKey(at + successor_key), hash) && !isSuccessorInside(at)) {
-    dropOutside(at)
+  if (mayBeOutside && !isVisited(storedKey(at + successor_key), hash) && !satisfiesWithin(at)) {
+    dropExcludedSuccessor(at)
     return
   }
   if (isSending) {
     send(load<u32>(at, successor_parent), at + successor_key, hash)
-    noteRecent(at + successor_key, hash)
-    if (getField(field_steps)) judgeTransition(at, unknownId, 0)
+    cacheRecentState(at + successor_key, hash)
+    if (getField(field_stepCache)) evaluateTransition(at, unknownId, 0)
     return
   }
   const maxStates = getField(field_maxStates)
@@ -199,26 +199,26 @@ function processSuccessor(index: u32): void {
     return
   }
   const number = visit(storedKey(at + successor_key), hash, load<u32>(at, successor_parent))
-  noteRecent(at + successor_key, hash)
-  if (getField(field_steps)) {
-    judgeTransition(at, number, 0)
+  cacheRecentState(at + successor_key, hash)
+  if (getField(field_stepCache)) {
+    evaluateTransition(at, number, 0)
     at = successorBuffer + index * successorBytes
   }
-  if (!isNew || isKnownHarmless(at + successor_key)) return
-  if (getField(field_judgesNodes) && decidesNothing(configurationOf(at))) return
-  if (mayCallChecker) showState(at + successor_key)
+  if (!wasStateNew || isKnownToYieldNoVerdict(at + successor_key)) return
+  if (getField(field_predicatesReadNodes) && yieldsNoVerdict(configurationOf(at))) return
+  if (mayCallChecker) unpackForChecker(at + successor_key)
   if (isSingleThreaded) judgeState(number, configurationOf(at))
-  else if (!mayCallChecker || !judgeInRound(configurationOf(at))) reportUnjudged(number)
+  else if (!mayCallChecker || !judgeInRound(configurationOf(at))) reportUnevaluatedState(number)
 }
 
-/** Judges a state that a worker thread found. If it decides a property, it is judged again after the round. */
-export function judgeWorkerState(number: u32): void {
+/** Evaluates the properties in a state that a worker found. If one gets a verdict, this is repeated after the round. */
+export function evaluateWorkerState(number: u32): void {
   readState(number, scratchKey)
-  if (isKnownHarmless(scratchKey)) return
+  if (isKnownToYieldNoVerdict(scratchKey)) return
   const configuration = configurationIdOf(scratchKey, true)
-  if (decidesNothing(configuration)) return
-  showState(scratchKey)
-  if (!judgeInRound(configuration)) reportUnjudged(number)
+  if (yieldsNoVerdict(configuration)) return
+  unpackForChecker(scratchKey)
+  if (!judgeInRound(configuration)) reportUnevaluatedState(number)
 }
 
 /** Id of a successor's configuration, which is interned on demand. */
@@ -231,38 +231,38 @@ function configurationOf(at: u32): u32 {
   return configuration
 }
 
-/** Asks the checker whether a buffered successor is inside `within`. */
-function isSuccessorInside(at: u32): bool {
-  showState(at + successor_key)
+/** Asks the checker whether a buffered successor satisfies the `within` constraint. */
+function satisfiesWithin(at: u32): bool {
+  unpackForChecker(at + successor_key)
   return isInside(load<u32>(at, successor_configuration))
 }
 
-/** Unpacks a key into `shown`, where the checker reads it. */
-export function showState(key: u32): void {
-  unpack(key, getField(field_components), shown)
+/** Unpacks a state key into `checkerVector`, from which the checker's callbacks read the state. */
+export function unpackForChecker(key: u32): void {
+  unpack(key, getField(field_componentCount), checkerVector)
 }
 
 /** Copies the key of a state. @param into address of the copy; eight bytes after the key are overwritten */
 export function readState(number: u32, into: u32): void {
-  expandKey(group, keyOfState(number), load<u32>(getField(field_states)), getField(field_keyWords), into)
+  expandKey(group, keyOfState(number), load<u32>(getField(field_stateTable)), getField(field_keyWords), into)
 }
 
-/** Fast test that needs no configuration id: is a new state already known to decide no property? */
-export function isKnownHarmless(key: u32): bool {
-  return (!getField(field_judgesNodes) || isHarmless(key)) && areObserversSafe(key)
+/** Whether the caches already show that a new state gives no property a verdict. Needs no configuration id. */
+export function isKnownToYieldNoVerdict(key: u32): bool {
+  return (!getField(field_predicatesReadNodes) || isHarmless(key)) && areObserversSafe(key)
 }
 
-/** Whether a configuration is known to decide no property, whatever messages are in flight. */
+/** Whether a configuration is known to give no property a verdict, whatever messages are in flight. */
 @inline
-export function decidesNothing(configuration: u32): bool {
-  return (flagsOf(configuration) & flag_decidesNothing) !== 0
+export function yieldsNoVerdict(configuration: u32): bool {
+  return (flagsOf(configuration) & flag_yieldsNoVerdict) !== 0
 }
 
-/** Are all observers in states that are known to violate nothing? */
+/** Whether every observer machine in a state key is in a state that is known to violate no property. */
 @inline
 function areObserversSafe(key: u32): bool {
-  const first = getField(field_nodes) + 1
-  const observers = getField(field_observers)
+  const first = getField(field_nodeCount) + 1
+  const observers = getField(field_observerCount)
   for (let observer: u32 = 0; observer < observers; observer++) {
     const state = component(key, first + observer)
     if (memoGet(getField(field_safeObserverStates), observer, state, 0) === 0) return false
@@ -270,35 +270,35 @@ function areObserversSafe(key: u32): bool {
   return true
 }
 
-/** Marks the code of a step that leaves `within`. With other messages in flight, the same step may stay inside. */
-const leavesBound: u32 = 1 << 31
+/** Bit that marks the cache key of a step whose successor violates `within`. With other messages, it may not. */
+const leavesWithinBit: u32 = 1 << 31
 
-/** Counts a successor outside `within`. It is not stored, but the step to it is judged. */
-function dropOutside(at: u32): void {
-  countOutside(1)
-  if (getField(field_steps)) judgeTransition(at, unknownId, leavesBound)
+/** Counts a successor that `within` excludes. The state is not stored, but step properties still see the transition. */
+function dropExcludedSuccessor(at: u32): void {
+  countOutsideWithin(1)
+  if (getField(field_stepCache)) evaluateTransition(at, unknownId, leavesWithinBit)
 }
 
-/** Judges a transition, unless it is cached. @param mark `leavesBound` if it leaves `within`, otherwise 0 */
-function judgeTransition(at: u32, number: u32, mark: u32): void {
+/** Evaluates the step properties on a transition, unless cached. @param mark `leavesWithinBit`, or 0 */
+function evaluateTransition(at: u32, number: u32, mark: u32): void {
   const parent = load<u32>(at, successor_parent)
   const kind = load<u32>(at, successor_kind)
   const a = load<u32>(at, successor_a)
   const b = load<u32>(at, successor_b)
   const before = load<u32>(at, successor_parentConfiguration)
-  // The position of a message in its mailbox (`b`) has no influence on the step, so the code does not contain it.
-  const code = ((kind <= 2 ? a : b * getField(field_nodes) + a) * 32 + kind + 1) | mark
+  // A message's position in its mailbox (`b`) does not affect the step, so the action code omits the position.
+  const code = ((kind <= 2 ? a : b * getField(field_nodeCount) + a) * 32 + kind + 1) | mark
   const place = stepCacheSlot(before, code)
-  // `code` has no bits for the outcome of a choice, so only transitions with the first outcome are cached.
+  // `code` has no bits for the outcome of a nondeterministic choice, so only a step's first outcome is cached.
   const isCached = b >> outcomeShift === 0
   if (isCached && isStepCached(place, before, code)) return
   if (isSingleThreaded) {
     const configuration = configurationOf(at)
-    showState(at + successor_key)
+    unpackForChecker(at + successor_key)
     if (!judgeStep(parent, kind, a, b, configuration)) return
   } else {
-    // The main thread judges it after the round, on behalf of all transitions with this configuration and action.
-    reportStep(parent, kind, a, b, number)
+    // The main thread evaluates this transition after the round, once for all with the same configuration and action.
+    reportUnevaluatedStep(parent, kind, a, b, number)
   }
   if (isCached) cacheStep(place, before, code)
 }

@@ -1,11 +1,11 @@
-/** Expands states without a partial-order reduction: by all their moves, or by their macro steps. */
+/** Expands states without partial-order reduction, by applying all their enabled moves or all their macro steps. */
 import { judgeStuck } from './imports'
 import { applyMacroSteps } from './macroSteps'
-import { field_judgesStuck, field_macroSteps, field_nodes, field_layoutOverflow, field_stopped, getField } from './memory'
-import { applyAllMoves, beginExpansion, endExpansion, hasProgress } from './moves'
+import { field_checksDeadlock, field_macroSteps, field_nodeCount, field_layoutOverflow, field_stopped, getField } from './memory'
+import { applyAllMoves, beginExpansion, endExpansion, hasNonFaultAction } from './moves'
 import { lookUpBatchSize, ensureSuccessorBuffer, bufferedCount } from './successorBuffer'
 import { flushSuccessors } from './flushing'
-import { isSingleThreaded, mustStopRound, reportStuck, stopAt } from './thread'
+import { isSingleThreaded, mustStopRound, reportDeadlock, setStoppedAtState } from './thread'
 
 /**
  * Fully expands the states in [`from`, `to`). May leave successors in the buffer, for the next call to continue.
@@ -15,7 +15,7 @@ import { isSingleThreaded, mustStopRound, reportStuck, stopAt } from './thread'
 export function expandInFull(from: u32, to: u32): u32 {
   ensureSuccessorBuffer()
   for (let number = from; number < to; number++) {
-    expand(number)
+    expandState(number)
     // In a parallel round, a state whose successors overflow the key layout is deferred instead of stopping here.
     if (isSingleThreaded && (getField(field_stopped) | getField(field_layoutOverflow))) return number
     if (bufferedCount >= lookUpBatchSize) {
@@ -27,20 +27,20 @@ export function expandInFull(from: u32, to: u32): u32 {
   return to
 }
 
-function expand(number: u32): void {
-  const nodes = getField(field_nodes)
+function expandState(number: u32): void {
+  const nodes = getField(field_nodeCount)
   const bufferedBefore = bufferedCount
   beginExpansion(number)
   if (getField(field_macroSteps)) applyMacroSteps(nodes)
   else applyAllMoves(nodes)
   if (!endExpansion(number, bufferedBefore)) return
-  if (hasProgress || getField(field_stopped) || !getField(field_judgesStuck)) return
+  if (hasNonFaultAction || getField(field_stopped) || !getField(field_checksDeadlock)) return
   if (!isSingleThreaded) {
-    reportStuck(number)
+    reportDeadlock(number)
     return
   }
   flushSuccessors()
   if (getField(field_stopped)) return
   judgeStuck(number)
-  stopAt(number)
+  setStoppedAtState(number)
 }

@@ -5,21 +5,21 @@
 import { prepareCombinations, storedKey } from './tables/combinations'
 import { configurationIdOf, prepareConfigurations } from './tables/configurations'
 import { prepareGrouping } from './grouping'
-import { isCompact } from './tables/fingerprints'
+import { isStateTableCompacted } from './tables/fingerprints'
 import { addHarmless } from './tables/harmless'
-import { copyKey, keyAddress, extraAddress, hashOf } from './tables/keys'
+import { copyKey, keyAddress, flagByteAddress, hashOf } from './tables/keys'
 import { pack, unpack } from './tables/layout'
-import { allocate, field_components, field_configuration, field_configurations, field_done, field_states, field_stepsReadNetwork, field_threads, field_keyWords, getField, header } from './memory'
+import { allocate, field_componentCount, field_configurationWidth, field_configurationTable, field_finishedWorkers, field_stateTable, field_stepsReadNetwork, field_threadCount, field_keyWords, getField, header } from './memory'
 import { prepareMoves } from './moves'
-import { expandAll } from './order/expanding'
+import { expandStates } from './order/expanding'
 import { prepareHashIndex, enlargeInParallel } from './tables/hashIndex'
 import { beginPortions, releasePortion, portionFrom, portionTo, claimPortion } from './portions'
-import { prepareRecent } from './tables/recent'
+import { allocateRecentStates } from './tables/recent'
 import { prepareRepack } from './repack'
 import { prepareSuccessorBuffer } from './successorBuffer'
-import { judgeWorkerState, readState as readKey, flushSuccessors, showState } from './flushing'
+import { evaluateWorkerState, readState as readKey, flushSuccessors, unpackForChecker } from './flushing'
 import { find, intern, prepareTables } from './tables/table'
-import { mustStopRound, enterRound, exitRound, prepareThread, shown, takeDeferred, takeUnjudged } from './thread'
+import { mustStopRound, enterRound, exitRound, prepareThread, checkerVector, takeDeferredState, takeUnevaluatedState } from './thread'
 
 export { changeLayout, beginLayoutChange, repackPiece } from './layoutChange'
 export { writeEdges } from './order/edges'
@@ -55,20 +55,20 @@ export { cutByInFlight, generated, outside, prepareLists } from './thread'
 export { fingerprintPrefetchSum } from './storage/visited'
 
 /** Address of a scratch key for the functions that the checker calls. */
-let callerKey: u32 = 0
+let scratchKey: u32 = 0
 
-/** Allocates this thread's scratch memory. @returns the address of its report */
+/** Allocates this thread's scratch memory. @returns the address of the block in which it reports on each round */
 export function prepare(): u32 {
   prepareTables()
   prepareCombinations()
   prepareGrouping()
   prepareHashIndex()
   prepareConfigurations()
-  prepareRecent()
+  allocateRecentStates()
   prepareRepack()
   prepareSuccessorBuffer()
   prepareMoves()
-  callerKey = allocate(8192)
+  scratchKey = allocate(8192)
   return prepareThread()
 }
 
@@ -88,7 +88,7 @@ export function work(isFirst: bool): void {
     // A worker that quits while states remain was interrupted. Stop too: finishing with fewer threads would be slow.
     if (hasWorkerFinished() || !claimPortion()) break
     const to = portionTo
-    const end = expandAll(portionFrom, to)
+    const end = expandStates(portionFrom, to)
     if (end < to) releasePortion(end)
   }
   if (isFirst) helpUntilWorkersFinish()
@@ -96,107 +96,107 @@ export function work(isFirst: bool): void {
   exitRound()
 }
 
-/** How often the main thread polls for states that workers have deferred. */
+/** Interval at which the main thread polls for states that workers have deferred. */
 const pollIntervalNs: i64 = 50_000
 
-/** Takes deferred work until all workers finish. Sleeps between polls, because they may be waiting for a CPU. */
+/** Handles deferred states until all workers finish. Sleeps between polls, since a worker may be waiting for a CPU. */
 function helpUntilWorkersFinish(): void {
   while (!mustStopRound()) {
-    const done = atomic.load<u32>(header + field_done)
-    if (done >= getField(field_threads) - 1) return
+    const done = atomic.load<u32>(header + field_finishedWorkers)
+    if (done >= getField(field_threadCount) - 1) return
     takeDeferredWork()
-    atomic.wait<i32>(header + field_done, done, pollIntervalNs)
+    atomic.wait<i32>(header + field_finishedWorkers, done, pollIntervalNs)
   }
 }
 
 /** Whether any worker thread has finished its share of the round. */
 @inline
 function hasWorkerFinished(): bool {
-  return atomic.load<u32>(header + field_done) !== 0
+  return atomic.load<u32>(header + field_finishedWorkers) !== 0
 }
 
-/** Judges and expands the states that workers have deferred because they may not call the checker. */
+/** Evaluates and expands the states that workers have left to the main thread, which alone may call the checker. */
 function takeDeferredWork(): void {
-  const others = getField(field_threads) - 1
+  const others = getField(field_threadCount) - 1
   for (let other: u32 = 0; other < others; other++) {
     while (!mustStopRound()) {
-      const number = takeUnjudged(other)
+      const number = takeUnevaluatedState(other)
       if (number < 0) break
-      judgeWorkerState(number)
+      evaluateWorkerState(number)
     }
     while (!mustStopRound() && !getField(field_stepsReadNetwork)) {
-      const number = takeDeferred(other)
+      const number = takeDeferredState(other)
       if (number < 0) break
-      expandAll(number, number + 1)
+      expandStates(number, number + 1)
     }
   }
 }
 
-/** Address of the vector `shown`, from which the checker reads the components of a state. */
+/** Address of `checkerVector`, from which the checker reads the components of a state. */
 export function shownAddress(): u32 {
-  return shown
+  return checkerVector
 }
 
-/** Unpacks a state into `shown`, where the checker reads it. */
+/** Unpacks a stored state into `checkerVector`, for the checker to read. */
 export function readState(number: u32): void {
-  readKey(number, callerKey)
-  showState(callerKey)
+  readKey(number, scratchKey)
+  unpackForChecker(scratchKey)
 }
 
 /** Number of a state; -1 if it is unknown or the table is compacted. @param vector address of its components */
 export function findState(vector: u32): i32 {
-  const states = getField(field_states)
-  packAll(vector, getField(field_components))
-  const stored = storedKey(callerKey)
-  return stored === 0 || isCompact() ? -1 : find(states, stored, hashOf(states, stored))
+  const states = getField(field_stateTable)
+  packIntoScratchKey(vector, getField(field_componentCount))
+  const stored = storedKey(scratchKey)
+  return stored === 0 || isStateTableCompacted() ? -1 : find(states, stored, hashOf(states, stored))
 }
 
-/** Adds an initial state. No components are grouped yet at this point. */
+/** Adds an initial state. Its key needs no compression, because components are only grouped later in the search. */
 export function addState(vector: u32): void {
-  const states = getField(field_states)
-  packAll(vector, getField(field_components))
-  intern(states, callerKey, hashOf(states, callerKey), 0xffffffff)
+  const states = getField(field_stateTable)
+  packIntoScratchKey(vector, getField(field_componentCount))
+  intern(states, scratchKey, hashOf(states, scratchKey), 0xffffffff)
 }
 
 /** Interns a configuration, and returns its id. @param vector address of its components */
 export function internConfiguration(vector: u32): u32 {
-  packAll(vector, getField(field_configuration))
-  return configurationIdOf(callerKey, true)
+  packIntoScratchKey(vector, getField(field_configurationWidth))
+  return configurationIdOf(scratchKey, true)
 }
 
 /** Interns a state's configuration, and returns its id. */
 export function configurationOf(state: u32): u32 {
-  readKey(state, callerKey)
-  return configurationIdOf(callerKey, true)
+  readKey(state, scratchKey)
+  return configurationIdOf(scratchKey, true)
 }
 
-/** Unpacks a configuration into `shown`, where the checker reads it. */
+/** Unpacks a stored configuration into `checkerVector`, for the checker to read. */
 export function readConfiguration(number: u32): void {
-  unpack(keyOfConfiguration(number), getField(field_configuration), shown)
+  unpack(keyOfConfiguration(number), getField(field_configurationWidth), checkerVector)
 }
 
-/** Records that a configuration's projection decides no property; see tables/harmless.ts. */
+/** Caches that the components that predicates read of a configuration yield no verdict; see tables/harmless.ts. */
 export function markHarmless(configuration: u32): void {
   addHarmless(keyOfConfiguration(configuration))
 }
 
 /** Copies the key of a configuration. @returns the address of the copy */
 function keyOfConfiguration(number: u32): u32 {
-  const table = getField(field_configurations)
-  copyKey(keyAddress(table, number), callerKey, load<u32>(table))
-  return callerKey
+  const table = getField(field_configurationTable)
+  copyKey(keyAddress(table, number), scratchKey, load<u32>(table))
+  return scratchKey
 }
 
-function packAll(vector: u32, count: u32): void {
-  memory.fill(callerKey, 0, (getField(field_keyWords) + 1) << 2)
-  pack(vector, count, callerKey)
+function packIntoScratchKey(vector: u32, count: u32): void {
+  memory.fill(scratchKey, 0, (getField(field_keyWords) + 1) << 2)
+  pack(vector, count, scratchKey)
 }
 
 /** Flags of a configuration; see tables/configurations.ts. */
 export function configurationFlags(configuration: u32): u32 {
-  return load<u8>(extraAddress(getField(field_configurations), configuration))
+  return load<u8>(flagByteAddress(getField(field_configurationTable), configuration))
 }
 
 export function setConfigurationFlags(configuration: u32, marks: u32): void {
-  store<u8>(extraAddress(getField(field_configurations), configuration), marks)
+  store<u8>(flagByteAddress(getField(field_configurationTable), configuration), marks)
 }

@@ -6,7 +6,7 @@ import { repackSuccessors } from './successorBuffer'
 
 /** Changes the bit layout of packed states, and repacks all of them at once. */
 export function changeLayout(): void {
-  begin(false)
+  startRepacking(false)
   while (!repackPiece()) {}
 }
 
@@ -15,17 +15,17 @@ export function changeLayout(): void {
  * The successor buffer must be empty.
  */
 export function beginLayoutChange(): void {
-  begin(true)
+  startRepacking(true)
 }
 
-function begin(mayBegin: bool): void {
+function startRepacking(mayStartGrouping: bool): void {
   const words = getField(field_keyWords)
   store<u32>(header + field_layoutOverflow, 0)
-  chooseLayout(mayBegin)
+  chooseLayout(mayStartGrouping)
   beginRepack(words)
 }
 
-/** Repacks the next piece of the tables. @returns `true` once everything is repacked */
+/** Repacks the next batch of stored keys into the new layout. @returns `true` once everything is repacked */
 export function repackPiece(): bool {
   if (!repackKeys()) return false
   // Repack the buffered successors last, because their hashes depend on the new length of the states' keys.

@@ -4,51 +4,51 @@
  * portions, starting from the end of the round.
  */
 import { chunkBits, predecessorChunkOf } from './tables/keys'
-import { allocate, field_from, field_portions, field_states, field_threads, field_to, getField, header } from './memory'
-import { creatingThreadOf, thisThread } from './predecessors'
+import { allocate, field_roundStart, field_portionClaims, field_stateTable, field_threadCount, field_roundEnd, getField, header } from './memory'
+import { creatingThreadOf, thisThreadIndex } from './predecessors'
 
 /** Binary logarithm of the number of states that a thread takes at a time (a portion). */
 const portionBits: u32 = 6
 /** Marks a claimed portion. An unclaimed portion's mark is the number of its states that are already expanded. */
 const claimedMark: u32 = 0xffffffff
 
-/** The portion that this thread claimed last: its index, and the half-open range of its unexpanded states. */
-let portion: u32 = 0
+/** The range of states (portion) that this thread claimed last: its index, and its unexpanded states [from, to). */
+let claimedPortionIndex: u32 = 0
 export let portionFrom: u32 = 0
 export let portionTo: u32 = 0
 
-/** This thread's own portions are all claimed below `ownCursor`, and everyone's from `stealCursor` on. */
+/** Portion indexes. All of this thread's portions below `ownCursor` are claimed, as are all from `stealCursor` on. */
 let ownCursor: u32 = 0
 let stealCursor: u32 = 0
 
 @inline
 function firstPortion(): u32 {
-  return getField(field_from) >> portionBits
+  return getField(field_roundStart) >> portionBits
 }
 
 @inline
 function endOfPortions(): u32 {
-  return (getField(field_to) + (1 << portionBits) - 1) >> portionBits
+  return (getField(field_roundEnd) + (1 << portionBits) - 1) >> portionBits
 }
 
-/** Allocates one mark per portion; see {@link claimedMark}. @param maxStates largest number of states in a round */
+/** Allocates a claim word per portion of states; see {@link claimedMark}. @param maxStates maximum size of a round */
 export function preparePortions(maxStates: u32): void {
-  store<u32>(header + field_portions, allocate(((maxStates >> portionBits) + 2) << 2))
+  store<u32>(header + field_portionClaims, allocate(((maxStates >> portionBits) + 2) << 2))
 }
 
-/** Marks all states of a parallel batch as not yet taken. The main thread calls it before the others begin. */
+/** Marks all states of a parallel round as unclaimed. The main thread calls this before the workers start. */
 export function openRound(): void {
-  memory.fill(getField(field_portions), 0, (endOfPortions() - firstPortion()) << 2)
+  memory.fill(getField(field_portionClaims), 0, (endOfPortions() - firstPortion()) << 2)
 }
 
 /** Whether every state of the round is expanded or deferred. The main thread calls it after the workers finish. */
 export function isRoundOver(): bool {
   for (let index = firstPortion(); index < endOfPortions(); index++)
-    if (load<u32>(markOf(index)) !== claimedMark) return false
+    if (load<u32>(claimWordAddress(index)) !== claimedMark) return false
   return true
 }
 
-/** Prepares this thread for taking its share of a parallel batch of states. */
+/** Resets this thread's work-stealing cursors at the start of a parallel round. */
 export function beginPortions(): void {
   ownCursor = firstPortion()
   stealCursor = endOfPortions()
@@ -59,36 +59,36 @@ export function claimPortion(): bool {
   const end = endOfPortions()
   while (ownCursor < end) {
     const index = ownCursor++
-    if (ownerOf(index << portionBits) === thisThread && tryClaim(index)) return true
+    if (preferredThreadOf(index << portionBits) === thisThreadIndex && tryClaimPortion(index)) return true
   }
-  while (stealCursor > firstPortion()) if (tryClaim(--stealCursor)) return true
+  while (stealCursor > firstPortion()) if (tryClaimPortion(--stealCursor)) return true
   return false
 }
 
-/** The thread that should preferably expand a state: the one that found it, or round-robin if that data is on disk. */
+/** The preferred thread for expanding a state: the thread that found it, or round-robin if its chunk is on disk. */
 @inline
-function ownerOf(state: u32): u32 {
-  const chunk = predecessorChunkOf(getField(field_states), state)
-  return chunk === 0 ? (state >> chunkBits) % getField(field_threads) : creatingThreadOf(chunk)
+function preferredThreadOf(state: u32): u32 {
+  const chunk = predecessorChunkOf(getField(field_stateTable), state)
+  return chunk === 0 ? (state >> chunkBits) % getField(field_threadCount) : creatingThreadOf(chunk)
 }
 
-/** Releases the rest of the portion that was claimed last. @param from its first unexpanded state */
+/** Returns the unexpanded states of this thread's claimed range to the pool. @param from the first such state */
 export function releasePortion(from: u32): void {
-  store<u32>(markOf(portion), from - (portion << portionBits))
+  store<u32>(claimWordAddress(claimedPortionIndex), from - (claimedPortionIndex << portionBits))
 }
 
-/** Claims a range of states for this thread. @returns `false` if another thread has it */
+/** Claims a range of states for this thread. @returns `false` if another thread has claimed the range */
 @inline
-function tryClaim(index: u32): bool {
-  const mark = load<u32>(markOf(index))
-  if (mark === claimedMark || atomic.cmpxchg<u32>(markOf(index), mark, claimedMark) !== mark) return false
-  portion = index
-  portionFrom = max(getField(field_from), (index << portionBits) + mark)
-  portionTo = min(getField(field_to), (index + 1) << portionBits)
+function tryClaimPortion(index: u32): bool {
+  const mark = load<u32>(claimWordAddress(index))
+  if (mark === claimedMark || atomic.cmpxchg<u32>(claimWordAddress(index), mark, claimedMark) !== mark) return false
+  claimedPortionIndex = index
+  portionFrom = max(getField(field_roundStart), (index << portionBits) + mark)
+  portionTo = min(getField(field_roundEnd), (index + 1) << portionBits)
   return true
 }
 
 @inline
-function markOf(index: u32): u32 {
-  return getField(field_portions) + ((index - firstPortion()) << 2)
+function claimWordAddress(index: u32): u32 {
+  return getField(field_portionClaims) + ((index - firstPortion()) << 2)
 }

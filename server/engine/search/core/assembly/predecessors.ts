@@ -3,7 +3,7 @@
  * their predecessors, and each state is the predecessor of one state on average. So most deltas fit into 4 bits. Any
  * other delta is a *jump*, which takes a word in a second block.
  * Only the last predecessor is stored in full, and the others are decoded backwards from it. During a parallel round,
- * only one thread appends to a chunk; see `takeReservedNumber` in tables/keys.ts.
+ * only one thread appends to a chunk; see `takeReservedStateNumber` in tables/keys.ts.
  * A chunk is [last predecessor, count, creating thread, address of the jumps, jump count, jump capacity, deltas...].
  */
 import { allocate, free } from './memory'
@@ -23,16 +23,16 @@ const jumpMarker: u32 = 15
 const initialJumpCapacity: u32 = 4
 
 /** Index of this thread; 0 for the main thread. */
-export let thisThread: u32 = 0
+export let thisThreadIndex: u32 = 0
 
-export function setThread(number: u32): void {
-  thisThread = number
+export function setThreadIndex(number: u32): void {
+  thisThreadIndex = number
 }
 
-/** Allocates an empty chunk. */
+/** Allocates an empty chunk of predecessors. */
 export function createPredecessors(): u32 {
   const chunk = allocate(predecessorChunkBytes)
-  store<u32>(chunk, thisThread, chunk_thread)
+  store<u32>(chunk, thisThreadIndex, chunk_thread)
   return chunk
 }
 

@@ -3,13 +3,13 @@
  * Their order is preserved.
  */
 import { storedKey } from './tables/combinations'
-import { foundFlags, isOutside, lookUpConfiguration, unknownId } from './tables/configurations'
+import { lastFoundFlags, isOutsideWithin, lookUpConfiguration, unknownId } from './tables/configurations'
 import { repackKey } from './tables/layout'
-import { allocate, field_bounded, field_components, field_layoutVersion, field_maxInFlight, field_states, field_keyWords, free, getField, header } from './memory'
+import { allocate, field_hasWithin, field_componentCount, field_layoutVersion, field_maxInFlight, field_stateTable, field_keyWords, free, getField, header } from './memory'
 import { hashOf, size } from './tables/keys'
 import { resetNoOpCache } from './tables/noOpMessages'
-import { countForRecent, forgetRecent, maySkipKnownSuccessors, isRecent, refreshRecent } from './tables/recent'
-import { isSingleThreaded, countGenerated, countOutside, generated, stateKey } from './thread'
+import { countExpansionForRecentCache, clearRecentStates, maySkipKnownSuccessors, isRecentState, clearRecentIfLayoutChanged } from './tables/recent'
+import { isSingleThreaded, countSuccessors, countOutsideWithin, generated, stateKey } from './thread'
 
 /** Byte offsets in the record of a buffered successor. Its key follows, and then one word of padding. */
 export const successor_parent: u32 = 0
@@ -22,12 +22,12 @@ export const successor_configuration: u32 = 20
 export const successor_hash: u32 = 24
 export const successor_isDeferred: u32 = 28
 /**
- * Set in the first buffered successor of a state: how many of the state's successors were not buffered because they
- * were looked up recently, and how many because they are outside `within`.
+ * Offsets of two counts, set only in a state's first buffered successor: the state's successors that were skipped
+ * because they had been looked up recently, and those skipped because `within` excludes them.
  */
 export const successor_skipped: u32 = 32
 export const successor_skippedOutside: u32 = 36
-/** Flags of the successor's configuration; 0 if it is not judged. */
+/** Offset of the flags of the successor's configuration, which are 0 until predicates have been evaluated for it. */
 export const successor_flags: u32 = 40
 /** Address to prefetch: first the hash slot, then the first key to compare; 0 if there is none. */
 export const successor_prefetch: u32 = 44
@@ -35,8 +35,8 @@ export const successor_key: u32 = 48
 
 /** Number of buffered successors that are looked up together. */
 export const lookUpBatchSize: u32 = 64
-/** Maximum number of buffered successors. If one state has more, they are looked up in parts. */
-const maxBuffered: u32 = 4096
+/** Maximum number of buffered successors. If one state has more, the buffer is flushed during the expansion. */
+const maxBufferedSuccessors: u32 = 4096
 
 /** Current capacity of the successor buffer. It starts small, because few states have many successors. */
 export let bufferCapacity: u32 = 256
@@ -45,13 +45,13 @@ export let successorBuffer: u32 = 0
 export let successorBytes: u32 = 0
 /** Number of buffered successors that wait to be looked up. */
 export let bufferedCount: u32 = 0
-/** Address of the successor record that is being filled. It follows the buffered ones. */
+/** Address of the successor record that is being filled, just after the buffered records. */
 export let successor: u32 = 0
 /** Number of successors in the batch that is being looked up. */
 export let flushingCount: u32 = 0
 /** Number of the current state's successors that were not buffered; see {@link successor_skipped}. */
-let skipped: u32 = 0
-let skippedOutside: u32 = 0
+let skippedKnownCount: u32 = 0
+let skippedOutsideCount: u32 = 0
 /** Address of this thread's scratch key. */
 export let scratchKey: u32 = 0
 
@@ -61,7 +61,7 @@ export function prepareSuccessorBuffer(): void {
 
 /** Reallocates the successor buffer if the size of keys has changed. The buffer must be empty. */
 export function ensureSuccessorBuffer(): void {
-  refreshRecent()
+  clearRecentIfLayoutChanged()
   const bytes = successor_key + ((getField(field_keyWords) + 1) << 2)
   if (bytes === successorBytes) return
   successorBytes = bytes
@@ -71,7 +71,7 @@ export function ensureSuccessorBuffer(): void {
 
 /** Doubles the successor buffer. @returns `false` if it already has the maximum size */
 export function growSuccessorBuffer(): bool {
-  if (bufferCapacity === maxBuffered) return false
+  if (bufferCapacity === maxBufferedSuccessors) return false
   const old = successorBuffer
   const bytes = successorBytes * (bufferCapacity + 1)
   bufferCapacity <<= 1
@@ -82,7 +82,7 @@ export function growSuccessorBuffer(): bool {
   return true
 }
 
-/** Forgets the successor buffer, because a restored checkpoint has overwritten its memory. */
+/** Drops the pointer to the successor buffer, because a restored checkpoint has overwritten the buffer's memory. */
 export function resetSuccessorBuffer(): void {
   successorBytes = 0
   resetNoOpCache()
@@ -95,15 +95,15 @@ export function resetSuccessorBuffer(): void {
 @inline
 export function bufferSuccessor(): bool {
   const key = successor + successor_key
-  if (getField(field_bounded) && !mayBeInsideBound(key)) {
-    skippedOutside++
+  if (getField(field_hasWithin) && !maySatisfyWithin(key)) {
+    skippedOutsideCount++
     return true
   }
   const stored = storedKey(key)
   if (stored === 0) return false
-  const hash = hashOf(getField(field_states), stored)
-  if (isRecent(key, hash)) {
-    skipped++
+  const hash = hashOf(getField(field_stateTable), stored)
+  if (isRecentState(key, hash)) {
+    skippedKnownCount++
     return true
   }
   store<u32>(successor, hash, successor_hash)
@@ -117,51 +117,51 @@ export function bufferSuccessor(): bool {
 
 /** Counts self-loops of the current state without buffering them. @returns `false` if they must be buffered */
 @inline
-export function skipLoops(count: u32): bool {
-  // With a limit on messages in flight, even a self-loop may be cut: an initial state can exceed the limit.
+export function skipSelfLoops(count: u32): bool {
+  // With a limit on messages in flight, even a self-loop may count as cut, because an initial state can exceed it.
   if (!maySkipKnownSuccessors() || getField(field_maxInFlight) !== 0xffffffff) return false
-  skipped += count
+  skippedKnownCount += count
   return true
 }
 
 /**
  * Looks up the configuration (the state without its mailboxes) of the successor that was just written.
  * @param key the successor's key
- * @returns `false` if it is known to be outside `within`
+ * @returns `false` if the successor can be skipped, because `within` is known to exclude its configuration
  */
 @inline
-function mayBeInsideBound(key: u32): bool {
+function maySatisfyWithin(key: u32): bool {
   store<u32>(successor, lookUpConfiguration(key), successor_configuration)
-  store<u32>(successor, foundFlags, successor_flags)
-  return !isOutside(foundFlags) || !maySkipKnownSuccessors()
+  store<u32>(successor, lastFoundFlags, successor_flags)
+  return !isOutsideWithin(lastFoundFlags) || !maySkipKnownSuccessors()
 }
 
-/** Prepares for the successors of the next state. */
-export function beginState(): void {
-  countForRecent(generated)
-  skipped = 0
-  skippedOutside = 0
+/** Resets the counts of skipped successors before the next state is expanded. */
+export function resetSkippedCounts(): void {
+  countExpansionForRecentCache(generated)
+  skippedKnownCount = 0
+  skippedOutsideCount = 0
 }
 
 /**
  * Counts the successors of the current state that were not buffered.
  * @param first buffer index of the state's first successor, if it has one
  */
-export function endState(first: u32): void {
-  if ((skipped | skippedOutside) === 0) return
+export function recordSkippedCounts(first: u32): void {
+  if ((skippedKnownCount | skippedOutsideCount) === 0) return
   // If the state is deferred later, the main thread counts all its successors again. So store these counts with the
   // first buffered successor, which is dropped in that case.
-  if (isSingleThreaded || bufferedCount <= first) countSkipped(skipped, skippedOutside)
+  if (isSingleThreaded || bufferedCount <= first) countSkipped(skippedKnownCount, skippedOutsideCount)
   else {
-    store<u32>(successorBuffer + first * successorBytes, skipped, successor_skipped)
-    store<u32>(successorBuffer + first * successorBytes, skippedOutside, successor_skippedOutside)
+    store<u32>(successorBuffer + first * successorBytes, skippedKnownCount, successor_skipped)
+    store<u32>(successorBuffer + first * successorBytes, skippedOutsideCount, successor_skippedOutside)
   }
 }
 
 @inline
 export function countSkipped(known: u32, outside: u32): void {
-  countGenerated(known + outside)
-  if (outside !== 0) countOutside(outside)
+  countSuccessors(known + outside)
+  if (outside !== 0) countOutsideWithin(outside)
 }
 
 /** Drops the buffered successors from index `count` on. */
@@ -173,9 +173,9 @@ export function truncateBuffer(count: u32): void {
 /** Repacks the keys of the current state and of the buffered successors after the bit layout has changed. */
 export function repackSuccessors(): void {
   const words = getField(field_keyWords)
-  const components = getField(field_components)
+  const components = getField(field_componentCount)
   store<u32>(header + field_layoutVersion, getField(field_layoutVersion) + 1)
-  forgetRecent()
+  clearRecentStates()
   memory.copy(scratchKey, stateKey, 4096)
   repackKey(scratchKey, components, words, stateKey)
   if (successorBytes === 0) return
@@ -192,13 +192,13 @@ export function repackSuccessors(): void {
     repackKey(scratchKey, components, words, to + successor_key)
     // Only the successor that is being written can have a combination of grouped components without an id.
     const stored = storedKey(to + successor_key)
-    if (stored !== 0) store<u32>(to, hashOf(getField(field_states), stored), successor_hash)
+    if (stored !== 0) store<u32>(to, hashOf(getField(field_stateTable), stored), successor_hash)
   }
   successor = successorBuffer + bufferedCount * successorBytes
   free(old, oldBytes * (bufferCapacity + 1))
 }
 
-/** Takes all successors out of the buffer, to look them up. @returns their number */
+/** Takes all successors out of the buffer for look-up. @returns the number of successors */
 export function beginFlush(): u32 {
   flushingCount = bufferedCount
   truncateBuffer(0)

@@ -2,11 +2,11 @@
  * Data of one thread: the state that it expands, its counts, and its report to the main thread about a round (a batch
  * of states that all threads expand in parallel).
  */
-import { takeUnusedReserved } from './tables/keys'
-import { allocate, field_crowded, field_layoutOverflow, field_reports, field_states, free, getField, header } from './memory'
+import { takeUnusedStateNumber } from './tables/keys'
+import { allocate, field_tableGrowthMode, field_layoutOverflow, field_workerReports, field_stateTable, free, getField, header } from './memory'
 import { mergeLocalCounts } from './tables/hashIndex'
-import { setThread } from './predecessors'
-import { crowded, takeSpare } from './tables/table'
+import { setThreadIndex } from './predecessors'
+import { mustGrowTable, takeSpareId } from './tables/table'
 import { pushToRing, isRingNearlyFull, createRing, popFromRing } from './unjudged'
 
 /** Largest number of components in a state. */
@@ -16,11 +16,11 @@ const maxComponents: u32 = 1024
 export let state: u32 = 0
 export let stateKey: u32 = 0
 /** Address of the unpacked state that the checker reads during a callback: the current state or a successor. */
-export let shown: u32 = 0
+export let checkerVector: u32 = 0
 
 /** Whether this is the only thread running. */
 export let isSingleThreaded: bool = true
-/** May this thread call the checker? Only the main thread may. */
+/** Whether this thread may call the checker (the TypeScript side). Only the main thread may. */
 export let mayCallChecker: bool = true
 
 /** Successor counts: total, outside `within`, and over the in-flight limit. */
@@ -29,21 +29,21 @@ export let outside: f64 = 0
 export let cutByInFlight: f64 = 0
 
 /** Number of the state at which the search stopped. */
-export let stoppedAt: u32 = 0
+export let stoppedAtState: u32 = 0
 
 /**
  * Address of the thread's report. It consists of:
- * - the addresses of five lists: deferred states, states to judge, transitions to judge, deadlocked states, and unused
- *   state numbers. A list is [count, items...], but the second one is a ring buffer; see `unjudged.ts`;
+ * - the addresses of five lists: deferred states, states to evaluate, transitions to evaluate, deadlocked states, and
+ * unused state numbers. A list is [count, items...], except the second, which is a ring buffer (`unjudged.ts`);
  * - the counts `generated`, `outside` and `cutByInFlight`, as 64-bit floats;
  * - the capacity of each list, in items.
  */
-let report: u32 = 0
+let roundReport: u32 = 0
 const report_deferred: u32 = 0
-const report_unjudgedStates: u32 = 4
-const report_unjudgedSteps: u32 = 8
-const report_stuck: u32 = 12
-const report_gaps: u32 = 16
+const report_unevaluatedStates: u32 = 4
+const report_unevaluatedSteps: u32 = 8
+const report_deadlocks: u32 = 12
+const report_unusedNumbers: u32 = 16
 /** Address of the main thread's read position in each worker's list of deferred states. */
 let deferredReadPositions: u32 = 0
 const report_counts: u32 = 24
@@ -52,74 +52,74 @@ const report_capacities: u32 = 48
 const maxThreads: u32 = 32
 /** Replaces an entry in the list of deferred states once the main thread has taken it. */
 const takenMark: u32 = 0xffffffff
-const stepWords: u32 = 5
+const wordsPerReportedStep: u32 = 5
 /** Upper bound on unused state numbers: spares (tables/table.ts) and the rest of a reserved range (tables/keys.ts). */
-const maxGaps: u32 = 1152
+const maxUnusedNumbers: u32 = 1152
 /**
  * Capacity of the list of deferred states, and the length at which the thread stops. The list cannot grow, because the
  * main thread reads it during the round. Between two length checks, a thread adds at most the parents of its buffered
  * successors, one portion and one more state, so a reserve of 256 is enough.
  */
-const maxDeferred: u32 = 8192
-const deferredHighWaterMark: u32 = maxDeferred - 256
+const maxDeferredStates: u32 = 8192
+const deferredHighWaterMark: u32 = maxDeferredStates - 256
 /**
- * Initial capacity of the lists of unjudged transitions and deadlocked states. They can grow, because no other thread
- * reads them during the round.
+ * Initial capacity of the lists of deadlocked states and of transitions that await evaluation. These lists can grow,
+ * because no other thread reads them during the round.
  */
 const initialListCapacity: u32 = 64
-/** A thread leaves the round once it has listed more than this many unjudged transitions or deadlocked states. */
+/** A thread leaves the round once it has listed more deadlocked states or unevaluated transitions than this. */
 const listHighWaterMark: u32 = 10000
 
 /** Allocates this thread's scratch memory. @returns the address of its report */
 export function prepareThread(): u32 {
   stateKey = allocate(4 * maxComponents + 8)
-  shown = allocate(4 * maxComponents)
-  report = allocate(68)
-  return report
+  checkerVector = allocate(4 * maxComponents)
+  roundReport = allocate(68)
+  return roundReport
 }
 
-/** Sets the number of this thread, and allocates the lists in which it reports on each parallel batch. */
+/** Sets this thread's index, and allocates the lists in which the thread reports on each parallel round. */
 export function prepareLists(number: u32): void {
-  setThread(number)
-  allocateList(report_deferred, maxDeferred, 1)
-  store<u32>(report, createRing(), report_unjudgedStates)
-  allocateList(report_unjudgedSteps, initialListCapacity, stepWords)
-  allocateList(report_stuck, initialListCapacity, 1)
-  allocateList(report_gaps, maxGaps, 1)
+  setThreadIndex(number)
+  allocateList(report_deferred, maxDeferredStates, 1)
+  store<u32>(roundReport, createRing(), report_unevaluatedStates)
+  allocateList(report_unevaluatedSteps, initialListCapacity, wordsPerReportedStep)
+  allocateList(report_deadlocks, initialListCapacity, 1)
+  allocateList(report_unusedNumbers, maxUnusedNumbers, 1)
   deferredReadPositions = allocate(4 * maxThreads)
 }
 
 function allocateList(list: u32, capacity: u32, words: u32): void {
-  store<u32>(report + list, allocate(4 + ((capacity * words) << 2)))
-  store<u32>(report + list, capacity, report_capacities)
+  store<u32>(roundReport + list, allocate(4 + ((capacity * words) << 2)))
+  store<u32>(roundReport + list, capacity, report_capacities)
 }
 
-/** Starts this thread's share of a parallel batch of states. `RoundReport` has emptied its lists. */
+/** Starts this thread's share of a parallel round. `RoundReport` must have emptied the thread's lists. */
 export function enterRound(isFirst: bool): void {
   isSingleThreaded = false
   mayCallChecker = isFirst
   memory.fill(deferredReadPositions, 0, 4 * maxThreads)
 }
 
-/** Ends this thread's share of a parallel batch of states, and completes its report. */
+/** Ends this thread's share of a parallel round, and writes its counts and unused state numbers to its report. */
 export function exitRound(): void {
   for (;;) {
-    const gap = takeSpare(getField(field_states))
+    const gap = takeSpareId(getField(field_stateTable))
     if (gap < 0) break
-    append(report_gaps, gap)
+    appendToList(report_unusedNumbers, gap)
   }
-  for (let gap = takeUnusedReserved(); gap >= 0; gap = takeUnusedReserved()) append(report_gaps, gap)
+  for (let gap = takeUnusedStateNumber(); gap >= 0; gap = takeUnusedStateNumber()) appendToList(report_unusedNumbers, gap)
   mergeLocalCounts()
-  store<f64>(report, generated, report_counts)
-  store<f64>(report, outside, report_counts + 8)
-  store<f64>(report, cutByInFlight, report_counts + 16)
+  store<f64>(roundReport, generated, report_counts)
+  store<f64>(roundReport, outside, report_counts + 8)
+  store<f64>(roundReport, cutByInFlight, report_counts + 16)
   isSingleThreaded = true
   mayCallChecker = true
 }
 
-/** Takes a state that a worker thread has deferred. @returns -1 if there is none */
-export function takeDeferred(other: u32): i32 {
-  const list = load<u32>(getField(field_reports + (other << 2)))
+/** Takes the next state that worker `other` has deferred to the main thread. @returns -1 if there is none */
+export function takeDeferredState(other: u32): i32 {
+  const list = load<u32>(getField(field_workerReports + (other << 2)))
   const place = deferredReadPositions + (other << 2)
   const at = load<u32>(place)
   if (at >= atomic.load<u32>(list)) return -1
@@ -133,40 +133,40 @@ export function takeDeferred(other: u32): i32 {
 /** Whether this thread must stop claiming states, because a table, a list or the key layout is full. */
 export function mustStopRound(): bool {
   return (
-    load<u32>(header + field_crowded) === crowded ||
+    load<u32>(header + field_tableGrowthMode) === mustGrowTable ||
     getField(field_layoutOverflow) !== 0 ||
     count(report_deferred) > deferredHighWaterMark ||
-    isRingNearlyFull(load<u32>(report, report_unjudgedStates)) ||
-    count(report_unjudgedSteps) > listHighWaterMark ||
-    count(report_stuck) > listHighWaterMark
+    isRingNearlyFull(load<u32>(roundReport, report_unevaluatedStates)) ||
+    count(report_unevaluatedSteps) > listHighWaterMark ||
+    count(report_deadlocks) > listHighWaterMark
   )
 }
 
-/** Number of items in a list of the report. */
+/** Number of items in one of the lists of this thread's round report. */
 @inline
 function count(list: u32): u32 {
-  return load<u32>(load<u32>(report + list))
+  return load<u32>(load<u32>(roundReport + list))
 }
 
-/** Adds an item to a list, which is enlarged if it is full. @returns the address to which the item has to be written */
-function nextItem(list: u32, words: u32): u32 {
+/** Appends an item to a report list, enlarging the list if it is full. @returns the address to write the item to */
+function allocateListItem(list: u32, words: u32): u32 {
   const number = count(list)
-  const capacity = load<u32>(report + list, report_capacities)
+  const capacity = load<u32>(roundReport + list, report_capacities)
   if (number === capacity) {
-    const old = load<u32>(report + list)
+    const old = load<u32>(roundReport + list)
     const bytes = 4 + ((capacity * words) << 2)
     allocateList(list, capacity << 1, words)
-    memory.copy(load<u32>(report + list), old, bytes)
+    memory.copy(load<u32>(roundReport + list), old, bytes)
     free(old, bytes)
   }
-  const at = load<u32>(report + list)
+  const at = load<u32>(roundReport + list)
   store<u32>(at, number + 1)
   return at + 4 + ((number * words) << 2)
 }
 
 @inline
-function append(list: u32, number: u32): void {
-  store<u32>(nextItem(list, 1), number)
+function appendToList(list: u32, number: u32): void {
+  store<u32>(allocateListItem(list, 1), number)
 }
 
 /**
@@ -174,27 +174,27 @@ function append(list: u32, number: u32): void {
  * so that the main thread never reads an unwritten item.
  */
 export function deferState(number: u32): void {
-  const list = load<u32>(report + report_deferred)
+  const list = load<u32>(roundReport + report_deferred)
   const count = load<u32>(list)
   store<u32>(list + 4 + (count << 2), number)
   atomic.store<u32>(list, count + 1)
 }
 
-export function reportUnjudged(number: u32): void {
-  pushToRing(load<u32>(report, report_unjudgedStates), number)
+export function reportUnevaluatedState(number: u32): void {
+  pushToRing(load<u32>(roundReport, report_unevaluatedStates), number)
 }
 
-/** Takes a state that another thread has left to be judged. @returns -1 if there is none */
-export function takeUnjudged(other: u32): i32 {
-  return popFromRing(load<u32>(getField(field_reports + (other << 2)) + report_unjudgedStates))
+/** Takes the next state whose properties worker `other` left for the main thread to evaluate. @returns -1 if none */
+export function takeUnevaluatedState(other: u32): i32 {
+  return popFromRing(load<u32>(getField(field_workerReports + (other << 2)) + report_unevaluatedStates))
 }
 
-export function reportStuck(number: u32): void {
-  append(report_stuck, number)
+export function reportDeadlock(number: u32): void {
+  appendToList(report_deadlocks, number)
 }
 
-export function reportStep(parent: u32, kind: u32, a: u32, b: u32, successor: u32): void {
-  const item = nextItem(report_unjudgedSteps, stepWords)
+export function reportUnevaluatedStep(parent: u32, kind: u32, a: u32, b: u32, successor: u32): void {
+  const item = allocateListItem(report_unevaluatedSteps, wordsPerReportedStep)
   store<u32>(item, parent)
   store<u32>(item, kind, 4)
   store<u32>(item, a, 8)
@@ -206,22 +206,22 @@ export function allowCheckerCalls(isAllowed: bool): void {
   mayCallChecker = isAllowed
 }
 
-export function setState(number: u32): void {
+export function setCurrentState(number: u32): void {
   state = number
 }
 
-export function stopAt(number: u32): void {
-  stoppedAt = number
+export function setStoppedAtState(number: u32): void {
+  stoppedAtState = number
 }
 
-export function countGenerated(count: u32): void {
+export function countSuccessors(count: u32): void {
   generated += count
 }
 
-export function countOutside(count: u32): void {
+export function countOutsideWithin(count: u32): void {
   outside += count
 }
 
-export function countCut(): void {
+export function countOverInFlightLimit(): void {
   cutByInFlight++
 }

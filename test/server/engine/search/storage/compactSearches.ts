@@ -28,13 +28,13 @@ export async function searchedCompactly<T>(
   tell: (search: CoreSearch) => T,
 ): Promise<T> {
   const before = {
-    allowed: CoreStore.minAllowance,
+    allowed: CoreStore.minInMemory,
     packedAtOnce: ComponentIds.maxStatesRepackedAtOnce,
     worth: HarmlessProjections.minConfigurations,
   }
   const model = pure(() => new Model(protocol))
   const search = pure(() => coreSearch(model, { ...limits, complete }))
-  CoreStore.minAllowance = { queued: 500, configurations: 8 }
+  CoreStore.minInMemory = { queued: 500, configurations: 8 }
   ComponentIds.maxStatesRepackedAtOnce = packedAtOnce
   HarmlessProjections.minConfigurations = 0
   search.expander.startThreads(threads, 1)
@@ -50,7 +50,7 @@ export async function searchedCompactly<T>(
   } finally {
     search.expander.stopThreads()
     search.store.files.close()
-    CoreStore.minAllowance = before.allowed
+    CoreStore.minInMemory = before.allowed
     ComponentIds.maxStatesRepackedAtOnce = before.packedAtOnce
     HarmlessProjections.minConfigurations = before.worth
   }

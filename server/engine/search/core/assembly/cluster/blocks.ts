@@ -7,11 +7,11 @@ export const descriptorBytes: u32 = 8
 /** Grows a buffer to at least `bytes` bytes, filling with zeros. @returns its address */
 @inline
 export function ensureCapacity(block: u32, bytes: u32): u32 {
-  if (bytes > load<u32>(block, block_bytes)) enlarge(block, bytes + (bytes >> 1))
+  if (bytes > load<u32>(block, block_bytes)) enlargeBuffer(block, bytes + (bytes >> 1))
   return load<u32>(block)
 }
 
-function enlarge(block: u32, bytes: u32): void {
+function enlargeBuffer(block: u32, bytes: u32): void {
   const larger = allocate(bytes)
   memory.copy(larger, load<u32>(block), load<u32>(block, block_bytes))
   freeBuffer(block)
@@ -25,9 +25,9 @@ export function freeBuffer(block: u32): void {
   store<u64>(block, 0)
 }
 
-/** The 64-bit entry at an index of a buffer; 0 beyond its end. */
+/** Reads the 64-bit entry at an index of a growable buffer. Returns 0 if the index is beyond the buffer's end. */
 @inline
-export function pairAt(block: u32, index: u32): u64 {
+export function readPairAt(block: u32, index: u32): u64 {
   return index < load<u32>(block, block_bytes) >> 3 ? load<u64>(load<u32>(block) + (index << 3)) : 0
 }
 

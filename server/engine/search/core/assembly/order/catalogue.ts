@@ -7,9 +7,9 @@ import { component } from '../tables/layout'
 
 /** Hash table from (local state, action, environment class) to a list of ample sets; see `ampleSets.ts`. */
 export const catalogue_anchors: u32 = 0
-/** End of the current level's states (exclusive). */
+/** Offset of the state number at which the current BFS level ends (exclusive). */
 export const catalogue_levelEnd: u32 = 4
-/** Address of the states that `contentIndex.ts` has selected. */
+/** Address of the array in which the queries of `contentIndex.ts` return state numbers. */
 export const catalogue_selected: u32 = 8
 /** Address of the bit set of the states that were expanded with an ample set. */
 const catalogue_reduced: u32 = 12
@@ -56,12 +56,12 @@ function reducedBitAddress(state: u32): u32 {
 }
 
 @inline
-export function isReduced(state: u32): bool {
+export function wasExpandedByAmpleSet(state: u32): bool {
   return ((load<u32>(reducedBitAddress(state)) >> (state & 31)) & 1) !== 0
 }
 
 @inline
-export function markReduced(state: u32): void {
+export function markExpandedByAmpleSet(state: u32): void {
   atomic.or<u32>(reducedBitAddress(state), 1 << (state & 31))
 }
 
@@ -72,6 +72,6 @@ export function unmarkReduced(state: u32): void {
 /** Number of states in [`from`, `to`) that were expanded with an ample set. */
 export function countReduced(from: u32, to: u32): u32 {
   let count: u32 = 0
-  for (let state = from; state < to; state++) if (isReduced(state)) count++
+  for (let state = from; state < to; state++) if (wasExpandedByAmpleSet(state)) count++
   return count
 }

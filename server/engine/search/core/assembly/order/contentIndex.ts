@@ -1,12 +1,12 @@
-/** Queries on stored states, for a search with a catalogue. They run single-threaded. Ranges are [`from`, `to`). */
-import { field_components, field_configuration, field_mayDefer, field_nodes, field_symmetry, getField, header } from '../memory'
-import { beginExpansion, mustDefer } from '../moves'
+/** Single-threaded queries on stored states, for partial-order reduction. State ranges are [`from`, `to`). */
+import { field_componentCount, field_configurationWidth, field_mayDefer, field_nodeCount, field_symmetry, getField, header } from '../memory'
+import { beginExpansion, mustDeferState } from '../moves'
 import { ensureSuccessorBuffer } from '../successorBuffer'
 import { readState } from '../flushing'
 import { stateKey } from '../thread'
-import { catalogue_selected, contentHashOf, catalogueField, isReduced, summaryOf, value_hash, value_summary, valueBytes } from './catalogue'
+import { catalogue_selected, contentHashOf, catalogueField, wasExpandedByAmpleSet, summaryOf, value_hash, value_summary, valueBytes } from './catalogue'
 import { chooseAmpleSet } from './choosing'
-import { matchesInvalidatedSet, ample_number } from './ampleSets'
+import { matchesInvalidatedSet, ample_id } from './ampleSets'
 
 /** Id of the ample set that a state would use; -1 for none; -2 if the stored states must be repacked first. */
 export function ampleSetIn(state: u32): i32 {
@@ -14,13 +14,13 @@ export function ampleSetIn(state: u32): i32 {
   beginExpansion(state)
   const ample = chooseAmpleSet()
   store<u32>(header + field_mayDefer, 0)
-  return mustDefer ? -2 : ample === 0 ? -1 : load<i32>(ample, ample_number)
+  return mustDeferState ? -2 : ample === 0 ? -1 : load<i32>(ample, ample_id)
 }
 
 /** First state that may have been expanded with an ample set that has turned out unsound; `to` if there is none. */
 export function nextInvalidatedState(from: u32, to: u32): u32 {
   for (let state = from; state < to; state++) {
-    if (!isReduced(state)) continue
+    if (!wasExpandedByAmpleSet(state)) continue
     readState(state, stateKey)
     if (matchesInvalidatedSet()) return state
   }
@@ -31,7 +31,7 @@ export function nextInvalidatedState(from: u32, to: u32): u32 {
 export function unitHashOf(state: u32): f64 {
   readState(state, stateKey)
   let hash: u64 = 0
-  for (let i: u32 = 0; i < getField(field_components); i++) hash += contentHashOf(stateKey, i)
+  for (let i: u32 = 0; i < getField(field_componentCount); i++) hash += contentHashOf(stateKey, i)
   hash = (hash ^ (hash >> 32)) * 0x9e3779b97f4a7c15
   return <f64>(hash >> 11) / 9007199254740992.0
 }
@@ -39,23 +39,23 @@ export function unitHashOf(state: u32): f64 {
 /** Sort key that prefers states with fewer faults: {@link unitHashOf} minus the remaining fault budget. */
 export function rankOf(state: u32): f64 {
   const unitHash = unitHashOf(state)
-  return unitHash - <f64>(<i32>summaryOf(stateKey, getField(field_nodes)))
+  return unitHash - <f64>(<i32>summaryOf(stateKey, getField(field_nodeCount)))
 }
 
-/** Selects the states whose {@link unitHashOf} is in [`low`, `high`). @returns their count */
+/** Writes the states whose {@link unitHashOf} is in [`low`, `high`) to `catalogue_selected`. @returns their count */
 export function selectByUnitHash(from: u32, to: u32, low: f64, high: f64): u32 {
   let count: u32 = 0
   for (let state = from; state < to; state++) {
     const unitHash = unitHashOf(state)
-    if (unitHash >= low && unitHash < high) select(count++, state)
+    if (unitHash >= low && unitHash < high) writeSelectedState(count++, state)
   }
   return count
 }
 
 /**
- * Selects the states that may be predecessors of a target.
+ * Writes the states that may be predecessors of a target state to `catalogue_selected`.
  *
- * @param target address of the values of its components; see `catalogue.ts`
+ * @param target address of the hash and summary of each of the target's components; see `catalogue.ts`
  * @returns their count
  */
 export function selectPossiblePredecessors(from: u32, to: u32, target: u32, hasClock: bool): u32 {
@@ -63,18 +63,18 @@ export function selectPossiblePredecessors(from: u32, to: u32, target: u32, hasC
   for (let state = from; state < to; state++) {
     readState(state, stateKey)
     const isNear =
-      getField(field_symmetry) ? mayReachOrbit(target, hasClock) : mayNodeReach(target) || (hasClock && mayTimeReach(target))
-    if (isNear) select(count++, state)
+      getField(field_symmetry) ? mayReachOrbit(target, hasClock) : mayReachByNodeAction(target) || (hasClock && mayReachByTimeStep(target))
+    if (isNear) writeSelectedState(count++, state)
   }
   return count
 }
 
-/** Could one node's action lead to the target? It changes only that node, and takes at most one of its messages. */
+/** Whether a node action could lead to the target state. An action changes one node and takes at most one message. */
 @inline
-function mayNodeReach(target: u32): bool {
-  const first = getField(field_configuration)
+function mayReachByNodeAction(target: u32): bool {
+  const first = getField(field_configurationWidth)
   let hasActed = false
-  for (let node: u32 = 0; node < getField(field_nodes); node++) {
+  for (let node: u32 = 0; node < getField(field_nodeCount); node++) {
     const taken = summaryOf(stateKey, first + node) & ~load<u32>(target + (first + node) * valueBytes, value_summary)
     if (taken === 0 && contentHashOf(stateKey, node) === load<u64>(target + node * valueBytes, value_hash)) continue
     if (hasActed || popcnt(taken) > 1) return false
@@ -83,11 +83,11 @@ function mayNodeReach(target: u32): bool {
   return true
 }
 
-/** Could a time step lead to the target? It changes only times, and sends no message. */
+/** Whether a time step could lead from the current state to the target. It changes only times, and sends no message. */
 @inline
-function mayTimeReach(target: u32): bool {
-  const first = getField(field_configuration)
-  for (let node: u32 = 0; node < getField(field_nodes); node++) {
+function mayReachByTimeStep(target: u32): bool {
+  const first = getField(field_configurationWidth)
+  for (let node: u32 = 0; node < getField(field_nodeCount); node++) {
     if (summaryOf(stateKey, node) !== load<u32>(target + node * valueBytes, value_summary)) return false
     if (load<u32>(target + (first + node) * valueBytes, value_summary) & ~summaryOf(stateKey, first + node))
       return false
@@ -95,10 +95,10 @@ function mayTimeReach(target: u32): bool {
   return true
 }
 
-/** Could one action lead to a renaming of the target? Compares summaries without ids, in any order of nodes. */
+/** Whether one action could lead to a state symmetric to the target. Compares summaries, which contain no node ids. */
 function mayReachOrbit(target: u32, hasClock: bool): bool {
-  const nodes = getField(field_nodes)
-  const first = getField(field_configuration)
+  const nodes = getField(field_nodeCount)
+  const first = getField(field_configurationWidth)
   let difference: u32 = 0
   let before: u32 = 0
   let after: u32 = 0
@@ -120,6 +120,6 @@ function mayReachOrbit(target: u32, hasClock: bool): bool {
 }
 
 @inline
-function select(index: u32, state: u32): void {
+function writeSelectedState(index: u32, state: u32): void {
   store<u32>(catalogueField(catalogue_selected) + (index << 2), state)
 }

@@ -2,9 +2,9 @@
  * Recomputes the successors of stored states after the search. It only applies recorded moves and adds no state, so the
  * tables can neither fill up nor overflow the key layout.
  */
-import { field_bounded, field_maxInFlight, field_maxStates, field_states, field_steps, field_stopped, field_symmetry, getField, header } from '../memory'
+import { field_hasWithin, field_maxInFlight, field_maxStates, field_stateTable, field_stepCache, field_stopped, field_symmetry, getField, header } from '../memory'
 import { expandInFull } from '../fullExpansion'
-import { mustDefer } from '../moves'
+import { mustDeferState } from '../moves'
 import { truncateBuffer, successor_a, successor_b, successor_hash, successor_key, successor_kind, successorBytes, bufferedCount, successorBuffer } from '../successorBuffer'
 import { prefetchStates } from '../flushing'
 import { storedKey } from '../tables/combinations'
@@ -14,7 +14,7 @@ import { allowCheckerCalls } from '../thread'
 const none: u32 = 0xffffffff
 
 /**
- * Fills the successor buffer for one state. Sets `mustDefer` if a move is not recorded.
+ * Fills the successor buffer for one state. Sets `mustDeferState` if a move is not recorded.
  *
  * @param needsEveryStep `false` if self-loops and recently seen states may be left out
  * @returns the number of successors
@@ -23,8 +23,8 @@ export function bufferSuccessorsOf(state: u32, needsEveryStep: bool): u32 {
   // Setting `stopped` prevents look-ups. Clearing `bounded` and `steps` avoids interning configurations. A state limit
   // forces every step to be buffered. Clearing `symmetry` keeps actual successors rather than representatives.
   const stopped = swapField(field_stopped, 1)
-  const bounded = swapField(field_bounded, 0)
-  const steps = swapField(field_steps, 0)
+  const bounded = swapField(field_hasWithin, 0)
+  const steps = swapField(field_stepCache, 0)
   const maxInFlight = swapField(field_maxInFlight, none)
   const maxStates = swapField(field_maxStates, needsEveryStep ? 0 : none)
   const symmetry = swapField(field_symmetry, 0)
@@ -36,8 +36,8 @@ export function bufferSuccessorsOf(state: u32, needsEveryStep: bool): u32 {
   allowCheckerCalls(true)
   swapField(field_symmetry, symmetry)
   swapField(field_stopped, stopped)
-  swapField(field_bounded, bounded)
-  swapField(field_steps, steps)
+  swapField(field_hasWithin, bounded)
+  swapField(field_stepCache, steps)
   swapField(field_maxInFlight, maxInFlight)
   swapField(field_maxStates, maxStates)
   return count
@@ -52,12 +52,12 @@ export function bufferSuccessorsOf(state: u32, needsEveryStep: bool): u32 {
  */
 export function writeEdges(state: u32, targets: u32, actions: u32, most: u32): i32 {
   const count = bufferSuccessorsOf(state, true)
-  if (mustDefer || count > most) return -1
+  if (mustDeferState || count > most) return -1
   prefetchStates(count)
   for (let edge: u32 = 0; edge < count; edge++) {
     const at = successorBuffer + edge * successorBytes
     store<i32>(targets + (edge << 2),
-      find(getField(field_states), storedKey(at + successor_key), load<u32>(at, successor_hash)))
+      find(getField(field_stateTable), storedKey(at + successor_key), load<u32>(at, successor_hash)))
     store<u32>(actions + edge * 12, load<u32>(at, successor_kind))
     store<u32>(actions + edge * 12, load<u32>(at, successor_a), 4)
     store<u32>(actions + edge * 12, load<u32>(at, successor_b), 8)

@@ -1,11 +1,11 @@
-/** Expands states: with all their actions, or with those of an ample set if the search may postpone the others. */
-import { field_layoutOverflow, field_postpones, field_stopped, getField } from '../memory'
+/** Expands states, either by all their enabled actions or, with partial-order reduction, by an ample set. */
+import { field_layoutOverflow, field_usesAmpleSets, field_stopped, getField } from '../memory'
 import { expandInFull } from '../fullExpansion'
-import { beginExpansion, endExpansion, mustDefer } from '../moves'
+import { beginExpansion, endExpansion, mustDeferState } from '../moves'
 import { lookUpBatchSize, ensureSuccessorBuffer, bufferedCount } from '../successorBuffer'
 import { flushSuccessors } from '../flushing'
-import { isSingleThreaded, mustStopRound, stoppedAt } from '../thread'
-import { markReduced } from './catalogue'
+import { isSingleThreaded, mustStopRound, stoppedAtState } from '../thread'
+import { markExpandedByAmpleSet } from './catalogue'
 import { applyAmpleSet, chooseAmpleSet } from './choosing'
 
 /**
@@ -14,15 +14,15 @@ import { applyAmpleSet, chooseAmpleSet } from './choosing'
  * @returns the first state that was not expanded
  */
 export function run(from: u32, to: u32): u32 {
-  const end = expandAll(from, to)
-  if (getField(field_stopped)) return stoppedAt
+  const end = expandStates(from, to)
+  if (getField(field_stopped)) return stoppedAtState
   flushSuccessors()
-  return getField(field_stopped) ? stoppedAt : end
+  return getField(field_stopped) ? stoppedAtState : end
 }
 
 /** Like `run`, but leaves an incomplete batch of successors in the buffer, for the next call to continue. */
-export function expandAll(from: u32, to: u32): u32 {
-  return getField(field_postpones) ? expandByAmpleSets(from, to) : expandInFull(from, to)
+export function expandStates(from: u32, to: u32): u32 {
+  return getField(field_usesAmpleSets) ? expandByAmpleSets(from, to) : expandInFull(from, to)
 }
 
 function expandByAmpleSets(from: u32, to: u32): u32 {
@@ -32,10 +32,10 @@ function expandByAmpleSets(from: u32, to: u32): u32 {
     beginExpansion(number)
     const ample = chooseAmpleSet()
     if (ample !== 0) {
-      markReduced(number)
+      markExpandedByAmpleSet(number)
       applyAmpleSet(ample)
     }
-    if (ample !== 0 || mustDefer) endExpansion(number, bufferedBefore)
+    if (ample !== 0 || mustDeferState) endExpansion(number, bufferedBefore)
     else expandInFull(number, number + 1)
     if (isSingleThreaded && (getField(field_stopped) | getField(field_layoutOverflow))) return number
     if (bufferedCount >= lookUpBatchSize) flushSuccessors()

@@ -5,29 +5,29 @@
  * is the address of its root, or 0 if it is empty.
  */
 const block_bytes: u32 = 0
-const block_before: u32 = 4
-const block_after: u32 = 8
+const block_left: u32 = 4
+const block_right: u32 = 8
 const block_largest: u32 = 12
 
-/** Size of the largest block in a tree, in bytes. */
+/** Size of the largest free block in a tree, in bytes. */
 @inline
-function largestOf(tree: u32): u32 {
+function largestBlockBytesOf(tree: u32): u32 {
   return tree === 0 ? 0 : load<u32>(tree, block_largest)
 }
 
 /** Size of all blocks in a tree, in bytes. */
 export function totalBytesOf(tree: u32): u32 {
   if (tree === 0) return 0
-  return totalBytesOf(load<u32>(tree, block_before)) + load<u32>(tree, block_bytes) +
-    totalBytesOf(load<u32>(tree, block_after))
+  return totalBytesOf(load<u32>(tree, block_left)) + load<u32>(tree, block_bytes) +
+    totalBytesOf(load<u32>(tree, block_right))
 }
 
 /** First fit: the lowest-addressed block with at least `bytes` bytes; 0 if there is none. */
 export function firstFit(tree: u32, bytes: u32): u32 {
-  if (largestOf(tree) < bytes || tree === 0) return 0
-  const before = firstFit(load<u32>(tree, block_before), bytes)
+  if (largestBlockBytesOf(tree) < bytes || tree === 0) return 0
+  const before = firstFit(load<u32>(tree, block_left), bytes)
   if (before !== 0) return before
-  return load<u32>(tree, block_bytes) >= bytes ? tree : firstFit(load<u32>(tree, block_after), bytes)
+  return load<u32>(tree, block_bytes) >= bytes ? tree : firstFit(load<u32>(tree, block_right), bytes)
 }
 
 /**
@@ -46,7 +46,7 @@ export function takeFromBlock(tree: u32, block: u32, bytes: u32): u32 {
 export function addFreeBlock(tree: u32, block: u32, bytes: u32): u32 {
   let previous: u32 = 0
   let next: u32 = 0
-  for (let at = tree; at !== 0; at = at < block ? load<u32>(at, block_after) : load<u32>(at, block_before)) {
+  for (let at = tree; at !== 0; at = at < block ? load<u32>(at, block_right) : load<u32>(at, block_left)) {
     if (at < block) previous = at
     else next = at
   }
@@ -66,23 +66,23 @@ export function addFreeBlock(tree: u32, block: u32, bytes: u32): u32 {
 function insert(tree: u32, block: u32, bytes: u32): u32 {
   if (tree === 0) {
     store<u32>(block, bytes, block_bytes)
-    return link(0, block, 0)
+    return linkSubtrees(0, block, 0)
   }
-  const before = load<u32>(tree, block_before)
-  const after = load<u32>(tree, block_after)
+  const before = load<u32>(tree, block_left)
+  const after = load<u32>(tree, block_right)
   const child = insert(block < tree ? before : after, block, bytes)
-  if (priorityOf(child) < priorityOf(tree)) return block < tree ? link(child, tree, after) : link(before, tree, child)
-  const first = load<u32>(child, block_before)
-  const last = load<u32>(child, block_after)
-  return block < tree ? link(first, child, link(last, tree, after)) : link(link(before, tree, first), child, last)
+  if (priorityOf(child) < priorityOf(tree)) return block < tree ? linkSubtrees(child, tree, after) : linkSubtrees(before, tree, child)
+  const first = load<u32>(child, block_left)
+  const last = load<u32>(child, block_right)
+  return block < tree ? linkSubtrees(first, child, linkSubtrees(last, tree, after)) : linkSubtrees(linkSubtrees(before, tree, first), child, last)
 }
 
 /** Removes a block, and zeroes its header. @returns the new tree */
 function remove(tree: u32, block: u32): u32 {
-  const before = load<u32>(tree, block_before)
-  const after = load<u32>(tree, block_after)
-  if (block < tree) return link(remove(before, block), tree, after)
-  if (block > tree) return link(before, tree, remove(after, block))
+  const before = load<u32>(tree, block_left)
+  const after = load<u32>(tree, block_right)
+  if (block < tree) return linkSubtrees(remove(before, block), tree, after)
+  if (block > tree) return linkSubtrees(before, tree, remove(after, block))
   store<u64>(block, 0)
   store<u64>(block, 0, 8)
   return mergeTrees(before, after)
@@ -92,15 +92,15 @@ function remove(tree: u32, block: u32): u32 {
 function mergeTrees(first: u32, second: u32): u32 {
   if (first === 0 || second === 0) return first | second
   return priorityOf(first) > priorityOf(second)
-    ? link(load<u32>(first, block_before), first, mergeTrees(load<u32>(first, block_after), second))
-    : link(mergeTrees(first, load<u32>(second, block_before)), second, load<u32>(second, block_after))
+    ? linkSubtrees(load<u32>(first, block_left), first, mergeTrees(load<u32>(first, block_right), second))
+    : linkSubtrees(mergeTrees(first, load<u32>(second, block_left)), second, load<u32>(second, block_right))
 }
 
-/** Makes a block the root above two trees. @returns the block */
-function link(before: u32, block: u32, after: u32): u32 {
-  store<u32>(block, before, block_before)
-  store<u32>(block, after, block_after)
-  store<u32>(block, max(load<u32>(block, block_bytes), max(largestOf(before), largestOf(after))), block_largest)
+/** Makes a free block the root of two subtrees, and updates its `block_largest`. @returns the block */
+function linkSubtrees(before: u32, block: u32, after: u32): u32 {
+  store<u32>(block, before, block_left)
+  store<u32>(block, after, block_right)
+  store<u32>(block, max(load<u32>(block, block_bytes), max(largestBlockBytesOf(before), largestBlockBytesOf(after))), block_largest)
   return block
 }
 

@@ -15,14 +15,14 @@ export const group_bit: u32 = 4
 export const group_bits: u32 = 8
 export const group_mask: u32 = 12
 export const group_savedBytes: u32 = 16
-const group_numberMask: u32 = 20
+const group_idMask: u32 = 20
 export const group_count: u32 = 24
 const group_maxCount: u32 = 28
 export const group_combinations: u32 = 32
 const group_slots: u32 = 36
 const group_slotMask: u32 = 40
 
-/** Addresses of the group descriptors of the current and the previous layout. Each follows its layout's components. */
+/** Addresses of the blocks that describe the grouped components, in the current and in the previous key layout. */
 export const group: u32 = 20480
 export const previousGroup: u32 = 40960
 
@@ -36,7 +36,7 @@ export function prepareCombinations(): void {
   keyToExpand = allocate(4096 + 16)
 }
 
-/** Compresses a key into its stored form, valid until the next call. Returns 0 if its combination has no id. */
+/** Compresses a key into its stored form, valid until the next call; 0 if its grouped values have no combination id. */
 @inline
 export function storedKey(key: u32): u32 {
   return load<u32>(group, group_savedBytes) === 0 ? key : compressKey(key)
@@ -48,7 +48,7 @@ function compressKey(key: u32): u32 {
   const byte = load<u32>(group, group_byte)
   const saved = load<u32>(group, group_savedBytes)
   if (getField(field_keyWords) <= 2) {
-    // Write a short key with one store, because reading what was just written in pieces stalls the processor.
+    // Write a short key with one store, because loading a word that was just stored in pieces stalls the processor.
     const first = <u64>((byte << 3) + load<u32>(group, group_bit))
     const lower = ((<u64>1) << first) - 1
     const upper = load<u64>(key) & ~(lower | (<u64>load<u32>(group, group_mask) << first))
@@ -85,7 +85,7 @@ export function expandKey(grouped: u32, at: u32, bytes: u32, words: u32, into: u
   const bit = <u64>load<u32>(grouped, group_bit)
   const behind = bit + <u64>load<u32>(grouped, group_bits)
   const present = load<u64>(from + byte)
-  const number = <u32>(present >> bit) & load<u32>(grouped, group_numberMask)
+  const number = <u32>(present >> bit) & load<u32>(grouped, group_idMask)
   const combination = <u64>load<u32>(load<u32>(grouped, group_combinations) + (number << 2))
   for (let i: u32 = 0; i < byte; i += 4) store<u32>(into + i, load<u32>(from + i))
   const after = (load<u64>(from + byte - saved) >> behind) << behind
@@ -106,7 +106,7 @@ function combinationIdOf(combination: u32): u32 {
   return <u32>(pair >> 32)
 }
 
-/** Address of the slot that has a combination, or of the free slot for it. */
+/** Address of the hash slot that holds a combination of values, or of the empty slot where it belongs. */
 @inline
 function slotAddressOf(combination: u32): u32 {
   const slots = load<u32>(group, group_slots)
@@ -120,7 +120,7 @@ function slotAddressOf(combination: u32): u32 {
   }
 }
 
-/** Interns a combination. Main thread only. @returns `false` if no id is left */
+/** Interns a combination of the grouped components' values. Main thread only. @returns `false` if no id is left */
 export function addCombination(combination: u32): bool {
   const place = slotAddressOf(combination)
   if (load<u64>(place) !== 0) return true
@@ -132,32 +132,32 @@ export function addCombination(combination: u32): bool {
   return true
 }
 
-/** Starts counting combinations. Only half of the maximum is allowed at this stage, to leave room for new ones. */
+/** Allocates an empty combination table. At first only half of it may be filled, to leave room for later states. */
 export function beginCombinations(): void {
   const most = getField(field_maxCombinations)
   store<u32>(group, 0, group_count)
   store<u32>(group, most >> 1, group_maxCount)
   store<u32>(group, allocate(most << 2), group_combinations)
-  store<u32>(group, slotsFor(most) - 1, group_slotMask)
-  store<u32>(group, allocate(slotsFor(most) << 3), group_slots)
+  store<u32>(group, slotCountFor(most) - 1, group_slotMask)
+  store<u32>(group, allocate(slotCountFor(most) << 3), group_slots)
 }
 
 /** Number of hash slots needed for `most` combinations. */
-function slotsFor(most: u32): u32 {
+function slotCountFor(most: u32): u32 {
   return 2 << (32 - clz<u32>(most - 1))
 }
 
-/** Finishes counting. @param numberBits width of a combination's id */
+/** Fixes the width of a combination id at `numberBits`, once the stored states' combinations are counted. */
 export function endCombinations(numberBits: u32): void {
-  store<u32>(group, ((<u32>1) << numberBits) - 1, group_numberMask)
+  store<u32>(group, ((<u32>1) << numberBits) - 1, group_idMask)
   store<u32>(group, min((<u32>1) << numberBits, getField(field_maxCombinations)), group_maxCount)
 }
 
-/** Frees the memory of a group. */
+/** Frees a component group's table of value combinations. */
 export function freeCombinations(grouped: u32): void {
   if (load<u32>(grouped, group_combinations) === 0) return
   free(load<u32>(grouped, group_combinations), getField(field_maxCombinations) << 2)
-  free(load<u32>(grouped, group_slots), slotsFor(getField(field_maxCombinations)) << 3)
+  free(load<u32>(grouped, group_slots), slotCountFor(getField(field_maxCombinations)) << 3)
   forgetCombinations(grouped)
 }
 

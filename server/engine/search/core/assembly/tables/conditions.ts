@@ -5,8 +5,8 @@
  * values of each pair lead to the next branch, and those of the last pair to the result.
  */
 import { judgeCondition } from '../imports'
-import { field_components, field_conditions, getField } from '../memory'
-import { messagesIn, showState } from '../flushing'
+import { field_componentCount, field_conditions, getField } from '../memory'
+import { countMessagesIn, unpackForChecker } from '../flushing'
 import { component } from './layout'
 import { memoGet } from './memo'
 import { mayCallChecker, stateKey } from '../thread'
@@ -20,17 +20,17 @@ let evaluatedConditions: u64 = 0
 let trueConditions: u64 = 0
 
 @inline
-export function forgetAnswers(): void {
+export function clearConditionResults(): void {
   evaluatedConditions = trueConditions = 0
 }
 
 /** Value of a condition in the current state. @param condition its index in `Model.conditions` */
-export function answerOf(condition: u32): u32 {
+export function conditionResultOf(condition: u32): u32 {
   const bit: u64 = condition < 64 ? (<u64>1) << <u64>condition : 0
   if (evaluatedConditions & bit) return trueConditions & bit ? answer_true : answer_false
-  let answer = cachedAnswer(condition)
+  let answer = cachedResultOf(condition)
   if (answer === answer_unknown && mayCallChecker) {
-    showState(stateKey)
+    unpackForChecker(stateKey)
     answer = judgeCondition(condition)
   }
   if (answer !== answer_unknown) evaluatedConditions |= bit
@@ -38,20 +38,20 @@ export function answerOf(condition: u32): u32 {
   return answer
 }
 
-function cachedAnswer(condition: u32): u32 {
+function cachedResultOf(condition: u32): u32 {
   const block = getField(field_conditions)
   const reads = atomic.load<u32>(block + (condition << 2), 4)
   if (reads === 0) return answer_unknown
   const end = reads + 4 + (load<u32>(reads) << 2)
   let branch = reads
   for (let at = reads + 4; at < end && branch !== 0; at += 8)
-    branch = memoGet(load<u32>(block), branch, valueOf(load<u32>(at)), valueOf(load<u32>(at, 4)))
+    branch = memoGet(load<u32>(block), branch, readSetValueOf(load<u32>(at)), readSetValueOf(load<u32>(at, 4)))
   return branch
 }
 
-/** @param part a component's index, or the component count for the number of messages in flight; higher for padding */
+/** Value of a read set entry: a component index, or the component count for messages in flight. Padding gives 0. */
 @inline
-function valueOf(part: u32): u32 {
-  const components = getField(field_components)
-  return part < components ? component(stateKey, part) : part === components ? messagesIn(stateKey) : 0
+function readSetValueOf(part: u32): u32 {
+  const components = getField(field_componentCount)
+  return part < components ? component(stateKey, part) : part === components ? countMessagesIn(stateKey) : 0
 }

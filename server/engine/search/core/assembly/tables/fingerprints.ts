@@ -7,7 +7,7 @@
  * sixteenth. Fingerprints spread evenly, so the state count tells how full each segment is. Their sizes differ, so that
  * they do not all grow at the same time.
  */
-import { field_fingerprintBits, field_fingerprints, field_mayMiss, field_spareSlots, getField, header } from '../memory'
+import { field_fingerprintBits, field_fingerprints, field_mayMissStates, field_spareSlots, getField, header } from '../memory'
 import { add, bytesOf, capacityFor, capacityOf, copySet, createSet, freeSet, has, homeBucket } from './buckets'
 
 /** Binary logarithm of the number of segments; must match `hashIndex.ts`. */
@@ -21,16 +21,16 @@ const reservedEntries: u32 = 96
 /** State count at which some segment of the fingerprint set must grow, as last computed by this thread. */
 export let stateCapacity: u32 = 0
 
-/** Do fingerprints replace the index of the states? */
+/** Whether the state table is compacted, so that fingerprints replace its hash index. */
 @inline
-export function isCompact(): bool {
+export function isStateTableCompacted(): bool {
   return getField(field_fingerprints) !== 0
 }
 
 /** Chooses the fingerprint size for keys of `keyBits` bits. All segments must be reallocated afterwards. */
 export function chooseFingerprints(keyBits: u32): void {
   store<u32>(header + field_fingerprintBits, min(max(keyBits, 32), 64))
-  if (keyBits > 64) store<u32>(header + field_mayMiss, 1)
+  if (keyBits > 64) store<u32>(header + field_mayMissStates, 1)
 }
 
 /** Fingerprint of a stored key, in the upper bits. Reads four bytes after a short key. */
@@ -38,13 +38,13 @@ export function chooseFingerprints(keyBits: u32): void {
 export function fingerprintOf(key: u32, bytes: u32): u64 {
   const bits = <u64>getField(field_fingerprintBits)
   let hash: u64 = load<u64>(key)
-  for (let at: u32 = 8; at < bytes; at += 8) hash = mixed(hash, 64) ^ load<u64>(key + min(at, bytes - 8))
-  return mixed(hash, bits) << (64 - bits)
+  for (let at: u32 = 8; at < bytes; at += 8) hash = mixBits(hash, 64) ^ load<u64>(key + min(at, bytes - 8))
+  return mixBits(hash, bits) << (64 - bits)
 }
 
-/** Mixes the lowest `bits` bits of a value, and clears the rest. Each step is invertible, so nothing collides. */
+/** Mixes the lowest `bits` bits of a value, and clears the rest. Each step is invertible, so no two inputs collide. */
 @inline
-function mixed(value: u64, bits: u64): u64 {
+function mixBits(value: u64, bits: u64): u64 {
   const mask = <u64>-1 >> (64 - bits)
   const half = bits >> 1
   let hash = (value * 0x9e3779b97f4a7c15) & mask
@@ -83,7 +83,7 @@ export function addFingerprint(fingerprint: u64): bool {
  * Replaces one segment of the fingerprint set by an empty one.
  * @param states number of states that all segments together must hold
  */
-export function renewSegment(index: u32, states: u32): void {
+export function replaceWithEmptySegment(index: u32, states: u32): void {
   const old = load<u32>(segmentPointer(index))
   if (old !== 0) freeSet(old)
   store<u32>(segmentPointer(index), createSegment(index, entriesPerSegment(states)))
@@ -106,8 +106,8 @@ export function enlargeSegments(states: u32): void {
 }
 
 /**
- * Sets {@link stateCapacity}. It allows a slightly higher load than {@link enlargeSegment} does, to avoid many short
- * parallel rounds.
+ * Recomputes {@link stateCapacity}. The capacity allows a slightly higher load than {@link enlargeSegment} does, so
+ * that parallel rounds are not interrupted too often.
  */
 export function updateStateCapacity(): void {
   let least: u32 = 0xffffffff
@@ -121,12 +121,12 @@ function entriesPerSegment(states: u32): u32 {
   return (states >> segmentBits) + 1 + reservedEntries + 2 * getField(field_spareSlots)
 }
 
-/** Applies the maximum load factor of 91%. In a fuller set, a look-up probes too many buckets. */
+/** Entries that a segment may hold at the maximum load factor of 91%. Above that, look-ups probe too many buckets. */
 function usableEntries(capacity: u32): u32 {
   return capacity - (capacity >> 4) - (capacity >> 5)
 }
 
-/** Allocates an empty segment for `entries` entries. Sizes vary with `index`, so that they grow at different times. */
+/** Allocates an empty segment for `entries` entries. Sizes vary with `index`, so segments grow at different times. */
 function createSegment(index: u32, entries: u32): u32 {
   const bits = getField(field_fingerprintBits) - segmentBits
   // The size is in 1,024ths of a bucket.

@@ -4,20 +4,20 @@
  * at once, and new keys soon reuse the freed memory.
  * A segment is [address of the slots, slot count, slots in use, mask of the slot bits that hold the key's id].
  */
-import { enlargeSegment, isCompact, updateStateCapacity } from './fingerprints'
+import { enlargeSegment, isStateTableCompacted, updateStateCapacity } from './fingerprints'
 import { keyAddress, hashOf, table_index, growDirectories, directoryCapacity, size } from './keys'
-import { noKey } from './layout'
-import { allocate, field_earlySegments, field_exhausted, field_expected, field_enlargedSegments, field_nextSegment, field_spareSlots, field_states, field_threads, free, getField, header } from '../memory'
+import { unusedKeyMark } from './layout'
+import { allocate, field_earlySegments, field_hasThreadFailed, field_expectedNewStates, field_enlargedSegments, field_nextSegment, field_spareSlots, field_stateTable, field_threadCount, free, getField, header } from '../memory'
 
 const segment_slots: u32 = 0
 export const segment_slotCount: u32 = 4
-const segment_used: u32 = 8
-export const segment_numberMask: u32 = 12
+const segment_usedSlots: u32 = 8
+export const segment_idMask: u32 = 12
 
 /** Binary logarithm of the number of segments in a hash index. The header of each takes 2^4 bytes. */
 const segmentBits: u32 = 6
 export const segmentCount: u32 = 1 << segmentBits
-const initialSlots: u32 = 32
+const initialSegmentSlots: u32 = 32
 /** Upper bound on the keys that parallel threads can add before they notice that a table is full. */
 const keyHeadroom: u32 = 1 << 18
 /** Number of slots rehashed together. Their keys are prefetched first, so that the cache misses overlap. */
@@ -27,12 +27,12 @@ const rehashBatchSize: u32 = 64
  * This thread's scratch arrays: key hashes, ids being rehashed, and the slots that it has filled in each segment of the
  * state index during this round.
  */
-let hashes: u32 = 0
+let batchHashes: u32 = 0
 let rehashedIds: u32 = 0
 let localUsedCounts: u32 = 0
 
 export function prepareHashIndex(): void {
-  hashes = allocate(rehashBatchSize << 2)
+  batchHashes = allocate(rehashBatchSize << 2)
   rehashedIds = allocate(rehashBatchSize << 2)
   localUsedCounts = allocate(segmentCount << 2)
 }
@@ -47,15 +47,12 @@ export function slotOf(hash: u32, count: u32): u32 {
   return <u32>((<u64>(hash << segmentBits) * <u64>count) >> 32)
 }
 
-/**
- * A hash's tag, kept in the upper bits of a slot. It is remixed, so that keys with the same slot get different tags.
- */
+/** The tag stored in a slot's upper bits. The hash is remixed, so that keys that share a slot get different tags. */
 @inline
 export function tagOf(hash: u32, numberMask: u32): u32 {
   return (hash * 0x9e3779b1) & ~numberMask
 }
 
-/** Address of a slot. */
 @inline
 export function slotAt(segment: u32, slot: u32): u32 {
   return load<u32>(segment, segment_slots) + (slot << 2)
@@ -66,7 +63,7 @@ export function allocateIndex(table: u32): void {
   const segments = allocate(segmentCount << 4)
   store<u32>(table, segments, table_index)
   for (let i: u32 = 0; i < segmentCount; i++)
-    allocateSegment(table, segments + (i << 4), initialSlots + ((i * initialSlots) >> segmentBits))
+    allocateSegment(table, segments + (i << 4), initialSegmentSlots + ((i * initialSegmentSlots) >> segmentBits))
 }
 
 /** Frees the index of a table. */
@@ -78,34 +75,30 @@ export function freeIndex(table: u32): void {
   store<u32>(table, 0, table_index)
 }
 
-/** Allocates `count` empty slots for a segment, with enough id bits for a table more than 50% larger. */
+/** Allocates `count` empty slots for an index segment, with enough id bits per slot for the table to grow by 50%. */
 function allocateSegment(table: u32, segment: u32, count: u32): void {
   const numbers = size(table)
   const slots = allocate(count << 2)
   touchPages(slots, count << 2)
   store<u32>(segment, slots, segment_slots)
   store<u32>(segment, count, segment_slotCount)
-  store<u32>(segment, 0, segment_used)
+  store<u32>(segment, 0, segment_usedSlots)
   store<u32>(segment, <u32>((<u64>1 << (32 - clz<u32>(numbers + (numbers >> 1) + 2 * keyHeadroom))) - 1),
-    segment_numberMask)
+    segment_idMask)
 }
 
-/**
- * Writes to each page of a new block. Reading it first would cause a copy-on-write fault that stalls all processors.
- */
+/** Writes to each page of a new block. A read first would cause a copy-on-write fault that stalls all processors. */
 function touchPages(block: u32, bytes: u32): void {
   for (let at = block; at < block + bytes; at += 4096) store<u32>(at, 0)
 }
 
-/** Adds to the number of slots in use. */
+/** Atomically adds to an index segment's count of used slots. */
 @inline
 export function addUsedSlots(segment: u32, count: u32): void {
-  atomic.add<u32>(segment + segment_used, count)
+  atomic.add<u32>(segment + segment_usedSlots, count)
 }
 
-/**
- * Counts a used slot for this thread only, until the parallel batch ends. A shared count would slow down the others.
- */
+/** Counts a newly used slot in a thread-local counter, which avoids contention during a parallel round. */
 @inline
 export function countUsedLocally(table: u32, segment: u32): void {
   const place = localCountAddress(table, segment)
@@ -119,7 +112,7 @@ function localCountAddress(table: u32, segment: u32): u32 {
 
 /** Adds the slots that this thread filled during a parallel batch to the shared counts of the hash index. */
 export function mergeLocalCounts(): void {
-  const segments = load<u32>(getField(field_states), table_index)
+  const segments = load<u32>(getField(field_stateTable), table_index)
   for (let i: u32 = 0; i < segmentCount; i++) {
     const place = localUsedCounts + (i << 2)
     if (load<u32>(place)) addUsedSlots(segments + (i << 4), load<u32>(place))
@@ -129,22 +122,22 @@ export function mergeLocalCounts(): void {
 
 /** Whether a segment of the hash index is so full that it must grow. */
 @inline
-function isFull(segment: u32): bool {
+function isSegmentFull(segment: u32): bool {
   const count = load<u32>(segment, segment_slotCount)
-  return load<u32>(segment, segment_used) + max(count >> 3, getField(field_spareSlots)) >= count
+  return load<u32>(segment, segment_usedSlots) + max(count >> 3, getField(field_spareSlots)) >= count
 }
 
 /**
- * Whether a segment is so full that the parallel round must end. The state table's counts for this round are not merged
- * yet, so assume that each thread has filled as many slots as this one. The threshold is higher than that of {@link
- * isFull}, to avoid many short rounds.
+ * Whether an index segment is so full that the parallel round must end. Threads merge their slot counts only after the
+ * round, so each is assumed to have filled as many slots as this thread. The threshold is higher than that of {@link
+ * isSegmentFull}, to avoid many short rounds.
  */
 @inline
-function isOverfull(table: u32, segment: u32): bool {
+function isSegmentOverfull(table: u32, segment: u32): bool {
   const count = load<u32>(segment, segment_slotCount)
   const more =
-    table === getField(field_states) ? load<u32>(localCountAddress(table, segment)) * getField(field_threads) : 0
-  return load<u32>(segment, segment_used) + more + max(count >> 4, getField(field_spareSlots)) >= count
+    table === getField(field_stateTable) ? load<u32>(localCountAddress(table, segment)) * getField(field_threadCount) : 0
+  return load<u32>(segment, segment_usedSlots) + more + max(count >> 4, getField(field_spareSlots)) >= count
 }
 
 /**
@@ -154,9 +147,9 @@ function isOverfull(table: u32, segment: u32): bool {
  * @param isParallel whether several threads are running
  */
 @inline
-export function isCrowded(table: u32, segment: u32, id: u32, isParallel: bool): bool {
-  if (isParallel ? isOverfull(table, segment) : isFull(segment)) return true
-  return id + keyHeadroom >= load<u32>(segment, segment_numberMask) || areDirectoriesNearlyFull(table, id)
+export function needsMoreRoom(table: u32, segment: u32, id: u32, isParallel: bool): bool {
+  if (isParallel ? isSegmentOverfull(table, segment) : isSegmentFull(segment)) return true
+  return id + keyHeadroom >= load<u32>(segment, segment_idMask) || areDirectoriesNearlyFull(table, id)
 }
 
 /** Whether the chunk directories must grow before many more keys are added. @param id the next key's id */
@@ -165,11 +158,11 @@ export function areDirectoriesNearlyFull(table: u32, id: u32): bool {
   return id + keyHeadroom >= directoryCapacity(table)
 }
 
-/** Enlarges the chunk directories and rebuilds a segment, once {@link isCrowded}. Single-threaded. */
+/** Enlarges the chunk directories and rebuilds a segment, once {@link needsMoreRoom}. Single-threaded. */
 export function growTable(table: u32, segment: u32): void {
   growDirectories(table, size(table) + 2 * keyHeadroom)
   const count = load<u32>(segment, segment_slotCount)
-  rebuild(table, segment, isFull(segment) ? grownSlotCount(count) : count)
+  rehashSegment(table, segment, isSegmentFull(segment) ? grownSlotCount(count) : count)
 }
 
 @inline
@@ -178,10 +171,10 @@ function grownSlotCount(count: u32): u32 {
 }
 
 /** Rehashes one segment of the hash index. @param slotCount new number of slots */
-function rebuild(table: u32, segment: u32, slotCount: u32): void {
+function rehashSegment(table: u32, segment: u32, slotCount: u32): void {
   const old = load<u32>(segment, segment_slots)
   const bytes = load<u32>(segment, segment_slotCount) << 2
-  const numberMask = load<u32>(segment, segment_numberMask)
+  const numberMask = load<u32>(segment, segment_idMask)
   allocateSegment(table, segment, slotCount)
   for (let at = old; at < old + bytes; ) {
     let waiting: u32 = 0
@@ -197,7 +190,7 @@ function rebuild(table: u32, segment: u32, slotCount: u32): void {
     indexPrefetchSum = sum
     for (let i: u32 = 0; i < waiting; i++) {
       const id = load<u32>(rehashedIds + (i << 2))
-      put(segment, hashOf(table, keyAddress(table, id)), id)
+      insertIntoSegment(segment, hashOf(table, keyAddress(table, id)), id)
     }
   }
   free(old, bytes)
@@ -210,19 +203,19 @@ function rebuild(table: u32, segment: u32, slotCount: u32): void {
 export let indexPrefetchSum: u32 = 0
 
 @inline
-function put(segment: u32, hash: u32, id: u32): void {
+function insertIntoSegment(segment: u32, hash: u32, id: u32): void {
   const count = load<u32>(segment, segment_slotCount)
   let slot = slotOf(hash, count)
   while (load<u32>(slotAt(segment, slot)) !== 0) if (++slot === count) slot = 0
-  store<u32>(slotAt(segment, slot), tagOf(hash, load<u32>(segment, segment_numberMask)) | (id + 1))
-  store<u32>(segment, load<u32>(segment, segment_used) + 1, segment_used)
+  store<u32>(slotAt(segment, slot), tagOf(hash, load<u32>(segment, segment_idMask)) | (id + 1))
+  store<u32>(segment, load<u32>(segment, segment_usedSlots) + 1, segment_usedSlots)
 }
 
 /** Empties one segment of a hash index. */
 export function clearSegment(table: u32, index: u32): void {
   const segment = load<u32>(table, table_index) + (index << 4)
   memory.fill(slotAt(segment, 0), 0, load<u32>(segment, segment_slotCount) << 2)
-  store<u32>(segment, 0, segment_used)
+  store<u32>(segment, 0, segment_usedSlots)
 }
 
 /**
@@ -237,39 +230,39 @@ export function indexKeys(table: u32, first: u32, end: u32, thread: u32, threads
     for (let i: u32 = 0; i < min(rehashBatchSize, end - from); i++) {
       const key = keyAddress(table, from + i)
       const hash = hashOf(table, key)
-      store<u32>(hashes + (i << 2), hash)
+      store<u32>(batchHashes + (i << 2), hash)
       const isOwn = ((hash >> (32 - segmentBits)) * threads) >> segmentBits === thread
-      chosen |= (<u64>isOwn & <u64>(load<u32>(key) !== noKey)) << <u64>i
+      chosen |= (<u64>isOwn & <u64>(load<u32>(key) !== unusedKeyMark)) << <u64>i
     }
     indexBatch(table, from, chosen)
   }
 }
 
-/** @param chosen bit set of the keys in the batch to insert */
+/** Inserts a batch of keys into the index. @param chosen bit set of the keys to insert, counted from `from` */
 function indexBatch(table: u32, from: u32, chosen: u64): void {
   let sum: u32 = 0
   for (let rest = chosen; rest !== 0; rest &= rest - 1) {
-    const hash = load<u32>(hashes + (<u32>ctz<u64>(rest) << 2))
+    const hash = load<u32>(batchHashes + (<u32>ctz<u64>(rest) << 2))
     const segment = segmentOf(table, hash)
     sum += load<u32>(slotAt(segment, slotOf(hash, load<u32>(segment, segment_slotCount))))
   }
   indexPrefetchSum = sum
   for (let rest = chosen; rest !== 0; rest &= rest - 1) {
     const i = <u32>ctz<u64>(rest)
-    const hash = load<u32>(hashes + (i << 2))
+    const hash = load<u32>(batchHashes + (i << 2))
     const segment = segmentOf(table, hash)
-    if (isFull(segment)) rebuild(table, segment, grownSlotCount(load<u32>(segment, segment_slotCount)))
-    put(segment, hash, from + i)
+    if (isSegmentFull(segment)) rehashSegment(table, segment, grownSlotCount(load<u32>(segment, segment_slotCount)))
+    insertIntoSegment(segment, hash, from + i)
   }
 }
 
 /**
- * Enlarges a table before a parallel round, with room for all keys that threads add before they notice it is full.
- * Single-threaded.
+ * Enlarges a table before a parallel round, leaving room for all keys that threads can add before they notice that the
+ * table is full. Single-threaded.
  */
 export function makeRoom(table: u32): void {
   ensureDirectoryHeadroom(table)
-  for (let index: u32 = 0; index < segmentCount; index++) makeRoomIn(table, index, 0, false)
+  for (let index: u32 = 0; index < segmentCount; index++) makeRoomInSegment(table, index, 0, false)
 }
 
 /** Enlarges a table's chunk directories before the threads expand the next batch of states. */
@@ -278,41 +271,41 @@ export function ensureDirectoryHeadroom(table: u32): void {
 }
 
 /**
- * Enlarges the state index, or the fingerprint set, for a parallel round. All threads call it and share the segments,
- * and it returns when all have room. The chunk directories must already be large enough.
+ * Enlarges the state index, or the fingerprint set, for a parallel round. All threads call this function and divide the
+ * segments among them. It returns once every segment has room. The chunk directories must already be large enough.
  */
 export function enlargeInParallel(): void {
-  const states = getField(field_states)
-  const expected = getField(field_expected)
+  const states = getField(field_stateTable)
+  const expected = getField(field_expectedNewStates)
   let made: u32 = 0
   for (; ; made++) {
     const index = atomic.add<u32>(header + field_nextSegment, 1)
     if (index >= segmentCount) break
-    if (isCompact()) enlargeSegment(index, size(states) + expected)
-    else makeRoomIn(states, index, expected >> segmentBits, hasBit(load<u64>(header + field_earlySegments), index))
+    if (isStateTableCompacted()) enlargeSegment(index, size(states) + expected)
+    else makeRoomInSegment(states, index, expected >> segmentBits, hasBit(load<u64>(header + field_earlySegments), index))
   }
-  // Wait for finished segments, not for threads, so that a thread that has not been scheduled yet delays nobody.
+  // Wait until all segments are finished, not until all threads arrive, so that an unscheduled thread delays nobody.
   atomic.add<u32>(header + field_enlargedSegments, made)
-  while (atomic.load<u32>(header + field_enlargedSegments) < segmentCount) if (getField(field_exhausted)) unreachable()
-  if (isCompact()) updateStateCapacity()
+  while (atomic.load<u32>(header + field_enlargedSegments) < segmentCount) if (getField(field_hasThreadFailed)) unreachable()
+  if (isStateTableCompacted()) updateStateCapacity()
 }
 
 /**
- * Picks segments of the state index to enlarge slightly early, so that every thread gets equally many. Otherwise one
- * thread would often rehash a large segment while the others wait.
+ * Picks segments of the state index to enlarge slightly early, so that every thread rehashes equally many segments.
+ * Otherwise one thread would often rehash a large segment while the other threads wait.
  */
 export function chooseEarlySegments(): void {
   store<u64>(header + field_earlySegments, 0)
-  if (isCompact()) return
-  const segments = load<u32>(getField(field_states), table_index)
-  const expected = getField(field_expected) >> segmentBits
+  if (isStateTableCompacted()) return
+  const segments = load<u32>(getField(field_stateTable), table_index)
+  const expected = getField(field_expectedNewStates) >> segmentBits
   let due: u64 = 0
   for (let index: u32 = 0; index < segmentCount; index++) {
     const segment = segments + (index << 4)
     if (spareCapacityOf(segment, load<u32>(segment, segment_slotCount), expected) <= 0) due |= (<u64>1) << <u64>index
   }
   let early: u64 = 0
-  while (<u32>popcnt<u64>(due | early) % getField(field_threads) !== 0) {
+  while (<u32>popcnt<u64>(due | early) % getField(field_threadCount) !== 0) {
     const next = fullestSegment(segments, due | early, expected)
     if (next === 0) break
     early |= next
@@ -320,7 +313,7 @@ export function chooseEarlySegments(): void {
   store<u64>(header + field_earlySegments, early)
 }
 
-/** The fullest segment, as a one-bit mask; 0 if none is nearly full. @param others bit set of segments to ignore */
+/** The fullest index segment, as a one-bit mask; 0 if none is nearly full. @param others mask of segments to ignore */
 function fullestSegment(segments: u32, others: u64, expected: u32): u64 {
   let fullest: u64 = 0
   let least = i32.MAX_VALUE
@@ -341,34 +334,34 @@ function hasBit(bits: u64, index: u32): bool {
 }
 
 /**
- * A segment's spare capacity for a parallel round. It must grow first unless this is positive.
+ * Slots that an index segment can spare in a parallel round. Unless this is positive, the segment must grow first.
  *
- * @param count its number of slots
- * @param expected number of keys that it is expected to get in the round
+ * @param count the segment's number of slots
+ * @param expected number of keys that the segment is expected to receive in the round
  */
 function spareCapacityOf(segment: u32, count: u32, expected: u32): i32 {
-  return count - load<u32>(segment, segment_used) -
+  return count - load<u32>(segment, segment_usedSlots) -
     max(max(count >> 3, 2 * getField(field_spareSlots)), (count >> 4) + expected)
 }
 
 /**
  * Enlarges a segment of the hash index before a parallel round, if needed; see {@link spareCapacityOf}.
- * @param isEarly whether to enlarge it in any case
+ * @param isEarly whether to enlarge the segment even if it has room
  */
-function makeRoomIn(table: u32, index: u32, expected: u32, isEarly: bool): void {
+function makeRoomInSegment(table: u32, index: u32, expected: u32, isEarly: bool): void {
   const segment = load<u32>(table, table_index) + (index << 4)
   let count = load<u32>(segment, segment_slotCount)
   if (isEarly) count = grownSlotCount(count)
   while (spareCapacityOf(segment, count, expected) <= 0) count = grownSlotCount(count)
-  if (count !== load<u32>(segment, segment_slotCount) || isCrowded(table, segment, size(table), false))
-    rebuild(table, segment, count)
+  if (count !== load<u32>(segment, segment_slotCount) || needsMoreRoom(table, segment, size(table), false))
+    rehashSegment(table, segment, count)
 }
 
 /** Address of the index slot that holds a key's id. */
 export function slotOfKey(table: u32, hash: u32, id: u32): u32 {
   const segment = segmentOf(table, hash)
   const count = load<u32>(segment, segment_slotCount)
-  const numberMask = load<u32>(segment, segment_numberMask)
+  const numberMask = load<u32>(segment, segment_idMask)
   let slot = slotOf(hash, count)
   while ((load<u32>(slotAt(segment, slot)) & numberMask) !== id + 1) if (++slot === count) slot = 0
   return slotAt(segment, slot)

@@ -4,7 +4,7 @@
  * capacity, directory of key chunks, directory of extra chunks]. The key count is kept apart from these words to avoid
  * false sharing. For the same reason, parallel threads reserve ids a chunk at a time.
  */
-import { allocate, field_exhausted, field_states, free, getField } from '../memory'
+import { allocate, field_hasThreadFailed, field_stateTable, free, getField } from '../memory'
 import { createPredecessors, freePredecessors, movePredecessors } from '../predecessors'
 
 const table_extraKind: u32 = 4
@@ -18,19 +18,19 @@ const table_extraDirectory: u32 = 24
 export const chunkBits: u32 = 10
 export const chunkMask: u32 = (1 << chunkBits) - 1
 
-/** Marks a table that stores a predecessor with each key, not one byte; as `extraKinds` in `coreMemory.ts`. */
+/** Marks a table that stores a predecessor with each key, rather than a flag byte; must match `coreMemory.ts`. */
 const extraKind_predecessor: u32 = 2
 
 /** Largest number of keys in a table. */
 const maxKeys: u32 = 0x3ffffc00
-const initialChunks: u32 = 1024
+const initialDirectoryChunks: u32 = 1024
 
 @inline
 export function size(table: u32): u32 {
   return load<u32>(table, table_size)
 }
 
-/** Does the table store a predecessor with each key, rather than one byte? */
+/** Whether a table stores a predecessor with each key, rather than a flag byte. */
 @inline
 export function hasPredecessors(table: u32): bool {
   return load<u32>(table, table_extraKind) === extraKind_predecessor
@@ -53,19 +53,18 @@ export function extraChunkPointer(table: u32, id: u32): u32 {
   return load<u32>(table, table_extraDirectory) + ((id >> chunkBits) << 2)
 }
 
-/** Address of a key. */
 @inline
 export function keyAddress(table: u32, id: u32): u32 {
   return chunkOf(load<u32>(table, table_keyDirectory), id) + (id & chunkMask) * load<u32>(table)
 }
 
-/** Address of a key's extra byte. */
+/** Address of the flag byte that a table without predecessors stores with a key. */
 @inline
-export function extraAddress(table: u32, id: u32): u32 {
+export function flagByteAddress(table: u32, id: u32): u32 {
   return chunkOf(load<u32>(table, table_extraDirectory), id) + (id & chunkMask)
 }
 
-/** Address of the predecessors of a key's chunk. */
+/** Address of the block that holds the predecessors for the chunk of key `id`. */
 @inline
 export function predecessorChunkOf(table: u32, id: u32): u32 {
   return chunkOf(load<u32>(table, table_extraDirectory), id)
@@ -101,11 +100,11 @@ export function hashOf(table: u32, key: u32): u32 {
   return h ^ (h >> 16)
 }
 
-/** Allocates the directories of a new table. */
+/** Allocates a new table's two arrays of chunk pointers (its directories). */
 export function allocateDirectories(table: u32): void {
-  store<u32>(table, initialChunks, table_maxChunks)
-  store<u32>(table, allocate(initialChunks << 2), table_keyDirectory)
-  store<u32>(table, allocate(initialChunks << 2), table_extraDirectory)
+  store<u32>(table, initialDirectoryChunks, table_maxChunks)
+  store<u32>(table, allocate(initialDirectoryChunks << 2), table_keyDirectory)
+  store<u32>(table, allocate(initialDirectoryChunks << 2), table_extraDirectory)
 }
 
 /** Enlarges the chunk directories until they can hold `keys` keys. Single-threaded. */
@@ -131,39 +130,39 @@ function doubleDirectory(directory: u32, chunks: u32): u32 {
   return result
 }
 
-/** The range of state numbers that this thread has reserved: a chunk, or the rest of one. */
-let nextReserved: u32 = 0
+/** The state numbers that this thread has reserved but not used: [next, end), all within one chunk. */
+let nextReservedNumber: u32 = 0
 let endOfReserved: u32 = 0
 
 /**
  * Returns an unused state number from the range that this thread has reserved.
  * @throws (a trap) if the directories have no room
  */
-export function takeReservedNumber(): u32 {
-  if (nextReserved === endOfReserved) {
-    const table = getField(field_states)
+export function takeReservedStateNumber(): u32 {
+  if (nextReservedNumber === endOfReserved) {
+    const table = getField(field_stateTable)
     do {
-      nextReserved = atomic.load<u32>(table + table_size)
-      endOfReserved = (nextReserved | chunkMask) + 1
-    } while (atomic.cmpxchg<u32>(table + table_size, nextReserved, endOfReserved) !== nextReserved)
-    ensureChunk(table, nextReserved)
+      nextReservedNumber = atomic.load<u32>(table + table_size)
+      endOfReserved = (nextReservedNumber | chunkMask) + 1
+    } while (atomic.cmpxchg<u32>(table + table_size, nextReservedNumber, endOfReserved) !== nextReservedNumber)
+    ensureChunk(table, nextReservedNumber)
   }
-  return nextReserved++
+  return nextReservedNumber++
 }
 
 /** Takes a state number that this thread has reserved but not used. @returns -1 if there is none */
-export function takeUnusedReserved(): i32 {
-  return nextReserved === endOfReserved ? -1 : nextReserved++
+export function takeUnusedStateNumber(): i32 {
+  return nextReservedNumber === endOfReserved ? -1 : nextReservedNumber++
 }
 
 /** Reserves the next key number of a table. @throws (a trap) if the directories have no room */
-export function reserve(table: u32): u32 {
+export function reserveKeyId(table: u32): u32 {
   const id = atomic.add<u32>(table + table_size, 1)
   ensureChunk(table, id)
   return id
 }
 
-/** Ensures that an id's chunk exists. The thread that got the chunk's first id allocates it, while others spin. */
+/** Ensures that the chunk for key `id` exists. The thread with the chunk's first id allocates it; others spin. */
 @inline
 function ensureChunk(table: u32, id: u32): void {
   if (id >= maxKeys || id >= directoryCapacity(table)) unreachable()
@@ -172,7 +171,7 @@ function ensureChunk(table: u32, id: u32): void {
     return
   }
   const place = keyChunkPointer(table, id)
-  while (atomic.load<u32>(place) === 0) if (getField(field_exhausted)) unreachable()
+  while (atomic.load<u32>(place) === 0) if (getField(field_hasThreadFailed)) unreachable()
 }
 
 /** Allocates the chunk that starts at `id`, and the matching chunk of extra values. */
@@ -186,7 +185,7 @@ export function removeLastKey(table: u32): void {
   const last = size(table) - 1
   store<u32>(table, last, table_size)
   if ((last & chunkMask) !== 0) return
-  // Free the empty chunk: repacking would skip it, leaving it too small for longer keys.
+  // Free the empty chunk: repacking would skip it, and it would then be too small for longer keys.
   const offset = (last >> chunkBits) << 2
   free(takePointer(load<u32>(table, table_keyDirectory) + offset), load<u32>(table) << chunkBits)
   freePredecessors(takePointer(load<u32>(table, table_extraDirectory) + offset))
@@ -201,7 +200,7 @@ export function dropKeys(table: u32): void {
   store<u32>(table, 0, table_size)
 }
 
-/** Sets a word to 0. @returns its old value */
+/** Clears the pointer at an address. @returns the pointer's old value */
 function takePointer(place: u32): u32 {
   const chunk = load<u32>(place)
   store<u32>(place, 0)
@@ -223,8 +222,8 @@ export function replaceChunk(table: u32, first: u32, bytes: u32): u32 {
 }
 
 /**
- * Frees the old chunk from {@link replaceChunk}, and relocates its chunk of extra values. That usually lies between two
- * key chunks, and would fragment the freed memory.
+ * Frees the old chunk from {@link replaceChunk}, and relocates the matching chunk of predecessors or flags. That chunk
+ * usually lies between two key chunks, where it would fragment the freed memory.
  */
 export function freeReplacedChunk(table: u32, first: u32, old: u32, bytes: u32): void {
   free(old, bytes << chunkBits)
@@ -232,11 +231,11 @@ export function freeReplacedChunk(table: u32, first: u32, old: u32, bytes: u32):
   const extras = load<u32>(place)
   // The chunk's predecessors may be on disk.
   if (extras === 0) return
-  store<u32>(place, hasPredecessors(table) ? movePredecessors(extras) : moveBytes(extras))
+  store<u32>(place, hasPredecessors(table) ? movePredecessors(extras) : relocateFlagChunk(extras))
 }
 
 /** Moves a chunk of extra bytes to newly allocated memory. @returns its new address */
-function moveBytes(chunk: u32): u32 {
+function relocateFlagChunk(chunk: u32): u32 {
   const moved = allocate(1 << chunkBits)
   memory.copy(moved, chunk, 1 << chunkBits)
   free(chunk, 1 << chunkBits)

@@ -6,20 +6,20 @@
  * and then a flag per component that says whether it is grouped.
  */
 import { forgetCombinations, group, group_bit, group_bits, group_byte, group_mask, group_savedBytes } from './combinations'
-import { field_components, field_configuration, field_configurationBytes, field_configurationMask, field_configurationWords, field_keyBytes, field_keyWords, getField, header } from '../memory'
+import { field_componentCount, field_configurationWidth, field_configurationBytes, field_configurationMask, field_configurationWords, field_keyBytes, field_keyWords, getField, header } from '../memory'
 
 /** Addresses of the current layout, and of the previous one, which is needed while keys are repacked. */
 const layout: u32 = 4096
 const previousLayout: u32 = 24576
-const blockBytes: u32 = 20480
+const layoutBytes: u32 = 20480
 const groupFlags: u32 = 20544
 const component_byte: u32 = 0
 const component_bit: u32 = 4
 const component_mask: u32 = 8
-const component_largest: u32 = 12
+const component_largestId: u32 = 12
 
 @inline
-function read(at: u32, key: u32): u32 {
+function readComponentAt(at: u32, key: u32): u32 {
   return <u32>(load<u64>(key + load<u32>(at, component_byte)) >> load<u32>(at, component_bit)) &
     load<u32>(at, component_mask)
 }
@@ -27,7 +27,7 @@ function read(at: u32, key: u32): u32 {
 /** Value of the component `index` in a key. May read four bytes past the key. */
 @inline
 export function component(key: u32, index: u32): u32 {
-  return read(layout + (index << 4), key)
+  return readComponentAt(layout + (index << 4), key)
 }
 
 @inline
@@ -49,7 +49,7 @@ export function pack(vector: u32, count: u32, key: u32): void {
   for (let i: u32 = 0; i < count; i++) setComponent(key, i, load<u32>(vector + (i << 2)))
 }
 
-/** Copies the configuration of a key. */
+/** Copies a state key's configuration, which is every component but the mailboxes. */
 @inline
 export function copyConfiguration(key: u32, into: u32): void {
   const last = (getField(field_configurationWords) - 1) << 2
@@ -58,46 +58,46 @@ export function copyConfiguration(key: u32, into: u32): void {
 }
 
 /** Largest number of bits in a small component. Only small components can be grouped. */
-export const smallBits: u32 = 4
-const smallLimit: u32 = (<u32>1) << smallBits
+export const maxSmallComponentBits: u32 = 4
+const smallComponentValueLimit: u32 = (<u32>1) << maxSmallComponentBits
 
 /** Sentinel in the first word of an unused key. No real key begins with it. */
-export const noKey: u32 = 0xffffffff
+export const unusedKeyMark: u32 = 0xffffffff
 
 /**
  * Chooses a layout in which every component's largest id fits. Grouped components stay grouped while they are small; if
- * any remain, call {@link fitGroup} next.
+ * any remain, call {@link fitCombinationId} next.
  */
 export function layOut(): void {
-  memory.copy(previousLayout, layout, blockBytes)
-  sizeGroup()
+  memory.copy(previousLayout, layout, layoutBytes)
+  sizeGroupedComponents()
 }
 
-/** Chooses the bit layout of keys again, storing each component by itself. */
+/** Chooses a bit layout for keys in which no components are grouped. */
 export function ungroup(): void {
-  groupFrom(getField(field_components), 0)
+  groupComponentsFrom(getField(field_componentCount), 0)
 }
 
 /**
  * Chooses a layout that groups the small components from index `first` on.
  *
- * @param first must not be 0; see {@link noKey}
+ * @param first must not be 0, because component 0 keeps keys distinct from {@link unusedKeyMark}
  * @param maxBits maximum width of a grouped component
  */
-export function groupFrom(first: u32, maxBits: u32): void {
-  for (let i: u32 = 0; i < getField(field_components); i++)
-    store<u8>(groupFlags + i, i >= first && leastBitsOf(i) <= maxBits ? 1 : 0)
-  sizeGroup()
+export function groupComponentsFrom(first: u32, maxBits: u32): void {
+  for (let i: u32 = 0; i < getField(field_componentCount); i++)
+    store<u8>(groupFlags + i, i >= first && minBitsOf(i) <= maxBits ? 1 : 0)
+  sizeGroupedComponents()
 }
 
-/** Sizes the components flagged for the group, and unflags those that have become too wide. */
-function sizeGroup(): void {
+/** Sets the bit widths of the grouped components, and removes from the group any that have become too wide. */
+function sizeGroupedComponents(): void {
   let total: u32 = 0
-  for (let i: u32 = 0; i < getField(field_components); i++) {
-    const bits: u32 = hasTwoValues(i) ? 2 : leastBitsOf(i)
-    if (bits > smallBits || total + bits > 32) store<u8>(groupFlags + i, 0)
+  for (let i: u32 = 0; i < getField(field_componentCount); i++) {
+    const bits: u32 = hasTwoValues(i) ? 2 : minBitsOf(i)
+    if (bits > maxSmallComponentBits || total + bits > 32) store<u8>(groupFlags + i, 0)
     if (!isGrouped(i)) continue
-    setBits(i, bits)
+    setBitWidth(i, bits)
     total += bits
   }
   forgetCombinations(group)
@@ -112,7 +112,7 @@ function sizeGroup(): void {
  * @param combinations number of combinations so far
  * @returns the width of the id in bits
  */
-export function fitGroup(combinations: u32): u32 {
+export function fitCombinationId(combinations: u32): u32 {
   return fitComponents(32 - clz<u32>(combinations), 32 - clz<u32>(2 * combinations - 1))
 }
 
@@ -121,81 +121,81 @@ export function fitGroup(combinations: u32): u32 {
  * bits go to components that may grow.
  *
  * @param least bits that the group needs in a stored key
- * @param wanted bits that it gets if there is room
- * @returns the bits that it got
+ * @param wanted bits that the group gets if there is room
+ * @returns the bits that the group was given
  */
 function fitComponents(least: u32, wanted: u32): u32 {
-  const needed = neededBits(false) + least
+  const needed = neededKeyBits(false) + least
   const total = max((needed + 7) & ~7, 32)
   const ofGroup = min(wanted, least + total - needed)
   let room = total - ofGroup
-  for (let i: u32 = 0; i < getField(field_components); i++) {
+  for (let i: u32 = 0; i < getField(field_componentCount); i++) {
     if (isGrouped(i)) continue
-    setBits(i, leastBitsOf(i))
-    room -= leastBitsOf(i)
+    setBitWidth(i, minBitsOf(i))
+    room -= minBitsOf(i)
   }
-  distributeSpareBits(distributeSpareBits(distributeSpareBits(room, 1, 3, 2), smallLimit, 0xffffffff, 27), 4,
-    smallLimit - 1, 27)
+  distributeSpareBits(distributeSpareBits(distributeSpareBits(room, 1, 3, 2), smallComponentValueLimit, 0xffffffff, 27), 4,
+    smallComponentValueLimit - 1, 27)
   placeComponents(ofGroup)
   return ofGroup
 }
 
 /** Size of a stored key if no component were grouped, in bytes. */
 export function ungroupedBytes(): u32 {
-  return max((neededBits(true) + 7) >> 3, 4)
+  return max((neededKeyBits(true) + 7) >> 3, 4)
 }
 
 /**
- * Total bits that the components need. One with two values usually gets a third soon, so it gets an extra bit now, to
- * avoid repacking later.
+ * Total bits that the components of a key need. A component with two values usually gets a third soon, so it is given
+ * an extra bit in advance, which avoids repacking later.
  *
  * @param withGroup whether to include the grouped components
  */
-function neededBits(withGroup: bool): u32 {
+function neededKeyBits(withGroup: bool): u32 {
   let bits: u32 = 0
   let pairs: u32 = 0
-  for (let i: u32 = 0; i < getField(field_components); i++) {
+  for (let i: u32 = 0; i < getField(field_componentCount); i++) {
     if (isGrouped(i) && !withGroup) continue
-    bits += leastBitsOf(i)
+    bits += minBitsOf(i)
     if (hasTwoValues(i)) pairs++
   }
   return bits + min(pairs, 8)
 }
 
-/** Smallest number of bits for a component. The first component never has all its bits set: see {@link noKey}. */
-function leastBitsOf(index: u32): u32 {
-  return 32 - clz<u32>(load<u32>(layout + (index << 4), component_largest) + (index === 0 ? 1 : 0))
+/** Minimum bit width of a component. Component 0 never has all bits set, so no key equals {@link unusedKeyMark}. */
+function minBitsOf(index: u32): u32 {
+  return 32 - clz<u32>(load<u32>(layout + (index << 4), component_largestId) + (index === 0 ? 1 : 0))
 }
 
-/** Has a component had exactly two values so far? */
+/** Whether exactly two values of a component have been seen so far. */
 function hasTwoValues(index: u32): bool {
-  return load<u32>(layout + (index << 4), component_largest) === 1
+  return load<u32>(layout + (index << 4), component_largestId) === 1
 }
 
 function isGrouped(index: u32): bool {
   return load<u8>(groupFlags + index) !== 0
 }
 
-function bitsOf(index: u32): u32 {
+function bitWidthOf(index: u32): u32 {
   return popcnt<u32>(load<u32>(layout + (index << 4), component_mask))
 }
 
-function setBits(index: u32, bits: u32): void {
+function setBitWidth(index: u32, bits: u32): void {
   store<u32>(layout + (index << 4), ((<u32>1) << bits) - 1, component_mask)
 }
 
 /**
- * Places all components. The group straddles the end of the configuration, and is padded so that compression saves
- * whole bytes.
+ * Assigns each component its bit position in a key. The grouped components straddle the boundary between the
+ * configuration and the mailboxes, and are padded so that compression saves whole bytes.
  *
  * @param ofGroup width of the group in a stored key
  */
 function placeComponents(ofGroup: u32): void {
-  const components = getField(field_components)
-  const first = getField(field_configuration)
+  const components = getField(field_componentCount)
+  const first = getField(field_configurationWidth)
   const begin = placeRange(0, first, 0, 0)
   const middle = placeRange(0, first, 1, begin)
-  endConfiguration(middle)
+  setConfigurationSize(middle)
   const used = placeRange(first, components, 1, middle) - begin
   const saved = (max(used, ofGroup) - ofGroup + 7) >> 3
   const groupBits = ofGroup + (saved << 3)
@@ -209,18 +209,18 @@ function placeComponents(ofGroup: u32): void {
 }
 
 /**
- * Places the components in [`from`, `to`) consecutively.
+ * Assigns consecutive bit positions to the components in [`from`, `to`).
  *
  * @param mark 1 to place the grouped components, 0 for the others
  * @param first bit at which to start
- * @returns the bit after them
+ * @returns the bit position after the last component placed
  */
 function placeRange(from: u32, to: u32, mark: u32, first: u32): u32 {
   let bit = first
   for (let i = from; i < to; i++) {
     if (<u32>load<u8>(groupFlags + i) !== mark) continue
     const at = layout + (i << 4)
-    const bits = bitsOf(i)
+    const bits = bitWidthOf(i)
     // Prefer aligned 8-byte accesses, so that the processor can forward a store to the next load.
     const unit: u32 = (bit & 63) + bits <= 64 ? 63 : 31
     store<u32>(at, (bit & ~unit) >> 3, component_byte)
@@ -238,13 +238,13 @@ function placeRange(from: u32, to: u32, mark: u32, first: u32): u32 {
  * @returns the number of spare bits left
  */
 function distributeSpareBits(room: u32, from: u32, to: u32, most: u32): u32 {
-  const components = getField(field_components)
+  const components = getField(field_componentCount)
   for (let given = true; room > 0 && given; ) {
     given = false
     for (let i: u32 = 0; i < components && room > 0; i++) {
-      const largest = load<u32>(layout + (i << 4), component_largest)
-      if (isGrouped(i) || largest < from || largest > to || bitsOf(i) >= most) continue
-      setBits(i, bitsOf(i) + 1)
+      const largest = load<u32>(layout + (i << 4), component_largestId)
+      if (isGrouped(i) || largest < from || largest > to || bitWidthOf(i) >= most) continue
+      setBitWidth(i, bitWidthOf(i) + 1)
       room--
       given = true
     }
@@ -252,30 +252,30 @@ function distributeSpareBits(room: u32, from: u32, to: u32, most: u32): u32 {
   return room
 }
 
-function endConfiguration(bits: u32): void {
+function setConfigurationSize(bits: u32): void {
   store<u32>(header + field_configurationWords, (bits + 31) >> 5)
   store<u32>(header + field_configurationBytes, max((bits + 7) >> 3, 4))
   store<u32>(header + field_configurationMask, bits & 31 ? (<u32>1 << (bits & 31)) - 1 : 0xffffffff)
 }
 
-/** Number of bits in all components that can be grouped. */
-export function totalSmallBits(): u32 {
+/** Total bit width of the components that are small enough to be grouped. */
+export function totalSmallComponentBits(): u32 {
   let bits: u32 = 0
-  for (let i: u32 = 1; i < getField(field_components); i++) if (bitsOf(i) <= smallBits) bits += bitsOf(i)
+  for (let i: u32 = 1; i < getField(field_componentCount); i++) if (bitWidthOf(i) <= maxSmallComponentBits) bits += bitWidthOf(i)
   return bits
 }
 
 /** Number of bits that a stored key uses. All bits after them are 0. */
-export function storedBits(): u32 {
+export function storedKeyBits(): u32 {
   let bits = load<u32>(group, group_bits) - (load<u32>(group, group_savedBytes) << 3)
-  for (let i: u32 = 0; i < getField(field_components); i++) if (!isGrouped(i)) bits += bitsOf(i)
+  for (let i: u32 = 0; i < getField(field_componentCount); i++) if (!isGrouped(i)) bits += bitWidthOf(i)
   return bits
 }
 
-/** Records a new value of the component `index`. @returns `true` if it does not fit into the layout */
+/** Records a new value id of component `index`. @returns `true` if the id is too wide for the current key layout */
 export function overflowsLayout(index: u32, value: u32): bool {
   const at = layout + (index << 4)
-  store<u32>(at, max(load<u32>(at, component_largest), value), component_largest)
+  store<u32>(at, max(load<u32>(at, component_largestId), value), component_largestId)
   const mask = load<u32>(at, component_mask)
   return index === 0 ? value >= mask : value > mask
 }
@@ -289,11 +289,11 @@ export function overflowsLayout(index: u32, value: u32): bool {
  */
 export function repackKey(key: u32, count: u32, words: u32, into: u32): void {
   for (let i: u32 = 0; i <= words; i++) store<u32>(into + (i << 2), 0)
-  // Collect the first eight bytes in a register, because each store to them would wait for the previous one.
+  // Collect the first eight bytes in a register, because each store to that word would wait for the previous store.
   let first: u64 = 0
   for (let i: u32 = 0; i < count; i++) {
     const at = layout + (i << 4)
-    const value = read(previousLayout + (i << 4), key)
+    const value = readComponentAt(previousLayout + (i << 4), key)
     if (load<u32>(at, component_byte) === 0) first |= <u64>value << <u64>load<u32>(at, component_bit)
     else setComponent(into, i, value)
   }

@@ -13,7 +13,7 @@ function hash(a: u32, b: u32, c: u32): u32 {
   return (h ^ (h >> 15)) * 0x2c1b3c6d
 }
 
-/** Index of the slot in which the look-up of a hash begins. It depends on the upper bits of the hash. */
+/** Index of the first slot to probe for a hash, computed from the hash's upper bits. */
 @inline
 function slotOf(hash: u32, count: u32): u32 {
   return <u32>((<u64>hash * <u64>count) >> 32)
@@ -41,11 +41,11 @@ export function memoGet(memo: u32, a: u32, b: u32, c: u32): u32 {
 
 /** Adds an entry for the new key (a, b, c). There must be a free slot. @param value not 0 */
 export function memoSet(memo: u32, a: u32, b: u32, c: u32, value: u32): void {
-  put(load<u32>(memo, memo_slots), load<u32>(memo, memo_slotCount), hash(a, b, c), pairOf(a + 1, b), pairOf(c, value))
+  insertIntoSlots(load<u32>(memo, memo_slots), load<u32>(memo, memo_slotCount), hash(a, b, c), pairOf(a + 1, b), pairOf(c, value))
   store<u32>(memo, load<u32>(memo) + 1)
 }
 
-function put(slots: u32, count: u32, hash: u32, first: u64, second: u64): void {
+function insertIntoSlots(slots: u32, count: u32, hash: u32, first: u64, second: u64): void {
   let slot = slotOf(hash, count)
   while (load<u64>(slots + (slot << 4), 8) !== 0) if (++slot === count) slot = 0
   const at = slots + (slot << 4)
@@ -53,14 +53,14 @@ function put(slots: u32, count: u32, hash: u32, first: u64, second: u64): void {
   atomic.store<u64>(at, second, 8)
 }
 
-/** Copies all entries from the old slots to the new ones. @param oldCount number of old slots */
+/** Rehashes all entries of a memo from its old slots into its new slots. @param oldCount number of old slots */
 export function rehashMemo(memo: u32, oldSlots: u32, oldCount: u32): void {
   const slots = load<u32>(memo, memo_slots)
   const count = load<u32>(memo, memo_slotCount)
   for (let at = oldSlots; at < oldSlots + (oldCount << 4); at += 16) {
     const first = load<u64>(at)
     const second = load<u64>(at, 8)
-    if (second !== 0) put(slots, count, hash(<u32>first - 1, <u32>(first >> 32), <u32>second), first, second)
+    if (second !== 0) insertIntoSlots(slots, count, hash(<u32>first - 1, <u32>(first >> 32), <u32>second), first, second)
   }
 }
 

@@ -20,7 +20,7 @@ export function takePage(): u32 {
   return page
 }
 
-/** Allocates several pages. @returns the first one; the others are free */
+/** Allocates several pages, and adds all but the first to the pool. @returns the first page */
 function allocatePages(): u32 {
   const first = (allocate(pagesPerAllocation * pageBytes + cacheLineBytes) + cacheLineBytes - 1) & ~(cacheLineBytes - 1)
   for (let i: u32 = 1; i < pagesPerAllocation; i++) freePage(first + i * pageBytes)

@@ -4,23 +4,23 @@
  * A slot holds a key's id plus 1, with a tag from its hash in the upper bits. The tag avoids most comparisons with
  * other keys, each of which would be a cache miss.
  * A thread writes a key before it claims the slot by compare-and-swap, so any thread that sees the slot also sees the
- * key. If it loses the race, the id becomes a *spare*: its key is {@link noKey} until the thread reuses the id.
+ * key. If it loses the race, the id becomes a *spare*: its key is {@link unusedKeyMark} until the thread reuses the id.
  */
-import { isCompact } from './fingerprints'
-import { copyKey, keyAddress, removeLastKey, hashOf, hasPredecessors, keysEqual, predecessorChunkOf, allocateDirectories, reserve, takeReservedNumber, size } from './keys'
-import { noKey } from './layout'
-import { allocate, field_crowded, field_states, getField, header } from '../memory'
-import { countUsedLocally, addUsedSlots, isCrowded, segment_slotCount, segment_numberMask, segmentOf, slotOfKey, allocateIndex, growTable, slotAt, slotOf, tagOf } from './hashIndex'
+import { isStateTableCompacted } from './fingerprints'
+import { copyKey, keyAddress, removeLastKey, hashOf, hasPredecessors, keysEqual, predecessorChunkOf, allocateDirectories, reserveKeyId, takeReservedStateNumber, size } from './keys'
+import { unusedKeyMark } from './layout'
+import { allocate, field_tableGrowthMode, field_stateTable, getField, header } from '../memory'
+import { countUsedLocally, addUsedSlots, needsMoreRoom, segment_slotCount, segment_idMask, segmentOf, slotOfKey, allocateIndex, growTable, slotAt, slotOf, tagOf } from './hashIndex'
 import { popPredecessor, pushPredecessor } from '../predecessors'
 
-/** Address of this thread's spare ids, as pairs [table, id + 1]. */
+/** Address of the key ids that this thread reserved but has not used (spares), as pairs [table, id + 1]. */
 let spareIds: u32 = 0
 let spareCount: u32 = 0
-const maxSpares: u32 = 64
+const maxSpareIds: u32 = 64
 
 /** Allocates this thread's scratch memory. */
 export function prepareTables(): void {
-  spareIds = allocate(maxSpares << 3)
+  spareIds = allocate(maxSpareIds << 3)
 }
 
 /** Initialises a table's storage and index. @param bytes size of a key */
@@ -40,12 +40,12 @@ export function firstSlotOf(table: u32, hash: u32): u32 {
 /** Address of the key that a look-up compares first; 0 if there is none. @param slot content of the first slot */
 @inline
 export function firstKeyToCompare(table: u32, hash: u32, slot: u32): u32 {
-  const numberMask = load<u32>(segmentOf(table, hash), segment_numberMask)
+  const numberMask = load<u32>(segmentOf(table, hash), segment_idMask)
   if (slot === 0 || (slot & ~numberMask) !== tagOf(hash, numberMask)) return 0
   return keyAddress(table, (slot & numberMask) - 1)
 }
 
-/** Did the last call of `intern` add a new key? */
+/** Whether the last call of {@link intern} added a new key. */
 export let wasInserted: bool = false
 
 /**
@@ -59,7 +59,7 @@ export function intern(table: u32, key: u32, hash: u32, predecessor: u32): u32 {
   const bytes = load<u32>(table)
   const segment = segmentOf(table, hash)
   const count = load<u32>(segment, segment_slotCount)
-  const numberMask = load<u32>(segment, segment_numberMask)
+  const numberMask = load<u32>(segment, segment_idMask)
   const tag = tagOf(hash, numberMask)
   let slot = slotOf(hash, count)
   const slots = slotAt(segment, 0)
@@ -80,15 +80,15 @@ export function intern(table: u32, key: u32, hash: u32, predecessor: u32): u32 {
       }
       continue
     }
-    if (isCrowded(table, segment, size(table), load<u32>(header + field_crowded) !== alone)) {
-      if (load<u32>(header + field_crowded) === alone) {
+    if (needsMoreRoom(table, segment, size(table), load<u32>(header + field_tableGrowthMode) !== singleThreadMode)) {
+      if (load<u32>(header + field_tableGrowthMode) === singleThreadMode) {
         growTable(table, segment)
         return intern(table, key, hash, predecessor)
       }
-      store<u32>(header + field_crowded, crowded)
+      store<u32>(header + field_tableGrowthMode, mustGrowTable)
     }
-    const spare = spareCount === 0 ? -1 : takeSpare(table)
-    const id = spare >= 0 ? <u32>spare : isParallelInsert(table) ? takeReservedNumber() : reserve(table)
+    const spare = spareCount === 0 ? -1 : takeSpareId(table)
+    const id = spare >= 0 ? <u32>spare : isParallelInsert(table) ? takeReservedStateNumber() : reserveKeyId(table)
     copyKey(key, keyAddress(table, id), bytes)
     if (claimSlot(table, segment, place, id, tag, predecessor)) return id
   }
@@ -99,7 +99,7 @@ export function find(table: u32, key: u32, hash: u32): i32 {
   const bytes = load<u32>(table)
   const segment = segmentOf(table, hash)
   const count = load<u32>(segment, segment_slotCount)
-  const numberMask = load<u32>(segment, segment_numberMask)
+  const numberMask = load<u32>(segment, segment_idMask)
   const tag = tagOf(hash, numberMask)
   const first = slotOf(hash, count)
   let slot = first
@@ -117,22 +117,22 @@ export function find(table: u32, key: u32, hash: u32): i32 {
 }
 
 /**
- * Values of the field `crowded`. `alone`: only one thread is running, and it may enlarge tables. `crowded`: several
- * threads are running, and must stop because a table has to grow.
+ * Values of `field_tableGrowthMode`. `singleThreadMode`: only one thread is running, and it may enlarge tables.
+ * `mustGrowTable`: several threads are running, and must stop because a table has to grow.
  */
-const alone: u32 = 0
-export const crowded: u32 = 2
+const singleThreadMode: u32 = 0
+export const mustGrowTable: u32 = 2
 
-/** Are several threads adding states in parallel? Then each keeps its own counts until their batch ends. */
+/** Whether `table` is the state table during a parallel round, when each thread keeps its own ids and slot counts. */
 @inline
 function isParallelInsert(table: u32): bool {
-  return load<u32>(header + field_crowded) !== alone && table === getField(field_states)
+  return load<u32>(header + field_tableGrowthMode) !== singleThreadMode && table === getField(field_stateTable)
 }
 
 /** Claims a slot for a new key by compare-and-swap. @returns `false` if another thread got there first */
 function claimSlot(table: u32, segment: u32, place: u32, id: u32, tag: u32, predecessor: u32): bool {
   if (atomic.cmpxchg<u32>(place, 0, tag | (id + 1)) !== 0) {
-    keepSpare(table, id)
+    keepSpareId(table, id)
     return false
   }
   if (hasPredecessors(table)) pushPredecessor(predecessorChunkOf(table, id), predecessor)
@@ -143,8 +143,8 @@ function claimSlot(table: u32, segment: u32, place: u32, id: u32, tag: u32, pred
 }
 
 /** Keeps a reserved but unused id as a spare, for this thread's next new key. */
-function keepSpare(table: u32, id: u32): void {
-  store<u32>(keyAddress(table, id), noKey)
+function keepSpareId(table: u32, id: u32): void {
+  store<u32>(keyAddress(table, id), unusedKeyMark)
   let at = spareIds
   while (load<u32>(at, 4) !== 0) at += 8
   store<u32>(at, table)
@@ -153,9 +153,9 @@ function keepSpare(table: u32, id: u32): void {
 }
 
 /** Takes one of this thread's spare ids for a table. @returns -1 if there is none */
-export function takeSpare(table: u32): i32 {
+export function takeSpareId(table: u32): i32 {
   if (spareCount === 0) return -1
-  for (let at = spareIds; at < spareIds + (maxSpares << 3); at += 8) {
+  for (let at = spareIds; at < spareIds + (maxSpareIds << 3); at += 8) {
     if (load<u32>(at, 4) !== 0 && load<u32>(at) === table) {
       const id = load<u32>(at, 4) - 1
       store<u32>(at, 0, 4)
@@ -167,18 +167,18 @@ export function takeSpare(table: u32): i32 {
 }
 
 /** Drops this thread's spare ids for a table. */
-export function forgetSpares(table: u32): void {
-  while (takeSpare(table) >= 0) {}
+export function dropSpareIds(table: u32): void {
+  while (takeSpareId(table) >= 0) {}
 }
 
 /**
- * Moves the last key to the unused id `to`, and shrinks the table by one. If `to` is the last id, it is just removed.
- * Otherwise it must be the first unused id of its chunk. Single-threaded.
+ * Moves the last key to the unused id `to`, and shrinks the table by one key. If `to` is the last id, that id is just
+ * removed. Otherwise `to` must be the first unused id of its chunk. Single-threaded.
  */
 export function moveLast(table: u32, to: u32): void {
   const last = size(table) - 1
   if (last !== to) {
-    if (!isCompact()) renumber(table, last, to)
+    if (!isStateTableCompacted()) changeIdInIndex(table, last, to)
     copyKey(keyAddress(table, last), keyAddress(table, to), load<u32>(table))
     pushPredecessor(predecessorChunkOf(table, to), popPredecessor(predecessorChunkOf(table, last)))
   }
@@ -186,8 +186,8 @@ export function moveLast(table: u32, to: u32): void {
 }
 
 /** Changes a key's id in the index. */
-function renumber(table: u32, from: u32, to: u32): void {
+function changeIdInIndex(table: u32, from: u32, to: u32): void {
   const hash = hashOf(table, keyAddress(table, from))
   store<u32>(slotOfKey(table, hash, from),
-    tagOf(hash, load<u32>(segmentOf(table, hash), segment_numberMask)) | (to + 1))
+    tagOf(hash, load<u32>(segmentOf(table, hash), segment_idMask)) | (to + 1))
 }
