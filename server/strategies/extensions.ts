@@ -1,4 +1,4 @@
-/** How the search of each reduction, order or task is built. Its code is loaded on demand. */
+/** The extensions that build the search for each reduction, search order or task. Each is loaded on demand. */
 import type { ExtensionLoader } from '../engine/search/index.js'
 import { MacroTask } from './macroSteps/task.js'
 import { ProofTask } from './messageSets/proofs/task.js'

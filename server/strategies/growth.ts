@@ -9,10 +9,10 @@ import { portionsOf } from '../engine/checker/attempts/thresholds.js'
 import { isLimitOfSize } from '../engine/checker/limits.js'
 import { isUnlimited, withoutCopies, workOf } from '../engine/search/index.js'
 
-/** After a limit, the probe may do as much work as the full search did, clamped to this range of portions. */
+/** After the full search hits a limit, the growth probe may match its work, clamped to this range of portions. */
 const portionsAfterLimit = { min: 4, max: 32 }
 
-/** Gives the growth probe its turns. It has no verdicts, but tells the other strategies what keeps growing. */
+/** Runs the growth probe, which gives no verdicts but tells the other strategies which values keep growing. */
 export class GrowthProbing extends Strategy {
   readonly verdicts = {}
   #isUrgent = false
@@ -25,7 +25,7 @@ export class GrowthProbing extends Strategy {
     return this.attempt.evidence.probe.work
   }
 
-  /** Pauses become rare late in a search, so the probe must run well before the time limit for endless models. */
+  /** The probe becomes urgent well before the time limit for infinite models, as a long search seldom pauses. */
   override get isUrgent(): boolean {
     return this.#isUrgent
   }
@@ -42,7 +42,7 @@ export class GrowthProbing extends Strategy {
     return evidence.probe.step(clock, thresholds.portion)
   }
 
-  /** Reports what grows as the cause of a limit, unless the search was so small that a higher limit may do. */
+  /** Adds the growing values to a report as the cause of its limit, unless the limit was simply very low. */
   override async merge(report: CheckReport): Promise<CheckReport> {
     const { evidence, clock, thresholds, options, isMain, isSpeculative } = this.attempt
     const { limits, statistics } = report
@@ -61,7 +61,7 @@ export class GrowthProbing extends Strategy {
   }
 }
 
-/** Merges the growth found by the search and by the probe. The search's is first: it may have a proof and place. */
+/** Merges the growth that the search and the probe found. The search's comes first, as it may include a proof. */
 function mergeGrowth(found: Growing | undefined, probed: readonly Growing[]): readonly Growing[] {
   if (!found) return probed
   const same = probed.find(({ of, unit }) => unit === found.unit && (of === found.of || unit === 'messages'))

@@ -1,6 +1,6 @@
 /**
- * The strategies that take turns with the full search, and their schedule; see `nextTurn`. Each pair has one figure for
- * a model that seems finite, and one for a model that keeps growing. Verdicts join the report in row order.
+ * The strategies that take turns with the full search; see `nextTurn`. `weights` and `headStart` each hold a value for
+ * a model that seems finite, then a value for a growing model. Verdicts join the report in row order.
  */
 import type { StrategyRow } from '../engine/checker/attempts/portfolio/strategy.js'
 

@@ -1,4 +1,4 @@
-/** Adds to an `unknown` what ruled out each stronger search, so that the author knows what to change. */
+/** Explains in a report with `unknown` verdicts why each stronger search was not used, so the author can act. */
 
 import { ProtocolError } from '../../protocols/model/index.js'
 import { type StrongerSearch, searchNames } from '../common/report/obstacles.js'
@@ -18,8 +18,8 @@ export function sayWhy(report: CheckReport, attempt: Attempt): CheckReport {
   const isHopeless = (growing?.endless && growing.unit !== 'messages') || isSingleNode(attempt)
   const isRandom = !['breadth-first', 'depth-first', undefined].includes(attempt.options.order)
   if (!limits.some(isLimitOfSize) || (open.length === 0 && report.verdict !== 'unknown') || isRandom) return report
-  if (!isHopeless) noteDeclared(attempt)
-  // One role may be symmetric even if not all are.
+  if (!isHopeless) recordDeclaredObstacles(attempt)
+  // Name no obstacle for a reduction that was used or is suggested: one role may be symmetric even if another is not.
   const isUsable = (search: StrongerSearch) =>
     (search !== 'proofs' && search in (statistics.reductions ?? {})) || large?.parts.some(({ kind }) => kind === search)
   const searches = isHopeless ? (['growing'] as const) : (Object.keys(searchNames) as StrongerSearch[])
@@ -32,8 +32,8 @@ export function sayWhy(report: CheckReport, attempt: Attempt): CheckReport {
 const isSingleNode = ({ protocol }: Attempt): boolean =>
   Object.keys(protocol.nodes).length === 1 && multiNodeRoles(protocol).length === 0
 
-/** Records the obstacles that follow from the declaration alone. A check that hit its limit early tried no search. */
-function noteDeclared({ protocol, options, evidence: { borders, obstacles } }: Attempt): void {
+/** Records the obstacles that follow from the declaration alone, as a short check may have tried no reduction. */
+function recordDeclaredObstacles({ protocol, options, evidence: { borders, obstacles } }: Attempt): void {
   const { model } = borders
   if (multiNodeRoles(protocol).length === 0) obstacles.note('symmetry', 'no role has several nodes')
   const kept = whyNotDroppable.timing(protocol) ?? whyNotDroppable.fifo(protocol)

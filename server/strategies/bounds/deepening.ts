@@ -26,17 +26,17 @@ import { OldBugs } from './oldBugs.js'
 
 export interface TrialBound extends BoundedVariant {
   readonly facts: TriedBound
-  /** The bound that an earlier version's counterexample needs. If absent, that version is checked under the bound. */
+  /** Returns the bound that an earlier version's counterexample needs. If absent, that version is checked instead. */
   neededBy?(name: string): Pick<TriedBound, 'needed' | 'includesBug'> | undefined
 }
 
-/** The check of the protocol under one bound. */
+/** A trial: a check of the protocol under one bound. */
 interface BoundedCheck {
   readonly level: number
   readonly bound: TrialBound
   readonly names: readonly string[]
   readonly turns: Turns
-  /** Whether it checks an earlier, faulty version instead of the current one. */
+  /** Whether the trial checks an earlier, faulty version of the protocol instead of the current version. */
   readonly checksOldVersion: boolean
 }
 
@@ -47,59 +47,59 @@ interface BoundedCheck {
  */
 const portions = { lastBound: 50, beforeProbe: 8, probe: 4, afterLimit: 4, mostAfterLimit: 128 }
 
-/** Switched off in trials: the main check runs these searches on a superset of a trial's runs. */
+/** The strategies that are switched off in a bounded trial, because the unbounded check already runs them. */
 const bugFindingStrategies = ['mishaps', 'randomRuns', 'rounds', 'novelty', 'persuasion']
 
 export abstract class BoundDeepening extends Strategy {
-  /** Whether to run only if no other strategy has a bound to suggest. */
+  /** Whether this strategy skips each property for which another strategy already suggests a bound. */
   protected readonly isFallback: boolean = false
-  /** Whether its bounds truncate runs. If so, they cannot decide liveness properties. */
+  /** Whether this strategy's bounds cut runs short, in which case a trial cannot check liveness properties. */
   protected readonly truncatesRuns: boolean = false
   readonly #oldBugs = new OldBugs(this.attempt)
-  /** By property, the trial with the widest bound that has decided it. */
+  /** By property name, the trial with the widest bound that gave the property a verdict. */
   readonly #widestTrials = new Map<string, BoundedCheck>()
-  #running: BoundedCheck | undefined
-  #level = 0
-  #isCostly = false
-  #isOver = false
-  #hasRun: (name: string) => boolean = () => false
+  #runningTrial: BoundedCheck | undefined
+  #boundLevel = 0
+  #wasLastTrialCostly = false
+  #hasStoppedDeepening = false
+  #hasTraceFor: (name: string) => boolean = () => false
 
   static override isRuledOut({ declared, options, isSpeculative, isMain }: Attempt): boolean {
     const { from, order = 'breadth-first', untilViolation } = options
     const isSample = order !== 'breadth-first' && order !== 'depth-first'
-    // A given prefix of steps, or a serial baseline, is only valid for the unbounded protocol.
+    // A prefix of steps (`from`) or a serial baseline is only valid for the unbounded protocol, so no bound is tried.
     return !isMain || isSample || Boolean(isSpeculative || untilViolation || from || baselineOf(declared.properties))
   }
 
   /** Whether the model has anything to bound. @param report the full search's report, once it has ended */
   protected abstract hasBounds(report?: CheckReport): boolean
-  /** @param level from 0 @returns `undefined` if there is no wider bound */
+  /** Returns the bound for a deepening level, counted from 0; `undefined` if there is no wider bound. */
   protected abstract boundAt(level: number): TrialBound | undefined
-  /** Refreshes the bounds. @returns whether the earlier ones are outdated */
+  /** Recomputes the bounds from new evidence. @returns whether the previous bounds are outdated */
   protected update?(): Promise<boolean>
 
-  /** A bound only removes runs, so a counterexample inside it is one of the declared protocol. */
+  /** The violations found under a bound. A bound only removes runs, so they also violate the declared protocol. */
   get verdicts(): CheckReport['properties'] {
-    return Object.fromEntries([...this.#violations].map(([name, report]) => [name, report.properties[name]]))
+    return Object.fromEntries([...this.#violationReports].map(([name, report]) => [name, report.properties[name]]))
   }
 
-  /** A check that asks for all states gets trials only after it hits a limit, unless that is a time limit. */
+  /** An exhaustive or depth-first check without a time limit tries bounds only after its search hits a limit. */
   appliesTo({ awaits, hintsOn, hasRun }: CheckStatus): boolean {
     const { complete, order, seconds } = this.attempt.options
     const mayTakeTurns = seconds !== undefined || !(complete || order === 'depth-first')
-    this.#hasRun = hasRun
-    return mayTakeTurns && this.hasBounds() && awaits(this.#toWiden(hintsOn))
+    this.#hasTraceFor = hasRun
+    return mayTakeTurns && this.hasBounds() && awaits(this.#propertiesNeedingWiderBound(hintsOn))
   }
 
   override hintsOn(name: string): Hint[] {
     const trial = this.#widestTrials.get(name)
-    if (!trial || this.#violations.has(name) || this.#excludesFoundRun(trial)) return []
+    if (!trial || this.#violationReports.has(name) || this.#excludesFoundRun(trial)) return []
     const { bound, turns } = trial
     const hint = triedHint(turns.report!, name, bound.code)!
     const { anyMessages } = turns.report!.properties[name]
     const { earlier } = this.attempt
     const checksFix = earlier?.isNamed || earlier?.versionOf(name)
-    const needed = this.#neededBy(trial, name) ?? (checksFix ? { includesBug: false } : {})
+    const needed = this.#oldBugFactsFor(trial, name) ?? (checksFix ? { includesBug: false } : {})
     const triedBound = { ...bound.facts, ...(anyMessages && { anyMessages }), ...needed }
     return [hint.verdict === 'holds' ? { ...hint, triedBound } : hint]
   }
@@ -107,17 +107,17 @@ export abstract class BoundDeepening extends Strategy {
   async step({ isOpen }: KnownResults): Promise<void> {
     const isOutdated = await this.update?.()
     const foundOldBug = await inTask(() => this.#replayOldBug())
-    if (isOutdated || foundOldBug) await this.#running?.turns.stop()
-    if (this.#running?.turns.hasEnded !== false) this.#running = this.#startTrial(isOpen)
-    if (this.#running) await this.#advance(this.#running)
-    else this.#isOver = true
+    if (isOutdated || foundOldBug) await this.#runningTrial?.turns.stop()
+    if (this.#runningTrial?.turns.hasEnded !== false) this.#runningTrial = this.#startTrial(isOpen)
+    if (this.#runningTrial) await this.#advanceTrial(this.#runningTrial)
+    else this.#hasStoppedDeepening = true
   }
 
   /** If the full search hit a limit, extra turns look for a bound within which each `unknown` property holds. */
   override lastTurns(report: CheckReport): LastTurns | undefined {
     const { properties, limits, statistics } = report
     const { thresholds } = this.attempt
-    this.#hasRun = (name) => properties[name]?.trace !== undefined
+    this.#hasTraceFor = (name) => properties[name]?.trace !== undefined
     if (limits.length === 0 || !this.hasBounds(report)) return undefined
     const isOpen = (name: string) => properties[name]?.verdict === 'unknown'
     const done = portionsOf(workOf(statistics), thresholds)
@@ -128,29 +128,27 @@ export abstract class BoundDeepening extends Strategy {
     return {
       maxWork,
       isOpen,
-      isWanted: () => this.#toWiden((name) => properties[name]?.hints ?? []).some(isOpen),
+      isWanted: () => this.#propertiesNeedingWiderBound((name) => properties[name]?.hints ?? []).some(isOpen),
     }
   }
 
   override merge(report: CheckReport): CheckReport {
-    this.#hasRun = (name) => report.properties[name]?.trace !== undefined
+    this.#hasTraceFor = (name) => report.properties[name]?.trace !== undefined
     return withRunsOf(
       withHints(report, (name) => this.hintsOn(name)),
-      this.#violations,
+      this.#violationReports,
     )
   }
 
-  /** The properties that its bounds may decide. */
-  get #scope(): string[] {
+  get #checkableProperties(): string[] {
     const { protocol } = this.attempt
     const isSafety = (name: string) => traitsOf(protocol.properties[name].kind).decidedBy !== 'path'
     return declaredNames(protocol).filter((name) => !this.truncatesRuns || isSafety(name))
   }
 
-  /** The properties for which it may still try a wider bound. */
-  #toWiden(hintsOn: (name: string) => readonly Hint[]): string[] {
-    if (this.#isOver || (this.#isCostly && !this.#excludesKnownBug)) return []
-    return this.#scope.filter((name) => {
+  #propertiesNeedingWiderBound(hintsOn: (name: string) => readonly Hint[]): string[] {
+    if (this.#hasStoppedDeepening || (this.#wasLastTrialCostly && !this.#excludesKnownBug)) return []
+    return this.#checkableProperties.filter((name) => {
       const own = this.#widestTrials.get(name)
       const suggestsBound = (hint: Hint) =>
         hint.kind === 'tried' && !missesBug(hint) && !(own && hint.code.includes(own.bound.code))
@@ -158,7 +156,7 @@ export abstract class BoundDeepening extends Strategy {
     })
   }
 
-  get #violations(): Map<string, CheckReport> {
+  get #violationReports(): Map<string, CheckReport> {
     const reports = [...this.#widestTrials].map(([name, { turns }]) => [name, turns.report!] as const)
     const isViolated = ([name, { properties }]: (typeof reports)[number]) => properties[name].verdict === 'violated'
     return new Map(acceptsRuns(this.attempt) ? reports.filter(isViolated) : [])
@@ -166,42 +164,42 @@ export abstract class BoundDeepening extends Strategy {
 
   /** Whether the bound excludes a violation or witness that the main check has found. */
   #excludesFoundRun({ names, turns }: BoundedCheck): boolean {
-    return names.some((name) => this.#hasRun(name) && !turns.report!.properties[name].trace)
+    return names.some((name) => this.#hasTraceFor(name) && !turns.report!.properties[name].trace)
   }
 
-  /** Whether the trial's bound includes the earlier bug. @returns `undefined` if no comparable bug is known */
-  #neededBy({ bound, level }: BoundedCheck, name: string): Partial<TriedBound> | undefined {
+  /** Whether the trial's bound includes an earlier version's bug; `undefined` if no comparable bug is known. */
+  #oldBugFactsFor({ bound, level }: BoundedCheck, name: string): Partial<TriedBound> | undefined {
     return bound.neededBy ? bound.neededBy(name) : this.#oldBugs.factsAt(level, bound)
   }
 
-  /** Whether a known violation lies outside all bounds so far. False for timed models: wider bounds seldom finish. */
+  /** Whether a known violation lies outside all bounds tried. Always false for timed models, which seldom finish. */
   get #excludesKnownBug(): boolean {
     const { protocol, earlier } = this.attempt
     const excludesBug = (name: string): boolean => {
       const trial = this.#widestTrials.get(name)
       if (!trial) return this.#widestTrials.size === 0 && earlier?.versionOf(name) !== undefined
-      return this.#excludesFoundRun(trial) || this.#neededBy(trial, name)?.includesBug === false
+      return this.#excludesFoundRun(trial) || this.#oldBugFactsFor(trial, name)?.includesBug === false
     }
-    return protocol.timing.kind === 'asynchronous' && this.#scope.some(excludesBug)
+    return protocol.timing.kind === 'asynchronous' && this.#checkableProperties.some(excludesBug)
   }
 
   #replayOldBug(): boolean {
-    const bound = this.#oldBugs.nextUncovered && this.boundAt(this.#level)
-    return bound !== undefined && this.#oldBugs.replay(this.#level, bound)
+    const bound = this.#oldBugs.nextUnreproducedBug && this.boundAt(this.#boundLevel)
+    return bound !== undefined && this.#oldBugs.replay(this.#boundLevel, bound)
   }
 
-  /** Starts the next trial. An earlier version goes first: a bound that hides its bug says nothing about the fix. */
+  /** Starts the next trial. A faulty version is checked first: a bound that hides its bug says nothing of the fix. */
   #startTrial(isOpen: KnownResults['isOpen']): BoundedCheck | undefined {
     const { declared, thresholds, options } = this.attempt
-    const level = this.#level
+    const level = this.#boundLevel
     const bound = this.boundAt(level)
     if (!bound) return undefined
-    const sought = bound.neededBy ? undefined : this.#oldBugs.nextUncovered
-    const names = sought?.names ?? this.#scope.filter((name) => isOpen(name) || this.#hasRun(name))
+    const sought = bound.neededBy ? undefined : this.#oldBugs.nextUnreproducedBug
+    const names = sought?.names ?? this.#checkableProperties.filter((name) => isOpen(name) || this.#hasTraceFor(name))
     const version: Protocol = sought?.version ?? declared
     const bounded = unlessThrown(() => version.with(bound.fields), ProtocolError)
     if (!bounded || names.length === 0) return undefined
-    // A bounded model is either small or hopeless, so lower the thresholds to start the stronger searches at once.
+    // A bounded model is either small or far too large, so lower the thresholds to start the other strategies at once.
     const { few, some, idle } = thresholds
     const loweredThresholds = {
       ...thresholds,
@@ -218,8 +216,8 @@ export abstract class BoundDeepening extends Strategy {
     return { level, bound, names, turns: this.turns.at(-1)!, checksOldVersion: sought !== undefined }
   }
 
-  /** Whether values keep rising in a trial whose bound does not limit them, so that it will never finish. */
-  async #isEndless({ hasEnded, work, attempt: { evidence } }: Turns): Promise<boolean> {
+  /** Whether a trial will never finish, because values that its bound does not limit keep rising. */
+  async #isTrialEndless({ hasEnded, work, attempt: { evidence } }: Turns): Promise<boolean> {
     const { clock, thresholds } = this.attempt
     const { portion } = thresholds
     const isSuspect = work > portions.beforeProbe * portion && doValuesRise(this.attempt.evidence.probe.rises)
@@ -228,20 +226,20 @@ export abstract class BoundDeepening extends Strategy {
     return doValuesRise(evidence.probe.rises)
   }
 
-  async #advance(trial: BoundedCheck): Promise<void> {
+  async #advanceTrial(trial: BoundedCheck): Promise<void> {
     const { turns, names, bound, level, checksOldVersion } = trial
     await turns.runTurn()
-    if (await this.#isEndless(turns)) {
-      this.#isOver = true
+    if (await this.#isTrialEndless(turns)) {
+      this.#hasStoppedDeepening = true
       return await turns.stop()
     }
     const { report, hasEnded } = turns
     if (!hasEnded) return
-    // A short search never pauses, so its work has not been recorded yet.
+    // Work is recorded when a search pauses. A short search never pauses, so take its work from the report.
     turns.work = Math.max(turns.work, report ? workOf(report.statistics) : 0)
     if (report && checksOldVersion && this.#oldBugs.recordReport(report, level, bound)) return
-    this.#level++
-    this.#isOver = !report || report.limits.length > 0
+    this.#boundLevel++
+    this.#hasStoppedDeepening = !report || report.limits.length > 0
     if (!report || checksOldVersion) return
     const hasAnswer = (name: string) => {
       const { verdict, trace } = report.properties[name]
@@ -249,6 +247,6 @@ export abstract class BoundDeepening extends Strategy {
       return (verdict !== 'violated' || trace) && triedHint(report, name, bound.code)
     }
     for (const name of names.filter(hasAnswer)) this.#widestTrials.set(name, trial)
-    this.#isCostly = turns.work > portions.lastBound * this.attempt.thresholds.portion
+    this.#wasLastTrialCostly = turns.work > portions.lastBound * this.attempt.thresholds.portion
   }
 }

@@ -7,38 +7,37 @@ import type { Attempt } from '../../engine/checker/attempts/attempt.js'
 import { pure } from '../../engine/confinement/index.js'
 import type { BoundedVariant } from '../../engine/search/growth/valueBounds.js'
 
-/** A faulty version, and the properties of which it violates at least one. */
+/** A faulty earlier version of the protocol, which violates at least one of the named properties. */
 interface OldBug {
   readonly version: Protocol
   readonly names: readonly string[]
 }
 
 export class OldBugs {
-  /** By property, the narrowest bound under which it is violated. */
+  /** By property name, the narrowest bound under which the faulty version violates the property. */
   readonly #narrowestBounds = new Map<
     string,
     { readonly level: number; readonly facts: TriedBound; readonly isOtherRun?: true }
   >()
 
-  /** By property, the level at which its counterexample was last replayed. */
-  readonly #replayed = new Map<string, number>()
+  readonly #lastReplayLevels = new Map<string, number>()
 
   constructor(readonly attempt: Attempt) {}
 
-  /** A bug that no bound has included yet. */
-  get nextUncovered(): OldBug | undefined {
-    return this.#bugs.find(({ names }) => !names.some((name) => this.#narrowestBounds.has(name)))
+  /** The first bug of an earlier version that none of the bounds tried so far reproduces. */
+  get nextUnreproducedBug(): OldBug | undefined {
+    return this.#knownBugs.find(({ names }) => !names.some((name) => this.#narrowestBounds.has(name)))
   }
 
-  /** Replays the known counterexamples under a bound, which is cheaper than a search. @returns whether one fits */
+  /** Replays the old counterexamples under a bound, to save a search. @returns whether any is still possible */
   replay(level: number, { fields, facts }: BoundedVariant & { readonly facts: TriedBound }): boolean {
     const earlier = this.attempt.earlier!
-    const fitting = this.#bugs.filter(({ version, names: [name] }) => {
+    const fitting = this.#knownBugs.filter(({ version, names: [name] }) => {
       const [run] = earlier.runsOf(name)
-      // Replaying the steps alone cannot confirm these kinds of counterexample, and a replay may leave `within`.
+      // A replay cannot confirm a trap or a loop with rising counters or dead letters, and may violate `within`.
       if (!run || run.trap || run.raised || run.deadLetters || 'within' in fields) return false
-      if (this.#narrowestBounds.has(name) || this.#replayed.get(name) === level) return false
-      this.#replayed.set(name, level)
+      if (this.#narrowestBounds.has(name) || this.#lastReplayLevels.get(name) === level) return false
+      this.#lastReplayLevels.set(name, level)
       const followed = unlessThrown(() => pure(() => earlier.following.followInEdited(version.with(fields), run)))
       if (followed?.same !== run.steps.length) return false
       if (run.loop === undefined) return followed.isViolation
@@ -48,7 +47,7 @@ export class OldBugs {
     return fitting.length > 0
   }
 
-  /** Records the report of an earlier version under a bound. @returns whether it shows a bug */
+  /** Records the result of checking an earlier version under a bound. @returns whether a known bug showed up */
   recordReport({ properties }: CheckReport, level: number, { facts }: { readonly facts: TriedBound }): boolean {
     const violated = Object.keys(properties).filter(
       (name) => properties[name].trace && this.attempt.earlier!.bugs.has(name),
@@ -63,7 +62,7 @@ export class OldBugs {
     level: number,
     { facts }: { readonly facts: TriedBound },
   ): Pick<TriedBound, 'neededTimeouts' | 'isOtherRun' | 'includesBug'> | undefined {
-    const shown = this.#bugs.map(({ names }) =>
+    const shown = this.#knownBugs.map(({ names }) =>
       names.map((name) => this.#narrowestBounds.get(name)).find((each) => each && each.level <= level),
     )
     if (shown.length === 0) return undefined
@@ -79,8 +78,8 @@ export class OldBugs {
     }
   }
 
-  /** The option `fixes` does not say which properties its version violates. Random runs may find that out. */
-  get #bugs(): OldBug[] {
+  /** The known bugs. Until a run shows which properties the `fixes` version violates, they form a single group. */
+  get #knownBugs(): OldBug[] {
     const { earlier } = this.attempt
     const names = [...(earlier?.bugs.keys() ?? [])].filter((name) => earlier!.versionOf(name))
     const known = names.filter((name) => !earlier!.isNamed || earlier!.runsOf(name).length > 0)

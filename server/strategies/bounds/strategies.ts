@@ -7,17 +7,17 @@ import { ValueBounds, withinOf } from '../../engine/search/growth/valueBounds.js
 import { BoundDeepening, type TrialBound } from './deepening.js'
 import { inputsNeededBy, withFewerInputs } from './fewerInputs.js'
 
-/** The bound at each level. It starts in steps of one, because each extra term or timeout multiplies the states. */
+/** The bound at each deepening level. It grows slowly at first, because each increase multiplies the states. */
 const boundByLevel = [0, 1, 2, 3, 4, 5, 7, 10, 20, 50, 100]
 
-/** A timed model keeps its durations, since they may be what makes it safe. */
+/** Whether premature timeouts may be bounded. Not in a timed model, whose durations may be what makes it safe. */
 const mayBoundTimeouts = ({ declared, evidence }: Attempt): boolean =>
   declared.timing.kind === 'asynchronous' &&
   declared.prematureTimeouts === undefined &&
   evidence.borders.model?.localStates.table.timerLists.hasTimeouts === true
 
 /** The bound on premature timeouts at a level. @param other a second bound to combine it with */
-function timeoutsAt(level: number, other?: TrialBound): TrialBound | undefined {
+function timeoutBoundAt(level: number, other?: TrialBound): TrialBound | undefined {
   const prematureTimeouts = boundByLevel[level]
   if (prematureTimeouts === undefined) return undefined
   return {
@@ -33,25 +33,24 @@ export class TimeoutBounds extends BoundDeepening {
   }
 
   protected boundAt(level: number): TrialBound | undefined {
-    return timeoutsAt(level)
+    return timeoutBoundAt(level)
   }
 }
 
 /** Bounds values that keep rising, such as terms: allows one increase, then two, and so on. */
 export class RisingValueBounds extends BoundDeepening {
   protected override readonly truncatesRuns = true
-  #bounds: ValueBounds | undefined
-  /** The values that the full search itself saw growing. */
-  #grown: readonly Growing[] = []
+  #valueBounds: ValueBounds | undefined
+  #growthSeenBySearch: readonly Growing[] = []
 
   protected hasBounds(report?: CheckReport): boolean {
-    if (report?.growing) this.#grown = [report.growing, ...(report.growing.others ?? [])]
+    if (report?.growing) this.#growthSeenBySearch = [report.growing, ...(report.growing.others ?? [])]
     return report ? report.growing !== undefined : this.attempt.evidence.probe.rises.growing.length > 0
   }
 
   protected boundAt(level: number): TrialBound | undefined {
     const { declared, earlier } = this.attempt
-    const bounds = this.#bounds
+    const bounds = this.#valueBounds
     const rises = boundByLevel[bounds?.differAtStart ? level : level + 1]
     const change = bounds?.size && rises !== undefined && withinOf(declared, bounds.conditions(rises))
     if (!change) return undefined
@@ -63,16 +62,16 @@ export class RisingValueBounds extends BoundDeepening {
   protected override async update(): Promise<boolean> {
     const { evidence, clock } = this.attempt
     const { rises } = evidence.probe
-    const growing = rises.growing.length > 0 ? rises.growing : this.#grown
-    const known = this.#bounds
+    const growing = rises.growing.length > 0 ? rises.growing : this.#growthSeenBySearch
+    const known = this.#valueBounds
     if (growing.length === 0 || known?.covers(growing, rises.copies)) return false
     const model = await evidence.probe.tables(clock)
-    if (model) this.#bounds = await inTask(() => new ValueBounds(model, rises.copies, growing))
-    return this.#bounds !== known && this.#bounds!.size > (known?.size ?? 0)
+    if (model) this.#valueBounds = await inTask(() => new ValueBounds(model, rises.copies, growing))
+    return this.#valueBounds !== known && this.#valueBounds!.size > (known?.size ?? 0)
   }
 }
 
-/** Bounds both, for a model in which even timeouts that are not premature raise a value. */
+/** Bounds premature timeouts and rising values together, for a model in which any timeout may raise a value. */
 export class TimeoutAndValueBounds extends RisingValueBounds {
   protected override readonly isFallback = true
 
@@ -82,11 +81,11 @@ export class TimeoutAndValueBounds extends RisingValueBounds {
 
   protected override boundAt(level: number): TrialBound | undefined {
     const values = super.boundAt(level)
-    return values && timeoutsAt(level, values)
+    return values && timeoutBoundAt(level, values)
   }
 }
 
-/** Bounds the inputs of a model that is simply too large, starting with as many as an old counterexample needs. */
+/** Bounds the inputs of a very large model, starting with as many inputs as an old counterexample needs. */
 export class InputBounds extends BoundDeepening {
   protected override readonly isFallback = true
 
@@ -101,6 +100,6 @@ export class InputBounds extends BoundDeepening {
     const inputs = Math.max(1, ...runs.map(inputsNeededBy)) + (hasTimeouts ? 0 : level)
     const change = withFewerInputs(declared, inputs)
     const bound = change && { ...change, facts: { limits: {}, inputs } }
-    return bound && hasTimeouts ? timeoutsAt(level, bound) : bound
+    return bound && hasTimeouts ? timeoutBoundAt(level, bound) : bound
   }
 }

@@ -11,15 +11,15 @@ import { establishedBy } from '../../engine/checker/stalls.js'
 import { defaultMemory, type SearchOptions } from '../../engine/search/index.js'
 import { inheritedOptions } from './shared.js'
 
-/** Memory limits for a batch's tables. A random search seldom reuses its cached steps, so it needs less. */
+/** Memory limits for a batch's tables. Random searches seldom reuse cached steps, so they get less memory. */
 const maxMemoryBytes = { deviations: 2 ** 29, others: 2 ** 27 }
 
 export interface BatchPlan {
-  /** The check's protocol, prepared for all incidents so far. */
+  /** The protocol to check, with support for every `Incident`, such as a node's error, seen so far. */
   readonly protocol: Protocol
   /** The properties to check. */
   readonly names: readonly string[]
-  /** Those of them about which an earlier batch has already warned. */
+  /** The properties for which an earlier batch has already reported a suspected liveness violation. */
   readonly suspected: readonly string[]
   readonly seed: number
   readonly member: NonNullable<SearchOptions['member']>
@@ -27,7 +27,7 @@ export interface BatchPlan {
 }
 
 export class Batch extends Turns {
-  /** Whether the batch ended only for lack of work or memory, or to show a warning. If so, another one follows. */
+  /** Whether the batch ended only because of its work or memory limit, or a warning, so that another may follow. */
   hasUsedBudget = false
 
   constructor(
@@ -41,7 +41,7 @@ export class Batch extends Turns {
       maxMemoryBytes[member === 'deviations' ? member : 'others'],
       (attempt.options.memory ?? defaultMemory) / 4,
     )
-    // Only work limits a batch. The default time limit of a random search would also count the time between turns.
+    // Disable the default time limit, which would also count the turns of other searches. Only work limits a batch.
     const own = { order: 'hunt', takesTurns: true, memory, seed, seconds: Number.POSITIVE_INFINITY } as const
     const changes = { ...forProtocol(protocol), options: { ...own, member, firstRuns }, earlier: undefined }
     const isSpeculative = attempt.isSpeculative || attempt.options.order !== 'hunt'
@@ -68,7 +68,7 @@ export class Batch extends Turns {
       (name) => !plan.suspected.includes(name),
     )
     const { thresholds, options } = this.attempt
-    // Each batch has to reach the milestones afresh, so it gets extra work for each.
+    // Each batch has to reach the user's milestones afresh, so its work limit grows with the number of milestones.
     const maxWork = thresholds.batch * (1 + Object.keys(options.milestones ?? {}).length)
     const isDone = search && (work >= maxWork || hasWarning) && !this.isConcluding
     this.hasUsedBudget = Boolean(isDone || (work > 0 && report?.limits.some(({ limit }) => limit === 'memory')))

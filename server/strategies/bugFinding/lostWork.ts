@@ -12,16 +12,16 @@ import { enoughMeetings } from '../../common/wording/unknown/evidence.js'
 import { stateNodes } from '../../engine/confinement/index.js'
 import type { RunGenerator } from '../../engine/search/runs/runs.js'
 
-/** Copying contexts slows a run down, so only the first runs are watched. */
+/** Only this many runs of each version are watched, because copying the contexts slows a run down. */
 const maxRuns = { faulty: 200, fixed: 2000 }
 
 export class LostWork {
-  /** By the JSON of a {@link Work}: in how many harmless runs the faulty version has done it. */
+  /** By state entered or key changed (a {@link Work} as JSON), the number of clean faulty-version runs with it. */
   readonly #doneByFaulty = new Map<string, number>()
   readonly #doneByFix = new Set<string>()
-  /** The states and keys that exist in the fix. Those that it removed or renamed are not reported as lost. */
+  /** The states and context keys that the fixed version has. Removed or renamed ones are not reported as lost. */
   readonly #presentInFix = new Set<string>()
-  readonly #runs = { faulty: 0, fixed: 0 }
+  readonly #watchedRunCounts = { faulty: 0, fixed: 0 }
 
   constructor(fixed: Protocol) {
     for (const [role, { machine }] of Object.entries(fixed.nodes))
@@ -31,15 +31,15 @@ export class LostWork {
 
   /** Whether more runs of the fix could change the result. */
   get needsMoreRuns(): boolean {
-    const { fixed } = this.#runs
-    return this.#doneByFaulty.size > 0 && (fixed === 0 || (fixed < maxRuns.fixed && this.#missing.length > 0))
+    const { fixed } = this.#watchedRunCounts
+    return this.#doneByFaulty.size > 0 && (fixed === 0 || (fixed < maxRuns.fixed && this.#missingFromFix.length > 0))
   }
 
-  /** The work that runs of the fix should have done many times by now, but never did. */
+  /** The states and keys that runs of the fixed version should often have entered or changed by now, but never did. */
   get lost(): Work[] {
-    const { faulty, fixed } = this.#runs
+    const { faulty, fixed } = this.#watchedRunCounts
     const isDue = (work: string) => ((this.#doneByFaulty.get(work)! - 1) * fixed) / faulty >= enoughMeetings
-    return this.#missing.filter(isDue).map((work) => JSON.parse(work))
+    return this.#missingFromFix.filter(isDue).map((work) => JSON.parse(work))
   }
 
   /** Watches a run of the faulty version. @param take takes the run, and returns its violations */
@@ -47,29 +47,29 @@ export class LostWork {
     runs: RunGenerator,
     take: Generator<void, Claims>,
   ): Generator<void, Claims> {
-    if (this.#runs.faulty >= maxRuns.faulty) return yield* take
+    if (this.#watchedRunCounts.faulty >= maxRuns.faulty) return yield* take
     const done = new Set<string>()
-    const claims = yield* recordingWork(runs, take, done, new Set())
-    this.#runs.faulty++
+    const claims = yield* recordActivityOfRun(runs, take, done, new Set())
+    this.#watchedRunCounts.faulty++
     if (claims.length === 0) for (const work of done) countIn(this.#doneByFaulty, work)
     return claims
   }
 
   /** Takes one run of the fix. Yields often. */
   *watchFixedRun(runs: RunGenerator): Generator<void, void> {
-    yield* recordingWork(runs, runs.next(), this.#doneByFix, this.#presentInFix)
-    this.#runs.fixed++
+    yield* recordActivityOfRun(runs, runs.next(), this.#doneByFix, this.#presentInFix)
+    this.#watchedRunCounts.fixed++
   }
 
-  get #missing(): string[] {
+  get #missingFromFix(): string[] {
     return [...this.#doneByFaulty].flatMap(([work, runs]) =>
       runs > 1 && this.#presentInFix.has(work) && !this.#doneByFix.has(work) ? work : [],
     )
   }
 }
 
-/** @param done collects the work that the run does @param seen collects all keys of its contexts */
-function* recordingWork<T>(
+/** Records what a run does. @param done gets the states entered and keys changed @param seen gets all context keys */
+function* recordActivityOfRun<T>(
   { world, watch, model }: RunGenerator,
   run: Generator<void, T>,
   done: Set<string>,

@@ -16,7 +16,7 @@ export const inheritedOptions = [
 
 export const areRunsRuledOut = ({ options, turns }: Attempt): boolean => turns !== undefined || !mayRunAtRandom(options)
 
-/** Whether `apart` is set. It needs relative counters, which would shift the states between the steps of a run. */
+/** Whether `growing.apart` is set. Counters are then stored as offsets, which shifts states between steps of a run. */
 export const shiftsStates = ({ growing }: Protocol): boolean => growing?.apart !== undefined
 
 /** Whether the limit on states is so low that the user evidently wants an immediate answer. */

@@ -1,4 +1,4 @@
-/** The bug-finding searches that take turns with the full search. They only add runs: no `holds` depends on them. */
+/** The notes with which a report explains what the delay-bounded search has covered. */
 
 import { mapValues } from 'es-toolkit'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
@@ -33,22 +33,21 @@ const deviationNotes = [
   'Not varied: the oldest message arrives first, random delays are spread over their range, and clocks do not drift. Of the inputs without a low `max`, only two are free. All bounds apply.',
 ]
 
-/** Total work, in portions, that a search may reach after the full search hits a limit; more when checking a fix. */
+/** The total work, in portions, that a bug search may reach after the full search hits a limit; more for a fix. */
 const portionsAfterLimit = { usual: 5, ofFix: 200 }
 
-/** The first random search may use up a low state limit by itself, so each other one gets this much work per state. */
+/** If the first random search alone hits the state limit, each other search gets this much work per stored state. */
 const workPerRandomState = 10
 
-/** A full search deeper than `levels` covers all runs of the usual length, so bug finding stops after `portions`. */
+/** Once the full search is `levels` deep, it covers runs of usual length, so bug finding stops after `portions`. */
 const deepSearch = { levels: 1000, portions: 32 }
 
 abstract class BugSearch extends Strategy {
-  /** A batch ends at its first violation or witness, and the next one checks the remaining properties. */
+  /** The batches so far. A batch ends at its first violation or witness, and the next checks the other properties. */
   override readonly turns: Batch[] = []
-  /** The attempt's protocol, if it had to be prepared for more incidents. */
-  #protocol: Protocol | undefined
+  /** The protocol for new batches; set only if a batch hit an `Incident` that the check's protocol does not support. */
+  #preparedProtocol: Protocol | undefined
   #hasFailed = false
-  /** Old counterexamples that have been given to a batch. A restarted check replays them all again. */
   readonly #replayedCounterexamples = new Set<object>()
   #batchesAhead: BatchesAhead | undefined
   abstract readonly member: BatchPlan['member']
@@ -63,7 +62,10 @@ abstract class BugSearch extends Strategy {
   }
 
   protected get runsCovered(): StrategyCoverage {
-    return { established: this.turns.flatMap(({ established }) => established ?? []), suspicions: this.#suspicions }
+    return {
+      established: this.turns.flatMap(({ established }) => established ?? []),
+      suspicions: this.#suspicions,
+    }
   }
 
   get #suspicions(): StrategyCoverage['suspicions'] {
@@ -80,16 +82,16 @@ abstract class BugSearch extends Strategy {
 
   appliesTo({ profile: { levels, states, isSample }, awaits }: CheckStatus): boolean {
     const { protocol, thresholds } = this.attempt
-    // A search that hardly branches is itself one long run, but it cannot find a loop in which a counter rises.
+    // A full search that hardly branches is one long run already, so a bug search adds only liveness loops.
     const isOneRun = states < 2 * levels && propertiesOf(protocol).every(([, { decidedBy }]) => decidedBy !== 'path')
     const isSpent = levels > deepSearch.levels && (isOneRun || this.work >= deepSearch.portions * thresholds.portion)
-    // Each search recomputes the initial states, so their cost alone is no reason to start another.
+    // Wait until the full search is past its initial states, because each bug search has to recompute them.
     const isUseful = (isSample || levels > 1) && !isSpent && !hasTinyStateLimit(this.attempt)
-    return (isUseful || this.isUrgent) && awaits(this.#scope)
+    return (isUseful || this.isUrgent) && awaits(this.#checkableProperties)
   }
 
-  /** The properties that a single run can decide. Only some searches look for loops. */
-  get #scope(): readonly string[] {
+  /** The properties that a single run can violate or witness; liveness properties only if this search finds loops. */
+  get #checkableProperties(): readonly string[] {
     const isOver = this.turns.some((search) => search.report && !hasRun(search.report) && !search.hasUsedBudget)
     if (isOver || this.#hasFailed) return []
     return propertiesOf(this.attempt.protocol).flatMap(([name, { demand, decidedBy }]) =>
@@ -105,37 +107,37 @@ abstract class BugSearch extends Strategy {
       await last.stop()
       last.hasUsedBudget = true
     }
-    const begin = () => this.#begin({ ...this.#nextPlan(isOpen), ...(firstRuns.length > 0 && { firstRuns }) })
+    const begin = () => this.#startBatch({ ...this.#nextBatchPlan(isOpen), ...(firstRuns.length > 0 && { firstRuns }) })
     const batch = currentOrNew(this.turns, begin)
     await batch.takeTurn()
-    // A batch may end at a counterexample or an incident before it has replayed all the old counterexamples.
+    // A batch that ended at a finding or an error may not have replayed all old counterexamples, so requeue them.
     if (batch.hasEnded && !batch.hasUsedBudget)
       for (const run of batch.plan.firstRuns ?? []) this.#replayedCounterexamples.delete(run)
-    // In a finite model, the full search makes better use of the processors.
+    // Use extra threads only if the model seems infinite: otherwise the full search makes better use of them.
     const isEndless = profile && (profile.isSample || doValuesRise(profile) || profile.network === 'piling')
-    // Work on other threads is wasted unless the first batch ends, and most checks finish before that.
+    // Start threads only near the end of the first batch: most checks finish earlier, and would waste their work.
     const isWorthThreads = isEndless && this.work > 0.75 * this.attempt.thresholds.batch
     const { pool } = this.attempt
     if (pool && isWorthThreads && this.member === 'randomRuns')
       (this.#batchesAhead ??= new BatchesAhead(this.attempt, pool as BatchesAhead['pool'])).prepare(
-        this.#nextPlan(isOpen),
+        this.#nextBatchPlan(isOpen),
       )
   }
 
-  /** If the full search hit a state or memory limit, extra turns establish what each `unknown` was tested against. */
+  /** After the full search hits a state or memory limit, extra turns give each `unknown` property some coverage. */
   override lastTurns({ properties, limits, statistics }: CheckReport): LastTurns | undefined {
     const { options, thresholds, evidence } = this.attempt
     const hitSizeLimit = limits.some(({ limit }) => limit === 'states' || limit === 'memory')
     const { model } = evidence.borders
     if (!model || !hitSizeLimit || options.untilViolation) return undefined
-    // If no deviation is possible, random runs look beyond the limit instead. They are also the evidence for a fix.
+    // Coverage comes from the deviation search in a distributed model, else from random runs, which also test a fix.
     const checksFix = this.member === 'randomRuns' && this.attempt.earlier !== undefined
     const givesScope = this.member === (isDistributed(model) ? 'deviations' : 'randomRuns')
     const isRandomOnly = options.order === 'hunt'
     if (!checksFix && !isRandomOnly && (!givesScope || statistics.distinct < thresholds.few)) return undefined
     const isOpen = (name: string) => properties[name]?.verdict === 'unknown' && !this.verdicts[name]
     const isWanted = () =>
-      this.#scope.some((name) => isOpen(name) && awaitedNames(this.attempt.protocol).includes(name))
+      this.#checkableProperties.some((name) => isOpen(name) && awaitedNames(this.attempt.protocol).includes(name))
     const usualWork = isRandomOnly
       ? workPerRandomState * statistics.distinct
       : portionsAfterLimit.usual * thresholds.portion
@@ -144,21 +146,21 @@ abstract class BugSearch extends Strategy {
 
   override merge(searched: CheckReport, isDecisive: boolean): CheckReport {
     this.#batchesAhead?.end()
-    const report = searched.statistics.hunt ? this.#joinedTo(searched, isDecisive) : searched
+    const report = searched.statistics.hunt ? this.#withRunStatistics(searched, isDecisive) : searched
     this.attempt.evidence.isRounded ||= this.turns.some(({ attempt }) => attempt.evidence.isRounded)
-    // A loop with counters rests on extrapolation, so a complete search overrules it.
+    // A loop with rising counters rests on extrapolation, so a `holds` from a complete search overrules it.
     const isRefuted = (name: string) =>
       this.verdicts[name].trace!.raised && report.properties[name]?.verdict === 'holds'
     const runs = Object.entries(this.verdicts).filter(([name]) => !report.properties[name]?.trace && !isRefuted(name))
     if (runs.length === 0) return report
     const merged = mergeVerdicts(this.#withCoverage(report), Object.fromEntries(runs))
     const isOpen = awaitedNames(this.attempt.protocol).some((name) => merged.properties[name].verdict === 'unknown')
-    // Advice about the search's limits is useless once all properties are decided.
+    // Drop the advice about the search's limits once every property has a verdict.
     return isOpen ? merged : { ...merged, limits: [], estimate: undefined, large: undefined, growing: undefined }
   }
 
-  /** With `order: 'hunt'`, the report counts the runs of all searches. */
-  #joinedTo(report: CheckReport, isDecisive: boolean): CheckReport {
+  /** Adds this search's runs to the statistics of a report, which with `order: 'hunt'` counts all random searches. */
+  #withRunStatistics(report: CheckReport, isDecisive: boolean): CheckReport {
     const first = { ...report.statistics.hunt!, ...(this.#batchesAhead && { threads: this.#batchesAhead.threads }) }
     const search = this.turns.flatMap(({ covered }) => covered ?? []).reduce(joinRandomSearches, first)
     const properties = mapValues(report.properties, (found) => {
@@ -174,32 +176,31 @@ abstract class BugSearch extends Strategy {
     return withAssumptions(own.reduce(withCoverageOf, report), own.flatMap(foundAssumptions))
   }
 
-  /** The old counterexamples that no batch has replayed yet. */
   get #pendingCounterexamples(): Trace[] {
     const all = (this.member === 'randomRuns' && this.attempt.earlier?.suspectRuns) || []
     return all.filter((run) => !this.#replayedCounterexamples.has(run) && !this.verdicts[run.property])
   }
 
-  #nextPlan(isOpen: KnownResults['isOpen']): BatchPlan {
+  #nextBatchPlan(isOpen: KnownResults['isOpen']): BatchPlan {
     const { protocol, options } = this.attempt
     return {
-      protocol: this.#protocol ?? protocol,
-      names: this.#scope.filter(isOpen),
+      protocol: this.#preparedProtocol ?? protocol,
+      names: this.#checkableProperties.filter(isOpen),
       suspected: [...new Set(this.#suspicions.map(({ property }) => property!))],
       seed: (options.seed ?? 1) + this.turns.length,
       member: this.member,
     }
   }
 
-  #begin(plan: BatchPlan): Batch {
+  #startBatch(plan: BatchPlan): Batch {
     const isHarmless = (error: unknown) => this.#recoverFrom(error)
     return this.#batchesAhead?.take(plan, isHarmless) ?? new Batch(this.attempt, plan, isHarmless)
   }
 
-  /** Handles an error of a batch: long runs hit incidents that the full search misses. @returns `false` to rethrow */
+  /** Handles a batch's error, which long runs may hit though the full search does not. @returns `false` to rethrow */
   #recoverFrom(error: unknown): boolean {
     const { protocol, declared, options } = this.attempt
-    // The author asked for these runs, so their errors are the check's own.
+    // The user asked for a random search explicitly, so its errors are errors of the check.
     if (options.order === 'hunt') return false
     const hitIncidents = restartFor(error, 'incident')?.incidents
     if (!hitIncidents) {
@@ -207,16 +208,16 @@ abstract class BugSearch extends Strategy {
       return error instanceof ProtocolError
     }
     const isNew = (incident: Incident) => hitIncidents.includes(incident) && !incidentsOf(protocol).includes(incident)
-    // A random search needs no finite state space, so it can use fresh ids.
+    // A random search needs no finite state space, so it can generate fresh ids instead of reusing old ids.
     const incidents: readonly Incident[] = isNew('manyIds') ? [...hitIncidents, 'freshIds'] : hitIncidents
-    this.#protocol = prepared(unprepared(protocol), declared, incidents)
+    this.#preparedProtocol = prepared(unprepared(protocol), declared, incidents)
     return !isNew('error')
   }
 }
 
 const hasRun = (report: CheckReport): boolean => Object.keys(verdictsWithTrace(report)).length > 0
 
-/** Finds deep bugs that an exhaustive search never reaches. */
+/** The strategy of stateless random runs, which finds deep bugs that an exhaustive search never reaches. */
 export class RandomRuns extends BugSearch {
   readonly member = 'randomRuns'
 
@@ -229,7 +230,7 @@ export class RandomRuns extends BugSearch {
   }
 }
 
-/** Finds bugs that need a long run but few deviations, and reports how many deviations an `unknown` has survived. */
+/** Delay-bounded search. It finds bugs with few deviations, and reports up to how many deviations it found none. */
 export class Deviations extends BugSearch {
   readonly member = 'deviations'
 

@@ -26,10 +26,10 @@ import { hasDeadMessage } from './reducedSteps.js'
 import { noRealRunError, ReductionRound } from './reductionRound.js'
 import { MacroStepsRefused, type MacroTask } from './task.js'
 
-// A round for liveness. It only drops dead messages, so each edge is one real action, with that action's fairness
-// obligations. It uses the direct expander.
+// A round of the reduced search for liveness. It only drops dead messages, which their receivers will always ignore, so
+// each edge is one real action, with that action's fairness obligations.
 
-/** Views that refuse the search when a function reads the messages, because the states lack some of them. */
+/** State views that abort the reduced search if user code reads `messages`, because dead messages are missing. */
 export class MessageRefusingViews extends Views {
   constructor(
     model: Model,
@@ -39,16 +39,16 @@ export class MessageRefusingViews extends Views {
   }
 
   override messages(network: Int32Array): EnvelopeView[] {
-    this.#refuse()
+    this.#recordRefusal()
     return super.messages(network)
   }
 
   override messagesWithHeld(network: Int32Array, sending: readonly number[]): EnvelopeView[] {
-    this.#refuse()
+    this.#recordRefusal()
     return super.messagesWithHeld(network, sending)
   }
 
-  #refuse(): void {
+  #recordRefusal(): void {
     const name = running.property ?? ''
     this.task.refusal ??= Object.hasOwn(this.model.protocol.properties, name)
       ? new MacroStepsRefused('the property reads `messages`', name)
@@ -61,13 +61,13 @@ export class DeadMessageRound extends ReductionRound {
   protected readonly isSkipped = hasDeadMessage
   protected readonly wouldSave = hasDeadMessage
   /** Cache from (2 * local state + whether it may crash, mailbox) to the mailbox without its dead messages. */
-  readonly #cleaned = new PairMemo()
-  readonly #represented = copyOf(this.search.successors)
-  readonly #expanded = copyOf(this.search.successors)
-  readonly #paths = new RealPaths(this.search, (local, envelope) => this.knowledge.moves.reactsTo(local, envelope))
+  readonly #liveMailboxCache = new PairMemo()
+  readonly #representativeBuffer = copyOf(this.search.successors)
+  readonly #expandedStateBuffer = copyOf(this.search.successors)
+  readonly #realPaths = new RealPaths(this.search, (local, envelope) => this.knowledge.moves.reactsTo(local, envelope))
 
   override get bytes(): number {
-    return super.bytes + this.#cleaned.bytes
+    return super.bytes + this.#liveMailboxCache.bytes
   }
 
   represent(state: VectorPair): VectorPair {
@@ -77,14 +77,14 @@ export class DeadMessageRound extends ReductionRound {
     for (let node = 0; node < network.length; node++) {
       if (network[node] === emptyMailbox) continue
       const key = 2 * configuration[node] + Number(mayCrash)
-      let mailbox = this.#cleaned.get(key, network[node])
+      let mailbox = this.#liveMailboxCache.get(key, network[node])
       if (mailbox < 0) {
-        mailbox = this.#clean(state, node)
-        this.#cleaned.add(key, network[node], mailbox)
+        mailbox = this.#mailboxWithoutDeadMessages(state, node)
+        this.#liveMailboxCache.add(key, network[node], mailbox)
       }
       if (mailbox === network[node]) continue
       if (result === state) {
-        result = this.#represented
+        result = this.#representativeBuffer
         copyInto(result, state)
       }
       result.network[node] = mailbox
@@ -92,12 +92,12 @@ export class DeadMessageRound extends ReductionRound {
     return result
   }
 
-  /** Passes on all successors, and learns the steps of the nodes from them. */
+  /** Passes all successors to the sink, and records each node's change of local state in the local graph. */
   expand(_: number, sink: SuccessorSink): boolean {
     const { successors } = this.search
     const { graph } = this.knowledge
     const nodes = successors.network.length
-    const [before, after] = [this.#expanded.configuration, successors.configuration]
+    const [before, after] = [this.#expandedStateBuffer.configuration, successors.configuration]
     before.set(after)
     for (let node = 0; node < nodes; node++) graph.addExpanded(before[node])
     successors.expand({
@@ -110,9 +110,9 @@ export class DeadMessageRound extends ReductionRound {
     return true
   }
 
-  /** Until the round is verified, a path may only exist because a message was wrongly dropped. */
+  /** Until the round's assumptions are verified, a stored path may exist only because a message was wrongly dropped. */
   realPathOf(property: string, path: StoredPath): RealPath | undefined {
-    const real = unlessFailing(() => this.#paths.along(path))
+    const real = unlessFailing(() => this.#realPaths.along(path))
     if (!real && this.search.done) throw noRealRunError(property)
     return real
   }
@@ -122,22 +122,22 @@ export class DeadMessageRound extends ReductionRound {
   }
 
   protected unfold(finding: Finding): ShownRun | undefined {
-    const states = this.#paths.statesAlong(pathTo(this.search.states, finding.state))
+    const states = this.#realPaths.statesAlong(pathTo(this.search.states, finding.state))
     return states && runOf(this.search, states, finding)
   }
 
-  /** The warm-up walks reveal early a refusal that would otherwise only arise when paths are checked. */
+  /** Also throws refusals that the warm-up walks found, which the search would only hit when it checks paths. */
   protected throwRefusal(): void {
     const refusal = this.task.refusal ?? this.knowledge.reads.refusal
     if (refusal) throw refusal
   }
 
-  #clean(state: VectorPair, node: number): number {
+  #mailboxWithoutDeadMessages(state: VectorPair, node: number): number {
     const { lazy, dead } = this.assumed
     const { config, mailbox } = lazy.sliceIn(state, node)
-    for (const envelope of envelopesIn(this.search.model, mailbox)) dead.moves.refuseBootOrRetire(envelope)
+    for (const envelope of envelopesIn(this.search.model, mailbox)) dead.moves.assertSupportedMessage(envelope)
     this.cachedResults++
-    return dead.withoutDead(config, mailbox)
+    return dead.withoutDeadMessages(config, mailbox)
   }
 }
 
@@ -148,18 +148,18 @@ export class DeadMessageRound extends ReductionRound {
 export class DeadLetters implements Reduction {
   readonly report = { macroSteps: { rounds: 1 } }
   readonly finishesLevels = true
-  readonly #represented: VectorPair
-  readonly #paths: RealPaths
+  readonly #representativeBuffer: VectorPair
+  readonly #realPaths: RealPaths
   readonly #views: Views
-  /** The `step` properties, if a dead letter may be lost. */
+  /** The `step` properties that must allow the loss of a message to a crashed node; empty if none can be lost. */
   readonly #stepProperties: readonly StepPredicate[]
 
   constructor(
     readonly search: Search,
     readonly task: MacroTask,
   ) {
-    this.#represented = copyOf(search.successors)
-    this.#paths = new RealPaths(search, () => true)
+    this.#representativeBuffer = copyOf(search.successors)
+    this.#realPaths = new RealPaths(search, () => true)
     const { protocol } = search.model
     const mayBeLost = protocol.network.loss || declaredLosses(protocol).ofDeadLetters
     this.#views = new MessageRefusingViews(search.model, task)
@@ -178,9 +178,9 @@ export class DeadLetters implements Reduction {
     for (let node = 0; node < network.length; node++) {
       if (network[node] === emptyMailbox || !isDownForever(this.search.model, configuration[node])) continue
       if (result === state) {
-        // Keep the state in which `from` ends unchanged: its pending goals are looked up by that state.
+        // Leave the final state of the `from` prefix unchanged, because its pending goals are looked up by that state.
         if (this.search.model.prefixRuns?.some(({ states }) => isSameState(states.at(-1)!, state))) return state
-        result = this.#represented
+        result = this.#representativeBuffer
         copyInto(result, state)
       }
       result.network[node] = emptyMailbox
@@ -188,7 +188,7 @@ export class DeadLetters implements Reduction {
     return result
   }
 
-  /** The loss of a dead letter changes no node. A `step` property has to allow that, whichever message is lost. */
+  /** Checks that each `step` property allows the loss of any message to a crashed node; such steps are skipped. */
   expand(): boolean {
     const { model, successors } = this.search
     const { configuration: locals, network } = successors
@@ -217,13 +217,13 @@ export class DeadLetters implements Reduction {
   }
 
   runTo(finding: Finding): ShownRun {
-    const states = this.#paths.statesAlong(pathTo(this.search.states, finding.state))
+    const states = this.#realPaths.statesAlong(pathTo(this.search.states, finding.state))
     if (!states) throw noRealRunError(finding.property)
     return runOf(this.search, states, finding)
   }
 
   realPathOf(property: string, path: StoredPath): RealPath {
-    const real = this.#paths.along(path)
+    const real = this.#realPaths.along(path)
     if (!real) throw noRealRunError(property)
     return real
   }

@@ -1,12 +1,12 @@
 /**
- * Lazy steps. A step that no other node and no property can observe is postponed until its node takes a visible one
- * (Lipton's right movers). Together they form one macro step, which depends only on the node's slice, and on which of
- * the messages that it sends are dead on arrival.
+ * A step that no other node and no property can observe is **lazy**: it is postponed until its node takes a visible
+ * step (Lipton's right movers). Together they form one macro step, which depends only on the node's {@link NodeSlice}
+ * and on which of the messages that it sends are dead on arrival.
  */
 import { getOrMake } from '../../common/util/collections.js'
 import { PairMemo } from '../../engine/interning/index.js'
 import { ActionKind, type VectorPair } from '../../engine/semantics/index.js'
-import { type DeadMessages, deadQueryOf } from './deadMessages.js'
+import { type DeadMessages, deadMessageQueryOf } from './deadMessages.js'
 import type { LocalConfig, LocalMove, LocalMoves } from './localMoves.js'
 import type { Projections } from './projections.js'
 
@@ -19,27 +19,27 @@ export interface NodeSlice {
 
 export interface SmallStep {
   readonly move: LocalMove
-  /** The slice after the step, without dead messages and without those that the step sends. */
+  /** The node's slice after the step. Its mailbox omits dead messages, and the messages that the step sends. */
   readonly to: NodeSlice
-  /** Whether it emits nothing, spends no budget, has no condition, and changes nothing that a predicate reads. */
+  /** Whether the step emits nothing, spends no budget, has no condition, and changes nothing that a predicate reads. */
   readonly isInvisible: boolean
-  /** For a loss: the number of equal messages before this one. */
+  /** If the step loses a message, the number of equal messages ahead of that message in the mailbox. */
   readonly copy: number
 }
 
-/** A step, linked to the lazy steps before it. */
+/** A macro step as a linked list: its last step, and the postponed invisible steps before that. */
 export interface MacroStep {
   readonly last: SmallStep
   readonly before: MacroStep | undefined
 }
 
-/** A node may take lazy steps forever, so beyond this many slices they count as ordinary ones. Tests lower it. */
+/** A node may take invisible steps forever, so they are postponed through at most `maxSlices`. Tests lower it. */
 export const lazyStepLimits = { maxSlices: 256 }
 const maxCachedSlices = 1 << 14
 
 export class LazySteps {
-  #cached: NodeSlice[] = []
-  #ids = new PairMemo()
+  #cachedSlices: NodeSlice[] = []
+  #sliceIds = new PairMemo()
   readonly moves: LocalMoves
 
   constructor(
@@ -49,16 +49,16 @@ export class LazySteps {
     this.moves = dead.moves
   }
 
-  /** The slice of a node in a state. May clear the cache, so do not compare it with slices from earlier calls. */
+  /** Returns a node's slice of a state. A call may clear the cache, so never compare slices from different calls. */
   sliceIn({ configuration, network }: VectorPair, node: number): NodeSlice {
-    if (this.#cached.length > maxCachedSlices) {
-      this.#cached = []
-      this.#ids = new PairMemo()
+    if (this.#cachedSlices.length > maxCachedSlices) {
+      this.#cachedSlices = []
+      this.#sliceIds = new PairMemo()
     }
     return this.#sliceOf(this.moves.configOf(configuration[node], configuration[network.length]), network[node])
   }
 
-  /** Whether a local state is known to be inside the bound, so that its steps may be computed ahead of the search. */
+  /** Whether a local state is known to satisfy `within`, so that its steps may be computed ahead of the search. */
   isInside(config: LocalConfig): boolean {
     return !this.moves.model.protocol.within || this.moves.graph.isExpanded(config.local, this.dead.round)
   }
@@ -68,17 +68,17 @@ export class LazySteps {
     const { moves } = this
     const { mailboxes } = moves.model
     const { config, mailbox } = slice
-    const steps = moves.ownMoves(config).map((move) => this.#step(config, move, mailbox))
+    const steps = moves.ownMoves(config).map((move) => this.#makeSmallStep(config, move, mailbox))
     for (let position = 0; position < mailboxes.count(mailbox); position++) {
       if (!mailboxes.losable(mailbox, position)) continue
       for (const move of moves.ofMessage(config, mailbox, position)) {
         if (move.kind === ActionKind.lose) {
           let copy = 0
           for (let earlier = 0; earlier < position; earlier++) if (mailboxes.at(mailbox, earlier) === move.a) copy++
-          steps.push(this.#step(config, move, mailboxes.without(mailbox, position), copy))
+          steps.push(this.#makeSmallStep(config, move, mailboxes.without(mailbox, position), copy))
         } else {
           const left = move.kind === ActionKind.deliver ? mailboxes.afterDelivery(mailbox, position) : mailbox
-          steps.push(this.#step(config, move, left))
+          steps.push(this.#makeSmallStep(config, move, left))
         }
       }
     }
@@ -87,18 +87,18 @@ export class LazySteps {
   }
 
   /**
-   * The macro steps from a slice. One is omitted if a shorter one with the same effects reaches its end by one more
-   * lazy step. The result does not depend on the order of the steps.
+   * Lists the macro steps from a slice. A macro step is omitted if a shorter macro step with the same effects reaches
+   * the same slice by one more lazy step. The result does not depend on the order of the steps.
    *
-   * @param isDead answers a {@link deadQueryOf} for the receiver's current state
+   * @param isDead answers a {@link deadMessageQueryOf} for the receiver's current state
    */
   macroStepsFrom(start: NodeSlice, isDead: (query: number) => boolean): MacroStep[] {
     const isLazy = ({ isInvisible, move }: SmallStep) =>
-      isInvisible && move.sent.every((envelope) => isDead(deadQueryOf(envelope, start.config)))
+      isInvisible && move.sent.every((envelope) => isDead(deadMessageQueryOf(envelope, start.config)))
     if (!this.stepsFrom(start).some(isLazy)) return this.stepsFrom(start).map((last) => ({ last, before: undefined }))
     const found: MacroStep[] = []
     const reached = new Set([start])
-    /** By effects: the slices that are already found or subsumed. */
+    /** By `LocalMove.effects`, the slices in which a macro step already ends, or that such a slice subsumes. */
     const covered = new Map<number, Set<NodeSlice>>()
     const coveredFor = ({ effects }: LocalMove) => getOrMake(covered, effects, () => new Set<NodeSlice>())
     for (let level: readonly (MacroStep | undefined)[] = [undefined]; level.length > 0;) {
@@ -113,14 +113,14 @@ export class LazySteps {
           } else if (addNew(reached, last.to)) waiting.push({ last, before })
         }
       }
-      if (waiting.length > 0) for (const { move, to } of ends) this.#addSubsumed(to, isLazy, coveredFor(move))
+      if (waiting.length > 0) for (const { move, to } of ends) this.#addSubsumedSlices(to, isLazy, coveredFor(move))
       level = waiting
     }
     return found
   }
 
-  /** Adds the slices that this one subsumes: everything reachable from them is reachable from it. */
-  #addSubsumed(slice: NodeSlice, isLazy: (step: SmallStep) => boolean, covered: Set<NodeSlice>): void {
+  /** Adds to `covered` the slices that `slice` subsumes: whatever is reachable from them is reachable from `slice`. */
+  #addSubsumedSlices(slice: NodeSlice, isLazy: (step: SmallStep) => boolean, covered: Set<NodeSlice>): void {
     if (!this.isInside(slice.config)) return
     for (const step of this.stepsFrom(slice)) if (isLazy(step)) covered.add(step.to)
     const { mailboxes } = this.moves.model
@@ -129,21 +129,21 @@ export class LazySteps {
       covered.add(this.#sliceOf(slice.config, mailboxes.without(slice.mailbox, position)))
   }
 
-  #step(from: LocalConfig, move: LocalMove, mailbox: number, copy = 0): SmallStep {
+  #makeSmallStep(from: LocalConfig, move: LocalMove, mailbox: number, copy = 0): SmallStep {
     const { after, observations, gate } = move
-    // Once a sender restarts, its messages can no longer be lost.
+    // Another node can disable a conditional input, or a loss: once a sender restarts, its messages cannot be lost.
     const mayBeDisabled =
       gate !== 0 || (move.kind === ActionKind.lose && this.moves.model.losses.arePossibleIn(from.environment))
     const isAlone = after.environment === from.environment && observations === 0 && !mayBeDisabled
     const isInvisible = isAlone && this.projections.of(after.local) === this.projections.of(from.local)
-    return { move, to: this.#sliceOf(after, this.dead.withoutDead(after, mailbox)), isInvisible, copy }
+    return { move, to: this.#sliceOf(after, this.dead.withoutDeadMessages(after, mailbox)), isInvisible, copy }
   }
 
   #sliceOf(config: LocalConfig, mailbox: number): NodeSlice {
-    const known = this.#ids.get(config.id, mailbox)
-    if (known >= 0) return this.#cached[known]
+    const known = this.#sliceIds.get(config.id, mailbox)
+    if (known >= 0) return this.#cachedSlices[known]
     const slice = { config, mailbox, steps: undefined }
-    this.#ids.add(config.id, mailbox, this.#cached.push(slice) - 1)
+    this.#sliceIds.add(config.id, mailbox, this.#cachedSlices.push(slice) - 1)
     return slice
   }
 }

@@ -9,7 +9,7 @@ import { hasEffect, LocalMoves } from './localMoves.js'
 import { PredicateReads } from './predicateReads.js'
 import { Projections } from './projections.js'
 
-/** The three reductions of one round, which assume that the steps known at its start are all there are. */
+/** The three reductions of one round. They assume that all local steps were known when the round began. */
 export interface RoundAssumptions {
   readonly dead: DeadMessages
   readonly lazy: LazySteps
@@ -22,10 +22,10 @@ export class LocalKnowledge {
   readonly moves: LocalMoves
   readonly projections: Projections
   readonly reads: PredicateReads
-  /** By property, the real run that decides it. */
+  /** By property name, the counterexample or witness that was found, as a run of the unreduced model. */
   readonly runs = new Map<string, ShownRun>()
 
-  /** @param matters see {@link LocalMoves} */
+  /** @param matters tests whether a delivery has an effect; see {@link LocalMoves} */
   constructor(
     readonly model: Model,
     readonly symmetry: Symmetry | undefined,
@@ -37,17 +37,16 @@ export class LocalKnowledge {
     this.reads = new PredicateReads(this.projections, symmetry, (property) => this.runs.has(property))
   }
 
-  /** Estimated work spent on learning all this, in successors. */
+  /** The estimated work of computing the moves, the graph and the predicate reads, in units of one successor. */
   get work(): number {
     return 100 * this.moves.size + 100 * this.graph.size + 30 * this.reads.evaluations
   }
 
-  /** Estimated heap size. */
   get bytes(): number {
     return 250 * this.moves.size + 50 * this.graph.size
   }
 
-  /** Builds reductions which assume that what was known before `round` is complete. */
+  /** Builds the reductions of a round, which assume that the earlier rounds have seen all local steps. */
   assume(round = this.graph.round): RoundAssumptions {
     const dead = new DeadMessages(this.moves, round)
     const lazy = new LazySteps(dead, this.projections)

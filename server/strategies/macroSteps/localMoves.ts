@@ -35,9 +35,9 @@ export interface LocalMove extends CodedAction {
   readonly after: LocalConfig
   readonly sent: readonly number[]
   readonly observations: number
-  /** 1 + the index of the input condition that must hold; 0 if there is none. */
+  /** 1 + the index of the input's `when` condition, which must hold for the move; 0 if there is no condition. */
   readonly gate: number
-  /** Equal for moves with the same `sent`, `observations` and `gate`. */
+  /** An id that is equal for all moves with the same `sent`, `observations` and `gate`. */
   readonly effects: number
 }
 
@@ -49,14 +49,14 @@ class SingleNodeSuccessors extends Successors {
 export class LocalMoves {
   /** Number of move lists computed. */
   size = 0
-  readonly #semantics: SingleNodeSuccessors
+  readonly #successors: SingleNodeSuccessors
   readonly #configs: LocalConfig[] = []
   readonly #configIds = new PairMemo()
-  readonly #ofMessages: (readonly LocalMove[])[] = []
-  readonly #messageIds = new PairMemo()
-  readonly #effects = new NumberedTexts()
+  readonly #messageMoveLists: (readonly LocalMove[])[] = []
+  readonly #messageMoveListIds = new PairMemo()
+  readonly #effectIds = new NumberedTexts()
   readonly #isFifo: boolean
-  readonly #trials: TrialDeliveries
+  readonly #trialDeliveries: TrialDeliveries
 
   /** @param matters distinguishes a delivery that has an effect from one that ignores its message */
   constructor(
@@ -65,8 +65,8 @@ export class LocalMoves {
     readonly symmetry: Symmetry | undefined,
     readonly matters: typeof hasEffect,
   ) {
-    this.#semantics = new SingleNodeSuccessors(model)
-    this.#trials = new TrialDeliveries(model)
+    this.#successors = new SingleNodeSuccessors(model)
+    this.#trialDeliveries = new TrialDeliveries(model)
     this.#isFifo = model.mailboxes.discipline === 'fifo'
   }
 
@@ -81,7 +81,7 @@ export class LocalMoves {
     return this.#configs[id]
   }
 
-  /** The moves that need no message. */
+  /** The moves of a node that need no incoming message, such as timeouts, inputs and crashes. */
   ownMoves(config: LocalConfig): readonly LocalMove[] {
     if (config.ownMoves) return config.ownMoves
     const { node, local } = config
@@ -89,46 +89,46 @@ export class LocalMoves {
     const gated: number[] = []
     this.graph.addExpanded(local)
     this.symmetry?.verifying(() => this.symmetry!.equivariance.verifySpontaneousSteps(local))
-    this.#load(config, emptyMailbox)
-    this.#semantics.expandOwn(node, { ...this.#sinkInto(moves, config), conditional: (input) => gated.push(input) })
+    this.#loadNodeState(config, emptyMailbox)
+    this.#successors.expandOwn(node, { ...this.#moveSink(moves, config), conditional: (input) => gated.push(input) })
     for (const input of gated) {
       const gate = this.model.conditions.numberOf(input, node) + 1
-      this.#semantics.expandInput(node, input, this.#sinkInto(moves, config, undefined, gate))
+      this.#successors.expandInput(node, input, this.#moveSink(moves, config, undefined, gate))
     }
     config.ownMoves = moves
     return moves
   }
 
-  /** The delivery, duplication and loss of a message that is `losable`. */
+  /** The moves that deliver, duplicate or lose the message at a mailbox position. The message must be `losable`. */
   ofMessage(config: LocalConfig, mailbox: number, position: number): readonly LocalMove[] {
     const { mailboxes } = this.model
     const envelope = mailboxes.at(mailbox, position)
     const isFirst = mailboxes.deliverable(mailbox, position)
     const isFollowed = this.model.losses.needSuffix && mailboxes.isFollowed(mailbox, position)
     const key = 4 * envelope + 2 * Number(isFollowed) + Number(isFirst)
-    const known = this.#messageIds.get(config.id, key)
-    if (known >= 0) return this.#ofMessages[known]
-    this.refuseBootOrRetire(envelope)
+    const known = this.#messageMoveListIds.get(config.id, key)
+    if (known >= 0) return this.#messageMoveLists[known]
+    this.assertSupportedMessage(envelope)
     const moves: LocalMove[] = []
     if (isFirst) this.#verifyDelivery(config.local, envelope)
-    this.#load(config, mailbox)
-    this.#semantics.expandMessage(config.node, position, this.#sinkInto(moves, config, envelope))
-    this.#messageIds.add(config.id, key, this.#ofMessages.push(moves) - 1)
+    this.#loadNodeState(config, mailbox)
+    this.#successors.expandMessage(config.node, position, this.#moveSink(moves, config, envelope))
+    this.#messageMoveListIds.add(config.id, key, this.#messageMoveLists.push(moves) - 1)
     return moves
   }
 
-  /** Refuses a `boot` or `retire` message under FIFO. Called for each message in flight. */
-  refuseBootOrRetire(envelope: number): void {
+  /** Throws if a FIFO network carries a `boot` or `retire` message, which macro steps do not support. */
+  assertSupportedMessage(envelope: number): void {
     if (this.#isFifo && this.model.envelopes.all[envelope].order)
       throw new MacroStepsRefused('in a `fifo` network, an ignored message may hold up a `boot` or a `retire`')
   }
 
   /**
-   * Whether a message would have an effect in a local state. The pair may be unreachable, so an error is not reported,
-   * but counts as an effect.
+   * Whether a message would have an effect in a local state. The message may never arrive in that state, so an error is
+   * not reported, but counts as an effect.
    *
    * @param isInFlight whether the message is known to be in flight while the node is in this local state
-   * @param counts what counts as an effect; at least everything that {@link matters} accepts
+   * @param counts tests a step for an effect; it must accept at least the steps that {@link matters} accepts
    */
   reactsTo(local: number, message: number, isInFlight = false, counts = this.matters): boolean {
     const { localStates, envelopes } = this.model
@@ -137,7 +137,7 @@ export class LocalMoves {
     const { isReachable, isSending } = localStates.all[local]
     if (!isReachable || isSending) return false
     const isKnownPair = (isInFlight && !this.#isFifo) || localStates.hasMet(local, envelope)
-    if (!isKnownPair && this.#trials.passes(local, envelope, counts)) return true
+    if (!isKnownPair && this.#trialDeliveries.passes(local, envelope, counts)) return true
     const steps = unlessFailing(() => outcomesOf(localStates.onMessage(local, envelope)))
     if (!steps || steps.some((step) => counts(step, local))) return true
     this.#verifyDelivery(local, envelope)
@@ -149,24 +149,24 @@ export class LocalMoves {
     this.symmetry?.verifying(() => this.symmetry!.equivariance.verifyDelivery(local, envelope))
   }
 
-  #load({ node, local, environment }: LocalConfig, mailbox: number): void {
-    const { configuration, network } = this.#semantics
+  #loadNodeState({ node, local, environment }: LocalConfig, mailbox: number): void {
+    const { configuration, network } = this.#successors
     this.size++
     configuration[node] = local
     configuration[network.length] = environment
     network[node] = mailbox
   }
 
-  #sinkInto(moves: LocalMove[], { node, local }: LocalConfig, cause?: number, gate = 0) {
-    const { configuration, network } = this.#semantics
+  #moveSink(moves: LocalMove[], { node, local }: LocalConfig, cause?: number, gate = 0) {
+    const { configuration, network } = this.#successors
     const successor = (kind: number, a: number, b: number, step: Step | undefined): boolean => {
       const sent = step?.sent.filter((envelope) => this.model.envelopes.entering(envelope) !== nowhere) ?? []
       const observations = step?.observations ?? 0
       const after = this.configOf(configuration[node], configuration[network.length])
       this.graph.addStep(local, after.local, kind === ActionKind.crash)
       if (step) this.graph.addSent(sent, cause)
-      if (this.#isNeeded(kind, step, local)) {
-        const effects = this.#effects.of(`${gate} ${observations} ${sent}`)
+      if (this.#isMoveNeeded(kind, step, local)) {
+        const effects = this.#effectIds.of(`${gate} ${observations} ${sent}`)
         moves.push({ kind, a, b, after, sent, observations, gate, effects })
       }
       return true
@@ -174,8 +174,8 @@ export class LocalMoves {
     return { successor }
   }
 
-  /** Whether to keep a move. A lost or ignored message may as well stay in flight, unless it blocks others. */
-  #isNeeded(kind: number, step: Step | undefined, local: number): boolean {
+  /** Whether the search needs a move. Losing or ignoring a message is needed only under FIFO, to unblock others. */
+  #isMoveNeeded(kind: number, step: Step | undefined, local: number): boolean {
     if (kind === ActionKind.lose) return this.#isFifo
     if (kind === ActionKind.deliver && this.#isFifo) return true
     return !step || hasEffect(step, local)
@@ -192,15 +192,15 @@ export const affectsLiveness = (step: Step, local: number): boolean =>
 export const isHandled = (step: Step, local: number): boolean => step.handled || hasEffect(step, local)
 
 /**
- * Delivers messages in local states that they may never reach. It uses separate tables, because a report derives its
- * list of untested transitions from the search's tables.
+ * Tries out deliveries in local states where they may never happen. It uses a separate model, because the report lists
+ * a transition as untested only if the search's own model never took it.
  */
 class TrialDeliveries {
-  #own: Model | undefined
-  readonly #locals = new Map<number, number>()
-  readonly #envelopes = new Map<number, number>()
-  /** Caches failures: the model does not, and one such as an infinite loop is slow to repeat. */
-  readonly #failures = new PairMemo()
+  #trialModel: Model | undefined
+  readonly #trialLocalStateIds = new Map<number, number>()
+  readonly #trialEnvelopeIds = new Map<number, number>()
+  /** The deliveries that threw. The model does not cache errors, and repeating an infinite loop, say, is slow. */
+  readonly #failedDeliveries = new PairMemo()
 
   constructor(readonly model: Model) {}
 
@@ -208,15 +208,15 @@ class TrialDeliveries {
   passes(local: number, envelope: number, test: (step: Step, local: number) => boolean): boolean {
     const { model } = this
     if (model.localStates.ignores(local, envelope)) return false
-    if (this.#failures.get(local, envelope) >= 0) return true
-    this.#own ??= new Model(model.protocol, model, model.values.forgotten, false, new Coverage())
-    const { localStates, envelopes } = this.#own
+    if (this.#failedDeliveries.get(local, envelope) >= 0) return true
+    this.#trialModel ??= new Model(model.protocol, model, model.values.forgotten, false, new Coverage())
+    const { localStates, envelopes } = this.#trialModel
     const { from, to, sent } = model.envelopes.all[envelope]
-    const ownLocal = getOrMake(this.#locals, local, () => localStates.adopted(model.localStates, local))
-    const ownEnvelope = getOrMake(this.#envelopes, envelope, () => envelopes.intern(from, to, sent))
+    const ownLocal = getOrMake(this.#trialLocalStateIds, local, () => localStates.adopted(model.localStates, local))
+    const ownEnvelope = getOrMake(this.#trialEnvelopeIds, envelope, () => envelopes.intern(from, to, sent))
     const deliver = () => outcomesOf(localStates.onMessage(ownLocal, ownEnvelope))
     const steps = unlessFailing(() => localStates.runs.once(deliver))
-    if (!steps) this.#failures.add(local, envelope, 1)
+    if (!steps) this.#failedDeliveries.add(local, envelope, 1)
     return !steps || steps.some((step) => test(step, ownLocal))
   }
 }

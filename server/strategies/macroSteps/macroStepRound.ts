@@ -1,4 +1,4 @@
-/** A round with all three reductions, applied by the core. It also assumes that all predicate reads are known. */
+/** A search round in which the core drops dead messages, postpones lazy steps and takes eager steps. */
 import type { Finding } from '../../engine/properties/index.js'
 import { RunEndings } from '../../engine/search/contentRuns/endings.js'
 import { runOf } from '../../engine/search/contentRuns/runs.js'
@@ -79,9 +79,7 @@ export class MacroStepRound extends ReductionRound {
   }
 }
 
-// Turns a path of macro steps into a real run.
-
-/** @returns `undefined` if no real run follows the path, as when a message was wrongly dropped from a fifo channel */
+/** Expands a path of macro steps into a run of single steps. @returns `undefined` if the model has no such run */
 function unfold(search: Search, assumed: RoundAssumptions, finding: Finding): ShownRun | undefined {
   const { symmetry } = assumed.lazy.moves
   const [isStart, ...others] = pathTo(search.states, finding.state)
@@ -108,7 +106,7 @@ function unfold(search: Search, assumed: RoundAssumptions, finding: Finding): Sh
 
 const unfoldedRunContext = ({ model, limits }: Search) => ({ model, limits, shortest: false })
 
-/** Follows the steps up to the first one that decides the property. */
+/** Builds a run from the steps, up to the first step that violates the property or reaches its goal. */
 function runAlong(
   search: Search,
   property: string,
@@ -129,8 +127,8 @@ function runAlong(
 }
 
 /**
- * Takes the steps as far as they are enabled. Dead messages in the same channel go first: those ahead of a delivery are
- * delivered, and those behind the loss of a suffix are lost.
+ * Takes the steps in the unreduced model, as far as they are enabled. Dead messages in the same channel go first: those
+ * ahead of a delivered message are delivered, and those behind a lost message are lost.
  */
 function* realSteps(successors: Successors, start: VectorPair, steps: readonly SmallStep[]): Iterable<Successor> {
   const { envelopes, mailboxes } = successors.model
@@ -145,7 +143,7 @@ function* realSteps(successors: Successors, start: VectorPair, steps: readonly S
     let wanted: Successor | undefined
     for (let left = mailboxes.count(state.network[move.after.node]); !wanted; left--) {
       const like = stepsFrom(successors, state, (action) => isLike(action, move))
-      // Of several equal messages, the crash of a sender loses only the last.
+      // A sender's crash can lose only the last of several equal messages, so fall back to the last match.
       wanted = like[copy] ?? like.at(-1)
       const next = wanted ?? (left > 0 && anyStep(successors, state, isInTheWay))
       if (!next) return

@@ -10,7 +10,7 @@ import {
   type StateVectors,
   type VectorPair,
 } from '../../engine/semantics/index.js'
-import { deadQueryOf } from './deadMessages.js'
+import { deadMessageQueryOf } from './deadMessages.js'
 import type { SmallStep } from './lazySteps.js'
 import type { LocalKnowledge, RoundAssumptions } from './localKnowledge.js'
 import { macroStepsIn } from './reducedSteps.js'
@@ -18,20 +18,19 @@ import { macroStepsIn } from './reducedSteps.js'
 /** The kinds of request that the core makes. */
 const coreRequest = { macroSteps: 0, isDead: 1, forcedMove: 2, mayBeAnswered: 3, mayBeEager: 4 } as const
 const coreAnswer = { no: 1, yes: 2 } as const
-/** Flags a forced move that only drops dead messages. */
+/** The flag of a forced move (one that is taken at once) that only drops dead messages from a mailbox. */
 const dropsDeadFlag = 0x200
 const maxNodesInKey = 512
 
 export class MacroStepTables implements MacroStepCallbacks {
-  /** Number of entries recorded. */
   size = 0
   /** The address of a memo table for each kind of request. */
-  readonly #memos: readonly number[]
-  readonly #projections: number
-  /** By node: the core's number of each projection. */
+  readonly #memoTables: readonly number[]
+  readonly #projectionMemoAddress: number
+  /** By node, a map from the id of each projection (what predicates read of a local state) to its id in the core. */
   readonly #projectionNumbers: readonly Map<number, number>[]
-  readonly #current: VectorPair
-  #hasHarmless = false
+  readonly #shownState: VectorPair
+  #hasHarmlessStateTable = false
 
   constructor(
     readonly knowledge: LocalKnowledge,
@@ -39,18 +38,18 @@ export class MacroStepTables implements MacroStepCallbacks {
     readonly store: CoreStore,
   ) {
     const { memory, moves } = store
-    this.#memos = Object.values(coreRequest).map(() => memory.createMemo())
-    this.#projections = memory.createMemo()
+    this.#memoTables = Object.values(coreRequest).map(() => memory.createMemo())
+    this.#projectionMemoAddress = memory.createMemo()
     this.#projectionNumbers = knowledge.model.nodes.map(() => new Map())
-    this.#current = copyOf(moves.successors)
-    const block = memory.allocateWords(this.#memos.length)
-    memory.write(block, this.#memos)
+    this.#shownState = copyOf(moves.successors)
+    const block = memory.allocateWords(this.#memoTables.length)
+    memory.write(block, this.#memoTables)
     memory.set(field.macroSteps, block)
-    memory.set(field.projections, this.#projections)
+    memory.set(field.projections, this.#projectionMemoAddress)
   }
 
   fill(what: number, node: number, operand: number): number {
-    const { configuration, network } = this.#current
+    const { configuration, network } = this.#shownState
     const { components } = this.store
     components.readShown(configuration, network)
     const local = components.number(node, configuration[node])
@@ -59,21 +58,21 @@ export class MacroStepTables implements MacroStepCallbacks {
     const slice = [local, mailboxOf(node), environment * maxNodesInKey + node] as const
     const yesIf = (isTrue: boolean) => (isTrue ? coreAnswer.yes : coreAnswer.no)
     const { lazy, dead, eager } = this.assumed
-    if (what === coreRequest.macroSteps) this.#recordList(node, slice)
-    else if (what === coreRequest.forcedMove) this.#remember(what, slice, this.#forcedMove(node))
+    if (what === coreRequest.macroSteps) this.#recordMacroSteps(node, slice)
+    else if (what === coreRequest.forcedMove) this.#memoise(what, slice, this.#encodeForcedMove(node))
     else if (what === coreRequest.mayBeEager)
-      this.#remember(what, [local, 0, slice[2]], yesIf(eager.isPossibleIn(lazy.sliceIn(this.#current, node).config)))
+      this.#memoise(what, [local, 0, slice[2]], yesIf(eager.isPossibleIn(lazy.sliceIn(this.#shownState, node).config)))
     else if (what === coreRequest.isDead)
-      this.#remember(what, [local, operand, 0], yesIf(dead.isDead(configuration[node], operand)))
+      this.#memoise(what, [local, operand, 0], yesIf(dead.isDead(configuration[node], operand)))
     else {
       const key = [local, mailboxOf(operand), operand * maxNodesInKey + node] as const
-      this.#remember(what, key, yesIf(eager.mayBeAnswered(configuration[node], network[operand])))
+      this.#memoise(what, key, yesIf(eager.mayBeAnswered(configuration[node], network[operand])))
     }
     return 1
   }
 
   vectorsAfter(state: number, { a: node, b: local }: CodedAction): StateVectors {
-    const { configuration: locals, network } = copyOf(this.#current)
+    const { configuration: locals, network } = copyOf(this.#shownState)
     this.store.read(state, locals, network)
     locals[node] = this.store.components.modelIdOf(node, local)
     return { configuration: this.store.configurations.intern(locals), locals, network }
@@ -83,84 +82,88 @@ export class MacroStepTables implements MacroStepCallbacks {
     const { memory, components } = this.store
     const { projections, reads } = this.knowledge
     if (!reads.noteState(locals)) return
-    if (!this.#hasHarmless) {
+    if (!this.#hasHarmlessStateTable) {
       const nodes = memory.allocateWords(components.nodes)
       memory.write(nodes, [...this.#projectionNumbers.keys()])
       memory.core.beginHarmless(nodes, components.nodes)
-      this.#hasHarmless = true
+      this.#hasHarmlessStateTable = true
     }
     for (const [node, numbers] of this.#projectionNumbers.entries()) {
       const projection = projections.of(locals[node])
       const local = components.number(node, locals[node])
       if (!numbers.has(projection)) numbers.set(projection, numbers.size + 1)
-      if (memory.core.memoGet(this.#projections, node, local, 0) === 0)
-        memory.memoSet(this.#projections, node, local, 0, numbers.get(projection)!)
+      if (memory.core.memoGet(this.#projectionMemoAddress, node, local, 0) === 0)
+        memory.memoSet(this.#projectionMemoAddress, node, local, 0, numbers.get(projection)!)
     }
     memory.core.markHarmless(configuration)
   }
 
-  /** Adds the current state's macro steps to the decision tree of its slice. */
-  #recordList(node: number, slice: readonly [number, number, number]): void {
+  /** Stores a node's macro steps in the core, in a decision tree that branches on which sent messages are dead. */
+  #recordMacroSteps(node: number, slice: readonly [number, number, number]): void {
     const { memory, moves } = this.store
     const answers = new Map<number, boolean>()
-    const steps = macroStepsIn(this.assumed, this.#current, node, (query, isDead) => answers.set(query, isDead))
+    const steps = macroStepsIn(this.assumed, this.#shownState, node, (query, isDead) => answers.set(query, isDead))
     const words = [0, 0]
-    for (const { last } of steps) this.#addMove(words, last)
+    for (const { last } of steps) this.#appendMoveWords(words, last)
     words[1] = 4 * words.length
     moves.addReceivers()
     if (!moves.hasRoom) return
     const queries = [...answers]
     let link = 0
     let known = 0
-    for (let at = memory.core.memoGet(this.#memos[coreRequest.macroSteps], ...slice); at !== 0; at = memory.at(link))
+    for (
+      let at = memory.core.memoGet(this.#memoTables[coreRequest.macroSteps], ...slice);
+      at !== 0;
+      at = memory.at(link)
+    )
       link = at + (queries[known++][1] ? 8 : 4)
     const tree = queries
       .slice(known)
       .reduceRight(
-        (below, [query, isDead]) => this.#allocate([query + 1, isDead ? 0 : below, isDead ? below : 0]),
-        this.#allocate(words),
+        (below, [query, isDead]) => this.#writeToCore([query + 1, isDead ? 0 : below, isDead ? below : 0]),
+        this.#writeToCore(words),
       )
-    if (link === 0) this.#remember(coreRequest.macroSteps, slice, tree)
+    if (link === 0) this.#memoise(coreRequest.macroSteps, slice, tree)
     else {
       memory.publish(link, tree)
       this.size++
     }
   }
 
-  #forcedMove(node: number): number {
+  #encodeForcedMove(node: number): number {
     const { lazy, dead, eager } = this.assumed
-    const slice = lazy.sliceIn(this.#current, node)
-    const mailbox = dead.withoutDead(slice.config, slice.mailbox)
+    const slice = lazy.sliceIn(this.#shownState, node)
+    const mailbox = dead.withoutDeadMessages(slice.config, slice.mailbox)
     const words: number[] = []
     if (mailbox !== slice.mailbox)
       words.push(dropsDeadFlag, this.store.moves.numberOf(this.store.components.width + node, mailbox))
     else {
       const step = eager.stepFrom(slice)
       if (!step) return coreAnswer.no
-      this.#addMove(words, step)
+      this.#appendMoveWords(words, step)
       this.store.moves.addReceivers()
     }
-    return this.#allocate(words)
+    return this.#writeToCore(words)
   }
 
-  #addMove(words: number[], { move: { sent, observations, gate }, to: { config, mailbox } }: SmallStep): void {
+  #appendMoveWords(words: number[], { move: { sent, observations, gate }, to: { config, mailbox } }: SmallStep): void {
     const { moves, components } = this.store
     const { node, local, environment } = config
-    // Step properties cannot read the action, so any kind without a second operand will do.
+    // `step` properties cannot read the action here, so `restart` stands in for every kind: it has no second operand.
     words.push(ActionKind.restart | (sent.length << 16), moves.numberOf(components.width + node, mailbox), gate)
     words.push(moves.numberOf(node, local), moves.numberOf(components.nodes, environment), observations)
-    for (const envelope of sent) words.push(deadQueryOf(envelope, config))
+    for (const envelope of sent) words.push(deadMessageQueryOf(envelope, config))
   }
 
-  #allocate(words: readonly number[]): number {
+  #writeToCore(words: readonly number[]): number {
     const address = this.store.memory.allocateWords(words.length)
     this.store.memory.write(address, words)
     return address
   }
 
-  #remember(what: number, key: readonly [number, number, number], value: number): void {
+  #memoise(what: number, key: readonly [number, number, number], value: number): void {
     const { memory, moves } = this.store
-    if (moves.hasRoom) memory.memoSet(this.#memos[what], ...key, value)
+    if (moves.hasRoom) memory.memoSet(this.#memoTables[what], ...key, value)
     if (moves.hasRoom) this.size++
   }
 }

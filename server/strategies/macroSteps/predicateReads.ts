@@ -1,7 +1,7 @@
 /**
- * An abstract state is the projections of all nodes. A predicate that reads nothing else in one concrete state has the
- * same value in all states with those projections. This runs each predicate once per abstract state, to record its
- * reads.
+ * Records what predicates read. A node's projection is the part of its local state that they are known to read, and an
+ * abstract state is the projections of all nodes. A predicate that reads nothing else has the same value in all states
+ * with those projections, so it is run once per abstract state.
  */
 import { getOrMake } from '../../common/util/collections.js'
 import { readsOnlyByName } from '../../engine/code/readsByName.js'
@@ -25,36 +25,35 @@ import type { ContextKey, Projections } from './projections.js'
 import { MacroStepsRefused } from './task.js'
 
 interface Predicate {
-  /** How messages to the user refer to it. */
+  /** How messages to the user refer to the predicate. */
   readonly subject: string
-  /** `undefined` for `within` and `when`, which concern all properties. */
+  /** The name of the predicate's property; `undefined` for `within` and `when`, which concern all properties. */
   readonly property?: string
   readonly run: (...args: never[]) => unknown
   mayCompareContexts?: boolean
 }
 
-/** The local states of all nodes. For a step, the `mover`'s next local state follows; -1 means no node moves. */
-interface LocalTuple {
+/** The local states of all nodes. For a step, the next local state of node `mover` (-1: none) is appended. */
+interface LocalStateTuple {
   readonly locals: readonly number[]
   readonly mover?: number
 }
 
-/** Maximum number of ways to try in which the contexts of one abstract state may alias each other. */
+/** The limit on how many ways of sharing context objects between nodes are tried for one abstract state. */
 const maxAliasings = 1000
 
 export class PredicateReads {
-  /** Number of predicate calls. */
   evaluations = 0
   readonly #refusals = new Map<string, MacroStepsRefused>()
-  readonly #bounds: Predicate[] = []
+  readonly #withinTests: Predicate[] = []
   readonly #statePredicates: Predicate[] = []
   readonly #stepPredicates: Predicate[] = []
-  #numbers = new NumberedPairs()
-  /** The abstract states in which the projections cover all reads, also after any renaming. */
+  #abstractStateIds = new NumberedPairs()
+  /** The abstract states in which predicates read only what is already known, under every permutation of the nodes. */
   #coveredStates = new Set<number>()
   readonly model: Model
 
-  /** @param isDecided whether a property is decided, so that its reads no longer matter */
+  /** @param isDecided whether a property has its verdict, so that its reads no longer matter */
   constructor(
     readonly projections: Projections,
     readonly symmetry: Symmetry | undefined,
@@ -62,7 +61,7 @@ export class PredicateReads {
   ) {
     this.model = projections.model
     const { protocol, conditions } = this.model
-    if (protocol.within) this.#bounds.push({ subject: '`within`', run: protocol.within })
+    if (protocol.within) this.#withinTests.push({ subject: '`within`', run: protocol.within })
     for (const { name, predicate } of conditions.all) this.#statePredicates.push({ subject: name, run: predicate })
     for (const [name, property] of propertiesOf(protocol)) {
       const list = property.judges === 'steps' ? this.#stepPredicates : this.#statePredicates
@@ -70,33 +69,38 @@ export class PredicateReads {
     }
   }
 
-  /** The alphabetically first refusal, since the order in which they arise depends on threads. */
+  /** Why macro steps cannot be used. Picks the alphabetically first reason, so that threads do not affect it. */
   get refusal(): MacroStepsRefused | undefined {
     return this.#refusals.get([...this.#refusals.keys()].sort()[0])
   }
 
-  /** Extends the projections to cover all reads so far. */
   extendProjections(): void {
     if (!this.projections.isOutdated) return
     this.projections.extend()
-    this.#numbers = new NumberedPairs()
+    this.#abstractStateIds = new NumberedPairs()
     this.#coveredStates = new Set()
   }
 
   noteBound(configuration: Int32Array): void {
-    if (this.#bounds.length > 0) this.#note(0, configuration, (tuple) => this.#runAll(this.#bounds, tuple))
+    if (this.#withinTests.length > 0)
+      this.#recordReads(0, configuration, (tuple) => this.#evaluateAll(this.#withinTests, tuple))
   }
 
   /**
    * Records what the predicates read in a state inside the bound, or just beyond it.
-   * @returns `true` if the projections cover all those reads
+   *
+   * @returns `true` if they read only what the projections already include
    */
   noteState(configuration: Int32Array): boolean {
-    return this.#note(1, configuration, ({ locals }) => {
-      this.#runAll(this.#statePredicates, { locals })
+    return this.#recordReads(1, configuration, ({ locals }) => {
+      this.#evaluateAll(this.#statePredicates, { locals })
       // The search does not check invisible steps, so every `step` property must allow one at each node.
       for (let mover = -1; mover < locals.length && this.#stepPredicates.length > 0; mover++)
-        this.#runAll(this.#stepPredicates, { locals: mover < 0 ? locals : [...locals, locals[mover]], mover }, true)
+        this.#evaluateAll(
+          this.#stepPredicates,
+          { locals: mover < 0 ? locals : [...locals, locals[mover]], mover },
+          true,
+        )
     })
   }
 
@@ -104,22 +108,22 @@ export class PredicateReads {
     const mover = this.model.nodes.findIndex((_, node) => before[node] !== after[node])
     if (mover < 0) return
     const tuple = { locals: [...before.subarray(0, this.model.nodes.length), after[mover]], mover }
-    this.#noteOrbit(2, tuple, (each) => this.#runAll(this.#stepPredicates, each))
+    this.#recordReadsInOrbit(2, tuple, (each) => this.#evaluateAll(this.#stepPredicates, each))
   }
 
-  /** @param kind separates the callers' abstract states */
-  #note(kind: number, configuration: Int32Array, run: (tuple: LocalTuple) => void): boolean {
+  /** @param kind a tag that keeps the abstract states of different callers apart in the cache */
+  #recordReads(kind: number, configuration: Int32Array, run: (tuple: LocalStateTuple) => void): boolean {
     const { length } = this.model.nodes
-    if (this.#coveredStates.has(this.#numberOf(kind, configuration, length))) return true
-    return this.#noteOrbit(kind, { locals: [...configuration.subarray(0, length)] }, run)
+    if (this.#coveredStates.has(this.#abstractStateIdOf(kind, configuration, length))) return true
+    return this.#recordReadsInOrbit(kind, { locals: [...configuration.subarray(0, length)] }, run)
   }
 
-  #noteOrbit(kind: number, first: LocalTuple, run: (tuple: LocalTuple) => void): boolean {
+  #recordReadsInOrbit(kind: number, first: LocalStateTuple, run: (tuple: LocalStateTuple) => void): boolean {
     const { uncoveredReads } = this.projections
     const seen = new Set<number>()
     const tuples = [first]
     for (const tuple of tuples) {
-      const abstractState = this.#numberOf(kind + (tuple.mover ?? 0), tuple.locals, tuple.locals.length)
+      const abstractState = this.#abstractStateIdOf(kind + (tuple.mover ?? 0), tuple.locals, tuple.locals.length)
       if (seen.has(abstractState) || this.#coveredStates.has(abstractState)) continue
       seen.add(abstractState)
       run(tuple)
@@ -135,17 +139,17 @@ export class PredicateReads {
     return true
   }
 
-  #numberOf(kind: number, locals: ArrayLike<number>, length: number): number {
+  #abstractStateIdOf(kind: number, locals: ArrayLike<number>, length: number): number {
     let number = -1 - kind
-    for (let at = 0; at < length; at++) number = this.#numbers.of(number, this.projections.of(locals[at]))
+    for (let at = 0; at < length; at++) number = this.#abstractStateIds.of(number, this.projections.of(locals[at]))
     return number
   }
 
-  #runAll(predicates: readonly Predicate[], tuple: LocalTuple, mustHold = false): void {
+  #evaluateAll(predicates: readonly Predicate[], tuple: LocalStateTuple, mustHold = false): void {
     for (const predicate of predicates) {
       if (predicate.property !== undefined && this.isDecided(predicate.property)) continue
       const { uncoveredReads } = this.projections
-      const { value, taken } = this.#run(predicate, tuple, new Map())
+      const { value, taken } = this.#evaluate(predicate, tuple, new Map())
       if (mustHold && value !== true) this.#refuse(predicate, 'is false for a step that changes nothing that it reads')
       else if (taken.length > 1 && this.#comparesContexts(predicate, tuple, value, taken))
         if (this.projections.uncoveredReads === uncoveredReads)
@@ -153,8 +157,8 @@ export class PredicateReads {
     }
   }
 
-  /** A proxy cannot observe `===`, so try every way in which contexts with equal projections may be aliased. */
-  #comparesContexts(predicate: Predicate, tuple: LocalTuple, value: unknown, taken: readonly number[]): boolean {
+  /** Whether a predicate compares contexts by identity. A proxy cannot see `===`, so try each way of aliasing them. */
+  #comparesContexts(predicate: Predicate, tuple: LocalStateTuple, value: unknown, taken: readonly number[]): boolean {
     const projections = taken.map((at) => this.projections.ofContext(tuple.locals[at]))
     if (new Set(projections).size === projections.length) return false
     predicate.mayCompareContexts ??= !readsOnlyByName(predicate.run)
@@ -162,18 +166,18 @@ export class PredicateReads {
     let count = 0
     for (const firsts of aliasingsOf(projections)) {
       if (++count === 1) continue
-      const other = this.#run(predicate, tuple, new Map(firsts.map((first, at) => [taken[at], taken[first]])))
+      const other = this.#evaluate(predicate, tuple, new Map(firsts.map((first, at) => [taken[at], taken[first]])))
       if (count > maxAliasings || other.value !== value || `${other.taken}` !== `${taken}`) return true
     }
     return false
   }
 
   /**
-   * Runs a predicate on proxies.
-   * @param owners by index in the tuple: the index whose context object it shares
-   * @returns the value, and the indices whose contexts were read
+   * Runs a predicate on proxies. @param owners maps an index of the tuple to the index whose context object it shares
+   *
+   * @returns the predicate's value, and the indices whose contexts it read
    */
-  #run(predicate: Predicate, { locals, mover }: LocalTuple, owners: ReadonlyMap<number, number>) {
+  #evaluate(predicate: Predicate, { locals, mover }: LocalStateTuple, owners: ReadonlyMap<number, number>) {
     const { nodes, envelopes } = this.model
     const taken = new Set<number>()
     const watched = new Map<number, InnerNodeView>()
@@ -237,7 +241,7 @@ export class PredicateReads {
   }
 }
 
-/** An error counts as a value. The search reports it if it ever checks the state. */
+/** Runs a predicate, and treats an error as a third value. The search reports the error if it reaches the state. */
 const outcomeOf = (run: () => unknown): boolean | 'throws' => truthOf(() => runOnProxies(() => Boolean(run())))
 
 /**

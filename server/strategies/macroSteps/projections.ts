@@ -7,24 +7,23 @@ import { contextIdentity, type InnerNodeView, type Model, type NodeFact, Views }
 export type ContextKey = string | symbol
 
 export class Projections {
-  /** Number of reads, repeats included, that the projections do not cover. */
+  /** The number of reads, including repeated reads, of values that are not yet part of the projections. */
   uncoveredReads = 0
   readonly views: Views
-  /** The node facts that were read, by role and fact id. */
-  readonly #facts = new Map<string, Map<string, NodeFact>>()
-  /** The keys that were read, by the shape of the context. Not by role, because roles may share a context object. */
-  readonly #keys = new Map<string, Set<ContextKey>>()
+  /** The facts about nodes, such as their state or status, that predicates have read; by role and fact id. */
+  readonly #readFactsByRole = new Map<string, Map<string, NodeFact>>()
+  /** The context keys that predicates have read, by context shape. Not by role, as roles may share a context object. */
+  readonly #readKeysByShape = new Map<string, Set<ContextKey>>()
   #newFacts = new Map<string, { readonly role: string; readonly fact: NodeFact }>()
   #newKeys = new Map<string, Set<ContextKey>>()
-  #ofLocals: number[] = []
-  #ofContexts: number[] = []
-  #texts = new NumberedTexts()
-  readonly #shapes = new WeakMap<object, string>()
+  #projectionByLocalState: number[] = []
+  #contextProjectionByLocalState: number[] = []
+  #projectionIds = new NumberedTexts()
+  readonly #shapeCache = new WeakMap<object, string>()
   /** One sample context for each shape that predicates may read. */
-  readonly #contexts = new Map<string, object>()
-  /** The objects inside the values that were read, and their shapes. */
-  readonly #partShapes = new Set<string>()
-  readonly #parts = new WeakSet<object>()
+  readonly #sampleContextByShape = new Map<string, object>()
+  readonly #nestedObjectShapes = new Set<string>()
+  readonly #nestedObjects = new WeakSet<object>()
 
   constructor(readonly model: Model) {
     this.views = new Views(model)
@@ -35,16 +34,15 @@ export class Projections {
     return this.#newFacts.size + this.#newKeys.size > 0
   }
 
-  /** Extends the projections to cover all reads so far. */
   extend(): void {
     for (const { role, fact } of this.#newFacts.values()) this.#factsOf(role).set(fact.id, fact)
     for (const [shape, keys] of this.#newKeys)
-      this.#keys.set(shape, new Set([...(this.#keys.get(shape) ?? []), ...keys]))
+      this.#readKeysByShape.set(shape, new Set([...(this.#readKeysByShape.get(shape) ?? []), ...keys]))
     this.#newFacts = new Map()
     this.#newKeys = new Map()
-    this.#ofLocals = []
-    this.#ofContexts = []
-    this.#texts = new NumberedTexts()
+    this.#projectionByLocalState = []
+    this.#contextProjectionByLocalState = []
+    this.#projectionIds = new NumberedTexts()
   }
 
   noteFact(role: string, fact: NodeFact): void {
@@ -55,11 +53,11 @@ export class Projections {
 
   noteKey(context: object, key: ContextKey): void {
     const shape = this.#shapeOf(context)
-    if (this.#keys.get(shape)?.has(key)) return
+    if (this.#readKeysByShape.get(shape)?.has(key)) return
     this.uncoveredReads++
     const keys = getOrMake(this.#newKeys, shape, () => new Set<ContextKey>())
-    // Renaming nodes may move a value to the key of another node.
-    for (const each of this.#isId(key) ? this.model.envelopes.ids : [key]) keys.add(each)
+    // Symmetry may move a value from one node id's key to another's, so reading one such key counts as reading all.
+    for (const each of this.#isNodeId(key) ? this.model.envelopes.ids : [key]) keys.add(each)
   }
 
   noteAllKeys(context: object): void {
@@ -67,70 +65,70 @@ export class Projections {
   }
 
   of(local: number): number {
-    return (this.#ofLocals[local] ??= this.#project(local))
+    return (this.#projectionByLocalState[local] ??= this.#projectLocalState(local))
   }
 
-  /** The projection of the context alone. Two contexts can be the same object only if this is equal. */
+  /** The id of what predicates read in a context. Two contexts can only be the same object if their ids are equal. */
   ofContext(local: number): number {
-    return (this.#ofContexts[local] ??= this.#projectContext(this.views.node(local)))
+    return (this.#contextProjectionByLocalState[local] ??= this.#projectContext(this.views.node(local)))
   }
 
   #factsOf(role: string): Map<string, NodeFact> {
-    return getOrMake(this.#facts, role, () => new Map<string, NodeFact>())
+    return getOrMake(this.#readFactsByRole, role, () => new Map<string, NodeFact>())
   }
 
-  #project(local: number): number {
+  #projectLocalState(local: number): number {
     const { nodes, localStates } = this.model
     const view = this.views.node(local)
     const facts = [...this.#factsOf(nodes[localStates.all[local].node].role).values()]
     const names = facts.map((fact) =>
-      fact === contextIdentity ? this.ofContext(local) : this.#nameOf(fact.dataIn(view)),
+      fact === contextIdentity ? this.ofContext(local) : this.#canonicalTextOf(fact.dataIn(view)),
     )
-    // A report names the nodes that fail in a stored state, even if no property reads their status.
-    return this.#texts.of(JSON.stringify([view.status === 'error', names]))
+    // Always include whether the node has failed: a report names failed nodes even if no property reads their status.
+    return this.#projectionIds.of(JSON.stringify([view.status === 'error', names]))
   }
 
   #projectContext({ context }: InnerNodeView): number {
     const shape = this.#shapeOf(context)
-    this.#contexts.set(shape, context)
-    this.#compareShape(shape)
-    const read = this.#keys.get(shape)
-    const entries = keysOf(context).map((key) => [String(key), read?.has(key) && this.#nameOf(context[key])])
-    return this.#texts.of(JSON.stringify(entries))
+    this.#sampleContextByShape.set(shape, context)
+    this.#readAllKeysIfAliased(shape)
+    const read = this.#readKeysByShape.get(shape)
+    const entries = keysOf(context).map((key) => [String(key), read?.has(key) && this.#canonicalTextOf(context[key])])
+    return this.#projectionIds.of(JSON.stringify(entries))
   }
 
-  #isId(key: ContextKey): boolean {
+  #isNodeId(key: ContextKey): boolean {
     return this.model.envelopes.ids.includes(key as string)
   }
 
-  /** An object's shape: its keys other than node ids, which no renaming changes, as a string. */
+  /** An object's shape: its sorted keys as a string, without node ids, so that permuting nodes does not change it. */
   #shapeOf(object: object): string {
-    const make = () => JSON.stringify(keysOf(object).flatMap((key) => (this.#isId(key) ? [] : String(key))))
-    return getOrMake(this.#shapes, object, make)
+    const make = () => JSON.stringify(keysOf(object).flatMap((key) => (this.#isNodeId(key) ? [] : String(key))))
+    return getOrMake(this.#shapeCache, object, make)
   }
 
-  #nameOf(value: unknown): string {
-    this.#noteParts(value)
+  #canonicalTextOf(value: unknown): string {
+    this.#recordNestedObjects(value)
     return this.model.values.of(value).name
   }
 
-  #noteParts(value: unknown): void {
-    if (typeof value !== 'object' || value === null || this.#parts.has(value)) return
-    this.#parts.add(value)
+  #recordNestedObjects(value: unknown): void {
+    if (typeof value !== 'object' || value === null || this.#nestedObjects.has(value)) return
+    this.#nestedObjects.add(value)
     if (!Array.isArray(value)) {
-      this.#partShapes.add(this.#shapeOf(value))
-      this.#compareShape(this.#shapeOf(value))
+      this.#nestedObjectShapes.add(this.#shapeOf(value))
+      this.#readAllKeysIfAliased(this.#shapeOf(value))
     }
     replaced(value, (part) => {
-      this.#noteParts(part)
+      this.#recordNestedObjects(part)
       return part
     })
   }
 
-  /** A context may be the very object that another context holds, and `===` then depends on all its keys. */
-  #compareShape(shape: string): void {
-    const context = this.#contexts.get(shape)
-    if (context && this.#partShapes.has(shape)) this.noteAllKeys(context)
+  /** Marks all keys of a context as read if an object of its shape is nested in another: `===` may compare the two. */
+  #readAllKeysIfAliased(shape: string): void {
+    const context = this.#sampleContextByShape.get(shape)
+    if (context && this.#nestedObjectShapes.has(shape)) this.noteAllKeys(context)
   }
 }
 

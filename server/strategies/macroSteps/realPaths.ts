@@ -1,6 +1,6 @@
 /**
- * Turns a path through states without dead messages into a real one. The real path takes the same actions, and delivers
- * each dropped message as early as possible, so it is fair whenever the stored path is.
+ * Turns a path through states without dead messages into a path of the unreduced model. That path takes the same
+ * actions, and delivers each dropped message as early as possible, so it is fair whenever the stored path is.
  */
 import { areEqual } from '../../engine/interning/index.js'
 import { emptyRun } from '../../engine/search/contentRuns/runs.js'
@@ -20,10 +20,10 @@ import {
   type VectorPair,
 } from '../../engine/semantics/index.js'
 
-/** Undeliverable dropped messages may accumulate with each lap. Unless they are dead letters, no loop closes. */
+/** How often a loop is repeated to make it close. Undeliverable messages may pile up, so that it never does. */
 const maxLaps = 16
 
-/** A real run. Only its first state has no action. */
+/** A run of the unreduced model: its states, each but the first with the action that led to it. */
 type RealRun = (VectorPair & Partial<Successor>)[]
 
 export class RealPaths {
@@ -37,7 +37,7 @@ export class RealPaths {
     this.#successors = new Successors(search.model)
   }
 
-  /** @returns `undefined` if no real run follows the stored states */
+  /** Rebuilds the unreduced run through the given stored states. @returns `undefined` if there is no such run */
   statesAlong(stem: readonly number[]): RealRun | undefined {
     const successors = this.#successors
     const states = stem.map((state) => pairOf(this.search, state))
@@ -46,21 +46,21 @@ export class RealPaths {
     const run: RealRun = [copyOf(successors)]
     for (const [at, next] of states.slice(1).entries()) {
       const { action } = anyStep(successors, states[at], () => isLoaded(next))!
-      if (!this.#deliverDropped(run, states[at]) || !this.#take(run, action, next)) return undefined
+      if (!this.#deliverDroppedMessages(run, states[at]) || !this.#appendAction(run, action, next)) return undefined
     }
     return run
   }
 
-  /** @returns `undefined` if no real path follows the stored one */
+  /** Rebuilds the unreduced stem and loop of a stored path. @returns `undefined` if there is no such path */
   along({ stem, loop }: StoredPath): RealPath | undefined {
     const run = this.statesAlong(stem)
     if (!run || !loop) return run && this.#toRealPath(run, run.length - 1)
-    if (!this.#deliverDropped(run, pairOf(this.search, stem.at(-1)!))) return undefined
+    if (!this.#deliverDroppedMessages(run, pairOf(this.search, stem.at(-1)!))) return undefined
     const lapStarts: number[] = []
     while (lapStarts.push(run.length - 1) <= maxLaps) {
       for (const { action, to } of loop) {
         const next = pairOf(this.search, to)
-        if (!this.#take(run, action, next) || !this.#deliverDropped(run, next)) return undefined
+        if (!this.#appendAction(run, action, next) || !this.#deliverDroppedMessages(run, next)) return undefined
       }
       const start = lapStarts.find((at) => isSameState(run[at], run.at(-1)!))
       if (start !== undefined) return this.#toRealPath(run, start)
@@ -81,21 +81,21 @@ export class RealPaths {
   }
 
   /** Extends a run by an action of the stored path. @returns `false` if that does not lead to `next` */
-  #take(run: RealRun, wanted: CodedAction, next: VectorPair): boolean {
+  #appendAction(run: RealRun, wanted: CodedAction, next: VectorPair): boolean {
     const successors = this.#successors
     const { envelopes } = this.search.model
     const isNext = () => areEqual(successors.configuration, next.configuration) && this.#hasMessagesOf(next)
     const step = anyStep(successors, run.at(-1)!, (action) => isLike(action, wanted) && isNext())
     if (step) return run.push(step) > 0
-    // The crash of a sender loses a suffix, so the dropped messages behind this one have to be lost first.
+    // A sender's crash loses the last messages on a link, so first lose the dropped messages behind the wanted one.
     const isOfSuffix = ({ kind, a }: CodedAction) =>
       kind === ActionKind.lose && envelopes.all[a].from === envelopes.all[wanted.a].from && isNext()
     const dropped = wanted.kind === ActionKind.lose && anyStep(successors, run.at(-1)!, isOfSuffix)
-    return dropped ? run.push(dropped) > 0 && this.#take(run, wanted, next) : false
+    return dropped ? run.push(dropped) > 0 && this.#appendAction(run, wanted, next) : false
   }
 
-  /** Delivers all deliverable messages that the stored state lacks. @returns `false` if one has an effect */
-  #deliverDropped(run: RealRun, stored: VectorPair): boolean {
+  /** Delivers the messages that the stored state has dropped, where possible. @returns `false` if any has an effect */
+  #deliverDroppedMessages(run: RealRun, stored: VectorPair): boolean {
     const successors = this.#successors
     const { envelopes } = this.search.model
     const isDropped = ({ kind, a }: CodedAction) =>
@@ -112,7 +112,7 @@ export class RealPaths {
     }
   }
 
-  /** Whether the loaded state has all messages of a stored one, in the same order. */
+  /** Whether the loaded state contains all messages of the stored state, in the same order. */
   #hasMessagesOf(stored: VectorPair): boolean {
     const { model } = this.search
     return stored.network.every((mailbox, node) => {

@@ -1,6 +1,6 @@
 /** The successors of a state in macro steps, as the core computes them; see core/assembly/macroSteps.ts. */
 import { copyInto, copyOf, Successors, type VectorPair } from '../../engine/semantics/index.js'
-import { deadQueryOf } from './deadMessages.js'
+import { deadMessageQueryOf } from './deadMessages.js'
 import type { MacroStep, SmallStep } from './lazySteps.js'
 import type { RoundAssumptions } from './localKnowledge.js'
 
@@ -57,12 +57,12 @@ export function applyStep(
   network[config.node] = mailbox
   for (const envelope of move.sent) {
     const receiver = envelopes.all[envelope].to
-    if (!dead.isDead(configuration[receiver], deadQueryOf(envelope, config)))
+    if (!dead.isDead(configuration[receiver], deadMessageQueryOf(envelope, config)))
       network[receiver] = mailboxes.with(network[receiver], envelope)
   }
 }
 
-/** Drops a changed node's dead messages, or takes its eager step. @returns `false` if no node has either */
+/** Drops the dead messages of a node that changed, or takes its eager step. @returns `false` if no node has either */
 function applyForcedMove(
   assumed: RoundAssumptions,
   before: VectorPair,
@@ -75,7 +75,7 @@ function applyForcedMove(
     if (isSame(network.length) && isSame(node) && network[node] === before.network[node]) continue
     const slice = lazy.sliceIn(state, node)
     if (isSame(network.length) && !eager.isPossibleIn(slice.config)) continue
-    network[node] = dead.withoutDead(slice.config, slice.mailbox)
+    network[node] = dead.withoutDeadMessages(slice.config, slice.mailbox)
     if (network[node] !== slice.mailbox) return true
     const step = eagerStepIn(assumed, state, node)
     if (!step) continue
@@ -95,9 +95,8 @@ function eagerStepIn({ lazy, eager }: RoundAssumptions, state: VectorPair, node:
 
 export function hasDeadMessage({ lazy, dead }: RoundAssumptions, state: VectorPair, node: number): boolean {
   const { config, mailbox } = lazy.sliceIn(state, node)
-  return dead.withoutDead(config, mailbox) !== mailbox
+  return dead.withoutDeadMessages(config, mailbox) !== mailbox
 }
 
-/** Whether a node has a dead message or an eager step. */
 export const hasForcedMove = (assumed: RoundAssumptions, state: VectorPair, node: number): boolean =>
   hasDeadMessage(assumed, state, node) || eagerStepIn(assumed, state, node) !== undefined

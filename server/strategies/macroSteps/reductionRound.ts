@@ -1,6 +1,6 @@
 /**
- * One round of a search in macro steps. It assumes that earlier rounds have seen all steps of single nodes. If that
- * proves wrong in a way that mattered, the search restarts with the next round.
+ * One round of a search in macro steps. It assumes that earlier rounds have seen all steps of single nodes. If a new
+ * step invalidates a reduction that the round has applied, the search restarts with the next round.
  */
 import type { ReductionReport } from '../../common/report/report.js'
 import { Restart } from '../../engine/confinement/index.js'
@@ -15,13 +15,13 @@ import type { LocalKnowledge, RoundAssumptions } from './localKnowledge.js'
 import { MacroStepsRefused, type MacroTask } from './task.js'
 import { WarmUpWalks } from './warmUpWalks.js'
 
-/** To learn more, an invalidated round continues to `factor` times its states, and to at least `min` states. */
+/** An invalidated round goes on to learn more steps, up to `factor` times its states and at least `min` states. */
 const overrun = { min: 20_000, factor: 3 }
-/** The assumptions are verified whenever the states have grown by this factor. */
+/** A round's assumptions are verified whenever the number of states has grown by this factor. */
 const verifyGrowthFactor = 1.25
-/** A round that has grown the local graph by this fraction is tested for {@link Staleness}. */
+/** Once a round has grown the local graph by this fraction, it tests whether a new round would keep fewer states. */
 const staleGrowthShare = 0.25
-/** If a smaller share of states can be reduced, the full search is faster, and another round is not worthwhile. */
+/** The share of states that the reductions must affect for another round to be faster than the full search. */
 const minReducedShare = 0.25
 
 export const noRealRunError = (property: string) =>
@@ -29,15 +29,15 @@ export const noRealRunError = (property: string) =>
 
 export abstract class ReductionRound implements Reduction {
   readonly finishesLevels = true
-  /** Round 0 only takes random walks. */
+  /** The random walks that make up round 0; `undefined` in later rounds. */
   readonly #warmUp: WarmUpWalks | undefined
-  readonly #graphBefore: number
-  readonly #staleness: Staleness
-  /** The task's work, excluding this round's and that of the knowledge. */
-  readonly #workBefore: number
-  #verifiedAt = 0
-  /** The number of states at which the round was found to need repeating. */
-  #invalidatedAt: number | undefined
+  readonly #graphSizeAtStart: number
+  readonly #staleness: AssumptionStaleness
+  /** The task's work before this round, excluding the work that `knowledge` counts. */
+  readonly #priorWork: number
+  #verifiedSize = 0
+  /** How many states were stored when it became clear that the round must be repeated. */
+  #sizeWhenInvalid: number | undefined
 
   constructor(
     readonly search: Search,
@@ -46,22 +46,22 @@ export abstract class ReductionRound implements Reduction {
     readonly task: MacroTask,
   ) {
     this.#warmUp = knowledge.graph.round === 0 ? new WarmUpWalks(knowledge) : undefined
-    this.#graphBefore = knowledge.graph.size
-    this.#staleness = new Staleness(search, knowledge, assumed, (...args) => this.isSkipped(...args))
-    this.#workBefore = task.work - knowledge.work
+    this.#graphSizeAtStart = knowledge.graph.size
+    this.#staleness = new AssumptionStaleness(search, knowledge, assumed, (...args) => this.isSkipped(...args))
+    this.#priorWork = task.work - knowledge.work
   }
 
   /** Number of results that the round has computed and cached, other than those about dead messages. */
   protected abstract readonly cachedResults: number
-  /** Whether what is known now contradicts one of the round's assumptions. */
+  /** Whether the local steps that are known by now contradict any of the round's assumptions. */
   protected abstract isRefuted(): boolean
   /** Whether a round with these assumptions would skip the state because of this node. */
   protected abstract isSkipped(assumed: RoundAssumptions, state: VectorPair, node: number): boolean
-  /** A cheaper estimate, for states of the warm-up walks: whether the reductions would save anything there. */
+  /** Estimates cheaply whether the reductions would save anything at a node, in a state of the warm-up walks. */
   protected abstract wouldSave(assumed: RoundAssumptions, state: VectorPair, node: number): boolean
-  /** Turns the path to a finding into a real run. @returns `undefined` if there is none */
+  /** Expands the path to a violation or witness into an unreduced run. @returns `undefined` if there is no such run */
   protected abstract unfold(finding: Finding): ShownRun | undefined
-  /** Throws a deferred refusal, which could not be thrown where it arose. */
+  /** Throws the reason why this search cannot be used, if one arose at a point where it could not be thrown. */
   protected abstract throwRefusal(): void
 
   get report(): ReductionReport {
@@ -77,7 +77,7 @@ export abstract class ReductionRound implements Reduction {
   }
 
   get isVerified(): boolean {
-    return this.#verifiedAt === this.search.states.size
+    return this.#verifiedSize === this.search.states.size
   }
 
   begin(): void {
@@ -88,7 +88,7 @@ export abstract class ReductionRound implements Reduction {
     this.#unfoldFindings()
   }
 
-  /** Unfolds findings first: a limit may have ended the search in the middle of their level. */
+  /** Returns the unreduced run to a finding. It may not be built yet, if a limit ended the search in mid-level. */
   runTo({ property }: Finding): ShownRun {
     const lost = this.#unfoldFindings()
     if (lost) throw noRealRunError(lost)
@@ -100,10 +100,10 @@ export abstract class ReductionRound implements Reduction {
     if (!warmUp) return false
     if (!warmUp.advance()) return true
     this.throwRefusal()
-    this.task.work = this.#workBefore + warmUp.work
+    this.task.work = this.#priorWork + warmUp.work
     if (!warmUp.isDone) return true
     this.knowledge.endRound()
-    if (!this.task.isForced && this.#shareSavedIn(warmUp) < minReducedShare)
+    if (!this.task.isForced && this.#reducibleShareOf(warmUp) < minReducedShare)
       throw new MacroStepsRefused('they would save few states')
     throw new Restart({ kind: 'round' })
   }
@@ -111,7 +111,7 @@ export abstract class ReductionRound implements Reduction {
   afterLevel(): void {
     const { search, task, knowledge, assumed } = this
     this.throwRefusal()
-    task.work = this.#workBefore + knowledge.work + search.generated + 30 * (this.cachedResults + assumed.dead.size)
+    task.work = this.#priorWork + knowledge.work + search.generated + 30 * (this.cachedResults + assumed.dead.size)
     const lost = this.#unfoldFindings()
     if (!lost && (search.stopped || task.sought?.every((name) => knowledge.runs.has(name)))) {
       search.stopped = true
@@ -119,29 +119,29 @@ export abstract class ReductionRound implements Reduction {
     }
     const { size } = search.states
     const isLast = lost !== undefined || search.done
-    if (isLast || (this.#invalidatedAt === undefined && size >= verifyGrowthFactor * this.#verifiedAt)) {
+    if (isLast || (this.#sizeWhenInvalid === undefined && size >= verifyGrowthFactor * this.#verifiedSize)) {
       const isRefuted = this.isRefuted()
-      if (isRefuted && isLast) this.#repeat()
+      if (isRefuted && isLast) this.#startNextRound()
       if (lost) throw noRealRunError(lost)
-      if (!isRefuted) this.#verifiedAt = size
-      if (isRefuted || (!isLast && this.#isStale())) this.#invalidatedAt = size
+      if (!isRefuted) this.#verifiedSize = size
+      if (isRefuted || (!isLast && this.#areAssumptionsOutdated())) this.#sizeWhenInvalid = size
     }
-    if (!isLast && this.#invalidatedAt && size > Math.max(overrun.min, overrun.factor * this.#invalidatedAt))
-      this.#repeat()
+    if (!isLast && this.#sizeWhenInvalid && size > Math.max(overrun.min, overrun.factor * this.#sizeWhenInvalid))
+      this.#startNextRound()
   }
 
-  #shareSavedIn({ samples }: WarmUpWalks): number {
+  #reducibleShareOf({ samples }: WarmUpWalks): number {
     const assumed = this.knowledge.assume()
     const wouldSave = (state: VectorPair) => state.network.some((_, node) => this.wouldSave(assumed, state, node))
     return (unlessFailing(() => samples.filter(wouldSave).length) ?? 0) / Math.max(1, samples.length)
   }
 
-  #isStale(): boolean {
-    const hasGrown = this.knowledge.graph.size > (1 + staleGrowthShare) * this.#graphBefore
+  #areAssumptionsOutdated(): boolean {
+    const hasGrown = this.knowledge.graph.size > (1 + staleGrowthShare) * this.#graphSizeAtStart
     return hasGrown && this.#staleness.measure() >= minReducedShare
   }
 
-  /** Turns all findings into real runs. @returns a property whose finding has none */
+  /** Builds an unreduced run for each violation or witness. @returns the first property for which that fails */
   #unfoldFindings(): string | undefined {
     const { runs } = this.knowledge
     for (const finding of this.search.findings) {
@@ -152,7 +152,7 @@ export abstract class ReductionRound implements Reduction {
     return undefined
   }
 
-  #repeat(): never {
+  #startNextRound(): never {
     this.knowledge.endRound()
     throw new Restart({ kind: 'round' })
   }
@@ -161,13 +161,13 @@ export abstract class ReductionRound implements Reduction {
 const sampleSize = 200
 
 /**
- * Measures how outdated a round's assumptions are. Nothing is dead in a new local state, and a new request may get any
- * reply, so a round that learns much may keep many states that the next would skip. But the next starts from scratch.
+ * Measures how outdated a round's assumptions are. A round cannot reduce in local states that are new to it, so it may
+ * keep many states that the next round would skip. The next round has to start from scratch, though.
  */
-class Staleness {
+class AssumptionStaleness {
   readonly #hashes: ValueHashes
-  readonly #ofLocals: number[] = []
-  readonly #ofMailboxes: number[] = []
+  readonly #localStateHashes: number[] = []
+  readonly #mailboxHashes: number[] = []
 
   constructor(
     readonly search: Search,
@@ -178,18 +178,18 @@ class Staleness {
     this.#hashes = new ValueHashes(search.model)
   }
 
-  /** The share of the states in the level just expanded that the next round would not keep. */
+  /** The share of the states in the level just expanded that the next round would skip. */
   measure(): number {
     const { knowledge, assumed, skips } = this
     const next = knowledge.assume(knowledge.graph.round + 1)
     const isSkipped = (state: VectorPair) =>
       state.network.some((_, node) => unlessFailing(() => skips(next, state, node) && !skips(assumed, state, node)))
-    const sample = this.#sample()
+    const sample = this.#sampleLastLevel()
     return sample.filter(isSkipped).length / Math.max(1, sample.length)
   }
 
-  /** Samples states by a hash of their content, because their numbers depend on threads. */
-  #sample(): VectorPair[] {
+  /** Samples the last level's states by a hash of their content, because state ids depend on thread timing. */
+  #sampleLastLevel(): VectorPair[] {
     const { search } = this
     const [from, to] = [search.levelEnds.at(-2) ?? 0, search.levelEnds.at(-1)!]
     const maxHash = (2 ** 32 * sampleSize) / (to - from)
@@ -204,8 +204,8 @@ class Staleness {
   #hashOf({ configuration, network }: VectorPair): number {
     let hash = 0
     for (let node = 0; node < network.length; node++) {
-      hash += this.#ofLocals[configuration[node]] ??= this.#hashes.of(node, configuration[node])[0]
-      hash += this.#ofMailboxes[network[node]] ??= this.#hashes.of(configuration.length + node, network[node])[0]
+      hash += this.#localStateHashes[configuration[node]] ??= this.#hashes.of(node, configuration[node])[0]
+      hash += this.#mailboxHashes[network[node]] ??= this.#hashes.of(configuration.length + node, network[node])[0]
     }
     return hash >>> 0
   }

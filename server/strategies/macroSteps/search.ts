@@ -38,7 +38,7 @@ export const macroSteps: SearchExtension = {
   },
 }
 
-/** Knowledge outlives a round: each round has a new store, but the same model. */
+/** What earlier rounds have learnt. It is keyed by model, because each round has a new store but the same model. */
 const knowledgeByModel = new WeakMap<Model, LocalKnowledge>()
 
 function macroSearch(model: Model, options: SearchOptions, plan: SearchPlan, task: MacroTask): CoreSearch {
@@ -62,7 +62,7 @@ function macroSearch(model: Model, options: SearchOptions, plan: SearchPlan, tas
   })
 }
 
-/** For liveness: of the three reductions, only dropping dead messages preserves all fair paths. */
+/** Builds a search that only drops dead messages, the one reduction of the three that preserves all fair paths. */
 function singleStepSearch(
   model: Model,
   options: SearchOptions,

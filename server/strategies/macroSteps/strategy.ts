@@ -37,24 +37,24 @@ import { inputsOf, type Model } from '../../engine/semantics/index.js'
 import {
   dropsOnlyDeadLetters,
   fitsMacroSteps,
+  minStatesRequested,
   obstacleToDeadLetters,
   obstacleToMacroSteps,
-  requestedFromStates,
 } from './scope.js'
 import { MacroStepsRefused, MacroTask } from './task.js'
 
 /** Candidate sets of roles whose nodes may be interchangeable, best first. The last set is empty. */
 function symmetriesOf({ protocol, options: { reductions }, thresholds }: Attempt): (readonly string[])[] {
   const asked = typeof reductions === 'object' ? reductions.symmetry : undefined
-  // Only the direct expander compares conditions under renamings.
+  // No symmetry if an input has a `when` condition: only `DirectExpander` can verify that conditions are symmetric.
   if (inputsOf(protocol).some(({ when }) => when)) return [[]]
   if (asked !== undefined) return [...(asked ? [asked === true ? multiNodeRoles(protocol) : asked] : []), []]
-  // Macro steps are slower anyway, so symmetry pays off with fewer renamings.
+  // A macro step costs more than a single step, so symmetry pays off with fewer permutations than usual.
   const paysOff = (roles: readonly string[]) => renamingsOf(protocol, roles) >= Math.max(2, thresholds.renamings / 4)
   return [...symmetryCandidates(protocol).filter(paysOff), []]
 }
 
-/** Only a complete search knows that a declared fault never happens. */
+/** Copies from the reduced search which declared faults never happen, which an incomplete search cannot know. */
 function withImpossibleFaults(report: CheckReport, { impossibleFaults, assumed = [] }: CheckReport): CheckReport {
   if (!impossibleFaults || report.statistics.complete) return report
   const named = assumed.filter(({ kind }) => kind === 'impossibleFault')
@@ -62,8 +62,8 @@ function withImpossibleFaults(report: CheckReport, { impossibleFaults, assumed =
 }
 
 /**
- * Why each kind of search cannot decide a property, as a clause. Liveness has its own search, because it allows only
- * one of the three reductions. A search that drops only dead letters serves both safety and liveness.
+ * Why each kind of search cannot check a property, as a clause. Liveness has its own search, because it allows only
+ * dropping dead messages. A search that drops only messages to dead nodes checks both safety and liveness.
  */
 const obstacles = {
   safety: (_: Protocol, property: KnownProperty) =>
@@ -74,11 +74,11 @@ const obstacles = {
 
 const inheritedOptions = [...executionOptions, 'states', 'only', 'expect', 'untilViolation'] as const
 
-/** The run that it finds depends on thread timing, so it is repeated on one thread up to its last finding. */
+/** Searches in macro steps. The runs found depend on thread timing, so they are found again on a single thread. */
 async function searchInMacroSteps(attempt: Attempt): Promise<CheckReport> {
   const { protocol, options, checker, clock } = attempt
   const task = options.task as MacroTask
-  // A function may read the messages at any time, even while paths are checked or the report is written.
+  // User code may read `messages` as late as the writing of the report, so test for a refusal after the search too.
   const searched = await checker.search(attempt).catch((error) => Promise.reject(task.refusal ?? error))
   if (task.refusal) throw task.refusal
   const report = await inTask(() => lookBeyondBound(searched, attempt))
@@ -89,12 +89,12 @@ async function searchInMacroSteps(attempt: Attempt): Promise<CheckReport> {
   return mergeVerdicts(report, verdictsWithTrace(await searchInMacroSteps(repeated)))
 }
 
-/** Decides safety with far fewer states, but can neither show the shortest run nor count the real states. */
+/** Checks safety in far fewer states than the full search, but finds no shortest run and no true state count. */
 export class MacroSteps extends Strategy {
   override readonly proves = true
-  readonly #symmetries: (readonly string[])[]
-  /** The properties that macro steps may still decide; `undefined` before the search has paused. */
-  #scope: readonly string[] | undefined
+  readonly #symmetricRoleCandidates: (readonly string[])[]
+  /** The properties that macro steps can still check; `undefined` until the full search first pauses. */
+  #checkableProperties: readonly string[] | undefined
   /** Whether the full search is known to be infinite, in which case any saving is worthwhile. */
   #isFullSearchInfinite = false
 
@@ -109,52 +109,52 @@ export class MacroSteps extends Strategy {
     readonly concern: keyof typeof obstacles = 'safety',
   ) {
     super(attempt)
-    this.#symmetries = concern === 'safety' ? symmetriesOf(attempt) : [[]]
+    this.#symmetricRoleCandidates = concern === 'safety' ? symmetriesOf(attempt) : [[]]
   }
 
-  /** A complete search also decides that a goal is unreachable within the bound. */
+  /** The violations and witnesses found or, if the reduced search was complete, the verdicts of all its properties. */
   get verdicts(): CheckReport['properties'] {
-    if (!this.#report) return {}
-    const { statistics, limits, properties } = this.#report
-    return statistics.complete && limits.length === 0 ? properties : verdictsWithTrace(this.#report)
+    if (!this.#reducedReport) return {}
+    const { statistics, limits, properties } = this.#reducedReport
+    return statistics.complete && limits.length === 0 ? properties : verdictsWithTrace(this.#reducedReport)
   }
 
   appliesTo({ search: { model }, profile, awaits }: CheckStatus): boolean {
-    this.#scope ??= propertiesOf(model.protocol).flatMap(([name, property]) =>
-      this.#admits(model, name, property) ? name : [],
+    this.#checkableProperties ??= propertiesOf(model.protocol).flatMap(([name, property]) =>
+      this.#canCheckProperty(model, name, property) ? name : [],
     )
-    if (this.#report || !awaits(this.#scope)) return false
-    const hasPaths = this.concern === 'liveness' && this.#scope.some((name) => isOfPathsIn(model, name))
+    if (this.#reducedReport || !awaits(this.#checkableProperties)) return false
+    const hasPaths = this.concern === 'liveness' && this.#checkableProperties.some((name) => isOfPathsIn(model, name))
     this.#isFullSearchInfinite ||= hasPaths && profile.hasDeadLetters
     return this.isNeededFor(profile)
   }
 
-  /** Macro steps seldom make a growing network finite. @param from the number of states from which they pay off */
+  /** Whether the model is large enough for macro steps. @param from the state count above which they pay off */
   protected isNeededFor(profile: ModelProfile, from = this.attempt.thresholds.many): boolean {
     const { thresholds } = this.attempt
     const isLarge =
       profile.states > thresholds.large || (profile.states > from && growsExponentially(profile, thresholds))
     const { pendingInMessageSets = [], pendingInLinks = [] } = this.attempt.evidence
     const isLeftToOthers = doMessagesGrow(profile) && pendingInMessageSets.length + pendingInLinks.length > 0
-    const isRequested = profile.states > (requestedFromStates(this.attempt) ?? Number.POSITIVE_INFINITY)
+    const isRequested = profile.states > (minStatesRequested(this.attempt) ?? Number.POSITIVE_INFINITY)
     return (
       isRequested || ((isLarge || this.turns.length > 0) && !isLeftToOthers && areNodesFinite(profile, this.attempt))
     )
   }
 
   async step({ isOpen }: KnownResults): Promise<void> {
-    await currentOrNew(this.turns, () => this.#begin(this.#scope!.filter(isOpen))).runTurn()
+    await currentOrNew(this.turns, () => this.#startReducedSearch(this.#checkableProperties!.filter(isOpen))).runTurn()
   }
 
   override merge(full: CheckReport, isReplaced: boolean): CheckReport {
-    if (this.#report?.limits.length) this.#noteObstacle(unfinished, this.#scope)
+    if (this.#reducedReport?.limits.length) this.#noteObstacle(unfinished, this.#checkableProperties)
     const isOpen = (name: string) => full.properties[name].verdict === 'unknown'
     const found = Object.fromEntries(Object.entries(this.verdicts).filter(([name]) => isOpen(name)))
     const { evidence } = this.attempt
     evidence.checkedBeyondBound = [...(evidence.checkedBeyondBound ?? []), ...Object.keys(found)]
     if (Object.keys(found).length === 0) return full
-    const reduced = this.#report!
-    // Only this search knows whether its verdicts need finer ticks.
+    const reduced = this.#reducedReport!
+    // Pass on the reduced search's evidence, which alone shows whether its verdicts need finer clock ticks.
     const own = this.turns.at(-1)!.attempt.evidence
     evidence.hasTies ||= own.hasTies
     evidence.isRounded ||= own.isRounded
@@ -171,12 +171,12 @@ export class MacroSteps extends Strategy {
     return noteReductions(mergeVerdicts(withAssumptions(replaced, foundAssumptions(full)), {}), { fullAbove })
   }
 
-  get #report(): CheckReport | undefined {
+  get #reducedReport(): CheckReport | undefined {
     return this.turns.at(-1)?.report
   }
 
-  #admits(model: Model, name: string, property: KnownProperty): boolean {
-    // Whichever search decides the declared properties must also decide whether a node can fail.
+  #canCheckProperty(model: Model, name: string, property: KnownProperty): boolean {
+    // Always include implied properties: any search that gives verdicts must also check whether a node can fail.
     if (isImplied(property)) return true
     const concern = isOfPathsIn(model, name) ? 'liveness' : 'safety'
     if (this.concern !== concern && this.concern !== 'deadLetters') return false
@@ -185,8 +185,8 @@ export class MacroSteps extends Strategy {
     return !obstacle
   }
 
-  #begin(names: readonly string[]): Turns {
-    const [symmetry] = this.#symmetries
+  #startReducedSearch(names: readonly string[]): Turns {
+    const [symmetry] = this.#symmetricRoleCandidates
     const options = {
       task: new MacroTask(this.#isFullSearchInfinite || !this.attempt.thresholds.weighsSavings),
       memory: (this.attempt.options.memory ?? defaultMemory) / 2,
@@ -206,19 +206,19 @@ export class MacroSteps extends Strategy {
   /** Retries without the offending symmetry or property. @returns `false` if the error ends the check */
   #recoverFrom(error: unknown): boolean {
     if (!(error instanceof MacroStepsRefused || isStrategyLocalError(error))) return false
-    if (error instanceof ReductionRefused && this.#symmetries.length > 1) {
+    if (error instanceof ReductionRefused && this.#symmetricRoleCandidates.length > 1) {
       this.attempt.evidence.obstacles.note('symmetry', error.why)
-      this.#symmetries.shift()
+      this.#symmetricRoleCandidates.shift()
       return true
     }
     const property = error instanceof MacroStepsRefused ? error.property : undefined
-    // Reports omit an unknown implied property, so dropping it would let `holds` hide that a node may fail.
+    // An implied property is never dropped alone: reports omit it if `unknown`, which would hide that a node may fail.
     const affectsOneProperty = property !== undefined && !isImplied(this.attempt.protocol.properties[property])
     this.#noteObstacle(
       error instanceof MacroStepsRefused ? error.why : (error as Error).message,
-      affectsOneProperty ? [property] : this.#scope,
+      affectsOneProperty ? [property] : this.#checkableProperties,
     )
-    this.#scope = affectsOneProperty ? this.#scope!.filter((name) => name !== property) : []
+    this.#checkableProperties = affectsOneProperty ? this.#checkableProperties!.filter((name) => name !== property) : []
     return true
   }
 
@@ -238,7 +238,7 @@ export class DropDeadMessages extends MacroSteps {
     super(attempt, dropsOnlyDeadLetters(attempt.protocol) ? 'deadLetters' : 'liveness')
   }
 
-  /** Its first phase costs as much as a million states, within which an early liveness pass may end the check. */
+  /** The warm-up costs as much as a million states, so start late: the full search may find a violation before then. */
   protected override isNeededFor(profile: ModelProfile): boolean {
     if (profile.hasDeadLetters) return !doValuesRise(profile)
     return this.concern === 'liveness' && super.isNeededFor(profile, 6 * this.attempt.thresholds.many)

@@ -1,11 +1,11 @@
 import type { SearchTask } from '../../engine/search/plan.js'
 
-/** Asks for a search in macro steps. With a liveness property, they only drop dead messages. */
+/** Requests a search in macro steps. If there is a liveness property, the search only drops dead messages. */
 export class MacroTask implements SearchTask {
   readonly mayUseDisk = false
   /** Work of all rounds so far; see `workOf`. It changes only between levels, so it does not depend on threads. */
   work = 0
-  /** Set if a function read the messages of a state that lacks some. That invalidates all the search's results. */
+  /** Set if user code read `messages` in a state without its dead messages, which invalidates the search's results. */
   refusal: MacroStepsRefused | undefined
 
   /**
@@ -18,7 +18,7 @@ export class MacroTask implements SearchTask {
   ) {}
 }
 
-/** Aborts a search in macro steps that cannot decide one property, or any. Other searches still may. */
+/** Aborts a search in macro steps that cannot check a property, or any property. Other searches continue. */
 export class MacroStepsRefused extends Error {
   /** @param property absent if the reason applies to all properties */
   constructor(

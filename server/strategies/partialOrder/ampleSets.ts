@@ -37,9 +37,9 @@ export interface AmpleSet {
   readonly set: PersistentSet
   /** The invisible action that satisfies the cycle proviso; `undefined` if the proviso is not needed. */
   readonly proviso?: ProvisoAction
-  /** Changes that must stay invisible to the properties. */
+  /** The state changes that must stay invisible to the properties for this ample set to be sound. */
   readonly hiddenFromProperties: readonly ActionEffect[]
-  /** Changes that must stay invisible to `within`. */
+  /** The state changes that must stay invisible to `within` for this ample set to be sound. */
   readonly hiddenFromBound: readonly ActionEffect[]
 }
 
@@ -52,7 +52,6 @@ type ProvisoActionsOf = (action: NodeAction) => readonly ProvisoAction[]
 
 /** Decides whether actions are visible to a group of predicates. */
 export interface Visibility {
-  /** Whether the group has any predicates. */
   readonly hasPredicates: boolean
   /**
    * Tests whether an action is invisible, both now and after any other actions.
@@ -65,21 +64,19 @@ export interface Visibility {
   invisibleLossChanges(node: number, locals: PersistentSet['locals']): readonly ActionEffect[] | undefined
 }
 
-/** Whether an ample set could be invalidated by a predicate that reads a new fact about a node. */
-const dependsOnReads = ({ hiddenFromProperties, hiddenFromBound }: AmpleSet): boolean =>
+/** Whether an ample set could become unsound if a predicate later reads another part of a node's state. */
+const dependsOnPredicateReads = ({ hiddenFromProperties, hiddenFromBound }: AmpleSet): boolean =>
   [...hiddenFromProperties, ...hiddenFromBound].some(({ before, after }) => before !== after)
 
 /**
- * The reduction is abandoned unless it prunes at least one in `share` states. This is tested after `first` states, or
- * as soon as the search for persistent sets gives up.
+ * The reduction is abandoned unless it prunes at least one in `share` states. That is tested after `first` states, or
+ * as soon as the effort budget for finding persistent sets is spent.
  */
-const minBenefit = { first: 1000, share: 20 }
+const minPruningBenefit = { first: 1000, share: 20 }
 
 export class AmpleSets {
-  readonly #losesWithoutLimit: boolean
-  /** Number of states in which an ample set was sought. */
-  #states = 0
-  /** Number of ample sets from {@link links}. */
+  readonly #hasUnboundedLoss: boolean
+  #examinedStateCount = 0
   #linkSetCount = 0
 
   /**
@@ -96,7 +93,7 @@ export class AmpleSets {
     readonly bound: Visibility,
     readonly links?: UsedLinks,
   ) {
-    this.#losesWithoutLimit = model.protocol.network.loss === 'unbounded'
+    this.#hasUnboundedLoss = model.protocol.network.loss === 'unbounded'
   }
 
   /**
@@ -109,7 +106,7 @@ export class AmpleSets {
    */
   best(taken: number, isOpen: () => boolean): AmpleSet | undefined {
     const followed = Math.max(0, taken - this.#linkSetCount)
-    this.assertWorthwhile(taken, followed, this.#states++)
+    this.assertWorthwhile(taken, followed, this.#examinedStateCount++)
     if (this.#hasGivenUp(followed)) return undefined
     const possible = this.sets.enabledActions(this.successors.configuration, this.successors.network)
     const ample = this.bestFromSeeds(possible, possible, possible.length, followed, isOpen)
@@ -124,7 +121,7 @@ export class AmpleSets {
    * @throws Restart if the reduction is not worth its cost
    */
   assertWorthwhile(taken: number, followed: number, states: number): void {
-    if ((this.#hasGivenUp(followed) || states >= minBenefit.first) && taken * minBenefit.share < states) {
+    if ((this.#hasGivenUp(followed) || states >= minPruningBenefit.first) && taken * minPruningBenefit.share < states) {
       throw savesTooLittle(
         `it saves too little (it postponed actions in ${number(taken)} of ${plural(states, 'state')})`,
       )
@@ -159,27 +156,27 @@ export class AmpleSets {
       const most = (best?.set.actions.length ?? below) - 1
       if (most === 0) break
       const set = this.sets.growFrom(first, possible, most, followed, configuration, network)
-      const ample = set && this.#ample(set, provisosOf)
+      const ample = set && this.#asAmpleSet(set, provisosOf)
       if (!ample) continue
-      if (!dependsOnReads(ample)) best = ample
+      if (!dependsOnPredicateReads(ample)) best = ample
       else if (!uncertain || set.actions.length < uncertain.set.actions.length) uncertain = ample
     }
-    return best ?? uncertain ?? this.#bestOfLinks(possible, provisosOf)
+    return best ?? uncertain ?? this.#bestFromUsedLinks(possible, provisosOf)
   }
 
-  #bestOfLinks(possible: readonly NodeAction[], provisosOf: ProvisoActionsOf): AmpleSet | undefined {
+  #bestFromUsedLinks(possible: readonly NodeAction[], provisosOf: ProvisoActionsOf): AmpleSet | undefined {
     const sets = this.links?.sets(possible, this.successors.configuration, this.sets.actions) ?? []
-    return firstResult(sets, (set) => this.#ample(set, provisosOf))
+    return firstResult(sets, (set) => this.#asAmpleSet(set, provisosOf))
   }
 
   /**
-   * Merges two ample sets with the same actions and proviso action into one that covers both regions, in the current
-   * environment state. Returns `undefined` if that cannot be proved sound.
+   * Merges two ample sets that have the same actions into a single set, valid in the states of both under the current
+   * budgets and partition. Returns `undefined` if the merged set cannot be proved sound.
    */
   joined({ set, proviso }: AmpleSet, other: AmpleSet): AmpleSet | undefined {
     const joined = this.sets.joined(set, other.set, this.successors.configuration[this.model.nodes.length])
     const isProviso = ({ node, action }: NodeAction) => node === proviso?.node && action === proviso.action
-    return joined && this.#ample(joined, (each) => (proviso && isProviso(each) ? [proviso] : []))
+    return joined && this.#asAmpleSet(joined, (each) => (proviso && isProviso(each) ? [proviso] : []))
   }
 
   /** Passes the successors of `actions` to a sink, including the loss and duplication of each delivered message. */
@@ -210,9 +207,9 @@ export class AmpleSets {
     }
   }
 
-  /** Checks the remaining ample-set conditions on a persistent set. @returns `undefined` if one fails */
-  #ample(set: PersistentSet, provisosOf: ProvisoActionsOf): AmpleSet | undefined {
-    // An ample set selects one move per action, so a step with several outcomes can only be postponed.
+  /** Checks the remaining ample-set conditions on a persistent set. @returns `undefined` if a condition fails */
+  #asAmpleSet(set: PersistentSet, provisosOf: ProvisoActionsOf): AmpleSet | undefined {
+    // An ample set selects one successor per action, so it cannot contain an action with several outcomes.
     const chooses = ({ node, action }: NodeAction) =>
       set.locals[node].some((at) => this.sets.actions.hasSeveralOutcomes(at, action))
     if (set.actions.some(chooses)) return undefined
@@ -253,7 +250,7 @@ export class AmpleSets {
     const provisos: ProvisoAction[] = []
     this.expand([each], {
       successor: (kind) => {
-        const isLoss = kind === ActionKind.lose && this.#losesWithoutLimit
+        const isLoss = kind === ActionKind.lose && this.#hasUnboundedLoss
         if ((isLoss || kind === each.action.kind) && isOpen()) provisos.push({ ...each, isLoss })
         return true
       },

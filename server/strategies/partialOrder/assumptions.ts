@@ -60,12 +60,12 @@ export class AmpleSetAssumptions {
     )
   }
 
-  /** Records what predicates read in a state. @returns `true` if some of it is new */
+  /** Records what the properties or `within` read in a state. @returns `true` if any read is new */
   note(reader: 'properties' | 'bound', { configuration, network }: VectorPair): boolean {
     return !(this.symmetry && this.#hasBegun) && this[reader].note(configuration, network)
   }
 
-  /** With symmetry, compares the steps in the region of a set with their renamings. @throws ReductionRefused */
+  /** With symmetry, verifies that the steps on which a persistent set relies are symmetric. @throws ReductionRefused */
   verify({ actions, locals, steps }: PersistentSet): void {
     const { symmetry } = this
     symmetry?.verifying(() => {
@@ -76,16 +76,16 @@ export class AmpleSetAssumptions {
     })
   }
 
-  /** Applies the reads and links recorded since the last call. @returns `true` if there were any */
-  haveChanged(findings: readonly Finding[]): boolean {
+  /** Applies the predicate reads and network links first seen since the last call. @returns whether there were any */
+  applyNewFacts(findings: readonly Finding[]): boolean {
     this.#hasBegun = true
     return [this.properties.applyNewReads(findings), this.bound.applyNewReads([]), this.#links?.hasGrown()].includes(
       true,
     )
   }
 
-  /** Is an ample set still sound? */
-  stillHoldFor({ set, hiddenFromProperties, hiddenFromBound }: AmpleSet): boolean {
+  /** Whether an ample set is still sound, given all predicate reads and network links seen so far. */
+  isAmpleSetStillSound({ set, hiddenFromProperties, hiddenFromBound }: AmpleSet): boolean {
     return (
       (!set.isFromLinks || this.#links?.isSound(set) === true) &&
       hiddenFromProperties.every((change) => this.properties.isBlindTo(change)) &&
@@ -96,13 +96,13 @@ export class AmpleSetAssumptions {
 
 /** Decides visibility from the recorded reads of the properties, or of `within`. */
 class ReadVisibility implements Visibility {
-  readonly #possible: PossibleStates
+  readonly #possibleStates: PossibleStates
 
   constructor(
     readonly reads: PropertyReads,
     readonly actions: LocalActions,
   ) {
-    this.#possible = new PossibleStates(reads.model, reads.predicates)
+    this.#possibleStates = new PossibleStates(reads.model, reads.predicates)
   }
 
   get hasPredicates(): boolean {
@@ -125,7 +125,7 @@ class ReadVisibility implements Visibility {
     const onlyMessages = messages ? this.invisibleLossChanges(node, locals) : []
     if (!onlyMessages) return undefined
     const moving = pairs.filter(([before, after]) => before !== after)
-    if (moving.length === 0 || this.#possible.areBlindTo({ node, pairs: moving }, locals)) return onlyMessages
+    if (moving.length === 0 || this.#possibleStates.areBlindTo({ node, pairs: moving }, locals)) return onlyMessages
     const changes = moving.map(([before, after]) => ({ before, after, messages }))
     return changes.every((change) => this.reads.isBlindTo(change)) ? changes : undefined
   }
@@ -139,13 +139,12 @@ class ReadVisibility implements Visibility {
 
 type Locals = PersistentSet['locals']
 
-/** Local states of one node before and after an action. */
 type LocalStatePair = readonly [before: number, after: number]
 
-/** Result for an invisible action: no changes have to be checked again later. */
+/** The result for an action that is always invisible, so that no change has to be checked again later. */
 const none: readonly ActionEffect[] = []
 
-/** Limit on the renamings of a local state. A context that contains ids can have very many. */
+/** The limit on symmetric variants of one local state. A context that contains node ids can have very many. */
 const maxLocalRenamings = 500
 
 /**
@@ -156,11 +155,11 @@ const maxLocalRenamings = 500
  * renamings.
  */
 class SymmetricVisibility implements Visibility {
-  readonly #possible: PossibleStates
-  readonly #keys = new NumberedPairs()
+  readonly #possibleStates: PossibleStates
+  readonly #keyIds = new NumberedPairs()
   /** Cached results of `PossibleStates.areBlindTo`, by an id of its arguments. */
-  readonly #answers = new Map<number, boolean>()
-  /** Cached renamings of each (before, after) pair; `undefined` if there are too many. */
+  readonly #invisibilityCache = new Map<number, boolean>()
+  /** Caches the symmetric variants of each pair of local states; `undefined` if a pair has too many. */
   readonly #renamings = new Map<number, readonly LocalStatePair[] | undefined>()
 
   constructor(
@@ -168,7 +167,7 @@ class SymmetricVisibility implements Visibility {
     readonly actions: LocalActions,
     readonly symmetry: Symmetry,
   ) {
-    this.#possible = new PossibleStates(symmetry.model, predicates)
+    this.#possibleStates = new PossibleStates(symmetry.model, predicates)
   }
 
   get hasPredicates(): boolean {
@@ -179,30 +178,30 @@ class SymmetricVisibility implements Visibility {
     const pairs = locals[node].flatMap((before) =>
       this.actions.after(before, action).flatMap((after) => (after === before ? [] : [[before, after] as const])),
     )
-    return this.#areBlindTo(pairs, locals) ? none : undefined
+    return this.#areChangesInvisible(pairs, locals) ? none : undefined
   }
 
-  /** The messages in flight always count as changed, so a predicate that reads them sees every action. */
+  /** A loss is invisible only if no predicate reads the messages in flight, which every action is assumed to change. */
   invisibleLossChanges(_node: number, locals: Locals): readonly ActionEffect[] | undefined {
-    return this.#areBlindTo([], locals) ? none : undefined
+    return this.#areChangesInvisible([], locals) ? none : undefined
   }
 
-  #areBlindTo(pairs: readonly LocalStatePair[], locals: Locals): boolean {
-    const changes = this.#renamed(pairs)
-    const states = this.#renamed(locals.flat().map((local) => [local, local] as const))
+  #areChangesInvisible(pairs: readonly LocalStatePair[], locals: Locals): boolean {
+    const changes = this.#symmetricVariantsByNode(pairs)
+    const states = this.#symmetricVariantsByNode(locals.flat().map((local) => [local, local] as const))
     if (!changes || !states) return false
     const possible = states.map((all) => all.map(([local]) => local))
-    return changes.every((all, node) => (all.length === 0 && node > 0) || this.#isAnswered(node, all, possible))
+    return changes.every((all, node) => (all.length === 0 && node > 0) || this.#isInvisibleCached(node, all, possible))
   }
 
-  #isAnswered(node: number, pairs: readonly LocalStatePair[], possible: Locals): boolean {
-    let key = this.#keys.of(node, 0)
-    for (const value of [...pairs.flat(), -1, ...possible.flat()]) key = this.#keys.of(-1 - key, value)
-    return getOrMake(this.#answers, key, () => this.#possible.areBlindTo({ node, pairs }, possible))
+  #isInvisibleCached(node: number, pairs: readonly LocalStatePair[], possible: Locals): boolean {
+    let key = this.#keyIds.of(node, 0)
+    for (const value of [...pairs.flat(), -1, ...possible.flat()]) key = this.#keyIds.of(-1 - key, value)
+    return getOrMake(this.#invisibilityCache, key, () => this.#possibleStates.areBlindTo({ node, pairs }, possible))
   }
 
-  /** The distinct renamings of some (before, after) pairs, sorted and grouped by node; `undefined` if too many. */
-  #renamed(pairs: readonly LocalStatePair[]): LocalStatePair[][] | undefined {
+  /** All symmetric variants of some local-state changes, sorted and grouped by node; `undefined` if too many. */
+  #symmetricVariantsByNode(pairs: readonly LocalStatePair[]): LocalStatePair[][] | undefined {
     const found = this.symmetry.model.nodes.map(() => new Map<number, LocalStatePair>())
     for (const pair of pairs) {
       const renamings = this.#renamingsOf(pair)
@@ -230,7 +229,7 @@ class SymmetricVisibility implements Visibility {
   }
 
   #keyOf([before, after]: LocalStatePair): number {
-    return this.#keys.of(before, 1 + after)
+    return this.#keyIds.of(before, 1 + after)
   }
 }
 
@@ -238,7 +237,6 @@ class SymmetricVisibility implements Visibility {
 // combinations of the nodes' possible local states. Local states are distinguished only by the facts that the predicate
 // reads, so a few evaluations cover many combinations.
 
-/** Possible changes of a node's local state. */
 export interface LocalChange {
   readonly node: number
   readonly pairs: readonly (readonly [before: number, after: number])[]
@@ -250,7 +248,7 @@ const maxEvaluations = 300
 class PossibleStates {
   readonly #views: Views
   /** Cached canonical text of each fact's value, by fact id and local state. */
-  readonly #values = new Map<string, (string | undefined)[]>()
+  readonly #factValueCache = new Map<string, (string | undefined)[]>()
 
   constructor(
     readonly model: Model,
@@ -267,23 +265,23 @@ class PossibleStates {
    */
   areBlindTo(change: LocalChange, locals: readonly (readonly number[])[]): boolean {
     const areKnown = locals.every(({ length }) => length > 0)
-    return this.predicates.every(({ predicate }) => areKnown && this.#isBlindTo(predicate, change, locals))
+    return this.predicates.every(({ predicate }) => areKnown && this.#isInvisibleTo(predicate, change, locals))
   }
 
-  #isBlindTo(
+  #isInvisibleTo(
     predicate: NamedPredicate['predicate'],
     { node, pairs }: LocalChange,
     locals: readonly (readonly number[])[],
   ) {
-    /** Backtracking stack: for each read that splits the possible local states, the chosen group and group count. */
+    /** The backtracking stack. Each read that splits the possible local states into groups records the group chosen. */
     const choices: { group: number; readonly groups: number }[] = []
     for (let runs = 0; runs < maxEvaluations; runs++) {
       const possible = locals.slice()
       const facts: NodeFact[] = []
       let depth = 0
-      const view = this.#view(possible, (at, fact) => {
+      const view = this.#watchedStateView(possible, (at, fact) => {
         if (at === node) facts.push(fact)
-        const groups = [...Map.groupBy(possible[at], (local) => this.#valueOf(local, fact)).values()]
+        const groups = [...Map.groupBy(possible[at], (local) => this.#factValueIn(local, fact)).values()]
         if (groups.length > 1) {
           choices[depth] ??= { group: 0, groups: groups.length }
           possible[at] = groups[choices[depth++].group]
@@ -306,7 +304,7 @@ class PossibleStates {
       const isSeen = pairs.some(
         ([before, after]) =>
           possible[node].includes(before) &&
-          facts.some((fact) => this.#valueOf(before, fact) !== this.#valueOf(after, fact)),
+          facts.some((fact) => this.#factValueIn(before, fact) !== this.#factValueIn(after, fact)),
       )
       if (isSeen) return false
       while (choices.length > 0 && choices[choices.length - 1].group + 1 === choices[choices.length - 1].groups)
@@ -317,7 +315,7 @@ class PossibleStates {
     return false
   }
 
-  #view(possible: readonly (readonly number[])[], report: (node: number, fact: NodeFact) => void): object {
+  #watchedStateView(possible: readonly (readonly number[])[], report: (node: number, fact: NodeFact) => void): object {
     const view: Record<string, unknown> = { stabilised: false }
     this.model.nodes.forEach(({ role }, node) => {
       const peers = (view[role] ??= []) as InnerNodeView[]
@@ -331,8 +329,8 @@ class PossibleStates {
     return view
   }
 
-  #valueOf(local: number, fact: NodeFact): string {
-    const values = getOrMake(this.#values, fact.id, () => [])
+  #factValueIn(local: number, fact: NodeFact): string {
+    const values = getOrMake(this.#factValueCache, fact.id, () => [])
     values[local] ??= this.model.values.of(fact.dataIn(this.#views.node(local))).name
     return values[local]
   }

@@ -20,7 +20,7 @@ import {
 export interface LocalAction {
   readonly number: number
   readonly kind: number
-  /** Id of the envelope, timer or input; 0 for crashes and restarts. */
+  /** The id of the action's message, timer or input; 0 for a crash or a restart. */
   readonly of: number
 }
 
@@ -28,25 +28,25 @@ export interface LocalAction {
 class UnknownEffect extends Error {}
 
 export class LocalActions {
-  readonly #numbers = new NumberedPairs()
-  readonly #all: LocalAction[] = []
-  readonly #pairs = new NumberedPairs()
+  readonly #actionIds = new NumberedPairs()
+  readonly #actionsById: LocalAction[] = []
+  readonly #actionPairIds = new NumberedPairs()
   /** Cache by local state and action pair: 1 if the two actions commute, otherwise 0. */
-  readonly #commuting = new PairMemo()
+  readonly #commutesCache = new PairMemo()
   /** Index of each timer's budget in the environment's state, by timer id. */
-  readonly #timerSlots: (number | undefined)[] = []
+  readonly #timerBudgetSlots: (number | undefined)[] = []
   readonly #keepsUnhandled: boolean
-  readonly #order: ContentOrder
+  readonly #contentOrder: ContentOrder
 
   constructor(readonly model: Model) {
     this.#keepsUnhandled = model.protocol.network.unhandled === 'keep'
-    this.#order = new ContentOrder(model)
+    this.#contentOrder = new ContentOrder(model)
   }
 
   of(kind: number, of: number): LocalAction {
-    const number = this.#numbers.of(kind, of)
-    this.#all[number] ??= { number, kind, of }
-    return this.#all[number]
+    const number = this.#actionIds.of(kind, of)
+    this.#actionsById[number] ??= { number, kind, of }
+    return this.#actionsById[number]
   }
 
   /** Step of a non-crash action in a local state, possibly with several outcomes; `undefined` if it is disabled. */
@@ -72,23 +72,20 @@ export class LocalActions {
     return this.outcomes(local, action).map(({ next }) => next)
   }
 
-  /** All outcomes of an action in a local state; empty for a crash or a disabled action. */
   outcomes(local: number, action: LocalAction): readonly Step[] {
     const step = action.kind === ActionKind.crash ? undefined : this.step(local, action)
     return step ? outcomesOf(step) : []
   }
 
-  /** Whether an action has nondeterministic outcomes in a local state. */
   hasSeveralOutcomes(local: number, action: LocalAction): boolean {
     return action.kind !== ActionKind.crash && this.step(local, action)?.outcomes !== undefined
   }
 
-  /** Whether an action emits an observation in a local state. */
   isObserved(local: number, action: LocalAction): boolean {
     return this.outcomes(local, action).some(({ observations }) => observations !== 0)
   }
 
-  /** Is the action an enabled timer that makes no progress, so that it does not prevent a deadlock? */
+  /** Whether the action is an enabled timer that makes no progress, and so does not prevent a deadlock. */
   isIdle(local: number, action: LocalAction): boolean {
     const step = action.kind === ActionKind.timer ? this.step(local, action) : undefined
     if (!step) return false
@@ -110,7 +107,7 @@ export class LocalActions {
     localStates.onTimers(local).forEach((step, index) => {
       const timer = timers[index]
       if (!step || timerBudgets.isSpent(timer, environment)) return
-      this.#timerSlots[timer.number] = timerBudgets.slotOf(timer)
+      this.#timerBudgetSlots[timer.number] = timerBudgets.slotOf(timer)
       found.push(this.of(ActionKind.timer, timer.number))
     })
     for (const { input } of localStates.onInputs(local)) {
@@ -120,9 +117,9 @@ export class LocalActions {
     return found
   }
 
-  /** Index in the environment's state of the finite budget that an input or timer from {@link own} spends, if any. */
+  /** The index, in the environment's state, of the finite budget that an input or a timer spends, if any. */
   budgetOf({ kind, of }: LocalAction): number | undefined {
-    if (kind === ActionKind.timer) return this.#timerSlots[of]
+    if (kind === ActionKind.timer) return this.#timerBudgetSlots[of]
     const { inputs } = this.model
     return kind === ActionKind.input && inputs[of].declared.max !== 'unbounded' ? inputs[of].budget : undefined
   }
@@ -131,15 +128,15 @@ export class LocalActions {
    * Whether neither action disables the other, and both orders give the same local state, messages and observations.
    */
   commute(local: number, a: LocalAction, b: LocalAction): boolean {
-    const pair = this.#pairs.of(a.number, b.number)
-    const known = this.#commuting.get(local, pair)
+    const pair = this.#actionPairIds.of(a.number, b.number)
+    const known = this.#commutesCache.get(local, pair)
     if (known >= 0) return known === 1
-    const result = this.#haveSameResult(local, a, b)
-    this.#commuting.add(local, pair, result ? 1 : 0)
+    const result = this.#bothOrdersAgree(local, a, b)
+    this.#commutesCache.add(local, pair, result ? 1 : 0)
     return result
   }
 
-  #haveSameResult(local: number, a: LocalAction, b: LocalAction): boolean {
+  #bothOrdersAgree(local: number, a: LocalAction, b: LocalAction): boolean {
     // A crash discards the effects of other actions, so it never commutes.
     if (a.kind === ActionKind.crash || b.kind === ActionKind.crash) return false
     const first = this.step(local, a)
@@ -150,11 +147,11 @@ export class LocalActions {
     const last = other && this.step(other.next, a)
     if (!second || !last || second.outcomes || last.outcomes || second.next !== last.next) return false
     if (first.observations !== last.observations || other.observations !== second.observations) return false
-    return this.#haveSameEffect([...first.sent, ...second.sent], [...other.sent, ...last.sent])
+    return this.#haveSameNetworkEffect([...first.sent, ...second.sent], [...other.sent, ...last.sent])
   }
 
   /** Whether two sequences of sent messages have the same effect on the network. */
-  #haveSameEffect(some: number[], others: number[]): boolean {
+  #haveSameNetworkEffect(some: number[], others: number[]): boolean {
     if (some.length !== others.length) return false
     const { mailboxes, envelopes } = this.model
     const isFifo = mailboxes.discipline === 'fifo'
@@ -167,7 +164,6 @@ export class LocalActions {
     return some.every((envelope, place) => envelope === others[place])
   }
 
-  /** Whether a sent message enters the network at all. */
   entersNetwork(envelope: number): boolean {
     return this.model.envelopes.entering(envelope) !== nowhere
   }
@@ -183,6 +179,6 @@ export class LocalActions {
     for (let position = 0; position < mailboxes.count(mailbox); position++) {
       if (!areHeads || mailboxes.deliverable(mailbox, position)) found.push(mailboxes.at(mailbox, position))
     }
-    return mailboxes.discipline === 'fifo' ? found : found.sort((a, b) => this.#order.compareEnvelopes(a, b))
+    return mailboxes.discipline === 'fifo' ? found : found.sort((a, b) => this.#contentOrder.compareEnvelopes(a, b))
   }
 }

@@ -23,42 +23,41 @@ import { LocalActions } from './localActions.js'
 import { lossesMatter, refusePartialOrder } from './refusal.js'
 
 /**
- * Limits on {@link ConflictAnalysis.effort}: `once` per attempt, and in total `first` plus `more` per reduced state. So
- * a protocol without independent steps costs little.
+ * Limits on {@link ConflictAnalysis.effort}: `once` for one analysis, and in total `first` plus `more` for each reduced
+ * state. Little effort is therefore wasted on a protocol without independent steps.
  */
 const maxEffort = { once: 3000, first: 2000, more: 1500 }
-/** Limit on {@link ConflictAnalysis.effort} for joining two regions. High, because a join saves many attempts. */
+/** The effort limit for merging the regions of two persistent sets. It is high because a merge saves many analyses. */
 const maxJoinEffort = 20_000
 /** Above this many nodes, the effort limits grow quadratically, because every node may send to every other. */
 const maxNodesAtBaseEffort = 8
 
 /**
- * A persistent set. Its region has the states that are reachable without taking any of its actions, and it is
- * persistent in all of them. Lists that are unknown are empty.
+ * A persistent set, with its region: the states that are reachable without taking any of its actions. The set is
+ * persistent in all those states. A list of the region is empty if its contents are unknown.
  */
 export interface PersistentSet extends StateRegion {
   readonly actions: readonly NodeAction[]
   /** The local steps that can happen without taking any action of the set. */
   readonly steps: readonly LocalEvent[]
-  /** True for a set from `UsedLinks`. Its steps are unknown. */
+  /** Whether the set comes from {@link UsedLinks}, in which case `steps` is unknown and left empty. */
   readonly isFromLinks?: true
 }
 
 export class PersistentSets {
   readonly actions: LocalActions
   readonly #mayCrash: readonly boolean[]
-  /** Sum of {@link ConflictAnalysis.effort}. */
-  #effort = 0
+  #effortSpent = 0
   /** Factor on the effort limits; above 1 if there are more than {@link maxNodesAtBaseEffort} nodes. */
-  readonly #scale: number
+  readonly #effortLimitFactor: number
 
   /** @throws ReductionRefused if the order of independent steps may matter in the model */
   constructor(readonly model: Model) {
     refusePartialOrder(model)
-    // These losses may be a default that the user never chose, so drop the reduction instead of reporting an error.
+    // Losses by crash or partition may be an unchosen default, so drop the reduction instead of reporting an error.
     if (model.losses.areAny) throw savesTooLittle(lossesMatter)
     this.actions = new LocalActions(model)
-    this.#scale = Math.max(1, (model.nodes.length / maxNodesAtBaseEffort) ** 2)
+    this.#effortLimitFactor = Math.max(1, (model.nodes.length / maxNodesAtBaseEffort) ** 2)
     const { crash } = model.protocol.faults
     this.#mayCrash = model.nodes.map((node) => crash !== undefined && mayHit(crash.nodes, node))
   }
@@ -109,7 +108,7 @@ export class PersistentSets {
     let next: NodeAction | undefined = first
     while (next && waiting.length < most && !this.isOverBudget(taken)) {
       waiting.push(next)
-      const effort = Math.min(maxEffort.once * this.#scale, this.#effortLeft(taken))
+      const effort = Math.min(maxEffort.once * this.#effortLimitFactor, this.#effortLeft(taken))
       const reach = new ConflictAnalysis(
         this.actions,
         waiting,
@@ -119,7 +118,7 @@ export class PersistentSets {
         effort,
       )
       const end = reach.findConflict()
-      this.#effort += reach.effort
+      this.#effortSpent += reach.effort
       if (end === undefined) return { actions: waiting, ...reach.region, steps: reach.steps }
       next = end === 'unknown' ? undefined : reach.enabledCauseOf(end, possible)
     }
@@ -142,7 +141,7 @@ export class PersistentSets {
       this.#mayCrash,
       start,
       environment,
-      maxJoinEffort * this.#scale,
+      maxJoinEffort * this.#effortLimitFactor,
     )
     return reach.findConflict() === undefined ? { actions, ...reach.region, steps: reach.steps } : undefined
   }
@@ -153,7 +152,7 @@ export class PersistentSets {
   }
 
   #effortLeft(taken: number): number {
-    return (maxEffort.first + maxEffort.more * taken) * this.#scale - this.#effort
+    return (maxEffort.first + maxEffort.more * taken) * this.#effortLimitFactor - this.#effortSpent
   }
 }
 
@@ -165,30 +164,28 @@ export class PersistentSets {
 // reach a state that decides a property. The receiver's sets then fail {@link isSound}.
 
 export class UsedLinks {
-  /** For each node, the bit set of the nodes that have sent to it. */
-  readonly #senders: number[]
-  /** Number of envelopes whose links are in `#senders`. */
-  #envelopes = 0
+  /** By node, a bit set of the nodes that have sent it a message. */
+  readonly #senderBitsByNode: number[]
+  /** How many of the model's envelopes have been entered into `#senderBitsByNode`. */
+  #scannedEnvelopeCount = 0
 
   constructor(readonly model: Model) {
-    this.#senders = model.nodes.map(() => 0)
+    this.#senderBitsByNode = model.nodes.map(() => 0)
   }
 
-  /** Has a step used a new link since the last call? */
+  /** Records the links of new messages. @returns whether any link was first used since the last call */
   hasGrown(): boolean {
     const { all } = this.model.envelopes
     let grew = false
-    for (; this.#envelopes < all.length; this.#envelopes++) {
-      const { from, to } = all[this.#envelopes]
-      grew ||= (this.#senders[to] & (1 << from)) === 0
-      this.#senders[to] |= 1 << from
+    for (; this.#scannedEnvelopeCount < all.length; this.#scannedEnvelopeCount++) {
+      const { from, to } = all[this.#scannedEnvelopeCount]
+      grew ||= (this.#senderBitsByNode[to] & (1 << from)) === 0
+      this.#senderBitsByNode[to] |= 1 << from
     }
     return grew
   }
 
-  /**
-   * One persistent set per qualifying node, with all its actions; smallest first. @param possible all enabled actions
-   */
+  /** For each node with a message ready on every used link, its enabled actions as a persistent set; smallest first. */
   sets(possible: readonly NodeAction[], configuration: Int32Array, known: LocalActions): PersistentSet[] {
     const { nodes } = this.model
     const sharesBudget = ({ action }: NodeAction) => known.budgetOf(action) !== undefined
@@ -203,9 +200,9 @@ export class UsedLinks {
       .sort((one, other) => one.actions.length - other.actions.length)
   }
 
-  /** Does a set from {@link sets} deliver a message from every used link to its node? */
+  /** Whether a set from {@link sets} still delivers a message from every used link to its node. */
   isSound({ actions }: PersistentSet): boolean {
-    let missing = this.#senders[actions[0].node]
+    let missing = this.#senderBitsByNode[actions[0].node]
     for (const { action } of actions) {
       if (action.kind === ActionKind.deliver) missing &= ~(1 << this.model.envelopes.all[action.of].from)
     }

@@ -35,40 +35,39 @@ interface NewReads {
   ofMessages: boolean
 }
 
-/** Size in bytes at which the cache of evaluated combinations of local states is cleared. */
+/** The size in bytes at which the cache of already evaluated states is cleared. */
 const maxCacheBytes = 1 << 24
-/** After each new read, this many evaluations are probed for identity comparisons of whole contexts. */
-const maxProbes = 1000
+/** After each new read, this many evaluations also test whether a predicate compares whole contexts with `===`. */
+const maxIdentityProbes = 1000
 
 export class PropertyReads {
   readonly #views: Views
-  /** Recorded reads of each role, by their ids. */
-  readonly #reads = new Map<string, Map<string, NodeFact>>()
-  /** Has a predicate read the messages in flight? */
-  #sawMessages = false
-  /** Predicates whose reads are still recorded. */
+  /** By role and fact id, the facts about nodes that the predicates have read. */
+  readonly #factsRead = new Map<string, Map<string, NodeFact>>()
+  #haveReadMessages = false
+  /** The reads not yet applied, for each predicate that is still tracked. */
   readonly #newReads: Map<NamedPredicate, NewReads>
   /** Signature of each local state: an id for the values that the predicates read in it. */
   #signatures: (number | undefined)[] = []
-  readonly #texts = new NumberedTexts()
-  /** Interned combinations of signatures, and those in which the predicates read nothing new and no messages. */
-  #combinations = new NumberedPairs()
-  readonly #coveredCombinations = new Set<number>()
-  /** Has the current evaluation read nothing new and no messages, so that it can go into `#coveredCombinations`? */
-  #isCovered = false
-  #isNew = false
-  #probes = 0
+  readonly #signatureIds = new NumberedTexts()
+  /** Assigns an id to each tuple of the nodes' signatures. A tuple is *covered* if the predicates read nothing new. */
+  #signatureTupleIds = new NumberedPairs()
+  readonly #coveredTupleIds = new Set<number>()
+  /** Whether the current evaluation has read no new fact and no messages, so that it need not be repeated. */
+  #isEvaluationCacheable = false
+  #hasNewRead = false
+  #identityProbeCount = 0
 
   private constructor(
     readonly model: Model,
     readonly predicates: readonly NamedPredicate[],
   ) {
     this.#views = new Views(model)
-    for (const { role } of model.nodes) this.#reads.set(role, new Map())
+    for (const { role } of model.nodes) this.#factsRead.set(role, new Map())
     this.#newReads = new Map(predicates.map((each) => [each, { ofNodes: new Map(), ofMessages: false }]))
   }
 
-  /** Reads of the properties. @throws ReductionRefused if the reduction does not preserve the verdict of a property */
+  /** Tracks what the properties read. @throws ReductionRefused if the reduction would not preserve a verdict */
   static ofProperties(model: Model): PropertyReads {
     const predicates = propertiesOf(model.protocol).flatMap(([name, property]): NamedPredicate[] => {
       switch (property.decidedBy) {
@@ -77,7 +76,7 @@ export class PropertyReads {
         case 'deadlock':
           return []
         case 'observations':
-          // Ample sets keep the order of observations. But `causally` also observes every message.
+          // Ample sets preserve the order of observations, but `causally` also observes every message.
           return property.judges === 'pairs' ? refuse(name, 'follows every message, so no step is invisible to it') : []
         default:
           return refuse(name, 'is about single steps, and in another order the steps are different')
@@ -113,28 +112,28 @@ export class PropertyReads {
     for (const [named, { ofNodes, ofMessages }] of this.#newReads) {
       if (findings.some(({ property }) => property === named.name)) this.#newReads.delete(named)
       else {
-        grew ||= ofNodes.size > 0 || (ofMessages && !this.#sawMessages)
-        this.#sawMessages ||= ofMessages
-        for (const { role, fact } of ofNodes.values()) this.#reads.get(role)?.set(fact.id, fact)
+        grew ||= ofNodes.size > 0 || (ofMessages && !this.#haveReadMessages)
+        this.#haveReadMessages ||= ofMessages
+        for (const { role, fact } of ofNodes.values()) this.#factsRead.get(role)?.set(fact.id, fact)
         ofNodes.clear()
       }
     }
     if (grew) {
       this.#signatures = []
-      this.#probes = 0
-      this.#forgetCombinations()
+      this.#identityProbeCount = 0
+      this.#clearTupleCache()
     }
     return grew
   }
 
-  /** Evaluates the predicates in a state and records their reads. @returns `true` if one of them is new */
+  /** Evaluates the predicates in a state and records their reads. @returns `true` if any read is new */
   note(configuration: Int32Array, network: Int32Array): boolean {
     if (this.#newReads.size === 0) return false
-    const combination = this.#combinationOf(configuration)
-    if (this.#coveredCombinations.has(combination)) return false
-    this.#isNew = false
-    this.#isCovered = true
-    const isProbed = this.#probes++ < maxProbes
+    const combination = this.#signatureTupleIdOf(configuration)
+    if (this.#coveredTupleIds.has(combination)) return false
+    this.#hasNewRead = false
+    this.#isEvaluationCacheable = true
+    const isProbed = this.#identityProbeCount++ < maxIdentityProbes
     for (const [{ name, predicate }, reads] of this.#newReads) {
       const view = this.#views.of(configuration, network)
       if (isProbed && comparesContexts(predicate, view)) {
@@ -144,67 +143,67 @@ export class PropertyReads {
         )
       }
       // Ignore errors: the search evaluates the same state, and reports them.
-      unlessThrown(() => runOnProxies(() => predicate(this.#watch(view, reads))))
+      unlessThrown(() => runOnProxies(() => predicate(this.#withReadTracking(view, reads))))
     }
-    if (this.#isCovered) this.#coveredCombinations.add(combination)
-    return this.#isNew
+    if (this.#isEvaluationCacheable) this.#coveredTupleIds.add(combination)
+    return this.#hasNewRead
   }
 
-  #combinationOf(configuration: Int32Array): number {
-    if (this.#combinations.bytes > maxCacheBytes) this.#forgetCombinations()
+  #signatureTupleIdOf(configuration: Int32Array): number {
+    if (this.#signatureTupleIds.bytes > maxCacheBytes) this.#clearTupleCache()
     let number = -1
     for (let node = 0; node < this.model.nodes.length; node++) {
-      number = this.#combinations.of(number + 1, this.#signatureOf(configuration[node]))
+      number = this.#signatureTupleIds.of(number + 1, this.#signatureOf(configuration[node]))
     }
     return number
   }
 
-  #forgetCombinations(): void {
-    this.#combinations = new NumberedPairs()
-    this.#coveredCombinations.clear()
+  #clearTupleCache(): void {
+    this.#signatureTupleIds = new NumberedPairs()
+    this.#coveredTupleIds.clear()
   }
 
-  /** Is the change invisible to all predicates? */
+  /** Whether an action's effect is invisible to all predicates, judging by their reads so far. */
   isBlindTo({ before, after, messages }: ActionEffect): boolean {
-    if (messages && this.#sawMessages) return false
+    if (messages && this.#haveReadMessages) return false
     return before === after || this.#signatureOf(before) === this.#signatureOf(after)
   }
 
   #signatureOf(local: number): number {
-    this.#signatures[local] ??= this.#texts.of(this.#makeSignature(local))
+    this.#signatures[local] ??= this.#signatureIds.of(this.#makeSignature(local))
     return this.#signatures[local]
   }
 
   #makeSignature(local: number): string {
     const view = this.#views.node(local)
     const { role } = this.model.nodes[this.model.localStates.all[local].node]
-    return [...this.#reads.get(role)!.values()].map((fact) => this.model.values.of(fact.dataIn(view)).name).join()
+    return [...this.#factsRead.get(role)!.values()].map((fact) => this.model.values.of(fact.dataIn(view)).name).join()
   }
 
-  #watch(view: object, reads: NewReads): object {
+  #withReadTracking(view: object, reads: NewReads): object {
     const watched = (node: InnerNodeView, role: string) =>
       watchNode(
         () => node,
         ({ withoutGuards: fact }) => {
-          if (this.#reads.get(role)?.has(fact.id) !== false) return
-          this.#isCovered = false
-          this.#isNew ||= !reads.ofNodes.has(`${role} ${fact.id}`)
+          if (this.#factsRead.get(role)?.has(fact.id) !== false) return
+          this.#isEvaluationCacheable = false
+          this.#hasNewRead ||= !reads.ofNodes.has(`${role} ${fact.id}`)
           reads.ofNodes.set(`${role} ${fact.id}`, { role, fact })
         },
       )
     return watchMessages(withNodes(view, watched), () => {
-      // With other messages in flight, the predicate may read other facts of the same local states.
-      this.#isCovered = false
-      this.#isNew ||= !reads.ofMessages
+      // Do not cache this evaluation: with other messages in flight, the predicate may read other facts.
+      this.#isEvaluationCacheable = false
+      this.#hasNewRead ||= !reads.ofMessages
       reads.ofMessages = true
     })
   }
 }
 
 /**
- * Detects `===` on two contexts. Equal contexts are interned to one object, so this reads both in full, unseen by any
- * proxy. A context that the predicate fetches but never looks into may have been compared. It was, if the predicate's
- * reads or result change when all such contexts are replaced by one object.
+ * Detects a predicate that compares two contexts with `===`. Equal contexts are interned to one object, so such a
+ * comparison depends on all their fields, unseen by any proxy. The test replaces all contexts that the predicate
+ * fetches but never reads by one object, and checks whether the predicate's reads or result change.
  */
 function comparesContexts(predicate: NamedPredicate['predicate'], state: object): boolean {
   const { reads, unread } = probe(predicate, state, new Set())

@@ -1,4 +1,4 @@
-/** Protocol features that rule out partial-order reduction. Kept apart so that hints need not load the search. */
+/** Protocol features that rule out partial-order reduction. A separate module, so hints need not load the search. */
 import type { Faults } from '../../../protocols/model/index.js'
 import { maxNodes, ReductionRefused } from '../../engine/search/reductions/refusal.js'
 import type { Model } from '../../engine/semantics/index.js'

@@ -11,7 +11,7 @@ import { AmpleSetAssumptions } from './assumptions.js'
 import { AmpleSetCatalogue } from './inCore/catalogue.js'
 import { CorePartialOrder } from './inCore/corePartialOrder.js'
 
-/** Partial-order reduction as a search extension. It also sets up symmetry, which changes what it may assume. */
+/** Partial-order reduction as a search extension. It also sets up symmetry, which restricts the valid ample sets. */
 export const partialOrder: SearchExtension = {
   extend(successors, plan) {
     const symmetry = symmetryOf(successors, plan)
@@ -37,8 +37,8 @@ export const partialOrder: SearchExtension = {
 /** Partial-order reduction for a breadth-first {@link DirectExpander}, which seeks an ample set in each state. */
 class DirectPartialOrder implements Reduction {
   readonly report = { partialOrder: { reduced: 0 } }
-  /** The ample set of each state in which actions were postponed, if changed assumptions could make it unsound. */
-  readonly #taken = new Map<number, AmpleSet>()
+  /** By state id, the ample set used there, kept in case a later predicate read or network link makes it unsound. */
+  readonly #ampleSetByState = new Map<number, AmpleSet>()
 
   constructor(
     readonly expander: DirectExpander,
@@ -46,7 +46,7 @@ class DirectPartialOrder implements Reduction {
   ) {}
 
   begin(): void {
-    this.assumptions.haveChanged(this.expander.search.findings)
+    this.assumptions.applyNewFacts(this.expander.search.findings)
   }
 
   noteBound(state: VectorPair): void {
@@ -67,7 +67,7 @@ class DirectPartialOrder implements Reduction {
     const ample = state === cursor && assumptions.ampleSets.best(report.partialOrder.reduced, isOpen)
     if (!ample) return false
     assumptions.verify(ample.set)
-    if (!assumptions.symmetry) this.#taken.set(state, ample)
+    if (!assumptions.symmetry) this.#ampleSetByState.set(state, ample)
     report.partialOrder.reduced++
     assumptions.ampleSets.expand(ample.set.actions, sink)
     // A state with an ample set is not deadlocked.
@@ -79,10 +79,10 @@ class DirectPartialOrder implements Reduction {
   afterLevel(): void {
     const { assumptions, expander } = this
     const { search } = expander
-    while (!search.stopped && assumptions.haveChanged(search.findings)) {
-      for (const [state, ample] of this.#taken) {
-        if (search.stopped || assumptions.stillHoldFor(ample)) continue
-        this.#taken.delete(state)
+    while (!search.stopped && assumptions.applyNewFacts(search.findings)) {
+      for (const [state, ample] of this.#ampleSetByState) {
+        if (search.stopped || assumptions.isAmpleSetStillSound(ample)) continue
+        this.#ampleSetByState.delete(state)
         this.report.partialOrder.reduced--
         expander.expand(state)
       }

@@ -13,44 +13,44 @@ import { defaultMemory, doValuesRise, ReductionRefused, type Reductions, workOf 
 import { renamingsOf, symmetryCandidates } from '../../engine/search/symmetry/candidates.js'
 import { refusalText, searchReduced, whyNoReduction } from './refusals.js'
 
-/** A reduction can prove unsound at any state, so the full search continues until the reduced one finishes. */
+/** A search with a reduction. That may prove unsound at any state, so the full search continues alongside it. */
 abstract class ReducedSearch extends Strategy {
   override readonly proves = true
   protected abstract readonly reduction: keyof Reductions
-  /** The options that have not been refused, the most promising first. */
+  /** The `reductions` settings that have not been refused yet, the most promising first. */
   protected abstract candidates: readonly Reductions[]
-  readonly #refused: string[] = []
+  readonly #refusals: string[] = []
 
   static override isRuledOut({ protocol, options }: Attempt): boolean {
     const { reductions = 'auto', cluster } = options
     return Boolean(cluster || reductions !== 'auto' || whyNoReduction(protocol, options))
   }
 
-  /** Whether a candidate is worth a search. @param factor the shrinkage needed, if the states do not fit */
+  /** Whether a reduction is worth trying. @param factor by how much it must shrink the state space to fit the limit */
   protected paysOff(_candidate: Reductions, _factor?: number): boolean {
     return true
   }
 
   get verdicts(): CheckReport['properties'] {
-    return this.replacesFullSearch ? this.#report!.properties : {}
+    return this.replacesFullSearch ? this.#reducedReport!.properties : {}
   }
 
-  /** Only without a limit: after one, it may know less than the full search, because its runs are longer. */
+  /** A reduced search replaces the full search only if it hit no limit; otherwise it may have covered less. */
   override get replacesFullSearch(): boolean {
-    return this.#report?.limits.length === 0
+    return this.#reducedReport?.limits.length === 0
   }
 
-  /** A small full search is fast, finds the shortest runs, and reports what was never exercised. */
+  /** Reduces only large searches. A small full search is fast, finds the shortest runs, and reports coverage. */
   appliesTo({ profile }: CheckStatus): boolean {
     const { thresholds, options, clock } = this.attempt
     const isLate = options.seconds !== undefined && clock.secondsLeft! < options.seconds / 2
     const isLarge = profile.states > (isLate || options.reductions === 'auto' ? thresholds.some : thresholds.large)
     // No reduction makes an infinite model finite.
-    return isLarge && !doValuesRise(profile) && !doMessagesGrow(profile) && this.#isWanted()
+    return isLarge && !doValuesRise(profile) && !doMessagesGrow(profile) && this.#isWorthSearching()
   }
 
   async step(): Promise<void> {
-    await currentOrNew(this.turns, () => this.#begin()).runTurn()
+    await currentOrNew(this.turns, () => this.#startReducedSearch()).runTurn()
   }
 
   override lastTurns({ statistics, limits, estimate }: CheckReport): LastTurns | undefined {
@@ -59,38 +59,38 @@ abstract class ReducedSearch extends Strategy {
     )
     if (!hitSizeLimit || statistics.distinct < this.attempt.thresholds.some) return undefined
     const factor = estimate?.states && 1 + estimate.states[0] / statistics.distinct
-    const isWanted = () => this.#isWanted(this.attempt.options.reductions === 'auto' ? 1 : factor)
+    const isWanted = () => this.#isWorthSearching(this.attempt.options.reductions === 'auto' ? 1 : factor)
     return { maxWork: 2.2 * workOf(statistics), isWanted, isOpen: () => true }
   }
 
   override merge(searched: CheckReport): CheckReport {
-    const refused = [...new Set([...(searched.statistics.reductions?.refused ?? []), ...this.#refused])]
-    const full = this.#refused.length > 0 ? noteReductions(searched, { refused }) : searched
-    const reduced = this.#report
+    const refused = [...new Set([...(searched.statistics.reductions?.refused ?? []), ...this.#refusals])]
+    const full = this.#refusals.length > 0 ? noteReductions(searched, { refused }) : searched
+    const reduced = this.#reducedReport
     if (reduced?.limits.length) this.attempt.evidence.obstacles.note(this.reduction, unfinished)
     if (!reduced || full.limits.length === 0) return full
-    // The runs of the full search are at least as short.
+    // Prefer the traces of the full search, which are at least as short as those of the reduced search.
     const runs = { ...verdictsWithTrace(reduced), ...verdictsWithTrace(full) }
     if (reduced.limits.length > 0) return mergeVerdicts(withAssumptions(full, foundAssumptions(reduced)), runs)
     return noteReductions(mergeVerdicts(reduced, runs), { fullAbove: full.statistics.distinct, refused })
   }
 
-  get #report(): CheckReport | undefined {
+  get #reducedReport(): CheckReport | undefined {
     return this.turns.at(-1)?.report
   }
 
-  #isWanted(factor?: number): boolean {
-    return !this.#report && this.candidates.length > 0 && this.paysOff(this.candidates[0], factor)
+  #isWorthSearching(factor?: number): boolean {
+    return !this.#reducedReport && this.candidates.length > 0 && this.paysOff(this.candidates[0], factor)
   }
 
-  #begin(): Turns {
+  #startReducedSearch(): Turns {
     const memory = (this.attempt.options.memory ?? defaultMemory) / 2
     const options = { reductions: this.candidates[0], memory, storage: 'exact' } as const
     const isHarmless = (error: unknown) => {
       const isOfSymmetry = error instanceof ReductionRefused && error.reduction === 'symmetry'
       this.candidates = isOfSymmetry ? this.candidates.slice(1) : []
-      this.#refused.push(refusalText(error) ?? `A search with reductions has failed: ${(error as Error).message}`)
-      // The full search may decide all properties before it reaches the same error.
+      this.#refusals.push(refusalText(error) ?? `A search with reductions has failed: ${(error as Error).message}`)
+      // Such an error does not end the check: the full search may reach all its verdicts before it hits the same error.
       return error instanceof ProtocolError || restartFor(error, 'savesTooLittle') !== undefined
     }
     return new Turns(deriveAttempt(this.attempt, { options, isSpeculative: true }), isHarmless, searchReduced)
@@ -116,7 +116,7 @@ export class Symmetry extends ReducedSearch {
     return ReducedSearch.isRuledOut(attempt) || (reductions !== 'auto' && Boolean(complete || untilViolation))
   }
 
-  /** A few renamings save no time, but they may save enough memory. */
+  /** Symmetry with few permutations saves no time, so it is used only if it saves the memory that the search needs. */
   protected override paysOff({ symmetry }: Reductions, factor = this.attempt.thresholds.renamings): boolean {
     return renamingsOf(this.attempt.protocol, symmetry as string[]) >= factor
   }

@@ -22,9 +22,9 @@ export async function withNamedReductions(attempt: Attempt, search: SearchFuncti
   const { protocol, options } = attempt
   const { reductions, cluster } = options
   if (typeof reductions === 'object')
-    return withFallbacks(attempt, search).catch((error) => {
+    return searchWithFallbacks(attempt, search).catch((error) => {
       if (error instanceof SendOrderMatters && mayReorderSends(protocol, options))
-        return inAnySendOrder(attempt, reductions)
+        return searchInAnySendOrder(attempt, reductions)
       throw error
     })
   if (reductions === 'verify') return verify(attempt, await search(attempt))
@@ -34,12 +34,12 @@ export async function withNamedReductions(attempt: Attempt, search: SearchFuncti
 }
 
 /**
- * Searches with the named reductions, but drops partial order if it saves too little or one of its trials hangs.
+ * Searches with the named reductions, but drops partial order if it saves too little or its analysis times out.
  *
- * The core refuses a reduction for a whole level, although part of the level may decide all properties. So retry with
- * the direct expander, which stops at its last finding. Its runs are real even if the nodes are not symmetric.
+ * The core refuses a reduction for a whole level, although part of the level may give all verdicts. The search is then
+ * retried with `DirectExpander`, which stops at its last finding and whose runs are real even without symmetry.
  */
-async function withFallbacks(attempt: Attempt, search: SearchFunction): Promise<CheckReport> {
+async function searchWithFallbacks(attempt: Attempt, search: SearchFunction): Promise<CheckReport> {
   const { reductions, complete, depth = Number.POSITIVE_INFINITY } = attempt.options
   const { symmetry, partialOrder } = (reductions ?? {}) as Reductions
   const withOptions = (options: SearchOptions) => ({ ...attempt, options: { ...attempt.options, ...options } })
@@ -57,9 +57,9 @@ async function withFallbacks(attempt: Attempt, search: SearchFunction): Promise<
     const isTimedOut = error instanceof TimedOut
     if (!partialOrder || !(isTimedOut || restartFor(error, 'savesTooLittle'))) throw error
     const why = isTimedOut ? `The reduction \`partialOrder\` is not used: ${error.message}.` : (error as Error).message
-    // After a timeout the checkpoint stays, and belongs to the reduced search.
+    // After a timeout, the checkpoint still belongs to the reduced search, so the fallback must not use it.
     const own = { reductions: symmetry ? { symmetry } : undefined, ...(isTimedOut && { checkpoint: undefined }) }
-    return noteReductions(await withFallbacks(withOptions(own), search), { refused: [why] })
+    return noteReductions(await searchWithFallbacks(withOptions(own), search), { refused: [why] })
   }
 }
 
@@ -68,9 +68,9 @@ async function withFallbacks(attempt: Attempt, search: SearchFunction): Promise<
  * which steps send in any order is symmetric, and includes all declared runs, so its `holds` carries over. A run that
  * it finds may be spurious, and is searched for again in the declared model.
  */
-async function inAnySendOrder(attempt: Attempt, reductions: Reductions): Promise<CheckReport> {
+async function searchInAnySendOrder(attempt: Attempt, reductions: Reductions): Promise<CheckReport> {
   const { protocol, checker } = attempt
-  const search = (changes: Partial<Attempt>) => withFallbacks(deriveAttempt(attempt, changes), checker.search)
+  const search = (changes: Partial<Attempt>) => searchWithFallbacks(deriveAttempt(attempt, changes), checker.search)
   const inAnyOrder = withMidStep(protocol, { ...midStepOf(protocol), inAnyOrder: true })
   const larger = await catchProtocolError(search({ protocol: inAnyOrder, isSpeculative: true }))
   if (larger instanceof ReductionRefused) throw larger

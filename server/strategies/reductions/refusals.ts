@@ -15,7 +15,7 @@ export function whyNoReduction(protocol: Protocol, { order, storage, checkpoint 
   return ofPaths && `"${ofPaths[0]}" is a liveness property.`
 }
 
-/** Searches with the attempt's reductions, and records any refusal for the report of an `unknown`. */
+/** Searches with the attempt's reductions. If one is refused, records why, to explain an `unknown` verdict. */
 export async function searchReduced(attempt: Attempt): Promise<CheckReport> {
   const { evidence, options, checker } = attempt
   try {
@@ -29,7 +29,7 @@ export async function searchReduced(attempt: Attempt): Promise<CheckReport> {
   }
 }
 
-/** @returns `undefined` unless the error says that a reduction cannot be used */
+/** The message for an error that says why a reduction cannot be used; `undefined` for any other error. */
 export function refusalText(error: unknown): string | undefined {
   if (error instanceof TimedOut) return `A search with reductions was dropped: ${error.message}.`
   return error instanceof ReductionRefused || restartFor(error, 'savesTooLittle') ? (error as Error).message : undefined

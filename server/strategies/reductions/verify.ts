@@ -27,7 +27,7 @@ export async function verify(attempt: Attempt, full: CheckReport): Promise<Check
     return reduced
   }
   let symmetric = await reduceBy({ symmetry: true })
-  // One role may be symmetric even if not all are.
+  // If the roles are not all symmetric, try each role on its own.
   const several = multiNodeRoles(protocol)
   for (const role of several.length > 1 ? several : []) symmetric ??= await reduceBy({ symmetry: [role] })
   const ordered = await reduceBy({ partialOrder: true })

@@ -1,4 +1,4 @@
-/** Checks variants alongside a long search. A property that holds alone, or in a model with more runs, holds here. */
+/** Checks simpler variants of a protocol. A property that holds alone, or with more runs, holds in the original too. */
 import { subjectOf } from '../../../protocols/model/errorSubject.js'
 import { ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../common/report/report.js'
@@ -37,7 +37,7 @@ import {
 import { type Model, ViewDiffers } from '../../engine/semantics/index.js'
 import { loosened, mayHaveVariants, variantsOf } from './variants.js'
 
-/** Work, in portions, within which a full search without a growing backlog may well finish by itself. */
+/** Up to this much work, in portions, the full search may well finish, so variants wait unless messages pile up. */
 const shortSearchPortions = 100
 
 interface StartedVariant extends ProtocolVariant {
@@ -47,88 +47,89 @@ interface StartedVariant extends ProtocolVariant {
 export class Variants extends Strategy {
   override readonly proves = true
   override readonly rulesOutErrors = true
-  /** Variants that have not started; `undefined` until the search first pauses. */
-  #planned: ProtocolVariant[] | undefined
-  readonly #started: StartedVariant[] = []
+  #plannedVariants: ProtocolVariant[] | undefined
+  readonly #startedVariants: StartedVariant[] = []
 
   static override isRuledOut({ protocol, options, turns }: Attempt): boolean {
     const wantsThisSearch = obstacleInOptions(options) || options.untilViolation
-    // The searches with and without reused ids confirm each other's verdicts.
+    // No variants once ids are reused or fresh: the searches with and without reuse must confirm each other's verdicts.
     const isAboutIds = incidentsOf(protocol).some((incident) => incident === 'manyIds' || incident === 'freshIds')
     return Boolean(turns || wantsThisSearch || isAboutIds) || !mayHaveVariants(unprepared(protocol))
   }
 
   override get mayFinish(): boolean {
-    return this.#running.length === 0 || this.#running.some(({ turns }) => turns.mayFinish)
+    return this.#runningVariants.length === 0 || this.#runningVariants.some(({ turns }) => turns.mayFinish)
   }
 
   get verdicts(): CheckReport['properties'] {
     const finalOf = (checked: CheckedVariant) =>
       Object.entries(verdictsOf(checked)).filter(([name]) => isFinal(checked, name))
-    return Object.fromEntries(this.#checked.flatMap(finalOf))
+    return Object.fromEntries(this.#checkedVariants.flatMap(finalOf))
   }
 
   appliesTo({ search, profile, awaits }: CheckStatus): boolean {
     const { few, portion } = this.attempt.thresholds
     const isLong = workOf(search.countsNow()) > shortSearchPortions * portion
     const isNeeded = isLong || (doMessagesGrow(profile) && !doValuesRise(profile))
-    return profile.states > few && isNeeded && awaits(this.#scopeOf(search.model))
+    return profile.states > few && isNeeded && awaits(this.#checkablePropertiesOf(search.model))
   }
 
-  /** Advances the variant that has done the least work, because any of them may be infinite where another is not. */
+  /** Advances the variant that has done the least work, because some variants may be infinite while others are not. */
   async step({ isOpen }: KnownResults): Promise<void> {
-    for (const { names, turns } of this.#running) if (!names.some(isOpen)) await turns.stop()
-    const [least] = this.#running.sort((one, other) => one.turns.work - other.turns.work)
-    await (this.#begin(isOpen) ?? least).turns.runTurn()
+    for (const { names, turns } of this.#runningVariants) if (!names.some(isOpen)) await turns.stop()
+    const [least] = this.#runningVariants.sort((one, other) => one.turns.work - other.turns.work)
+    await (this.#startNextVariant(isOpen) ?? least).turns.runTurn()
   }
 
   override lastTurns(report: CheckReport): LastTurns | undefined {
     const { evidence, thresholds, protocol } = this.attempt
     const { model } = evidence.borders
     const isOpen = (name: string) =>
-      this.#isUnknown(report, name) && !this.#checked.some((each) => verdictsOf(each)[name])
+      this.#needsVerdict(report, name) && !this.#checkedVariants.some((each) => verdictsOf(each)[name])
     const isOver = report.limits.some(({ limit }) => limit === 'seconds' || limit === 'cancelled')
     if (isOver || !model || !awaitedNames(protocol).some(isOpen)) return undefined
     const maxWork = 10 * thresholds.portion + 2 * workOf(report.statistics)
-    return { maxWork, isOpen, isWanted: () => this.#scopeOf(model).some(isOpen) }
+    return { maxWork, isOpen, isWanted: () => this.#checkablePropertiesOf(model).some(isOpen) }
   }
 
   override merge(report: CheckReport): CheckReport {
-    const all = this.#checked
+    const all = this.#checkedVariants
     for (const checked of all)
-      for (const name of checked.names) this.#noteObstacle(checked, whyUndecided(checked, name), [name])
-    const merged = withVerdictsOf(report, all, (name) => this.#isUnknown(report, name))
+      for (const name of checked.names) this.#noteObstacle(checked, whyVariantGaveNoVerdict(checked, name), [name])
+    const merged = withVerdictsOf(report, all, (name) => this.#needsVerdict(report, name))
     const isDecided = awaitedNames(this.attempt.protocol).every((name) => merged.properties[name].verdict !== 'unknown')
     return merged !== report && isDecided ? withVariantStatistics(merged, all) : merged
   }
 
-  /** Whether a variant may decide the property: not if a complete search hit a violation just beyond the bound. */
-  #isUnknown(report: CheckReport, name: string): boolean {
+  /** Whether a variant may supply the verdict: not if a complete search found a violation just beyond the bound. */
+  #needsVerdict(report: CheckReport, name: string): boolean {
     const isInDoubt = report.statistics.complete && this.attempt.evidence.borders.has('violated', name)
     return isUnknownIn(report, name) && !isInDoubt
   }
 
-  get #checked(): CheckedVariant[] {
-    return this.#started.flatMap(({ without, names, turns: { report } }) => (report ? { without, names, report } : []))
+  get #checkedVariants(): CheckedVariant[] {
+    return this.#startedVariants.flatMap(({ without, names, turns: { report } }) =>
+      report ? { without, names, report } : [],
+    )
   }
 
-  get #running(): StartedVariant[] {
-    return this.#started.filter(({ turns }) => !turns.hasEnded)
+  get #runningVariants(): StartedVariant[] {
+    return this.#startedVariants.filter(({ turns }) => !turns.hasEnded)
   }
 
-  #scopeOf(model: Model): string[] {
-    this.#planned ??= variantsOf(model)
-    return [...this.#planned, ...this.#running].flatMap(({ names }) => names)
+  #checkablePropertiesOf(model: Model): string[] {
+    this.#plannedVariants ??= variantsOf(model)
+    return [...this.#plannedVariants, ...this.#runningVariants].flatMap(({ names }) => names)
   }
 
-  #begin(isOpen: (name: string) => boolean): StartedVariant | undefined {
+  #startNextVariant(isOpen: (name: string) => boolean): StartedVariant | undefined {
     const { attempt } = this
-    const count = this.#planned!.length + this.#running.length
-    const planned = this.#planned!.shift()
+    const count = this.#plannedVariants!.length + this.#runningVariants.length
+    const planned = this.#plannedVariants!.shift()
     if (!planned) return undefined
     const { without } = planned
     const names = planned.names.filter(isOpen)
-    if (names.length === 0) return this.#begin(isOpen)
+    if (names.length === 0) return this.#startNextVariant(isOpen)
     const protocol = prepared(
       loosened(withOnlyProperties(unprepared(attempt.protocol), names), without),
       attempt.declared,
@@ -143,11 +144,11 @@ export class Variants extends Strategy {
     }
     const turns = new Turns(variantOf(attempt, protocol, { options }), isHarmless, attempt.checker.check)
     this.turns.push(turns)
-    this.#started.push({ without, names, turns })
-    return this.#started.at(-1)
+    this.#startedVariants.push({ without, names, turns })
+    return this.#startedVariants.at(-1)
   }
 
-  /** Handles a variant's error. If one property caused it, the others are checked again without that one. */
+  /** Handles a variant's error. If one property caused it, the variant is checked again without that property. */
   #recoverFrom(error: ProtocolError, variant: ProtocolVariant): void {
     const { property } = subjectOf(error)
     const { without, names } = variant
@@ -159,7 +160,7 @@ export class Variants extends Strategy {
         ? `${affectsOneProperty ? 'it' : 'a condition'} reads \`${cause.part}\``
         : `${withoutText(without)}, ${error instanceof TimedOut ? '' : 'the check fails: '}${error.message.split('\n')[0]}`
     this.#noteObstacle(variant, reason, affectsOneProperty ? [property!] : names)
-    if (affectsOneProperty) this.#planned!.push({ without, names: others })
+    if (affectsOneProperty) this.#plannedVariants!.push({ without, names: others })
   }
 
   #noteObstacle({ without }: ProtocolVariant, reason: string, names: readonly string[]): void {
@@ -167,7 +168,7 @@ export class Variants extends Strategy {
   }
 }
 
-function whyUndecided({ without, report }: CheckedVariant, name: string): string {
+function whyVariantGaveNoVerdict({ without, report }: CheckedVariant, name: string): string {
   if (report.properties[name].verdict === 'violated') return `it is violated ${withoutText(without)}`
   const hasError = Object.values(report.properties).some(({ kind, trace }) => kind === 'noUnhandledError' && trace)
   return hasError ? `a node may fail ${withoutText(without)}` : unfinished

@@ -1,4 +1,4 @@
-/** Variants of a protocol in which a safety property may be easier to decide, and whose `holds` carries over to it. */
+/** Variants of a protocol in which a safety property may be easier to check. A `holds` there holds in the original. */
 import { asynchronous, type Protocol } from '../../../protocols/model/index.js'
 import type { Restriction } from '../../common/report/report.js'
 import type { ProtocolVariant } from '../../engine/checker/attempts/otherChecks.js'
@@ -9,7 +9,7 @@ import { type Loosened, type Model, type Prefixed, prefixOf } from '../../engine
 /** Whether a property only reads states or steps. It then adds nothing to a state, and rules out few searches. */
 const isPlain = ({ decidedBy, judges }: KnownProperty): boolean => decidedBy === 'state' || judges === 'steps'
 
-/** The variants of a model's protocol, loosest first. */
+/** The variants of a model's protocol, starting with those that drop the most restrictions. */
 export function variantsOf(model: Model): ProtocolVariant[] {
   const protocol = unprepared(model.protocol)
   const all = propertiesOf(protocol)
@@ -21,7 +21,7 @@ export function variantsOf(model: Model): ProtocolVariant[] {
   )
   return [...groups.values()].flatMap((group) => {
     const hasOtherCostlyProperties = all.some((each) => !group.includes(each) && !isPlain(each[1]))
-    return [...looseningsOf(protocol), ...(hasOtherCostlyProperties ? [[]] : [])].flatMap((without) => {
+    return [...droppableRestrictionSets(protocol), ...(hasOtherCostlyProperties ? [[]] : [])].flatMap((without) => {
       const names = group.flatMap(([name, property]) => (carriesOver(property, protocol, without) ? name : []))
       return names.length > 0 ? { without, names } : []
     })
@@ -30,10 +30,10 @@ export function variantsOf(model: Model): ProtocolVariant[] {
 
 /** Whether any variant can exist. A cheap test that needs no model. */
 export const mayHaveVariants = (protocol: Protocol): boolean =>
-  looseningsOf(protocol).length > 0 ||
+  droppableRestrictionSets(protocol).length > 0 ||
   (propertiesOf(protocol).length > 1 && !propertiesOf(protocol).every(([, property]) => isPlain(property)))
 
-/** Why the timing or the order of a protocol cannot be dropped; `undefined` if it can, or if there is none. */
+/** Why a protocol's timing or FIFO order cannot be dropped; `undefined` if it can, or if the protocol has none. */
 export const whyNotDroppable = {
   timing: ({ timing }: Protocol): string | undefined =>
     timing.kind !== 'asynchronous' && timing.skew !== undefined ? 'machines may read clocks (`skew`)' : undefined,
@@ -43,8 +43,8 @@ export const whyNotDroppable = {
   },
 }
 
-/** The sets of restrictions to drop. All drop `from`, whose steps a looser model may be unable to take. */
-function looseningsOf(protocol: Protocol): Restriction[][] {
+/** The sets of restrictions to drop. Each includes any `from` prefix, whose steps a looser model may not allow. */
+function droppableRestrictionSets(protocol: Protocol): Restriction[][] {
   const ofModel = looserModelsOf(protocol)
   return prefixOf(protocol) ? [...ofModel, []].map((without) => [...without, 'from']) : ofModel
 }
@@ -67,15 +67,15 @@ function carriesOver(
   without: readonly Restriction[],
 ): boolean {
   if (without.every((each) => each === 'from')) return true
-  // More steps may lead out of a deadlock, and the order of the network decides which copy of a message has arrived.
+  // Extra steps may hide a deadlock, and `causally` depends on which copy of a message the network delivers.
   if (decidedBy === 'deadlock' || judges === 'pairs') return false
-  // The variant lacks ticks, and a `set` network reports each duplicate as a delivery.
+  // A `step` property sees other steps in a variant without clock ticks, or whose duplicates count as deliveries.
   return judges !== 'steps' || !(without.includes('timing') || isSet(loosened(protocol, without)))
 }
 
 const isSet = ({ network }: Protocol): boolean => network.order !== 'fifo' && network.duplication === 'unbounded'
 
-/** @returns a protocol with all runs of the given one, apart from their ticks */
+/** Drops restrictions from a protocol. The result has all runs of the original, apart from their clock ticks. */
 export function loosened(protocol: Protocol, without: readonly Restriction[]): Loosened & Prefixed {
   if (without.length === 0) return protocol
   const { network, faults } = protocol

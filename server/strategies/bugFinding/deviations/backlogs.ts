@@ -17,14 +17,14 @@ import {
   type VectorPair,
 } from '../../../engine/semantics/index.js'
 
-export function withoutStranded(model: Model, state: VectorPair): VectorPair {
+export function withoutStrandedMessages(model: Model, state: VectorPair): VectorPair {
   const kept = (envelope: number) => (isStranded(model, envelope, state) ? nowhere : envelope)
   return { configuration: state.configuration, network: state.network.map((each) => model.mailboxes.map(each, kept)) }
 }
 
 export class Backlogs {
   readonly blockers: readonly number[]
-  readonly #hasConstantOutage: boolean
+  readonly #hasSameOutagesThroughout: boolean
 
   constructor(
     readonly model: Model,
@@ -35,32 +35,32 @@ export class Backlogs {
     const outageIn = ({ configuration }: VectorPair) =>
       nodes.map((_, node) => localStates.all[configuration[node]].isReachable).join() +
       environment.at(configuration[nodes.length], slot.partition)
-    this.#hasConstantOutage = new Set(states.map(outageIn)).size === 1
-    const activeLinks = new Set(steps.flatMap(({ kind, a }) => (isAboutMessage(kind) ? this.#linkOf(a) : [])))
-    this.blockers = headsIn(model, this.#withoutStranded(states[0])).filter(
-      (head) => !activeLinks.has(this.#linkOf(head)) && states.every((state) => headsIn(model, state).includes(head)),
+    this.#hasSameOutagesThroughout = new Set(states.map(outageIn)).size === 1
+    const activeLinks = new Set(steps.flatMap(({ kind, a }) => (isAboutMessage(kind) ? this.#linkIdOf(a) : [])))
+    this.blockers = headsIn(model, this.#withoutStrandedMessages(states[0])).filter(
+      (head) => !activeLinks.has(this.#linkIdOf(head)) && states.every((state) => headsIn(model, state).includes(head)),
     )
   }
 
   removedFrom(state: VectorPair): VectorPair {
     const { mailboxes, envelopes } = this.model
-    const live = this.#withoutStranded(state)
+    const live = this.#withoutStrandedMessages(state)
     if (this.blockers.length === 0) return live
     const blocked = new Set<number>()
     const kept = (envelope: number) => {
-      // The notice of a broken connection overtakes the blocker.
-      if (blocked.has(this.#linkOf(envelope)) && !envelopes.all[envelope].isNotice) return nowhere
-      if (this.blockers.includes(envelope)) blocked.add(this.#linkOf(envelope))
+      // A notice that the connection has broken is kept, because it overtakes the message that blocks the link.
+      if (blocked.has(this.#linkIdOf(envelope)) && !envelopes.all[envelope].isNotice) return nowhere
+      if (this.blockers.includes(envelope)) blocked.add(this.#linkIdOf(envelope))
       return envelope
     }
     return { configuration: live.configuration, network: live.network.map((mailbox) => mailboxes.map(mailbox, kept)) }
   }
 
-  #withoutStranded(state: VectorPair): VectorPair {
-    return this.#hasConstantOutage ? withoutStranded(this.model, state) : state
+  #withoutStrandedMessages(state: VectorPair): VectorPair {
+    return this.#hasSameOutagesThroughout ? withoutStrandedMessages(this.model, state) : state
   }
 
-  #linkOf(envelope: number): number {
+  #linkIdOf(envelope: number): number {
     const { mailboxes, envelopes, nodes } = this.model
     const { from, to } = envelopes.all[envelope]
     return mailboxes.discipline === 'fifo' ? from * nodes.length + to : envelope

@@ -1,4 +1,4 @@
-/** Extrapolates the counters of a loop. Each node, mailbox and observer has its own rates, because counters drift apart. */
+/** Extrapolates the counters that rise in a loop. Counters drift apart, so each state component has its own rates. */
 
 import { visitNumbers } from '../../../engine/search/growth/numbersByKey.js'
 import { envelopesIn } from '../../../engine/search/vectorPairs.js'
@@ -22,25 +22,24 @@ interface NumericComponent {
   valuesOf(id: number): unknown[]
 }
 
-/** The numeric constants in the user's code. */
 export interface CodeConstants {
   readonly all: readonly number[]
-  /** The constants of functions that use `%`, plus 0. Empty if there is no such function. */
-  readonly ofRemainders: readonly number[]
+  /** The constants in those user functions that use `%`, and 0. Empty if no function uses `%`. */
+  readonly inModuloFunctions: readonly number[]
 }
 
-/** A counter that rises by more than 1 may skip a remainder. Try at most this many periods to hit it. */
-const maxPeriods = 8
+/** A counter that rises by more than 1 may skip a remainder, so this many cycles of the modulus are tried. */
+const maxModulusCycles = 8
 
 export class CounterRates {
-  /** @param rates for each component, the increase per round of each of its numbers */
+  /** @param rates for each state component, how much each of its numbers increases per iteration of the loop */
   private constructor(
     readonly model: Model,
     readonly state: VectorPair,
     readonly rates: ReadonlyMap<NumericComponent, ReadonlyMap<number, number>>,
   ) {}
 
-  /** @returns `undefined` if the numbers of the two states cannot be paired, or if one has fallen */
+  /** Derives the rates from two states. @returns `undefined` if their numbers do not match up, or any decreased */
   static between(model: Model, parts: MovedParts, before: VectorPair, after: VectorPair): CounterRates | undefined {
     const rates = new Map<NumericComponent, Map<number, number>>()
     for (const component of componentsOf(model, parts)) {
@@ -52,7 +51,7 @@ export class CounterRates {
     return isSameState(before, after) ? undefined : new CounterRates(model, after, rates)
   }
 
-  /** The keys that hold the rising numbers. */
+  /** The names of the fields that hold the rising counters. */
   get keys(): string[] {
     const keys = new Set<string>()
     for (const [{ vector, index, valuesOf }, rates] of this.rates)
@@ -68,22 +67,23 @@ export class CounterRates {
   }
 
   /**
-   * The rounds in and around which a comparison may flip: a counter reaches a constant, catches up with a slower
-   * number, leads one by a constant, or hits a remainder that the code may test.
+   * The loop iterations in which a comparison may change its result, and their neighbours: a counter reaches a
+   * constant, catches up with a slower number, leads that number by a constant, or hits a remainder that the code may
+   * test.
    */
-  criticalRounds({ all, ofRemainders }: CodeConstants): number[] {
+  criticalIterations({ all, inModuloFunctions }: CodeConstants): number[] {
     const numbers = [...this.rates.values()].flatMap((rates) => [...rates])
     const fixed = numbers.flatMap(([number, rate]) => (rate === 0 ? number : []))
-    const moduli = new Set([...ofRemainders, ...fixed])
+    const moduli = new Set([...inModuloFunctions, ...fixed])
     const rounds = new Set<number>()
     for (const [number, rate] of numbers) {
       for (const [other, otherRate] of [[0, 0], ...numbers])
         for (const lead of rate > otherRate ? [0, ...all] : [])
           if (other + lead < 2 ** 50) rounds.add(Math.floor((other + lead - number) / (rate - otherRate)))
       for (const modulus of moduli)
-        for (const remainder of ofRemainders.filter((each) => each >= 0 && each < modulus && modulus < 2 ** 32)) {
+        for (const remainder of inModuloFunctions.filter((each) => each >= 0 && each < modulus && modulus < 2 ** 32)) {
           const distance = (modulus + remainder - (number % modulus)) % modulus
-          for (let period = 0; period < Math.min(rate, maxPeriods); period++)
+          for (let period = 0; period < Math.min(rate, maxModulusCycles); period++)
             rounds.add(Math.floor((distance + period * modulus) / rate))
         }
     }

@@ -20,15 +20,15 @@ import { LongRuns } from './longRuns.js'
 import { RunStepper } from './runStepper.js'
 import { StuckRuns } from './stuckRuns.js'
 
-/** Work that the fault-free run may do before the other subsearches get a turn. */
+/** Work that the fault-free run may do before any search with deviations gets a turn. */
 const headStartWork = 4000 * newStepWork
 
-/** Run duration, in multiples of the longest timer. It doubles whenever all runs with one deviation are explored. */
+/** Duration of a run, as a multiple of the longest timer. It doubles once all runs with one deviation are explored. */
 const durationInLongestTimers = { first: 2, most: 8 }
 
 /**
- * Scheduling weights; the default is 1. A fixed-duration search is `urgent` until it has covered one deviation, and
- * `later` afterwards, when it would only delay those that find bugs. The `faults` search is the first to cover two.
+ * Scheduling weights (default 1). A fixed-duration search has weight `urgent` until it has covered all runs with one
+ * deviation, then `later`. The `faults` search is favoured because it is the first to cover two deviations.
  */
 const weights = { urgent: 3, later: 1 / 6, faults: 2 }
 
@@ -47,15 +47,15 @@ export class DeviationSearch implements Schedule {
   readonly stuck: StuckRuns
   #subsearches: Subsearch[] = []
   readonly #longRuns: LongRuns
-  #current: Subsearch
-  #scope: DeviationScope = {}
-  /** The fixed-duration searches, whose runs outlast the timers, by the kind of deviation that they count. */
-  readonly #fixedDuration: Partial<Record<keyof DeviationCounts, Subsearch>> = {}
-  /** Whether all runs without a deviation have been explored, so that their timers are known. */
+  #currentSubsearch: Subsearch
+  #coveredScope: DeviationScope = {}
+  /** The searches whose runs have a fixed duration that outlasts the timers, by the kind of deviation they count. */
+  readonly #fixedDurationSearches: Partial<Record<keyof DeviationCounts, Subsearch>> = {}
+  /** Whether all fault-free runs have been explored, so that the durations of their timers are known. */
   #hasCoveredFaultFree = false
-  #loads = 0
+  #stateLoadCount = 0
   /** The work count when the current turn began; `undefined` between turns. */
-  #turnStart: number | undefined
+  #workAtTurnStart: number | undefined
 
   constructor(
     readonly search: Search,
@@ -65,7 +65,7 @@ export class DeviationSearch implements Schedule {
     const stepper = new RunStepper({
       expander,
       load: (state) => {
-        this.#loads++
+        this.#stateLoadCount++
         expander.load(state)
       },
       admit(kind, a, b) {
@@ -74,19 +74,19 @@ export class DeviationSearch implements Schedule {
       },
     })
     this.stuck = new StuckRuns(stepper)
-    for (const counted of deviationCounts) this.#begin(new IterativeDeepening(this.stuck, counted))
+    for (const counted of deviationCounts) this.#addSubsearch(new IterativeDeepening(this.stuck, counted))
     this.#longRuns = new LongRuns(this.stuck)
-    this.#current = { steps: this.#takeLongRuns(), work: -headStartWork }
-    this.#subsearches.push(this.#current)
+    this.#currentSubsearch = { steps: this.#takeLongRuns(), work: -headStartWork }
+    this.#subsearches.push(this.#currentSubsearch)
   }
 
   get work(): number {
-    return this.#work - this.stuck.excusedWork
+    return this.#totalWork - this.stuck.excusedWork
   }
 
-  get #work(): number {
+  get #totalWork(): number {
     const { generated, model } = this.search
-    return generated + this.#loads + this.stuck.work + newStepWork * model.localStates.computed
+    return generated + this.#stateLoadCount + this.stuck.work + newStepWork * model.localStates.computed
   }
 
   get ownBytes(): number {
@@ -94,7 +94,7 @@ export class DeviationSearch implements Schedule {
   }
 
   get scope(): Schedule['scope'] {
-    return { ...this.#scope, randomRuns: 0 }
+    return { ...this.#coveredScope, randomRuns: 0 }
   }
 
   get isConcluding(): boolean {
@@ -107,17 +107,17 @@ export class DeviationSearch implements Schedule {
   }
 
   get isMidway(): boolean {
-    return this.#turnStart !== undefined
+    return this.#workAtTurnStart !== undefined
   }
 
   advance(isDue: () => boolean): void {
     const { search, stuck } = this
-    // A recovery phase serves all subsearches, so none may complete a level until it has ended.
+    // Do not switch subsearches during a recovery phase: all rely on its result before they complete a level.
     if (!stuck.isRecovering && !this.isMidway)
-      this.#current = this.#subsearches.reduce((least, each) => (each.work < least.work ? each : least))
-    const [next, work] = [this.#current, (this.#turnStart ??= this.#work)]
+      this.#currentSubsearch = this.#subsearches.reduce((least, each) => (each.work < least.work ? each : least))
+    const [next, work] = [this.#currentSubsearch, (this.#workAtTurnStart ??= this.#totalWork)]
     let isDone: boolean | undefined
-    while (!isDone && (stuck.stepper.isMidway || (!search.stopped && this.#work < work + workPerSlice(search)))) {
+    while (!isDone && (stuck.stepper.isMidway || (!search.stopped && this.#totalWork < work + workPerSlice(search)))) {
       const { visits } = search.model.values
       isDone = next.steps.next().done
       if (search.model.values.visits > visits + maxValuesPerStep && !stuck.isConcluding) {
@@ -126,11 +126,11 @@ export class DeviationSearch implements Schedule {
       }
       if (!isDone && isDue()) return
     }
-    this.#turnStart = undefined
+    this.#workAtTurnStart = undefined
     const { deepening } = next
-    next.work += (this.#work - work) / this.#weightOf(deepening)
+    next.work += (this.#totalWork - work) / this.#weightOf(deepening)
     if (
-      !this.#fixedDuration.mishaps &&
+      !this.#fixedDurationSearches.mishaps &&
       this.#hasCoveredFaultFree &&
       deepening?.counted === 'mishaps' &&
       deepening.hasTruncatedRuns &&
@@ -143,16 +143,16 @@ export class DeviationSearch implements Schedule {
 
   #weightOf(deepening: IterativeDeepening | undefined): number {
     if (!deepening?.durationMs) return deepening?.counted === 'faults' ? weights.faults : 1
-    if ((this.#scope[deepening.counted] ?? 0) >= 1) return weights.later
+    if ((this.#coveredScope[deepening.counted] ?? 0) >= 1) return weights.later
     return deepening.counted === 'mishaps' ? weights.urgent : 1
   }
 
   *#takeLongRuns(): Generator<void, void> {
     yield* this.#longRuns.faultFree()
-    this.#subsearches.push({ steps: this.#longRuns.afterFaults(), work: Math.max(0, this.#current.work) })
+    this.#subsearches.push({ steps: this.#longRuns.afterFaults(), work: Math.max(0, this.#currentSubsearch.work) })
   }
 
-  #begin(deepening: IterativeDeepening, work = 0): Subsearch {
+  #addSubsearch(deepening: IterativeDeepening, work = 0): Subsearch {
     const steps = deepening.deepen((count, horizon) => this.#onLevelComplete(deepening, count, horizon))
     const part = { deepening, steps, work }
     this.#subsearches.push(part)
@@ -160,14 +160,14 @@ export class DeviationSearch implements Schedule {
   }
 
   /**
-   * Runs that end a few waits after their last disturbance find most bugs, but may end before a timer expires, and each
-   * free event multiplies them. So the reported scope comes from a search whose runs have a fixed duration.
+   * Starts a search whose runs have a fixed duration, from which the reported coverage comes. The other searches end a
+   * run soon after its last disturbance, which finds most bugs but may be before a timer expires.
    */
   #beginFixedDuration(counted: keyof DeviationCounts, durationMs: number): void {
-    this.#subsearches = this.#subsearches.filter((each) => each !== this.#fixedDuration[counted])
-    this.#fixedDuration[counted] = this.#begin(
+    this.#subsearches = this.#subsearches.filter((each) => each !== this.#fixedDurationSearches[counted])
+    this.#fixedDurationSearches[counted] = this.#addSubsearch(
       new IterativeDeepening(this.stuck, counted, durationMs),
-      this.#current.work,
+      this.#currentSubsearch.work,
     )
   }
 
@@ -183,13 +183,13 @@ export class DeviationSearch implements Schedule {
     const isClean = !this.#hasViolation && stuck.violations.size + stuck.inDoubt.size === 0
     const isTooShort =
       horizon && horizon.milliseconds < Math.max(1, durationMs > 0 ? longestDeadlineMs : longestTimerMs)
-    // A search that has not yet covered one deviation would never finish with longer runs.
-    if (isTooShort && count > 0 && longestTimerMs > 0 && !this.#fixedDuration[counted])
+    // Try longer runs only after all runs with one deviation are covered; otherwise the search would never finish.
+    if (isTooShort && count > 0 && longestTimerMs > 0 && !this.#fixedDurationSearches[counted])
       this.#beginFixedDuration(counted, durationInLongestTimers.first * longestTimerMs)
-    // Runs without a deviation are the same for every kind, so they are reported only once.
+    // Every subsearch explores the same fault-free runs, so only the `mishaps` subsearch reports them.
     if (isClean && !isTooShort && (count > 0 || counted === 'mishaps'))
-      this.#scope = joinScopes([
-        this.#scope,
+      this.#coveredScope = joinScopes([
+        this.#coveredScope,
         { [counted]: count, ...(horizon && { horizons: { [counted]: horizon } }) },
       ])
   }

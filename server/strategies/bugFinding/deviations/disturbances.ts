@@ -1,4 +1,4 @@
-/** Disturbances: what may replace the next step of the fault-free schedule. See `docs/large-models.md`. */
+/** A disturbance is an event that replaces the next step of the fault-free schedule. See `docs/large-models.md`. */
 import { getOrMake } from '../../../common/util/collections.js'
 import { memoize } from '../../../engine/code/syntax.js'
 import { contentOf, held, isHeld, released } from '../../../engine/search/agenda.js'
@@ -16,21 +16,21 @@ import type { RunState, RunStepper } from './runStepper.js'
 export type DisturbanceKind = 'free' | 'fault' | 'timing' | 'cut'
 
 export interface Disturbance {
-  /** Groups disturbances of the same sort, such as all crashes. */
+  /** The category of the disturbance. All crashes, for example, have the same category. */
   readonly sort: number | string
-  /** The node that it affects, or whose message it affects; -1 if there is none. */
+  /** The index of the node that the disturbance affects, or whose message it affects; -1 if there is none. */
   readonly node: number
-  /** Returns the resulting run states; none if it is not enabled. Its source state must be loaded, and stays so. */
+  /** Applies the disturbance to the loaded state, which stays loaded. @returns no run states if it is disabled */
   take(): readonly RunState[]
 }
 
-/** Of inputs with a budget above `max`, only `free` per run are free, or there might be endless deviation-free runs. */
+/** If an input's budget exceeds `max`, only `free` such inputs per run do not count as deviations. */
 const freeInputLimits = { max: 4, free: 2 }
 
-/** With more nodes, there are too many ways to split them. */
+/** Network cuts are tried only up to this many nodes, because their number grows exponentially. */
 export const maxNodesForCuts = 10
 
-/** Lists the disturbances of one kind. @param scheduled the next fault-free step; `undefined` at a quiet point */
+/** Lists the disturbances of one kind. @param scheduled the next fault-free step; `undefined` if none is due */
 export function disturbancesOf(
   kind: DisturbanceKind,
   stepper: RunStepper,
@@ -59,17 +59,17 @@ class DisturbanceList {
     const { queue, cut } = this.point
     this.#addInputs(true)
     for (const node of this.#model.nodes.keys()) {
-      const { up, isAbsent } = this.#localOf(node)
+      const { up, isAbsent } = this.#localStateOf(node)
       if (!up) this.#addAction(node, { kind: isAbsent ? ActionKind.join : ActionKind.restart, a: node })
     }
-    if (this.#isSlotSet(slot.partition)) this.#addAction(-1, { kind: ActionKind.heal })
-    if (this.#isSlotSet(slot.stabilise)) this.#addAction(-1, { kind: ActionKind.stabilise })
+    if (this.#isEnvironmentSlotSet(slot.partition)) this.#addAction(-1, { kind: ActionKind.heal })
+    if (this.#isEnvironmentSlotSet(slot.stabilise)) this.#addAction(-1, { kind: ActionKind.stabilise })
     if (cut !== 0) this.#addScheduleChange('release', -1, { cut: 0 })
     for (const [at, entry] of queue.entries())
       if (isHeld(entry)) this.#addScheduleChange('release', -1, { queue: queue.with(at, released(entry)) })
   }
 
-  /** Faults are injected at a quiet point, or just before a step that they affect. */
+  /** Lists faults. A fault is injected when no step is due, or just before a step that the fault affects. */
   fault(): void {
     const { scheduled } = this
     const { nodes, envelopes, partitions, connections, queues } = this.#model
@@ -80,17 +80,17 @@ class DisturbanceList {
     if (!scheduled?.delivery) return
     const { delivery } = scheduled
     const { from, to } = envelopes.all[delivery.a]
-    if (this.#isSlotSet(slot.loss)) this.#addAction(from, { ...delivery, kind: ActionKind.lose })
-    if (this.#model.losses.byCrash && !this.#localOf(from).isReachable) this.#loseLink(from, to)
-    if (this.#isSlotSet(slot.duplication)) this.#addAction(from, { ...delivery, kind: ActionKind.duplicate })
-    for (const [index, partition] of this.#isSlotSet(slot.partitions) ? partitions.entries() : [])
+    if (this.#isEnvironmentSlotSet(slot.loss)) this.#addAction(from, { ...delivery, kind: ActionKind.lose })
+    if (this.#model.losses.byCrash && !this.#localStateOf(from).isReachable) this.#addLossOnLink(from, to)
+    if (this.#isEnvironmentSlotSet(slot.duplication)) this.#addAction(from, { ...delivery, kind: ActionKind.duplicate })
+    for (const [index, partition] of this.#isEnvironmentSlotSet(slot.partitions) ? partitions.entries() : [])
       if (partition.blocks(from, to)) this.#addAction(from, { kind: ActionKind.partition, a: index + 1 })
     for (const position of queues ? this.stepper.search.successors.rejectable(to) : [])
       this.#addAction(to, {
         kind: ActionKind.lose,
         a: this.#envelopeAt(to, position),
         b: -1 - position,
-        entry: this.#entryAt(to, position),
+        entry: this.#queueIndexAt(to, position),
       })
   }
 
@@ -105,7 +105,7 @@ class DisturbanceList {
     if (from !== to) for (const node of [from, to]) this.#addScheduleChange('isolation', node, { cut: -1 - node })
   }
 
-  /** A cut begins with the first delivery that it prevents. */
+  /** Lists the ways to split the network in two that would prevent the next scheduled delivery. */
   cut(): void {
     const { nodes, envelopes } = this.#model
     if (!this.scheduled?.delivery || nodes.length > maxNodesForCuts) return
@@ -116,11 +116,11 @@ class DisturbanceList {
 
   #addFaultsOf(node: number): void {
     const { mailboxes, envelopes, connections } = this.#model
-    if (this.#isSlotSet(slot.crash)) this.#addAction(node, { kind: ActionKind.crash, a: node })
-    if (this.#isSlotSet(slot.leave)) this.#addAction(node, { kind: ActionKind.leave, a: node })
+    if (this.#isEnvironmentSlotSet(slot.crash)) this.#addAction(node, { kind: ActionKind.crash, a: node })
+    if (this.#isEnvironmentSlotSet(slot.leave)) this.#addAction(node, { kind: ActionKind.leave, a: node })
     this.#addTimers(node, true)
-    for (const lies of this.#isSlotSet(slot.byzantine) ? equalLies(this.#model)[node] : [])
-      this.all.push({ sort: ActionKind.byzantine, node, take: () => this.#sendLies(lies) })
+    for (const lies of this.#isEnvironmentSlotSet(slot.byzantine) ? byzantineMessageGroups(this.#model)[node] : [])
+      this.all.push({ sort: ActionKind.byzantine, node, take: () => this.#sendByzantineMessages(lies) })
     if (mailboxes.discipline !== 'set' && !connections) return
     // A `set` network can redeliver a message, and a new connection may overtake an old one.
     const mailbox = this.stepper.search.successors.network[node]
@@ -129,12 +129,12 @@ class DisturbanceList {
       const { content, arrived, isNotice } = envelopes.all[a]
       const isOld = arrived || !this.point.queue.some((entry) => contentOf(entry) === content)
       if (isOld || isNotice || mailboxes.isOptional(mailbox, b))
-        this.#addAction(node, { kind: ActionKind.deliver, a, b, entry: isOld ? -1 : this.#entryAt(node, b) })
+        this.#addAction(node, { kind: ActionKind.deliver, a, b, entry: isOld ? -1 : this.#queueIndexAt(node, b) })
     }
   }
 
-  /** A crashed sender loses the message that would arrive next and, under FIFO, all those behind it. */
-  #loseLink(from: number, to: number): void {
+  /** Adds the loss of a crashed sender's next message and, under FIFO, of all later messages on that link. */
+  #addLossOnLink(from: number, to: number): void {
     const { stepper } = this
     const { envelopes, losses } = this.#model
     const isOnLink = (entry: number) =>
@@ -155,13 +155,13 @@ class DisturbanceList {
   }
 
   /** Sends each Byzantine message and delivers it at once, as far as the model allows. */
-  #sendLies(lies: readonly number[]): RunState[] {
+  #sendByzantineMessages(lies: readonly number[]): RunState[] {
     const { stepper } = this
     const after = (point: RunState, wanted: () => ActionPattern) => {
       stepper.load(point)
       return stepper.take(point, wanted())
     }
-    // A message to a node that cannot restart never enters the queue.
+    // A message to a permanently crashed node never enters the queue, so there may be nothing to deliver.
     const deliver = (before: RunState) => (sent: RunState) =>
       (sent.queue.length > before.queue.length &&
         after(sent, () => deliveryOf(stepper, sent, sent.queue.length - 1))) ||
@@ -174,7 +174,7 @@ class DisturbanceList {
   }
 
   #addTimers(node: number, areFailures: boolean): void {
-    for (const [b, timer] of this.#localOf(node).timers.entries())
+    for (const [b, timer] of this.#localStateOf(node).timers.entries())
       if (isFailure(timer) === areFailures) this.#addAction(node, { kind: ActionKind.timer, a: node, b })
   }
 
@@ -185,7 +185,7 @@ class DisturbanceList {
       const max = environment.at(environment.initial, budget)
       const hasLargeBudget = max < 0 || max > freeInputLimits.max
       const isFree = !scheduled && !(hasLargeBudget && point.freeInputs >= freeInputLimits.free)
-      if (isFree !== areFree || !this.#isSlotSet(budget)) continue
+      if (isFree !== areFree || !this.#isEnvironmentSlotSet(budget)) continue
       const from = isFree && hasLargeBudget ? { ...point, freeInputs: point.freeInputs + 1 } : point
       for (const a of nodes.keys()) {
         const take = () => this.stepper.take(from, { kind: ActionKind.input, a, b }) ?? []
@@ -202,17 +202,17 @@ class DisturbanceList {
     this.all.push({ sort, node, take: () => [{ ...this.point, ...change }] })
   }
 
-  #isSlotSet(component: number): boolean {
+  #isEnvironmentSlotSet(component: number): boolean {
     const { environment, nodes } = this.#model
     return environment.at(this.stepper.search.successors.configuration[nodes.length], component) !== 0
   }
 
-  #localOf(node: number) {
+  #localStateOf(node: number) {
     return this.#model.localStates.all[this.stepper.search.successors.configuration[node]]
   }
 
-  /** The index in the queue of the message at a mailbox position. Distinguishes equal messages. */
-  #entryAt(node: number, position: number): number {
+  /** The index in the scheduler's queue of the message at a mailbox position. Equal messages get distinct indices. */
+  #queueIndexAt(node: number, position: number): number {
     const { stepper, point } = this
     const { content } = this.#model.envelopes.all[this.#envelopeAt(node, position)]
     return point.queue.findIndex(
@@ -226,7 +226,7 @@ class DisturbanceList {
 }
 
 /** For each receiver, the indices of `Model.lies` in groups that differ only in their senders. */
-export const equalLies = memoize(({ nodes, lies, envelopes }: Model): number[][][] => {
+export const byzantineMessageGroups = memoize(({ nodes, lies, envelopes }: Model): number[][][] => {
   const groups = nodes.map(() => new Map<object, number[]>())
   for (const [index, { to, envelope }] of lies.entries())
     getOrMake(groups[to], envelopes.all[envelope].sent, (): number[] => []).push(index)

@@ -1,4 +1,4 @@
-/** Decides how long a fault-free run must last. That depends on the timers: heartbeats would use up any fixed count. */
+/** Decides how long a fault-free run must last, from its timers: heartbeats would use up any fixed number of steps. */
 import { type Agenda, longRunTimerMultiple, waitLimits } from '../../../engine/search/agenda.js'
 import type { RunState } from './runStepper.js'
 
@@ -6,31 +6,31 @@ import type { RunState } from './runStepper.js'
 export class FaultFreeInterval {
   waits = 0
   milliseconds = 0
-  /** Whether the run has returned to an earlier quiet state. */
+  /** Whether the run has returned to an earlier quiescent state, which means that it loops. */
   repeats = false
-  readonly #seen = new Set<string>()
+  readonly #seenStateKeys = new Set<string>()
   #longestTimerMs = 0
   #startMs: number | undefined
 
   constructor(readonly agenda: Agenda) {}
 
-  /** Records a quiet point of the run. */
+  /** Records a quiescent point of the run, at which no step is due until time passes. */
   record({ trail, dues, now }: RunState): void {
     const key = `${trail.state} ${dues}`
-    this.repeats = this.#seen.has(key)
-    this.#seen.add(key)
+    this.repeats = this.#seenStateKeys.has(key)
+    this.#seenStateKeys.add(key)
     if (this.#startMs === undefined) this.#startMs = now
     else this.waits++
     this.milliseconds = now - this.#startMs
     this.#longestTimerMs = Math.max(this.#longestTimerMs, this.agenda.msToLastTimer(dues))
   }
 
-  /** Whether it has had at least `waits` waits, and lasted `times` as long as its longest timer. */
+  /** Whether time has advanced at least `waits` times in the interval, by `times` its longest timer in total. */
   isLong(waits: number, times = longRunTimerMultiple): boolean {
     return this.waits >= waits && this.milliseconds >= times * this.#longestTimerMs
   }
 
-  /** Whether it loops, is long enough, or has reached the maximum number of waits. */
+  /** Whether the run may end: it loops, has lasted long enough, or has waited for the maximum number of timers. */
   isOver(waits: number, times = longRunTimerMultiple): boolean {
     return this.repeats || this.isLong(waits, times) || this.waits >= waitLimits.most
   }

@@ -1,4 +1,4 @@
-/** Explores all runs with 0, 1, 2 ... deviations of given kinds, each up to a horizon. */
+/** Explores all runs with 0, 1, 2 ... deviations of given kinds, following each run for a limited time. */
 import type { DeviationCounts, Horizon } from '../../../common/report/established.js'
 import { isHeld, ListInterner, never, waitLimits } from '../../../engine/search/agenda.js'
 import { faultFreeStep } from '../../../engine/search/faultFree/schedule.js'
@@ -7,8 +7,8 @@ import { type Disturbance, type DisturbanceKind, disturbancesOf } from './distur
 import type { RunPath, RunState, RunStepper } from './runStepper.js'
 import type { StuckRuns } from './stuckRuns.js'
 
-/** Each extra deviation multiplies the runs, so the two searches with fewer kinds get deeper than the one with all. */
-const kindsByCount: Readonly<Record<keyof DeviationCounts, readonly DisturbanceKind[]>> = {
+/** The disturbances that each search counts as deviations. A search with fewer kinds reaches more deviations. */
+const countedDisturbances: Readonly<Record<keyof DeviationCounts, readonly DisturbanceKind[]>> = {
   mishaps: ['fault', 'timing'],
   faults: ['fault'],
   cuts: ['cut'],
@@ -17,7 +17,7 @@ const kindsByCount: Readonly<Record<keyof DeviationCounts, readonly DisturbanceK
 /** A prime larger than any level. Stepping by it visits a level's entries in a scattered order. */
 const scatterStride = 15_485_863
 
-/** Only a model that barely branches gets this deep, and any other search covers such a model sooner. */
+/** The limit on deviations per run. Only a model that barely branches reaches it, and other searches cover those. */
 const maxDeviations = 1000
 
 type Age = readonly [waits: number, milliseconds: number]
@@ -28,27 +28,27 @@ const zeroAge: Age = [0, 0]
  * **age**, which counts from its last disturbance, or from its start if the search has a `durationMs`.
  */
 export class IterativeDeepening {
-  /** The longest time, in ms, that any timer or deadline had left at a quiet point. */
+  /** The longest time, in ms, that any timer or deadline had left in a quiescent state. */
   longestTimerMs = 0
-  /** The same for deadlines alone: timestamps that nodes compare with their clocks. */
+  /** The longest time, in ms, left until a deadline, which is a timestamp that a node compares with its clock. */
   longestDeadlineMs = 0
   readonly stepper: RunStepper
-  readonly #keys = new ListInterner()
-  /** By run state id, from 1: the first path to it, and the least age at which it was reached, in waits and in ms. */
-  readonly #paths: (RunPath | undefined)[] = [undefined]
-  readonly #waits: number[] = [0]
-  readonly #milliseconds: number[] = [0]
+  readonly #runStateIds = new ListInterner()
+  /** By run state id, from 1: the first path to that run state. The next two arrays hold its least `RunAge`. */
+  readonly #firstPaths: (RunPath | undefined)[] = [undefined]
+  readonly #leastAgeInWaits: number[] = [0]
+  readonly #leastAgeMs: number[] = [0]
   readonly #isQueued: boolean[] = [false]
-  /** The quiet run states of this level at which the horizon truncated a run. */
-  readonly #truncated = new Set<number>()
+  /** The ids of this level's quiescent run states at which a run was truncated for being too long. */
+  readonly #truncatedStateIds = new Set<number>()
   #horizonMs = Number.POSITIVE_INFINITY
-  /** By node, shared within a role: the names of timers that were pending at a truncation, and of those that fired. */
-  readonly #timers: readonly Record<'pending' | 'expired', Set<string>>[]
-  /** The run states to which the next level applies its disturbances. */
-  #level = new Set<number>()
-  #unexpanded: { readonly point: RunState; readonly id: number }[] = []
+  /** By node, the names of the timers that were pending when a run was truncated, or that fired. A role shares them. */
+  readonly #timerNamesByNode: readonly Record<'pending' | 'expired', Set<string>>[]
+  /** The ids of this level's run states, to each of which the next level adds one more deviation. */
+  #levelStateIds = new Set<number>()
+  #unexpandedStates: { readonly point: RunState; readonly id: number }[] = []
 
-  /** @param durationMs of each run, in milliseconds. Default: a run ends a few waits after its last disturbance. */
+  /** @param durationMs the length of each run. If 0, a run ends a few timeouts after its last disturbance. */
   constructor(
     readonly stuck: StuckRuns,
     readonly counted: keyof DeviationCounts,
@@ -58,19 +58,19 @@ export class IterativeDeepening {
     const byRole = new Map(
       this.stepper.model.nodes.map(({ role }) => [role, { pending: new Set<string>(), expired: new Set<string>() }]),
     )
-    this.#timers = this.stepper.model.nodes.map(({ role }) => byRole.get(role)!)
+    this.#timerNamesByNode = this.stepper.model.nodes.map(({ role }) => byRole.get(role)!)
   }
 
   get hasTruncatedRuns(): boolean {
-    return this.#truncated.size > 0 || Number.isFinite(this.#horizonMs)
+    return this.#truncatedStateIds.size > 0 || Number.isFinite(this.#horizonMs)
   }
 
   get bytes(): number {
     return (
-      this.#keys.bytes +
-      120 * this.#paths.length +
-      30 * (this.#truncated.size + this.#level.size) +
-      300 * this.#unexpanded.length
+      this.#runStateIds.bytes +
+      120 * this.#firstPaths.length +
+      30 * (this.#truncatedStateIds.size + this.#levelStateIds.size) +
+      300 * this.#unexpandedStates.length
     )
   }
 
@@ -83,36 +83,36 @@ export class IterativeDeepening {
     const { stepper } = this
     for (const start of stepper.search.successors.starts) {
       const first = stepper.first(start)
-      if (first) this.#visit(first, zeroAge)
+      if (first) this.#enqueueRunState(first, zeroAge)
       yield* this.#exploreLevel()
     }
-    for (let count = 0; this.#level.size > 0; count++) {
-      onComplete(count, yield* this.#horizon())
+    for (let count = 0; this.#levelStateIds.size > 0; count++) {
+      onComplete(count, yield* this.#computeHorizon())
       if (count === maxDeviations) return
-      const level = [...this.#level]
+      const level = [...this.#levelStateIds]
       const ages = this.durationMs > 0 ? level.map((id) => this.#ageAfterDisturbing(id)) : []
-      this.#level = new Set()
-      // Messages accumulate around an isolated node, so its runs outnumber all others.
-      yield* this.#disturb(level, ages, ({ sort }) => sort !== 'isolation')
-      if (this.counted === 'mishaps') yield* this.#disturb(level, ages, ({ sort }) => sort === 'isolation')
+      this.#levelStateIds = new Set()
+      // Isolating a node comes last: messages accumulate around the node, so these runs outnumber all others.
+      yield* this.#applyDisturbances(level, ages, ({ sort }) => sort !== 'isolation')
+      if (this.counted === 'mishaps') yield* this.#applyDisturbances(level, ages, ({ sort }) => sort === 'isolation')
     }
   }
 
-  *#disturb(
+  *#applyDisturbances(
     level: readonly number[],
     ages: readonly Age[],
     isWanted: (each: Disturbance) => boolean,
   ): Generator<void, void> {
     const { stepper } = this
-    // Scatter the order, so that an unfinished level is still an even sample.
+    // Visit the level's states in a scattered order, so that an unfinished level is still an even sample.
     for (let index = 0; index < level.length; index++) {
       const at = (index * scatterStride) % level.length
       const point = this.#runStateOf(level[at])
       const scheduled = faultFreeStep(stepper, point)
-      const all = kindsByCount[this.counted].flatMap((kind) => disturbancesOf(kind, stepper, point, scheduled))
+      const all = countedDisturbances[this.counted].flatMap((kind) => disturbancesOf(kind, stepper, point, scheduled))
       for (const { take } of all.filter(isWanted)) {
         stepper.load(point)
-        for (const next of take()) this.#visit(next, ages[at] ?? zeroAge)
+        for (const next of take()) this.#enqueueRunState(next, ages[at] ?? zeroAge)
         yield
       }
       yield* this.#exploreLevel()
@@ -120,23 +120,23 @@ export class IterativeDeepening {
   }
 
   /**
-   * A run's age never exceeds its length, so all runs are covered up to the least age at which one was truncated.
-   * Earlier levels still count: a run that needed a deviation to get past their end has spent that deviation.
+   * Computes the time up to which all runs are covered: the least age at which any run was truncated. Earlier levels
+   * count too, because a run that gets past their truncation point has spent a deviation to do so.
    */
-  *#horizon(): Generator<void, Horizon | undefined> {
+  *#computeHorizon(): Generator<void, Horizon | undefined> {
     const { model, search, agenda } = this.stepper
-    for (const id of this.#truncated) {
+    for (const id of this.#truncatedStateIds) {
       const { trail, dues } = this.#runStateOf(id)
       const { configuration } = pairOf(search, trail.state)
-      this.#horizonMs = Math.min(this.#horizonMs, this.#milliseconds[id])
-      for (const [node, { pending }] of this.#timers.entries())
+      this.#horizonMs = Math.min(this.#horizonMs, this.#leastAgeMs[id])
+      for (const [node, { pending }] of this.#timerNamesByNode.entries())
         for (const [place, { name, outcome }] of model.localStates.all[configuration[node]].timers.entries())
           if (!outcome && agenda.timesLeft(dues, node)[place] < never) pending.add(name)
       yield
     }
-    this.#truncated.clear()
+    this.#truncatedStateIds.clear()
     const timers = new Set(
-      this.#timers.flatMap(({ pending, expired }) => [...pending].filter((name) => !expired.has(name))),
+      this.#timerNamesByNode.flatMap(({ pending, expired }) => [...pending].filter((name) => !expired.has(name))),
     )
     return this.hasTruncatedRuns ? { milliseconds: this.#horizonMs, timers: [...timers].sort() } : undefined
   }
@@ -145,43 +145,43 @@ export class IterativeDeepening {
   *#exploreLevel(): Generator<void, void> {
     const { stepper } = this
     do {
-      const visits = this.#unexpanded
-      this.#unexpanded = []
+      const visits = this.#unexpandedStates
+      this.#unexpandedStates = []
       for (const { point, id } of visits) {
         this.#isQueued[id] = false
         const [scheduled, age] = [faultFreeStep(stepper, point), this.#ageOf(id)]
-        if (scheduled?.timer) this.#timers[scheduled.node].expired.add(scheduled.timer)
-        if (scheduled) for (const next of scheduled.next) this.#visit(next, age)
-        else yield* this.#expandQuiet(point, id)
+        if (scheduled?.timer) this.#timerNamesByNode[scheduled.node].expired.add(scheduled.timer)
+        if (scheduled) for (const next of scheduled.next) this.#enqueueRunState(next, age)
+        else yield* this.#expandQuiescentState(point, id)
         yield
       }
       yield
-    } while (this.#unexpanded.length > 0)
+    } while (this.#unexpandedStates.length > 0)
   }
 
-  *#expandQuiet(point: RunState, id: number): Generator<void, void> {
+  *#expandQuiescentState(point: RunState, id: number): Generator<void, void> {
     const { stepper } = this
     this.stuck.judgeDeadlock(point)
-    this.longestDeadlineMs = Math.max(this.longestDeadlineMs, this.#deadlineIn(point))
+    this.longestDeadlineMs = Math.max(this.longestDeadlineMs, this.#msToLastDeadline(point))
     this.longestTimerMs = Math.max(
       this.longestTimerMs,
       stepper.agenda.msToLastTimer(point.dues),
       this.longestDeadlineMs,
     )
     for (const { take } of disturbancesOf('free', stepper, point, undefined))
-      for (const next of take()) this.#visit(next, this.#ageAfterDisturbing(id))
+      for (const next of take()) this.#enqueueRunState(next, this.#ageAfterDisturbing(id))
     const [[waits, milliseconds], later] = [this.#ageOf(id), stepper.wait(point)]
-    this.#truncated.delete(id)
+    this.#truncatedStateIds.delete(id)
     const isOld =
       this.durationMs > 0 ? milliseconds >= this.durationMs || waits >= waitLimits.most : waits >= waitLimits.few
-    if (later && isOld) this.#truncated.add(id)
-    else if (later) this.#visit(later, [waits + 1, milliseconds + later.now - point.now])
-    // A recovery phase begins by ending all delays. That is a free event, so a later run state covers this one.
+    if (later && isOld) this.#truncatedStateIds.add(id)
+    else if (later) this.#enqueueRunState(later, [waits + 1, milliseconds + later.now - point.now])
+    // Skip the recovery check while messages are delayed: it will run from the later state in which the delays end.
     if (point.cut === 0 && !point.queue.some(isHeld)) yield* this.stuck.checkRecoveryFrom(point)
   }
 
-  /** The farthest deadline, in ms. A node may store a lease's start instead; then `horizon` bounds its duration. */
-  #deadlineIn({ trail }: RunState): number {
+  /** The ms until the farthest deadline; at least `timing.horizon`, as a node may store only a lease's start. */
+  #msToLastDeadline({ trail }: RunState): number {
     const { model, search } = this.stepper
     if (!model.times) return 0
     const state = pairOf(search, trail.state)
@@ -190,31 +190,31 @@ export class IterativeDeepening {
   }
 
   #ageOf(id: number): Age {
-    return [this.#waits[id], this.#milliseconds[id]]
+    return [this.#leastAgeInWaits[id], this.#leastAgeMs[id]]
   }
 
   #ageAfterDisturbing(id: number): Age {
     return this.durationMs > 0 ? this.#ageOf(id) : zeroAge
   }
 
-  #visit(point: RunState, [waits, milliseconds]: Age): void {
+  #enqueueRunState(point: RunState, [waits, milliseconds]: Age): void {
     const { trail, cut, burst, freeInputs, pending, dues, queue } = point
-    const id = this.#keys.idOf([trail.state, cut, burst, freeInputs, pending.length], pending, dues, queue)
-    const isNew = id === this.#paths.length
-    if (isNew) this.#paths.push(trail)
-    else if (this.#waits[id] <= waits && this.#milliseconds[id] <= milliseconds) return
-    // Reaching a run state earlier leaves more time after the next deviation, so it must be disturbed again.
-    if (isNew || this.durationMs > 0) this.#level.add(id)
-    this.#waits[id] = Math.min(this.#waits[id] ?? waits, waits)
-    this.#milliseconds[id] = Math.min(this.#milliseconds[id] ?? milliseconds, milliseconds)
-    if (!this.#isQueued[id]) this.#unexpanded.push({ point, id })
+    const id = this.#runStateIds.idOf([trail.state, cut, burst, freeInputs, pending.length], pending, dues, queue)
+    const isNew = id === this.#firstPaths.length
+    if (isNew) this.#firstPaths.push(trail)
+    else if (this.#leastAgeInWaits[id] <= waits && this.#leastAgeMs[id] <= milliseconds) return
+    // With a fixed duration, reaching a run state earlier leaves more time for deviations, so try them again.
+    if (isNew || this.durationMs > 0) this.#levelStateIds.add(id)
+    this.#leastAgeInWaits[id] = Math.min(this.#leastAgeInWaits[id] ?? waits, waits)
+    this.#leastAgeMs[id] = Math.min(this.#leastAgeMs[id] ?? milliseconds, milliseconds)
+    if (!this.#isQueued[id]) this.#unexpandedStates.push({ point, id })
     this.#isQueued[id] = true
   }
 
   #runStateOf(id: number): RunState {
-    const [, cut, burst, freeInputs, goals, ...queue] = this.#keys.listOf(id)
+    const [, cut, burst, freeInputs, goals, ...queue] = this.#runStateIds.listOf(id)
     const pending = queue.splice(0, goals)
     const dues = queue.splice(0, this.stepper.model.nodes.length)
-    return { trail: this.#paths[id]!, queue, dues, now: 0, pending, cut, burst, freeInputs }
+    return { trail: this.#firstPaths[id]!, queue, dues, now: 0, pending, cut, burst, freeInputs }
   }
 }

@@ -1,4 +1,4 @@
-/** A few single runs that outlast all timers. They cost little beside the search of all runs, and get much further. */
+/** The first fault-free run takes at least this many steps, unless it loops or no step is enabled. */
 import { waitLimits } from '../../../engine/search/agenda.js'
 import { faultFreeStep } from '../../../engine/search/faultFree/schedule.js'
 import { Random } from '../../../engine/search/random.js'
@@ -11,37 +11,37 @@ const minFaultFreeSteps = 250
 
 export class LongRuns {
   readonly #random = new Random(1, 'long runs')
-  #firstQuiet: RunState | undefined
+  #firstQuiescentState: RunState | undefined
 
   constructor(readonly stuck: StuckRuns) {}
 
-  /** Follows the fault-free schedule, adding a free event whenever the run has nothing new to show. Yields often. */
+  /** Follows the fault-free schedule, adding an input or the like whenever the run settles. Yields often. */
   *faultFree(): Generator<void, void> {
     const { stepper } = this.stuck
     const seen = new Set<number>()
     let point = stepper.first(stepper.search.successors.starts[0])
     while (point && !seen.has(point.trail.state)) {
       seen.add(point.trail.state)
-      const quiet: RunState | undefined = yield* this.#follow(point, true)
+      const quiet: RunState | undefined = yield* this.#followFaultFree(point, true)
       if (!quiet) return
       stepper.load(quiet)
       const events = disturbancesOf('free', stepper, quiet, undefined).flatMap(({ take }) => take())
-      point = this.#oneOf(events.filter(({ trail }) => !trail.step?.silent))
+      point = this.#pickRandomState(events.filter(({ trail }) => !trail.step?.silent))
     }
   }
 
-  /** Takes one run for each fault that is enabled at the start. A machine may need many ticks to notice a fault. */
+  /** Takes one long run per fault that is enabled at the start, since a node may need a long time to notice a fault. */
   *afterFaults(): Generator<void, void> {
     const { stepper } = this.stuck
-    const quiet = this.#firstQuiet
+    const quiet = this.#firstQuiescentState
     if (!quiet) return
     stepper.load(quiet)
     for (const next of disturbancesOf('fault', stepper, quiet, undefined).flatMap(({ take }) => take()))
-      yield* this.#follow(next, false)
+      yield* this.#followFaultFree(next, false)
   }
 
-  /** Follows a run until it is long enough, loops or comes to rest. @returns its last quiet state */
-  *#follow(from: RunState, isFirstRun: boolean): Generator<void, RunState | undefined> {
+  /** Follows a run until it is long enough, loops or has no enabled step. @returns its last quiescent state */
+  *#followFaultFree(from: RunState, isFirstRun: boolean): Generator<void, RunState | undefined> {
     const { stuck } = this
     const { stepper } = stuck
     const interval = new FaultFreeInterval(stepper.agenda)
@@ -49,10 +49,10 @@ export class LongRuns {
     for (let point: RunState | undefined = from; point; yield) {
       const scheduled = faultFreeStep(stepper, point)
       if (scheduled) {
-        point = this.#oneOf(scheduled.next)
+        point = this.#pickRandomState(scheduled.next)
         continue
       }
-      this.#firstQuiet ??= point
+      this.#firstQuiescentState ??= point
       quiet = point
       const { length } = quiet.trail
       interval.record(quiet)
@@ -65,7 +65,7 @@ export class LongRuns {
     return quiet
   }
 
-  #oneOf(all: readonly RunState[]): RunState | undefined {
+  #pickRandomState(all: readonly RunState[]): RunState | undefined {
     return all.length > 1 ? all[this.#random.below(all.length)] : all[0]
   }
 }

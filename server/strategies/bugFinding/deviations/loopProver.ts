@@ -37,67 +37,68 @@ interface LoopState extends VectorPair, CodedAction {
   readonly step: Step | undefined
 }
 
-/** The state before a loop's first step, and the one after each step. */
+/** One iteration of a loop: the state before its first step, followed by the state after each step. */
 type LoopRound = readonly LoopState[]
 
-/** A loop with counters is repeated `taken` times to learn their rates, then probed at each distance in `ahead`. */
+/** A loop runs `taken` times to measure how fast its counters rise, then is tested `ahead` iterations later. */
 const rounds = { taken: 8, ahead: [0, 1000, 1_000_001] }
 
 export class LoopProver {
-  /** Number of states expanded. */
   work = 0
-  /** Machine work spent on confirmed loops. Turns do not count it, so that no limit discards a loop once found. */
+  /** Work spent on confirming real loops. It does not count towards limits, so that no limit discards a found loop. */
   excusedWork = 0
   isConfirming = false
-  /** Keys of the rounds from which a loop is known to terminate. */
+  /** Keys of the states from which repeating the loop is known to fail eventually. */
   readonly #terminatingRounds = new Set<string>()
   readonly #model: Model
-  readonly #parts: MovedParts
-  /** Only the `when` conditions of inputs read these views. */
+  readonly #numberShifter: MovedParts
+  /** The state views that are passed to the `when` conditions of inputs, and to no other user code. */
   readonly #views: Views
   readonly #successors: Successors
-  #constants: CodeConstants | undefined
+  #codeConstants: CodeConstants | undefined
   #boundReadsMessages = false
 
   constructor(readonly stepper: RunStepper) {
     const { model } = stepper
     this.#model = model
-    this.#parts = new MovedParts(model, new MovableNumbers(Number.isFinite, 0), model.times !== undefined)
+    this.#numberShifter = new MovedParts(model, new MovableNumbers(Number.isFinite, 0), model.times !== undefined)
     this.#views = new Views(model)
     this.#successors = new Successors(model, this.#views)
   }
 
-  /** Zeroes a state's numbers. If a property forbids that, as `causally` does, a loop must repeat them exactly. */
+  /** Sets all numbers in a state to zero. Returns the state unchanged if a property such as `causally` forbids that. */
   withoutNumbers(state: VectorPair): VectorPair {
-    return unlessThrown(() => this.#parts.state(state, (number) => -number), ProtocolError) ?? state
+    return unlessThrown(() => this.#numberShifter.state(state, (number) => -number), ProtocolError) ?? state
   }
 
-  /** Yields often. @returns `undefined` unless the steps are a counterexample */
+  /** Proves that a loop is a fair counterexample to a goal. Yields often. @returns `undefined` if the proof fails */
   *prove(goal: LivenessGoal, round: LoopRound): Generator<void, Recurrence | undefined> {
-    if (!this.#violates(goal, round)) return undefined
+    if (!this.#loopMissesGoal(goal, round)) return undefined
     const [first, last] = [round[0], round.at(-1)!]
     const backlogs = new Backlogs(this.#model, round, round.slice(1))
     const end = backlogs.removedFrom(last)
     const recurs = isSameState(backlogs.removedFrom(first), end)
-    const rising = recurs ? undefined : yield* this.#probe(goal, round, backlogs)
+    const rising = recurs ? undefined : yield* this.#extrapolateCounters(goal, round, backlogs)
     if (!(recurs || rising) || !(yield* this.#isFair(goal, round, rising?.second ?? []))) return undefined
     const backlogged = [...last.network.keys()].filter((node) => end.network[node] !== last.network[node])
-    if (!backlogged.every((node) => this.#staysOrGrows(node, first, last))) return undefined
+    if (!backlogged.every((node) => this.#mailboxStaysOrGrows(node, first, last))) return undefined
     if (!isSameState(first, last) && !this.#mayIgnoreBacklogs(backlogs, round)) return undefined
     if (recurs && backlogs.blockers.length > 0 && !isSameState(first, last)) {
-      // Strong fairness may require delivering what waits behind a blocker. Only the second round starts with all of
-      // it.
-      const second = this.#repeaterOf(goal, round, backlogs)(last)
+      // Strong fairness may require delivering blocked messages, and only the second iteration starts with them all.
+      const second = this.#replayerOf(goal, round, backlogs)(last)
       if (!second || !(yield* this.#isFair(goal, second, []))) return undefined
     }
-    return { backlogs: backlogged, ...(rising && { rising: { keys: rising.keys, numbers: this.#parts.numbers } }) }
+    return {
+      backlogs: backlogged,
+      ...(rising && { rising: { keys: rising.keys, numbers: this.#numberShifter.numbers } }),
+    }
   }
 
-  /** Confirms a loop by executing many rounds, since probes miss a limit that the code computes. Yields often. */
+  /** Confirms a loop by executing many iterations, since extrapolation misses computed limits. Yields often. */
   *confirm(goal: LivenessGoal, first: LoopRound, keys: readonly string[]): Generator<void, boolean> {
     const { protocol, localStates } = this.#model
     const backlogs = new Backlogs(this.#model, first, first.slice(1))
-    const [repeat, excusedBefore] = [this.#repeaterOf(goal, first, backlogs), this.excusedWork]
+    const [repeat, excusedBefore] = [this.#replayerOf(goal, first, backlogs), this.excusedWork]
     const passed: string[] = []
     let round: LoopRound | undefined = first
     this.isConfirming = true
@@ -107,7 +108,7 @@ export class LoopProver {
       const { computed } = localStates
       passed.push(key)
       const next: LoopRound | undefined = this.#terminatingRounds.has(key) ? undefined : repeat(from)
-      // With larger counters, the receiver may accept the blocker.
+      // Check fairness again: with larger counters, a receiver may accept the message that blocks its link.
       round = next && (backlogs.blockers.length === 0 || (yield* this.#isFair(goal, round, next))) ? next : undefined
       this.excusedWork += newStepWork * (localStates.computed - computed)
       yield
@@ -119,8 +120,8 @@ export class LoopProver {
     return false
   }
 
-  /** A backlog may also change just once, as when a `set` message is resent. A later round closes that loop. */
-  #staysOrGrows(node: number, first: VectorPair, last: VectorPair): boolean {
+  /** Whether a node's mailbox grows in the loop, or keeps its messages. A one-off change does not close a loop. */
+  #mailboxStaysOrGrows(node: number, first: VectorPair, last: VectorPair): boolean {
     const { mailboxes } = this.#model
     const growth = mailboxes.count(last.network[node]) - mailboxes.count(first.network[node])
     return (
@@ -129,7 +130,7 @@ export class LoopProver {
     )
   }
 
-  #violates(goal: LivenessGoal, round: LoopRound): boolean {
+  #loopMissesGoal(goal: LivenessGoal, round: LoopRound): boolean {
     const { search, goals } = this.stepper
     const isInside = ({ configuration, network }: LoopState) => {
       const id = search.configurations.intern(configuration)
@@ -141,7 +142,7 @@ export class LoopProver {
     return !dependsOnChance && round.every(isInside) && goals.isViolatedByLoop(goal, round)
   }
 
-  /** Whether the step made a random choice, or chance decides if a timer fires next. */
+  /** Whether the step made a random choice, or a random delay decides whether a timer fires next. */
   #dependsOnChance({ step, configuration }: LoopState): boolean {
     const { nodes, localStates } = this.#model
     const timers = nodes.flatMap((_, node) => localStates.all[configuration[node]].timers)
@@ -155,7 +156,7 @@ export class LoopProver {
     return !areRead || round.every((each) => isSameState(each, backlogs.removedFrom(each)))
   }
 
-  /** @param second the next round, which may discharge the obligation to deliver a message that holds a counter */
+  /** Whether a loop is fair. @param second the next iteration, which may deliver a message left by the first */
   *#isFair({ labels }: LivenessGoal, round: LoopRound, second: LoopRound): Generator<void, boolean> {
     const obligations = new FairnessObligations(this.#successors, labels)
     const run = [...round, ...second.slice(1)]
@@ -175,13 +176,13 @@ export class LoopProver {
     return enabled.flat().every((label) => settled.has(label) || lapses(label))
   }
 
-  /** Tests whether the loop repeats with larger counters, also where one reaches a number in the code or the state. */
-  *#probe(
+  /** Tests whether the loop still repeats with much larger counters, and where a counter reaches another number. */
+  *#extrapolateCounters(
     goal: LivenessGoal,
     first: LoopRound,
     backlogs: Backlogs,
   ): Generator<void, { second: LoopRound; keys: string[] } | undefined> {
-    const repeat = this.#repeaterOf(goal, first, backlogs)
+    const repeat = this.#replayerOf(goal, first, backlogs)
     const taken = [first]
     while (taken.length <= rounds.taken) {
       const next = repeat(taken.at(-1)!.at(-1)!)
@@ -192,14 +193,14 @@ export class LoopProver {
     const last = taken.at(-1)!
     const rise = CounterRates.between(
       this.#model,
-      this.#parts,
+      this.#numberShifter,
       backlogs.removedFrom(last[0]),
       backlogs.removedFrom(last.at(-1)!),
     )
     if (!rise || !unlessThrown(() => rise.after(1), ProtocolError)) return undefined
-    this.#constants ??= constantsOf(this.#model)
+    this.#codeConstants ??= constantsOf(this.#model)
     let farthest = 0
-    for (const ahead of new Set([...rounds.ahead, ...rise.criticalRounds(this.#constants)])) {
+    for (const ahead of new Set([...rounds.ahead, ...rise.criticalIterations(this.#codeConstants)])) {
       farthest = Math.max(farthest, ahead)
       const end = repeat(rise.after(ahead))?.at(-1)
       if (!end || !isSameState(backlogs.removedFrom(end), rise.after(ahead + 1))) return undefined
@@ -211,27 +212,27 @@ export class LoopProver {
     return { second: taken[1], keys: rise.keys }
   }
 
-  /** @returns a function that replays the round from another state, provided that it still misses the goal there */
-  #repeaterOf(goal: LivenessGoal, first: LoopRound, backlogs: Backlogs): (from: VectorPair) => LoopRound | undefined {
+  /** Returns a function that replays the loop from another state, and fails unless the goal is still missed there. */
+  #replayerOf(goal: LivenessGoal, first: LoopRound, backlogs: Backlogs): (from: VectorPair) => LoopRound | undefined {
     const shapeOf = (state: VectorPair) => this.withoutNumbers(backlogs.removedFrom(state))
     const shapes = first.map(shapeOf)
     const fits = (state: VectorPair, at: number) => isSameState(shapeOf(state), shapes[at])
     return (from) =>
       unlessThrown(() => {
-        const round = this.#replayRound(first, fits, from)
-        return round && this.#violates(goal, round) ? round : undefined
+        const round = this.#replayIteration(first, fits, from)
+        return round && this.#loopMissesGoal(goal, round) ? round : undefined
       }, ProtocolError)
   }
 
   /** The node of an action, or the link and type of its message. Larger counters change neither. */
-  #originOf(kind: number, a: number): number | string {
+  #actionOriginOf(kind: number, a: number): number | string {
     if (!isAboutMessage(kind)) return actorOf(this.#model, kind, a)
     const { from, to, type } = this.#model.envelopes.all[a]
     return `${from} ${to} ${type}`
   }
 
-  /** Replays a round from another state. Each step must lead to the same state as before, apart from numbers. */
-  #replayRound(
+  /** Replays one iteration from another state. Each step must lead to the same state as before, apart from numbers. */
+  #replayIteration(
     round: LoopRound,
     fits: (state: VectorPair, at: number) => boolean,
     from: VectorPair,
@@ -240,8 +241,8 @@ export class LoopProver {
     const again: LoopState[] = [{ ...round[0], ...copyOf(from) }]
     for (let at = 1; at < round.length; at++) {
       const { kind, a } = round[at]
-      const origin = this.#originOf(kind, a)
-      const wants = (other: number, first: number) => other === kind && this.#originOf(other, first) === origin
+      const origin = this.#actionOriginOf(kind, a)
+      const wants = (other: number, first: number) => other === kind && this.#actionOriginOf(other, first) === origin
       copyInto(successors, again[at - 1])
       successors.expandNear(round[at], {
         wants,
@@ -262,5 +263,5 @@ function constantsOf({ protocol: { nodes, properties, within, inputs } }: Model)
   const dividing = objectsIn(code).filter(
     (each) => typeof each === 'function' && Function.prototype.toString.call(each).includes('%'),
   )
-  return { all: numbersIn(code), ofRemainders: dividing.length > 0 ? [0, ...numbersIn(dividing)] : [] }
+  return { all: numbersIn(code), inModuloFunctions: dividing.length > 0 ? [0, ...numbersIn(dividing)] : [] }
 }

@@ -1,7 +1,7 @@
 /**
- * A **recovery phase** follows the fault-free schedule, plus the actions that fairness requires. A **starving** one
- * exploits the fact that weak fairness need not deliver a message that is disabled now and then: it never delivers the
- * messages that wait at its first quiet point, and a node that has to restart crashes again at once.
+ * A **recovery phase** follows the fault-free schedule, plus the actions that fairness requires. A **starving** phase
+ * exploits that weak fairness need not deliver a message that is sometimes disabled: it never delivers the messages
+ * that wait in its first quiescent state, and a node that has to restart crashes again at once.
  */
 import { chainTo, getOrMake } from '../../../common/util/collections.js'
 import { contentOf, held, ListInterner, waitLimits } from '../../../engine/search/agenda.js'
@@ -13,12 +13,12 @@ import type { Luck } from '../../../engine/search/luck.js'
 import type { Recurrence } from '../../../engine/search/parts.js'
 import { pairOf } from '../../../engine/search/vectorPairs.js'
 import { ActionKind, isSameState, type VectorPair } from '../../../engine/semantics/index.js'
-import { Backlogs, withoutStranded } from './backlogs.js'
+import { Backlogs, withoutStrandedMessages } from './backlogs.js'
 import { FaultFreeInterval } from './faultFreeInterval.js'
 import { LoopProver } from './loopProver.js'
 import { type RunPath, type RunState, type RunStepper, withoutDelays } from './runStepper.js'
 
-/** A run that never reaches a goal. The steps after `stem` repeat; if there are none, the run has come to rest. */
+/** A run that never reaches a goal. The steps after `stem` repeat; if there are none, the run has terminated. */
 export interface StuckRun {
   readonly stem: RunPath
   readonly end: RunPath
@@ -27,7 +27,7 @@ export interface StuckRun {
 
 /** The goal is still pending at the end of a recovery phase, but no loop was proved. */
 export interface Stall {
-  /** How long it was pending; `undefined` if the phase did not outlast its timers, so the goal may just be late. */
+  /** How long the goal was pending; `undefined` if the phase did not outlast its timers, so the goal may be late. */
   readonly milliseconds: number | undefined
   readonly end: RunPath | undefined
 }
@@ -38,30 +38,30 @@ export const isStuck = (outcome: RecoveryOutcome): outcome is StuckRun => outcom
 export const isStall = (outcome: RecoveryOutcome): outcome is Stall => outcome !== 'harmless' && !isStuck(outcome)
 
 interface RecoveryLimits {
-  /** Ends the phase after this many waits, whatever timers are pending. */
+  /** Ends the recovery phase after time has advanced this many times, even if timers are still pending. */
   readonly waits?: number | undefined
-  /** Maximum steps of the whole run. Only for shrinking, which calls {@link RecoveryPhases.confirm} at its end. */
+  /** The maximum number of steps in the whole run. Set only while shrinking, which confirms its result at the end. */
   readonly length?: number
-  /** The quiet states that earlier phases with the same goal and `Luck` have visited. This phase adds its own. */
+  /** The quiescent states visited by earlier phases with the same goal and `Luck`. The new phase adds to the set. */
   readonly known?: Set<number>
   readonly isStarving?: boolean
 }
 
 interface RecoveryPolicy {
   readonly luck: Luck
-  /** In a starving phase: the contents of the messages that it never delivers. */
+  /** The content ids of the messages that a starving recovery phase never delivers. */
   readonly starved?: ReadonlySet<number>
 }
 
-/** A loop may span this many quiet states that differ only in their numbers, as with a rotating leader. */
+/** A loop may span this many quiescent states that differ only in their numbers, as with a rotating leader. */
 const maxLoopQuietStates = 7
 
-/** The size of the contexts is measured at every nth quiet point. */
+/** The size of the nodes' contexts is measured once in this many quiescent states. */
 const sizeCheckInterval = 2
 
 export class RecoveryPhases {
   readonly loops: LoopProver
-  readonly #keys = new ListInterner()
+  readonly #stateKeyIds = new ListInterner()
   readonly #fairActions = new Map<object, readonly ActionPattern[]>()
 
   constructor(readonly stepper: RunStepper) {
@@ -69,7 +69,7 @@ export class RecoveryPhases {
   }
 
   get bytes(): number {
-    return 2 * this.#keys.bytes
+    return 2 * this.#stateKeyIds.bytes
   }
 
   /** Runs a recovery phase until the goal is reached or the run proves stuck. Yields often. @param index of the goal */
@@ -78,7 +78,7 @@ export class RecoveryPhases {
     const { stepper, loops } = this
     const goal = stepper.goals.all[index]
     const [passed, alike] = [new Set<number>(), new Map<number, RunPath[]>()]
-    let point = yield* this.#runUntilQuiet(withoutDelays(from), { luck })
+    let point = yield* this.#runUntilIdle(withoutDelays(from), { luck })
     const policy: RecoveryPolicy = isStarving ? { luck, starved: new Set(point?.queue.map(contentOf)) } : { luck }
     let [failedProofs, nextProof] = [0, 0]
     const whole = new FaultFreeInterval(stepper.agenda)
@@ -92,10 +92,10 @@ export class RecoveryPhases {
         whole.record(point)
         const isPending = pending.includes(index)
         if (!isPending && !mustHoldForever(goal)) return 'harmless'
-        const live = withoutStranded(stepper.model, pairOf(stepper.search, trail.state))
-        // Once the goal holds, the outcome depends on how long it has held, so only the first such state is cached.
+        const live = withoutStrandedMessages(stepper.model, pairOf(stepper.search, trail.state))
+        // Once the goal holds, the result depends on how long it has held, so cache only the first such state.
         if (isPending || !holding) {
-          const key = this.#keys.idOf([Number(isPending)], live.configuration, live.network, dues)
+          const key = this.#stateKeyIds.idOf([Number(isPending)], live.configuration, live.network, dues)
           if (known?.has(key)) return 'harmless'
           passed.add(key)
         }
@@ -111,19 +111,19 @@ export class RecoveryPhases {
           const { configuration, network } = loops.withoutNumbers(
             new Backlogs(stepper.model, [live], []).removedFrom(live),
           )
-          const earlier = getOrMake(alike, this.#keys.idOf(configuration, network, dues), (): RunPath[] => [])
+          const earlier = getOrMake(alike, this.#stateKeyIds.idOf(configuration, network, dues), (): RunPath[] => [])
           if (earlier.length > 0 && count >= nextProof) {
             for (const stem of earlier.slice(-maxLoopQuietStates).reverse()) {
-              const stuck = yield* this.#prove(goal, stem, trail)
+              const stuck = yield* this.#proveLoop(goal, stem, trail)
               if (stuck && (length !== undefined || (yield* this.confirm(goal, stuck)))) return stuck
             }
             if (++failedProofs > maxLoopQuietStates) nextProof = 2 * count
           }
           earlier.push(trail)
         }
-        const next = yield* this.#nextQuiet(goal, point, policy)
-        if (next === point) return (yield* this.#prove(goal, trail, trail)) ?? 'harmless'
-        if (next && !mustHoldForever(goal) && !stepper.goals.isViolatedByLoop(goal, this.#statesOf(trail, next.trail)))
+        const next = yield* this.#nextIdleState(goal, point, policy)
+        if (next === point) return (yield* this.#proveLoop(goal, trail, trail)) ?? 'harmless'
+        if (next && !mustHoldForever(goal) && !stepper.goals.isViolatedByLoop(goal, this.#statesIn(trail, next.trail)))
           return 'harmless'
         point = next
         yield
@@ -134,32 +134,31 @@ export class RecoveryPhases {
     }
   }
 
-  /** Whether the run is still stuck after many executed rounds. Yields often. */
+  /** Whether a loop with rising counters still misses the goal after many real iterations. Yields often. */
   *confirm(goal: LivenessGoal, { stem, end, recurrence: { rising } }: StuckRun): Generator<void, boolean> {
-    return !rising || (yield* this.loops.confirm(goal, this.#roundOf(stem, end), rising.keys))
+    return !rising || (yield* this.loops.confirm(goal, this.#loopStatesBetween(stem, end), rising.keys))
   }
 
-  /** Moves the start of the loop as early as possible, since a recovery phase only tries quiet points. Yields often. */
+  /** Moves a loop's start as early as possible, since it was sought only at quiescent states. Yields often. */
   *withEarliestLoop(goal: LivenessGoal, stuck: StuckRun): Generator<void, StuckRun> {
     const shapeAt = ({ state }: RunPath) => this.loops.withoutNumbers(pairOf(this.stepper.search, state))
     let { stem, end } = stuck
     while (stem.before && end !== stuck.stem && isSameState(shapeAt(stem.before), shapeAt(end.before!)))
       [stem, end] = [stem.before, end.before!]
-    return (stem !== stuck.stem && (yield* this.#prove(goal, stem, end))) || stuck
+    return (stem !== stuck.stem && (yield* this.#proveLoop(goal, stem, end))) || stuck
   }
 
-  /** The number of values in the largest context. */
   #largestContextSize({ configuration }: VectorPair): number {
     const { nodes, localStates } = this.stepper.model
     return Math.max(...nodes.map((_, node) => sizeOf(localStates.all[configuration[node]].context)))
   }
 
-  *#prove(goal: LivenessGoal, stem: RunPath, end: RunPath): Generator<void, StuckRun | undefined> {
-    const recurrence = yield* this.loops.prove(goal, this.#roundOf(stem, end))
+  *#proveLoop(goal: LivenessGoal, stem: RunPath, end: RunPath): Generator<void, StuckRun | undefined> {
+    const recurrence = yield* this.loops.prove(goal, this.#loopStatesBetween(stem, end))
     return recurrence && { stem, end, recurrence }
   }
 
-  #roundOf(stem: RunPath, end: RunPath) {
+  #loopStatesBetween(stem: RunPath, end: RunPath) {
     const steps = chainTo(end).slice(stem.length)
     return steps.map(({ state, kind, a, b, step }) => ({
       ...pairOf(this.stepper.search, state),
@@ -170,41 +169,42 @@ export class RecoveryPhases {
     }))
   }
 
-  #statesOf(after: RunPath, end: RunPath) {
+  #statesIn(after: RunPath, end: RunPath) {
     const states = []
     for (let trail = end; trail !== after; trail = trail.before!) states.push(pairOf(this.stepper.search, trail.state))
     return states
   }
 
-  /** @returns `quiet` itself if nothing has to happen; `undefined` if the run leaves the bound */
-  *#nextQuiet(goal: LivenessGoal, quiet: RunState, policy: RecoveryPolicy): Generator<void, RunState | undefined> {
+  /** Runs to the next quiescent state. @returns `quiet` if no step is required; `undefined` if a bound ends the run */
+  *#nextIdleState(goal: LivenessGoal, quiet: RunState, policy: RecoveryPolicy): Generator<void, RunState | undefined> {
     const { stepper } = this
     const waited = stepper.wait(quiet)
     const pending = stepper.goals.afterWaiting(quiet.pending, pairOf(stepper.search, quiet.trail.state))
-    let point = waited ? yield* this.#runUntilQuiet(waited, policy) : { ...quiet, pending }
+    let point = waited ? yield* this.#runUntilIdle(waited, policy) : { ...quiet, pending }
     for (const wanted of getOrMake(this.#fairActions, goal.labels, () => fairActionsOf(stepper.model, goal))) {
       if (!point) return undefined
-      const taken = this.#take(point, wanted, policy)
+      const taken = this.#takeAction(point, wanted, policy)
       if (!taken) continue
       const crashesAgain = policy.starved && wanted.kind === ActionKind.restart && taken[0]
-      const [next] = (crashesAgain && this.#take(taken[0], { ...wanted, kind: ActionKind.crash }, policy)) || taken
-      point = next && (yield* this.#runUntilQuiet(next, policy))
+      const [next] =
+        (crashesAgain && this.#takeAction(taken[0], { ...wanted, kind: ActionKind.crash }, policy)) || taken
+      point = next && (yield* this.#runUntilIdle(next, policy))
     }
     return !waited && point?.trail === quiet.trail ? quiet : point
   }
 
   /** Like `RunStepper.take`, but picks at most one outcome. */
-  #take(from: RunState, wanted: ActionPattern, { luck }: RecoveryPolicy): RunState[] | undefined {
+  #takeAction(from: RunState, wanted: ActionPattern, { luck }: RecoveryPolicy): RunState[] | undefined {
     const { stepper } = this
     stepper.load(from)
     const all = stepper.withLuck(luck, () => stepper.take({ ...from, burst: 0 }, wanted))
     return all?.length ? [all[luck.pick(all.length)]] : all
   }
 
-  /** Follows the fault-free schedule up to the next quiet point. */
-  *#runUntilQuiet(from: RunState, { luck, starved }: RecoveryPolicy): Generator<void, RunState | undefined> {
+  /** Follows the fault-free schedule up to the next quiescent state, in which no step is due until time passes. */
+  *#runUntilIdle(from: RunState, { luck, starved }: RecoveryPolicy): Generator<void, RunState | undefined> {
     const { stepper } = this
-    for (let point = from; ; yield* stepper.breakOff()) {
+    for (let point = from; ; yield* stepper.yieldToCheckClock()) {
       if (starved)
         point = { ...point, queue: point.queue.map((each) => (starved.has(contentOf(each)) ? held(each) : each)) }
       const next = stepper.withLuck(luck, () => faultFreeStep(stepper, point))?.next

@@ -24,7 +24,7 @@ import {
   type VectorPair,
 } from '../../../engine/semantics/index.js'
 
-/** A run as a linked list: its last step, and the run before it. At the start, `a` is one of `Successors.starts`. */
+/** A run as a linked list of steps, last step first. In the initial entry, `a` is one of `Successors.starts`. */
 export interface RunPath extends CodedAction {
   readonly state: number
   readonly before: RunPath | undefined
@@ -36,17 +36,17 @@ export interface RunPath extends CodedAction {
 export interface RunState extends SchedulerState {
   readonly trail: RunPath
   readonly pending: PendingGoals
-  /** How many inputs with a large budget have been taken without counting as deviations. */
+  /** How many inputs with a large budget the run has taken without counting them as deviations. */
   readonly freeInputs: number
 }
 
 export const withoutDelays = (point: RunState): RunState => ({ ...point, cut: 0, queue: point.queue.map(released) })
 
-/** The search on whose behalf steps are taken. Its store must hold states unreduced. */
+/** The search for which a {@link RunStepper} takes steps. It must store states without any reduction. */
 export interface SteppedSearch {
   readonly expander: DirectExpander
   load(state: number): void
-  /** Stores and checks the successor that a sink has received. @returns `false` if a bound or a limit excludes it */
+  /** Stores and checks the successor that was just computed. @returns `false` if a bound or a limit excludes it */
   admit(kind: number, a: number, b: number, step: Step | undefined): boolean
 }
 
@@ -57,7 +57,7 @@ export class RunStepper implements Stepper<RunState> {
   readonly agenda: Agenda
   readonly goals: GoalTracker
   luck: Luck
-  /** Whether it is suspended in {@link breakOff}. */
+  /** Whether a run is suspended in {@link yieldToCheckClock}, so that no other run may take a step. */
   isMidway = false
 
   constructor(readonly owner: SteppedSearch) {
@@ -69,7 +69,7 @@ export class RunStepper implements Stepper<RunState> {
     this.goals = new GoalTracker(this.search)
   }
 
-  /** @param start one of `Successors.starts` @returns `undefined` if the search has left it out */
+  /** Begins a run in one of `Successors.starts`. @returns `undefined` if the search excludes that initial state */
   first(start: number): RunState | undefined {
     const { search, agenda, goals } = this
     const { successors } = search
@@ -100,8 +100,8 @@ export class RunStepper implements Stepper<RunState> {
     return result
   }
 
-  /** Yields only so that the caller can check the time. This counts as no step, and no other run may proceed. */
-  *breakOff(): Generator<void, void> {
+  /** Yields so that the caller can check the clock. The yield is not a step, and no other run may proceed during it. */
+  *yieldToCheckClock(): Generator<void, void> {
     this.isMidway = true
     yield
     this.isMidway = false
@@ -111,20 +111,20 @@ export class RunStepper implements Stepper<RunState> {
     this.owner.load(trail.state)
   }
 
-  /** See {@link takeActions}. */
+  /** Takes each enabled action that matches a pattern; see {@link takeActions}. */
   take(from: RunState, wanted: ActionPattern): RunState[] | undefined {
     return takeActions(this, from, wanted)
   }
 
-  /** See {@link advanceTime}. */
+  /** Lets time pass in a quiescent state, and updates the pending goals; see {@link advanceTime}. */
   wait(quiet: RunState): RunState | undefined {
     const { pending, trail } = quiet
     if (pending.length === 0) return advanceTime(this, quiet)
     return advanceTime(this, { ...quiet, pending: this.goals.afterWaiting(pending, pairOf(this.search, trail.state)) })
   }
 
-  /** Reads a run's state into a copy, because the search's own vectors hold a successor. */
-  #stateOf({ trail }: RunState): VectorPair {
+  /** Returns a copy of a run's current state, because the search's own buffers hold a successor of that state. */
+  #copyStateOf({ trail }: RunState): VectorPair {
     const state = copyOf(this.search.successors)
     this.search.readState(trail.state, state.configuration, state.network)
     return state
@@ -141,7 +141,7 @@ export class RunStepper implements Stepper<RunState> {
     const { queue, dues, now, cut, burst } = schedulerStateAfter(this, from, action, step, entry)
     let { pending } = from
     if (this.goals.all.length > 0)
-      pending = this.goals.after(pending, successors, store.configuration(state), () => this.#stateOf(from))
+      pending = this.goals.after(pending, successors, store.configuration(state), () => this.#copyStateOf(from))
     const trail = { kind, a, b, state, before: from.trail, step, length: from.trail.length + 1 }
     return { trail, queue, dues, now, pending, cut, burst, freeInputs: from.freeInputs }
   }

@@ -12,13 +12,13 @@ import { ActionKind, type CodedAction, indexIn, isAboutMessage, isLike } from '.
 import { isStall, isStuck, RecoveryPhases, type StuckRun } from './recoveryPhases.js'
 import type { RunPath, RunState, RunStepper } from './runStepper.js'
 
-/** A stall is reported only if this many more recovery phases, with other random choices, stall too. */
-const confirmingPhases = 6
-/** Number of steps of a stall that are kept, to find what repeats in it. */
+/** A goal that stays pending is reported only if it also does in this many recovery phases with other choices. */
+const stallConfirmationPhases = 6
+/** When a goal stays pending, this many steps of the recovery phase are kept, to find what repeats in them. */
 const keptStallSteps = 300
-/** Once a property is in doubt, later recovery phases only look for a short loop, within this many waits. */
+/** For a property in `inDoubt`, a recovery phase looks only for a short loop: time advances at most this often. */
 const maxWaitsInDoubt = 40
-/** A starving phase also looks only for a short loop. Most such phases are unfair, and would never end. */
+/** Time advances at most this often in a recovery phase that starves messages. Most are unfair, and never end. */
 const maxStarvingWaits = 16
 /** Shrinking stops after this many steps, or once its uncached steps have visited this many values. */
 const shrinkingLimits = { steps: 300_000, values: 100_000 }
@@ -26,46 +26,46 @@ const shrinkingLimits = { steps: 300_000, values: 100_000 }
 export class StuckRuns implements StallFindings {
   readonly violations = new Map<string, StuckPath>()
   readonly suspicions = new Map<string, Suspicion>()
-  /** The properties that have stalled, or whose goal waits for a timer that no recovery phase can outlast. */
+  /** The properties whose goal was still pending after a recovery phase, although no loop was proved. */
   readonly inDoubt = new Set<string>()
   isRecovering = false
-  readonly #recovery: RecoveryPhases
-  readonly #known = new Map<Luck, Set<number>[]>()
-  readonly #knownStarving: Set<number>[] = []
-  readonly #otherLuck = randomLuck(new Random(1, 'calms'))
+  readonly #recoveryPhases: RecoveryPhases
+  readonly #visitedInRecovery = new Map<Luck, Set<number>[]>()
+  readonly #visitedInStarvingRecovery: Set<number>[] = []
+  readonly #confirmationChoices = randomLuck(new Random(1, 'calms'))
 
   constructor(readonly stepper: RunStepper) {
-    this.#recovery = new RecoveryPhases(stepper)
+    this.#recoveryPhases = new RecoveryPhases(stepper)
   }
 
   get hasGoals(): boolean {
     return this.stepper.goals.all.length > 0
   }
 
-  /** Whether it is confirming or shrinking a violation. */
+  /** Whether a liveness violation is being confirmed or shrunk. */
   get isConcluding(): boolean {
-    return this.#recovery.loops.isConfirming || this.violations.size > this.stepper.search.violatedOnPaths.size
+    return this.#recoveryPhases.loops.isConfirming || this.violations.size > this.stepper.search.violatedOnPaths.size
   }
 
   get work(): number {
-    return this.#recovery.loops.work
+    return this.#recoveryPhases.loops.work
   }
 
   get excusedWork(): number {
-    return this.#recovery.loops.excusedWork
+    return this.#recoveryPhases.loops.excusedWork
   }
 
   get bytes(): number {
-    return this.#recovery.bytes
+    return this.#recoveryPhases.bytes
   }
 
-  /** Checks for a deadlock. @param quiet a quiet run state, which must be loaded */
+  /** Checks for a deadlock. @param quiet a quiescent run state, which must be loaded */
   judgeDeadlock(quiet: RunState): void {
     const { search } = this.stepper
     if (search.judge.judgesStuck && search.successors.isStuck()) search.judgeStuck(quiet.trail.state)
   }
 
-  /** Runs a recovery phase from this point for each pending goal. Yields often. */
+  /** Checks that each pending goal is reached if no more faults occur after this point. Yields often. */
   *checkRecoveryFrom(point: RunState, luck = this.stepper.luck): Generator<void, void> {
     const { goals, search } = this.stepper
     this.isRecovering = true
@@ -73,40 +73,40 @@ export class StuckRuns implements StallFindings {
       const { property } = goals.all[index]
       if (this.violations.has(property)) continue
       const waits = this.inDoubt.has(property) ? maxWaitsInDoubt : undefined
-      const known = (getOrMake(this.#known, luck, (): Set<number>[] => [])[index] ??= new Set())
-      let outcome = yield* this.#recovery.run(index, point, luck, { waits, known })
+      const known = (getOrMake(this.#visitedInRecovery, luck, (): Set<number>[] => [])[index] ??= new Set())
+      let outcome = yield* this.#recoveryPhases.run(index, point, luck, { waits, known })
       for (
         let count = 0;
-        !waits && isStall(outcome) && outcome.milliseconds !== undefined && count < confirmingPhases;
+        !waits && isStall(outcome) && outcome.milliseconds !== undefined && count < stallConfirmationPhases;
         count++
       )
-        outcome = yield* this.#recovery.run(index, point, this.#otherLuck, {})
+        outcome = yield* this.#recoveryPhases.run(index, point, this.#confirmationChoices, {})
       if (!waits && isStall(outcome)) {
         const { milliseconds, end = point.trail } = outcome
         this.inDoubt.add(property)
         const { length } = point.trail
         const states = statesOf(end).slice(0, length + keptStallSteps)
         if (milliseconds !== undefined)
-          this.suspicions.set(property, { states, length, runs: 1 + confirmingPhases, milliseconds })
+          this.suspicions.set(property, { states, length, runs: 1 + stallConfirmationPhases, milliseconds })
       }
-      const isStarving = !isStuck(outcome) && this.#mayStarve(goals.all[index], point)
+      const isStarving = !isStuck(outcome) && this.#mayStarveMessage(goals.all[index], point)
       if (isStarving) {
         const limits = {
           waits: maxStarvingWaits,
-          known: (this.#knownStarving[index] ??= new Set()),
+          known: (this.#visitedInStarvingRecovery[index] ??= new Set()),
           isStarving,
         }
-        outcome = yield* this.#recovery.run(index, point, luck, limits)
+        outcome = yield* this.#recoveryPhases.run(index, point, luck, limits)
       }
       if (!isStuck(outcome)) continue
-      yield* this.#shrink(index, outcome, luck, isStarving)
+      yield* this.#shrinkStuckRun(index, outcome, luck, isStarving)
       search.decideOnPaths(property)
       search.stopped ||= !search.complete
     }
     this.isRecovering = false
   }
 
-  /** Takes an action that another scheduler has chosen. @returns `undefined` if it is not enabled */
+  /** Takes an action that another scheduler has chosen. @returns `undefined` if the action is not enabled */
   follow(from: RunState, action: CodedAction): RunState | undefined {
     const { stepper } = this
     const { model, agenda, search } = stepper
@@ -127,14 +127,14 @@ export class StuckRuns implements StallFindings {
   }
 
   /** Whether a waiting message could be enabled infinitely often but never continuously, which weak fairness allows. */
-  #mayStarve({ fairness, labels }: LivenessGoal, { queue }: RunState): boolean {
+  #mayStarveMessage({ fairness, labels }: LivenessGoal, { queue }: RunState): boolean {
     const { network, faults } = this.stepper.model.protocol
     const mayCrashForever = faults.crash?.max === Number.POSITIVE_INFINITY && labels.declaredFor('restarts') !== 'none'
     return queue.length > 0 && fairness.deliveries !== 'strong' && (network.unhandled === 'keep' || mayCrashForever)
   }
 
-  /** Shrinks a stuck run: drops steps as long as a recovery phase after the remaining ones gets stuck sooner. */
-  *#shrink(index: number, found: StuckRun, luck: Luck, isStarving: boolean): Generator<void, void> {
+  /** Shrinks a stuck run by dropping steps, as long as a recovery phase after the remaining steps gets stuck sooner. */
+  *#shrinkStuckRun(index: number, found: StuckRun, luck: Luck, isStarving: boolean): Generator<void, void> {
     const { goals, search, model } = this.stepper
     const goal = goals.all[index]
     const [visits, generated] = [model.values.visits, search.generated]
@@ -144,24 +144,24 @@ export class StuckRuns implements StallFindings {
     for (const rest of shorterLists(() => steps, 'thorough')) {
       if (model.values.visits > visits + shrinkingLimits.values) break
       if (search.generated > generated + shrinkingLimits.steps) break
-      const end = yield* this.#replay(first, rest, luck)
-      const outcome = yield* this.#recovery.run(index, end, luck, { length: best.end.length, isStarving })
+      const end = yield* this.#replaySteps(first, rest, luck)
+      const outcome = yield* this.#recoveryPhases.run(index, end, luck, { length: best.end.length, isStarving })
       yield
       if (!isStuck(outcome)) continue
       best = outcome
       steps = chainTo(best.stem).slice(1)
       if (!best.recurrence.rising) this.violations.set(goal.property, violationOf(goal, best))
     }
-    if (best !== found && !(yield* this.#recovery.confirm(goal, best))) best = found
-    // A shorter run without counters may already be recorded.
+    if (best !== found && !(yield* this.#recoveryPhases.confirm(goal, best))) best = found
+    // Keep the violation that is already recorded if it is shorter, as a run without rising counters may be.
     const shown = this.violations.get(goal.property)!
-    const earliest = yield* this.#recovery.withEarliestLoop(goal, best)
+    const earliest = yield* this.#recoveryPhases.withEarliestLoop(goal, best)
     if (earliest.end.length < shown.stem.length + shown.loop.length)
       this.violations.set(goal.property, violationOf(goal, earliest))
   }
 
   /** Replays steps from an initial state, skipping those that are not enabled. */
-  *#replay(first: RunPath, steps: readonly RunPath[], luck: Luck): Generator<void, RunState> {
+  *#replaySteps(first: RunPath, steps: readonly RunPath[], luck: Luck): Generator<void, RunState> {
     const { stepper } = this
     const counterparts = new ActionTranslator(stepper.model)
     let point = stepper.withLuck(luck, () => stepper.first(first.a)!)
@@ -170,7 +170,7 @@ export class StuckRuns implements StallFindings {
       const next = stepper.withLuck(luck, () => this.follow(point, counterparts.of(step, then, now)))
       if (next) counterparts.matchSent(step.step?.sent, next.trail.step?.sent)
       point = next ?? point
-      yield* stepper.breakOff()
+      yield* stepper.yieldToCheckClock()
     }
     return point
   }

@@ -2,7 +2,7 @@ import { uniformly } from '../../../engine/search/schedules/walks.js'
 import { ActionKind, actorOf, indexIn, type Step, type SuccessorSink } from '../../../engine/semantics/index.js'
 import { type EnabledAction, isCause, isTimeout, type StoredStep, type WalkerContext } from './walker.js'
 
-/** A run gets this many steps per node and per allowed timeout. */
+/** The step limit of a run is this number, times the number of nodes, times the run's budget of timeouts. */
 const stepsPerNode = 8
 
 export const majorityOf = (nodes: readonly number[]): number => (nodes.length >> 1) + 1
@@ -12,37 +12,36 @@ export const majorityOf = (nodes: readonly number[]): number => (nodes.length >>
  * timeouts rises over the runs.
  */
 export class GroupWalk {
-  /** The nodes of each role. */
-  readonly #roles: readonly (readonly number[])[]
-  readonly #steps: ActionLister
-  #group = new Set<number>()
-  /** Envelopes that the group has received from a `set` network. They are not redelivered until they are sent again. */
-  readonly #received = new Set<number>()
-  #runs = 0
+  readonly #nodesByRole: readonly (readonly number[])[]
+  readonly #actionLister: ActionLister
+  #groupNodes = new Set<number>()
+  /** The messages that the group has received from a `set` network. Each is redelivered only if it is sent again. */
+  readonly #receivedMessageIds = new Set<number>()
+  #runCount = 0
   #timeoutsLeft = 0
   #stepsLeft = 0
 
   constructor(readonly context: WalkerContext) {
-    this.#steps = new ActionLister(context)
+    this.#actionLister = new ActionLister(context)
     const roles = context.model.nodes.map(({ role }) => role)
-    this.#roles = [...new Set(roles)].map((role) => [...roles.keys()].filter((node) => roles[node] === role))
+    this.#nodesByRole = [...new Set(roles)].map((role) => [...roles.keys()].filter((node) => roles[node] === role))
   }
 
-  /** All enabled actions of the loaded state, also those outside the group. */
+  /** All enabled actions of the loaded state, including those of nodes outside the group. */
   get enabled(): readonly EnabledAction[] {
-    return this.#steps.all()
+    return this.#actionLister.all()
   }
 
-  /** @returns the state in which the run begins */
+  /** Begins a run with a new budget of timeouts. @returns the id of the run's first state */
   begin(minTimeouts: number): number {
     const { model, random, maxSteps } = this.context
-    this.#timeoutsLeft = minTimeouts - 1 + luby(++this.#runs) + random.below(2)
+    this.#timeoutsLeft = minTimeouts - 1 + luby(++this.#runCount) + random.below(2)
     this.#stepsLeft = Math.min(maxSteps, stepsPerNode * model.nodes.length * this.#timeoutsLeft)
     return this.context.start()
   }
 
   load(state: number): void {
-    this.#steps.load(state)
+    this.#actionLister.load(state)
   }
 
   next([taken]: readonly StoredStep[]): number {
@@ -50,8 +49,8 @@ export class GroupWalk {
     const { model } = this.context
     if (isTimeout(model, taken.kind, taken.step)) this.#timeoutsLeft--
     if (model.mailboxes.discipline === 'set') {
-      if (taken.kind === ActionKind.deliver) this.#received.add(model.envelopes.all[taken.a].content)
-      for (const envelope of taken.step?.sent ?? []) this.#received.delete(envelope)
+      if (taken.kind === ActionKind.deliver) this.#receivedMessageIds.add(model.envelopes.all[taken.a].content)
+      for (const envelope of taken.step?.sent ?? []) this.#receivedMessageIds.delete(envelope)
     }
     return taken.state
   }
@@ -63,56 +62,57 @@ export class GroupWalk {
    * @param avoidsLast true if it overlaps the last group as little as possible
    */
   regroup(sizeOf: (nodes: readonly number[]) => number, avoidsLast = false): void {
-    const group = this.#roles.flatMap((nodes) => {
+    const group = this.#nodesByRole.flatMap((nodes) => {
       const order = this.context.random.shuffled(nodes.length).map((index) => nodes[index])
-      if (avoidsLast) order.sort((one, other) => Number(this.#group.has(one)) - Number(this.#group.has(other)))
+      if (avoidsLast)
+        order.sort((one, other) => Number(this.#groupNodes.has(one)) - Number(this.#groupNodes.has(other)))
       return order.slice(0, sizeOf(nodes))
     })
-    this.#group = new Set(group)
-    this.#received.clear()
+    this.#groupNodes = new Set(group)
+    this.#receivedMessageIds.clear()
   }
 
-  /** Delivers a random message within the group. @returns `false` if there is none */
+  /** Delivers a random message between two nodes of the group. @returns `false` if none can be delivered */
   deliver(admits: (delivery: EnabledAction) => boolean = () => true): boolean {
     const { model, random, expander } = this.context
     const { mailboxes, envelopes } = model
     const due: [node: number, position: number][] = []
-    for (const node of this.#group) {
+    for (const node of this.#groupNodes) {
       const mailbox = expander.search.successors.network[node]
       for (let position = 0; position < mailboxes.count(mailbox); position++) {
         const { from, content } = envelopes.all[mailboxes.at(mailbox, position)]
-        if (!this.#group.has(from) || !mailboxes.deliverable(mailbox, position)) continue
-        if (!this.#received.has(content)) due.push([node, position])
+        if (!this.#groupNodes.has(from) || !mailboxes.deliverable(mailbox, position)) continue
+        if (!this.#receivedMessageIds.has(content)) due.push([node, position])
       }
     }
     while (due.length > 0) {
       const [message] = due.splice(random.below(due.length), 1)
-      const delivery = uniformly(random, this.#steps.deliveries(...message))
-      if (delivery && admits(delivery) && this.#steps.take(delivery)) return true
+      const delivery = uniformly(random, this.#actionLister.deliveries(...message))
+      if (delivery && admits(delivery) && this.#actionLister.take(delivery)) return true
     }
     return false
   }
 
-  /** Takes an action other than a delivery within the group. @returns `false` if there is none */
+  /** Takes a random action of the group other than a delivery. @returns `false` if none is enabled */
   beginRound(admits: (action: EnabledAction) => boolean = () => true): boolean {
     const { model, random } = this.context
     const actions = this.enabled.filter((action) => this.#mayBeginRound(action) && admits(action))
     while (actions.length > 0) {
-      // Prefer restarts and other consequences to the next spontaneous event.
+      // Prefer actions that follow from earlier ones, such as restarts, to a new timeout, input or fault.
       const consequences = actions.filter((action) => !isCause(model, action))
       const preferred = consequences.length > 0 && random.below(4) > 0 ? consequences : actions
       // Draw the kind first, or the many possible faults would crowd out a single input.
       const kind = uniformly(random, [...new Set(preferred.map(({ kind }) => kind))])
       const ofKind = preferred.filter((action) => action.kind === kind)
       const chosen = uniformly(random, ofKind)!
-      if (this.#steps.take(chosen)) return true
+      if (this.#actionLister.take(chosen)) return true
       actions.splice(actions.indexOf(chosen), 1)
     }
     return false
   }
 
   #mayBeginRound({ kind, node, step }: EnabledAction): boolean {
-    if (kind === ActionKind.deliver || (node >= 0 && !this.#group.has(node))) return false
+    if (kind === ActionKind.deliver || (node >= 0 && !this.#groupNodes.has(node))) return false
     return this.#timeoutsLeft > 0 || !isTimeout(this.context.model, kind, step)
   }
 }
@@ -122,34 +122,34 @@ export class GroupWalk {
  * random search, so a walker that asks only for the deliveries it wants gets much further in the same time.
  */
 class ActionLister implements SuccessorSink {
-  #listed: EnabledAction[] = []
-  #all: readonly EnabledAction[] | undefined
+  #listedActions: EnabledAction[] = []
+  #cachedEnabledActions: readonly EnabledAction[] | undefined
 
   constructor(readonly context: WalkerContext) {}
 
   load(state: number): void {
-    this.#all = undefined
+    this.#cachedEnabledActions = undefined
     this.context.expander.load(state)
-    // A reduction verifies its conditions while a whole state is expanded.
+    // A reduction verifies its conditions only while a whole state is expanded, so list all actions.
     if (this.context.expander.search.reducers.length > 0) this.all()
   }
 
   /** All enabled actions. As a side effect, checks the state for a deadlock. */
   all(): readonly EnabledAction[] {
-    if (this.#all) return this.#all
-    this.#all = this.#listed = []
+    if (this.#cachedEnabledActions) return this.#cachedEnabledActions
+    this.#cachedEnabledActions = this.#listedActions = []
     this.context.expander.expandLoaded(this)
-    return this.#all
+    return this.#cachedEnabledActions
   }
 
   /** The deliveries of one message: one for each outcome of its step, or none if it cannot arrive. */
   deliveries(node: number, position: number): readonly EnabledAction[] {
-    this.#listed = []
+    this.#listedActions = []
     this.context.expander.search.successors.expandMessage(node, position, this)
-    return this.#listed.filter(({ kind }) => kind === ActionKind.deliver)
+    return this.#listedActions.filter(({ kind }) => kind === ActionKind.deliver)
   }
 
-  /** @returns `false` if a bound excludes the successor */
+  /** Takes an action and stores its successor. @returns `false` if a bound excludes the successor */
   take(action: EnabledAction): boolean {
     const { successors } = this.context.expander.search
     let isAdmitted = false
@@ -168,7 +168,7 @@ class ActionLister implements SuccessorSink {
 
   successor(kind: number, a: number, b: number, step: Step | undefined): boolean {
     this.context.chargeWork()
-    this.#listed.push({ kind, a, b, step, node: actorOf(this.context.model, kind, a) })
+    this.#listedActions.push({ kind, a, b, step, node: actorOf(this.context.model, kind, a) })
     return true
   }
 }

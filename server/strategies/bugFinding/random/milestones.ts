@@ -11,24 +11,23 @@ export class Milestones {
   readonly #predicates: readonly StatePredicate[]
   /** The initial states, followed by one list per milestone of the states in which a run passed it. */
   readonly #startStates: number[][] = [[]]
-  /** By state: 1 + the most milestones that a known run to it has passed; 0 if the state is new. */
+  /** By state id, 1 + the most milestones that any known run to the state has passed; 0 for a new state. */
   #progressByState = new Int32Array(1024)
-  readonly #vectors: VectorPair
+  readonly #scratchState: VectorPair
 
-  /** @param search a search at its initial states */
+  /** @param search a search that has stored only its initial states */
   constructor(
     readonly search: Search,
     milestones: CheckOptions['milestones'] = {},
   ) {
     this.#predicates = Object.entries(milestones).map(([name, predicate]) => search.judge.predicate(name, predicate))
-    this.#vectors = copyOf(search.successors)
+    this.#scratchState = copyOf(search.successors)
     for (let state = 0; state < search.states.size; state++) {
       this.#startStates[0].push(state)
       this.#recordProgress(state, 0)
     }
   }
 
-  /** Number of milestones that the furthest run has passed. */
   get passed(): number {
     return this.#startStates.length - 1
   }
@@ -42,10 +41,10 @@ export class Milestones {
   }
 
   /**
-   * Draws the first state of a run. The furthest milestone gets most runs, but never all, because it may be a dead end.
-   * Among a few random states there, the shallowest wins, since it has spent the least of its budgets.
+   * Draws the first state of a run. Most runs start at the furthest milestone, but not all, because it may be a dead
+   * end. Of a few random states at that milestone, the shallowest is chosen, since it has the most budget left.
    *
-   * @param depths by state: the number of steps to it
+   * @param depths by state id, the number of steps that lead to the state
    */
   start(random: Random, depths: Int32Array): number {
     const stage = this.passed > 0 && random.below(2) === 0 ? random.below(this.passed + 1) : this.passed
@@ -60,7 +59,7 @@ export class Milestones {
     if (state >= this.#progressByState.length)
       this.#progressByState = grown(this.#progressByState, this.#progressByState.length, state + 1)
     if (this.#progressByState[state] > before) return
-    const { configuration, network } = this.#vectors
+    const { configuration, network } = this.#scratchState
     this.search.readState(state, configuration, network)
     let passed = before
     while (this.#predicates[passed]?.at(this.search.states.configuration(state), configuration, network)) {

@@ -1,7 +1,7 @@
 import { mixPair } from '../../../engine/interning/index.js'
 import { actorOf, type Step, type SuccessorSink } from '../../../engine/semantics/index.js'
 import {
-  changesState,
+  changesControlState,
   isCause,
   isTimeout,
   isUselessStep,
@@ -18,7 +18,7 @@ interface FrontierState {
   readonly state: number
   readonly timeouts: number
   readonly causes: number
-  /** Sum of the ages of the causes, in steps. */
+  /** For each timeout, input or fault on the path, the number of steps taken since, summed. */
   readonly causeAges: number
   /** Number of steps in which a machine changed its control state, and not only its context. */
   readonly changes: number
@@ -35,26 +35,26 @@ const startAt = (state: number): FrontierState => ({ state, timeouts: 0, causes:
  */
 export class NoveltyWalker implements Walker, SuccessorSink {
   readonly name = 'breadth-first through new steps'
-  /** By the hash of a step: the messages that were in flight after it, as the bits of {@link #typesIn}. */
-  readonly #seen = new Map<number, number>()
-  readonly #bitOfType = new Map<string, number>()
+  /** By the hash of a step, the message types that were ever in flight after that step, as a bit set. */
+  readonly #messageTypesByStepHash = new Map<number, number>()
+  readonly #bitByMessageType = new Map<string, number>()
   readonly #typesByMailbox = new Map<number, number>()
   /** The remaining states of this level; the last one is expanded next. */
   #level: FrontierState[] = []
   #nextLevel: FrontierState[] = []
-  #from = startAt(0)
-  #runs = 0
+  #expandingState = startAt(0)
+  #runCount = 0
 
   constructor(readonly context: WalkerContext) {}
 
   begin(): number {
-    this.#seen.clear()
+    this.#messageTypesByStepHash.clear()
     this.#typesByMailbox.clear()
     this.#level = []
     this.#nextLevel = []
-    this.#runs++
-    this.#from = startAt(this.context.start())
-    return this.#from.state
+    this.#runCount++
+    this.#expandingState = startAt(this.context.start())
+    return this.#expandingState.state
   }
 
   expand(state: number): void {
@@ -65,20 +65,20 @@ export class NoveltyWalker implements Walker, SuccessorSink {
     const { model, expander } = this.context
     const { search } = expander
     this.context.chargeWork()
-    if (this.#from.timeouts >= this.#runs && isTimeout(model, kind, step)) return true
+    if (this.#expandingState.timeouts >= this.#runCount && isTimeout(model, kind, step)) return true
     if (isUselessStep(model, kind, step)) return true
-    const hash = this.#hashOf(kind, a, step)
+    const hash = this.#hashOfStep(kind, a, step)
     let types = 0
-    for (const mailbox of search.successors.network) types |= this.#typesIn(mailbox)
-    const seen = this.#seen.get(hash)
+    for (const mailbox of search.successors.network) types |= this.#messageTypeBitsIn(mailbox)
+    const seen = this.#messageTypesByStepHash.get(hash)
     const isNew = seen === undefined || (types & ~seen) !== 0
-    if (isNew && this.context.admit(kind, a, b, step)) this.#seen.set(hash, types | (seen ?? 0))
+    if (isNew && this.context.admit(kind, a, b, step)) this.#messageTypesByStepHash.set(hash, types | (seen ?? 0))
     return !search.stopped
   }
 
   next(found: readonly StoredStep[]): number {
     const { model, random } = this.context
-    const { timeouts, causes, causeAges, changes } = this.#from
+    const { timeouts, causes, causeAges, changes } = this.#expandingState
     for (const index of random.shuffled(found.length)) {
       const next = found[index]
       this.#nextLevel.push({
@@ -86,22 +86,22 @@ export class NoveltyWalker implements Walker, SuccessorSink {
         timeouts: timeouts + Number(isTimeout(model, next.kind, next.step)),
         causes: causes + Number(isCause(model, next)),
         causeAges: causeAges + causes,
-        changes: changes + Number(changesState(this.context, next)),
+        changes: changes + Number(changesControlState(this.context, next)),
       })
     }
     if (this.#level.length === 0) {
-      // Only the first path to a step is kept. Prefer one whose causes come early, because it has more concurrency;
-      // then one that changes the machines least, because they are still waiting for the late messages.
+      // Only the first path to a step is kept. Prefer a path with early timeouts, inputs and faults, which has more
+      // concurrency; then a path with few control-state changes, whose nodes still wait for the late messages.
       this.#level = this.#nextLevel.sort((one, other) => one.causeAges - other.causeAges || other.changes - one.changes)
       this.#nextLevel = []
     }
-    if (this.#level.length === 0 || this.#seen.size > maxDistinctSteps) return -1
-    this.#from = this.#level.pop()!
-    return this.#from.state
+    if (this.#level.length === 0 || this.#messageTypesByStepHash.size > maxDistinctSteps) return -1
+    this.#expandingState = this.#level.pop()!
+    return this.#expandingState.state
   }
 
-  /** Hash of what a step sends, and of its node, the budgets and the observers after it. */
-  #hashOf(kind: number, a: number, step: Step | undefined): number {
+  /** Hashes the messages that a step sends, with the resulting state of its node, the budgets and the observers. */
+  #hashOfStep(kind: number, a: number, step: Step | undefined): number {
     const { model, expander } = this.context
     const { configuration } = expander.search.successors
     const node = actorOf(model, kind, a)
@@ -109,20 +109,20 @@ export class NoveltyWalker implements Walker, SuccessorSink {
     for (let at = node < 0 ? 0 : model.nodes.length; at < configuration.length; at++)
       hash = mixPair(hash, configuration[at])
     for (const envelope of step && !step.silent ? step.sent : [a]) hash = mixPair(hash, envelope)
-    // A Map is fastest with small integers.
+    // Shorten the hash to 30 bits, because a Map is fastest with small integer keys.
     return hash >> 2
   }
 
-  /** Two bits per message type: whether the mailbox has one such message, and two. Beyond 15, types share bits. */
-  #typesIn(mailbox: number): number {
+  /** A mailbox's message types as a bit set: a bit each for "at least one" and "at least two". Only 15 are distinct. */
+  #messageTypeBitsIn(mailbox: number): number {
     let types = this.#typesByMailbox.get(mailbox)
     if (types !== undefined) return types
     types = 0
     const { mailboxes, envelopes } = this.context.model
     for (let position = 0; position < mailboxes.count(mailbox); position++) {
       const { type } = envelopes.all[mailboxes.at(mailbox, position)].sent
-      const bit = this.#bitOfType.get(type) ?? 1 << (2 * (this.#bitOfType.size % 15))
-      this.#bitOfType.set(type, bit)
+      const bit = this.#bitByMessageType.get(type) ?? 1 << (2 * (this.#bitByMessageType.size % 15))
+      this.#bitByMessageType.set(type, bit)
       types |= bit | ((types & bit) << 1)
     }
     this.#typesByMailbox.set(mailbox, types)

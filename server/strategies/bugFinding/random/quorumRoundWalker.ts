@@ -2,7 +2,7 @@ import { GroupWalk, majorityOf } from './groupWalk.js'
 import type { StoredStep, Walker, WalkerContext } from './walker.js'
 
 const regroupProbability = 0.3
-/** A run ends after this many consecutive groups in which nothing can happen. */
+/** A run ends after this many randomly drawn groups of nodes in a row have no enabled action. */
 const maxIdleGroups = 4
 const minTimeouts = 2
 
@@ -13,35 +13,35 @@ const minTimeouts = 2
  */
 export class QuorumRoundWalker implements Walker {
   readonly name = 'rounds in groups of nodes'
-  readonly #walk: GroupWalk
+  readonly #groupWalk: GroupWalk
 
   constructor(readonly context: WalkerContext) {
-    this.#walk = new GroupWalk(context)
+    this.#groupWalk = new GroupWalk(context)
   }
 
   begin(): number {
-    this.#regroup()
-    return this.#walk.begin(minTimeouts)
+    this.#drawNewMajority()
+    return this.#groupWalk.begin(minTimeouts)
   }
 
   expand(state: number): void {
     const { random } = this.context
-    const walk = this.#walk
+    const walk = this.#groupWalk
     walk.load(state)
     if (walk.deliver()) return
     if (random.unit() >= regroupProbability && walk.beginRound()) return
     for (let groups = 0; groups < maxIdleGroups; groups++) {
-      this.#regroup()
+      this.#drawNewMajority()
       if (random.below(2) === 0 ? walk.beginRound() || walk.deliver() : walk.deliver() || walk.beginRound()) return
     }
   }
 
   next(found: readonly StoredStep[]): number {
-    return this.#walk.next(found)
+    return this.#groupWalk.next(found)
   }
 
-  /** Quorums fail where they overlap least, so half of the groups avoid the last one. */
-  #regroup(): void {
-    this.#walk.regroup(majorityOf, this.context.random.below(2) === 0)
+  /** Draws a new majority. Half the time it overlaps the last one minimally, which is where quorum bugs show. */
+  #drawNewMajority(): void {
+    this.#groupWalk.regroup(majorityOf, this.context.random.below(2) === 0)
   }
 }

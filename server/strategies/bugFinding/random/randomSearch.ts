@@ -17,34 +17,33 @@ import { Milestones } from './milestones.js'
 import { NoveltyWalker } from './noveltyWalker.js'
 import { QuorumRoundWalker } from './quorumRoundWalker.js'
 import { StatelessWalker } from './statelessWalker.js'
-import { peekWork, type StoredStep, type Walker, type WalkerContext } from './walker.js'
+import { type StoredStep, unstoredStepWork, type Walker, type WalkerContext } from './walker.js'
 
-/** New states may become ever rarer, and random runs store none, so a limit on states also has to limit the work. */
-const maxWorkFor = (states = Number.POSITIVE_INFINITY): number => Math.max(1_000_000, 20 * states)
+/** The work limit implied by a limit on states, which alone may never be reached: new states can become rare. */
+const workLimitForStateLimit = (states = Number.POSITIVE_INFINITY): number => Math.max(1_000_000, 20 * states)
 
 /** A search that samples runs. Its {@link Walker} chooses the steps. */
 export class RandomSearch implements Schedule {
   readonly kind = 'sample'
   readonly queue = 0
-  /** Looks for liveness violations. Only the `randomRuns` walker has it. */
+  /** Looks for liveness violations; `undefined` unless the walker is `randomRuns`. */
   readonly stuck: StuckRuns | undefined
   readonly #walker: Walker
-  readonly #runs: StatelessWalker | undefined
+  readonly #statelessWalker: StatelessWalker | undefined
   readonly #milestones: Milestones
-  readonly #counts = { runs: 0, steps: 0, crashes: 0, timeouts: 0 }
-  /** The state being expanded; -1 between runs. */
-  #state = -1
-  /** The state whose successors are admitted. */
-  #from = 0
+  readonly #runCounts = { runs: 0, steps: 0, crashes: 0, timeouts: 0 }
+  /** The id of the state being expanded; -1 between runs. */
+  #currentStateId = -1
+  /** The id of the state whose successors are being stored. */
+  #parentStateId = 0
   #successors: StoredStep[] = []
   /** Depth at which each state was first found, in steps. */
-  #depths: Int32Array<ArrayBuffer>
-  #deepest = 0
-  #peeks = 0
-  #stepsWithoutNew = 0
-  /** Numbers of states and of passed milestones before the current step. */
-  #statesBefore = 0
-  #passedBefore = 0
+  #depthByState: Int32Array<ArrayBuffer>
+  #maxDepthReached = 0
+  #unstoredSteps = 0
+  #stepsWithoutNewState = 0
+  #stateCountBeforeStep = 0
+  #milestonesPassedBeforeStep = 0
 
   constructor(
     readonly search: Search,
@@ -55,34 +54,34 @@ export class RandomSearch implements Schedule {
     const { model, limits } = search
     model.localStates.runs.twice = doubleRunSteps
     this.#milestones = new Milestones(search, milestones)
-    this.#depths = new Int32Array(search.states.size + 1024)
+    this.#depthByState = new Int32Array(search.states.size + 1024)
     const random = new Random(seed)
     const context: WalkerContext = {
       model,
       random,
       expander,
-      start: () => this.#milestones.start(random, this.#depths),
+      start: () => this.#milestones.start(random, this.#depthByState),
       load: (state) => {
-        this.#from = state
+        this.#parentStateId = state
         expander.load(state)
       },
-      admit: (kind, a, b, step) => this.#admit(kind, a, b, step),
+      admit: (kind, a, b, step) => this.#storeSuccessor(kind, a, b, step),
       chargeWork: (peeks = 1) => {
-        this.#peeks += peeks
+        this.#unstoredSteps += peeks
       },
       maxSteps: walkLength(limits),
     }
     if (member === 'randomRuns') {
       this.stuck = new StuckRuns(new RunStepper(context))
-      this.#runs = new StatelessWalker(context, this.stuck, seed, milestones, firstRuns)
+      this.#statelessWalker = new StatelessWalker(context, this.stuck, seed, milestones, firstRuns)
     }
     this.#walker =
-      this.#runs ??
+      this.#statelessWalker ??
       new (member === 'rounds' ? QuorumRoundWalker : member === 'novelty' ? NoveltyWalker : ByzantineWalker)(context)
   }
 
   get depth(): number {
-    return this.#deepest + 1
+    return this.#maxDepthReached + 1
   }
 
   get takesTurns(): boolean {
@@ -90,20 +89,25 @@ export class RandomSearch implements Schedule {
   }
 
   get work(): number {
-    return this.#work - (this.stuck?.excusedWork ?? 0)
+    return this.#totalWork - (this.stuck?.excusedWork ?? 0)
   }
 
-  /** One unit is about the time that it takes to compute one successor. */
-  get #work(): number {
+  /** The work done so far, in units of about the time that computing one successor takes. */
+  get #totalWork(): number {
     const { generated, model } = this.search
-    return generated + this.#counts.steps + peekWork * this.#peeks + newStepWork * model.localStates.computed
+    return (
+      generated +
+      this.#runCounts.steps +
+      unstoredStepWork * this.#unstoredSteps +
+      newStepWork * model.localStates.computed
+    )
   }
 
   get statistics(): { readonly hunt: RandomSearchReport } {
     const { seed = 1 } = this.options
     const { name } = this.#walker
-    const { runs } = this.#counts
-    const { steps, crashes, timeouts } = this.#runs?.events ?? this.#counts
+    const { runs } = this.#runCounts
+    const { steps, crashes, timeouts } = this.#statelessWalker?.events ?? this.#runCounts
     const milestones = this.#milestones.report
     return {
       hunt: {
@@ -114,14 +118,18 @@ export class RandomSearch implements Schedule {
         steps,
         members: [{ name, runs, steps }],
         ...(milestones.length > 0 && { milestones }),
-        ...(this.#hasFound && { foundBy: { member: name, seed } }),
+        ...(this.#hasFinding && { foundBy: { member: name, seed } }),
       },
     }
   }
 
   get scope(): NonNullable<Schedule['scope']> {
     const { runs, inRuns } = this.statistics.hunt
-    return { randomRuns: runs, inRandomRuns: inRuns!, ...(this.#runs && { sample: this.#runs.sample }) }
+    return {
+      randomRuns: runs,
+      inRandomRuns: inRuns!,
+      ...(this.#statelessWalker && { sample: this.#statelessWalker.sample }),
+    }
   }
 
   unknownText(isGoal: boolean): string {
@@ -129,19 +137,19 @@ export class RandomSearch implements Schedule {
   }
 
   get isConcluding(): boolean {
-    return Boolean(this.#runs?.isConcluding || this.stuck?.isConcluding)
+    return Boolean(this.#statelessWalker?.isConcluding || this.stuck?.isConcluding)
   }
 
   get ownBytes(): number {
-    return this.#runs?.bytes ?? 0
+    return this.#statelessWalker?.bytes ?? 0
   }
 
   get isMidway(): boolean {
     return this.stuck?.stepper.isMidway ?? false
   }
 
-  /** When taking turns with other searches, it also stops at a witness, which only counts once it is in a report. */
-  get #hasFound(): boolean {
+  /** Whether a violation was found. When searches take turns, a witness counts too, so that it reaches a report. */
+  get #hasFinding(): boolean {
     const { findings, violatedOnPaths, model } = this.search
     const counts = (name: string) => this.takesTurns || !propertyOf(model.protocol, name)!.isGoal
     return violatedOnPaths.size > 0 || findings.some(({ property }) => counts(property))
@@ -150,48 +158,48 @@ export class RandomSearch implements Schedule {
   advance(isDue: () => boolean): void {
     const { search } = this
     const { values } = search.model
-    const end = this.#work + workPerSlice(search)
+    const end = this.#totalWork + workPerSlice(search)
     do {
       if (!this.isMidway) this.#beginStep()
       const { visits } = values
-      this.#walker.expand(this.#state)
+      this.#walker.expand(this.#currentStateId)
       if (!this.isMidway) this.#endStep()
-      // Random runs have a limit of their own.
-      if (!this.#runs && values.visits > visits + maxValuesPerStep) this.#state = -1
-    } while (this.#work < end && !search.stopped && !search.isPaused && !isDue())
+      // End a run whose step visited too many values. Stateless random runs enforce such a limit themselves.
+      if (!this.#statelessWalker && values.visits > visits + maxValuesPerStep) this.#currentStateId = -1
+    } while (this.#totalWork < end && !search.stopped && !search.isPaused && !isDue())
   }
 
   #beginStep(): void {
-    if (this.#state < 0) {
-      this.#state = this.#walker.begin()
-      this.#counts.runs++
+    if (this.#currentStateId < 0) {
+      this.#currentStateId = this.#walker.begin()
+      this.#runCounts.runs++
     }
-    this.#counts.steps++
-    this.#statesBefore = this.search.states.size
-    this.#passedBefore = this.#milestones.passed
-    this.#from = this.#state
+    this.#runCounts.steps++
+    this.#stateCountBeforeStep = this.search.states.size
+    this.#milestonesPassedBeforeStep = this.#milestones.passed
+    this.#parentStateId = this.#currentStateId
     this.#successors = []
   }
 
   #endStep(): void {
     const { search } = this
-    if (!search.complete && this.#hasFound) search.stopped = true
-    this.#state = this.#walker.next(this.#successors)
-    // Random runs store few of their states, so they cannot detect that the state space is exhausted.
-    if (this.#runs) return
-    const taken = this.#successors.find(({ state }) => state === this.#state)
-    if (taken?.kind === ActionKind.crash) this.#counts.crashes++
-    if (taken?.kind === ActionKind.timer && taken.step?.transitions.length) this.#counts.timeouts++
+    if (!search.complete && this.#hasFinding) search.stopped = true
+    this.#currentStateId = this.#walker.next(this.#successors)
+    // Stateless random runs store few of their states, so they cannot detect that the state space is exhausted.
+    if (this.#statelessWalker) return
+    const taken = this.#successors.find(({ state }) => state === this.#currentStateId)
+    if (taken?.kind === ActionKind.crash) this.#runCounts.crashes++
+    if (taken?.kind === ActionKind.timer && taken.step?.transitions.length) this.#runCounts.timeouts++
     // End the run, so that the next one can start from the new milestone.
-    if (this.#milestones.passed > this.#passedBefore) this.#state = -1
-    this.#stepsWithoutNew = search.states.size > this.#statesBefore ? 0 : this.#stepsWithoutNew + 1
-    const isSpent = !this.takesTurns && this.#work >= maxWorkFor(this.options.states)
-    if (isSpent || this.#stepsWithoutNew >= maxStepsWithoutNew(search.states.size)) search.stopped = true
+    if (this.#milestones.passed > this.#milestonesPassedBeforeStep) this.#currentStateId = -1
+    this.#stepsWithoutNewState = search.states.size > this.#stateCountBeforeStep ? 0 : this.#stepsWithoutNewState + 1
+    const isSpent = !this.takesTurns && this.#totalWork >= workLimitForStateLimit(this.options.states)
+    if (isSpent || this.#stepsWithoutNewState >= maxStepsWithoutNew(search.states.size)) search.stopped = true
   }
 
-  #admit(kind: number, a: number, b: number, step: Step | undefined): boolean {
+  #storeSuccessor(kind: number, a: number, b: number, step: Step | undefined): boolean {
     const { search } = this
-    const depth = this.#depths[this.#from] + 1
+    const depth = this.#depthByState[this.#parentStateId] + 1
     // A state at the depth limit is checked, but its successors are not visited.
     if (depth >= (search.limits.depth ?? Number.POSITIVE_INFINITY) || search.stopped) return false
     search.generated++
@@ -201,12 +209,12 @@ export class RandomSearch implements Schedule {
     const isNew = store.size > size
     const state = isNew ? size : store.selectedNumber
     if (isNew) {
-      if (state === this.#depths.length) this.#depths = grown(this.#depths, state)
-      this.#depths[state] = depth
-      this.#deepest = Math.max(this.#deepest, depth)
+      if (state === this.#depthByState.length) this.#depthByState = grown(this.#depthByState, state)
+      this.#depthByState[state] = depth
+      this.#maxDepthReached = Math.max(this.#maxDepthReached, depth)
     }
     this.#successors.push({ kind, a, b, step, state, node: actorOf(search.model, kind, a) })
-    this.#milestones.noteStep(this.#from, state)
+    this.#milestones.noteStep(this.#parentStateId, state)
     return true
   }
 }

@@ -14,16 +14,15 @@ import type { StuckRuns } from '../deviations/stuckRuns.js'
 
 /** How far the replay of a script got. */
 export interface ReplayResult {
-  /** `undefined` if the search has no such initial state. */
+  /** The run state that the replay reached; `undefined` if the search lacks the script's initial state. */
   readonly point: RunState | undefined
-  /** Whether all moves were taken. A search that has found what it seeks stops early. */
+  /** Whether all moves were replayed. The replay stops early once the search has found what it looks for. */
   readonly isComplete: boolean
 }
 
 export class ScriptReplayer {
-  /** By move id, the envelopes that its step sent. */
-  readonly #sent = new Map<number, readonly number[]>()
-  /** Microseconds by which the script's time is ahead of the ticks taken. Negative after a tick that overshoots. */
+  readonly #sentByMoveId = new Map<number, readonly number[]>()
+  /** Microseconds of the script's time that no clock tick has covered yet. Negative after a tick that overshoots. */
   #pendingMicroseconds = 0
 
   constructor(readonly stepper: RunStepper) {}
@@ -32,37 +31,37 @@ export class ScriptReplayer {
   *follow({ setting: { start, luck }, moves }: RunScript): Generator<void, ReplayResult> {
     const { stepper } = this
     let point = stepper.withLuck(luck, () => stepper.first(start))
-    this.#sent.clear()
+    this.#sentByMoveId.clear()
     this.#pendingMicroseconds = 0
     for (const move of point ? moves : []) {
       const from: RunState = point!
       const next =
         move.kind === ActionKind.tick
-          ? yield* this.#wait(from, move)
-          : stepper.withLuck(luck, () => this.#take(from, move))
+          ? yield* this.#replayTick(from, move)
+          : stepper.withLuck(luck, () => this.#replayMove(from, move))
       if (!next) return { point: from, isComplete: false }
-      if (next.trail.step) this.#sent.set(move.id, next.trail.step.sent)
+      if (next.trail.step) this.#sentByMoveId.set(move.id, next.trail.step.sent)
       point = next
-      yield* stepper.breakOff()
+      yield* stepper.yieldToCheckClock()
     }
     return { point, isComplete: point !== undefined }
   }
 
-  #take(before: RunState, move: RunMove): RunState | undefined {
+  #replayMove(before: RunState, move: RunMove): RunState | undefined {
     const { stepper } = this
     const from = { ...(move.waited > 0 ? stepper.agenda.advanced(before, move.waited / 1000) : before), burst: 0 }
     stepper.load(from)
-    const outcomes = firstResult(this.#candidatesFor(move), (wanted) => stepper.take(from, wanted))
+    const outcomes = firstResult(this.#candidateActionsFor(move), (wanted) => stepper.take(from, wanted))
     return outcomes?.find(({ trail }) => areSameChoices(trail.step?.choices, move.choices)) ?? outcomes?.[0]
   }
 
   /** The actions of the loaded state that may correspond to the move, most likely first. */
-  #candidatesFor(move: RunMove): ActionPattern[] {
+  #candidateActionsFor(move: RunMove): ActionPattern[] {
     const { kind, node, operand, flight, timer } = move
     const { model, search } = this.stepper
-    if (flight) return this.#messagesFor(move)
+    if (flight) return this.#messageActionsFor(move)
     if (timer !== undefined) {
-      // Of several equal timers, only the first has an action.
+      // Of several equal timers, only the first has an action, so try every timer with this name, nearest first.
       const { timers } = model.localStates.all[search.successors.configuration[node]]
       const places = [...timers.keys()].filter((place) => timers[place].name === timer)
       return places
@@ -75,7 +74,7 @@ export class ScriptReplayer {
     return [hasOperand ? { kind, a: node, b: operand } : { kind, a: node }]
   }
 
-  #messagesFor({ kind, node, operand, flight, hasArrived, left }: RunMove): ActionPattern[] {
+  #messageActionsFor({ kind, node, operand, flight, hasArrived, left }: RunMove): ActionPattern[] {
     const { model, search } = this.stepper
     const { envelopes, mailboxes, clock } = model
     const mailbox = search.successors.network[node]
@@ -87,7 +86,7 @@ export class ScriptReplayer {
       const isSameType = position !== undefined && envelopes.all[all[position]].type === flight!.envelope.type
       return isSameType && isPossible(position) ? [wanted(position)] : []
     }
-    const content = this.#contentOf(flight!)
+    const content = this.#contentIdOf(flight!)
     const distance = (position: number) => {
       const envelope = envelopes.all[all[position]]
       const apart = Math.abs((clock?.ways.timeOf(envelope.left!) ?? 0) - left)
@@ -99,23 +98,23 @@ export class ScriptReplayer {
       .map(wanted)
   }
 
-  /** Identifies a message by the step that sent it, because the two models may number calls differently. */
-  #contentOf({ origin, ordinal, from, to, envelope }: NonNullable<RunMove['flight']>): number {
+  /** Finds a message's content id via the step that sent it, as the run and the search may number calls differently. */
+  #contentIdOf({ origin, ordinal, from, to, envelope }: NonNullable<RunMove['flight']>): number {
     const { envelopes, values } = this.stepper.model
-    const sent = envelopes.all[this.#sent.get(origin)?.[ordinal] ?? -1]
+    const sent = envelopes.all[this.#sentByMoveId.get(origin)?.[ordinal] ?? -1]
     if (sent?.to === to && sent.type === envelope.type) return sent.content
     return values.unnoted(() => envelopes.intern(from, to, envelope.sent))
   }
 
   /** Advances time by the move's duration, even where the model omits a tick because it would change nothing. */
-  *#wait(before: RunState, { operand, way }: RunMove): Generator<void, RunState | undefined> {
+  *#replayTick(before: RunState, { operand, way }: RunMove): Generator<void, RunState | undefined> {
     const { stepper } = this
     const { model, agenda, search } = stepper
     const { ways } = model.clock!
     let point = before
-    for (this.#pendingMicroseconds += operand; this.#pendingMicroseconds > 0; yield* stepper.breakOff()) {
+    for (this.#pendingMicroseconds += operand; this.#pendingMicroseconds > 0; yield* stepper.yieldToCheckClock()) {
       stepper.load(point)
-      // The variants of a tick are only numbered when it is first expanded.
+      // The variants of a clock tick get their ids when a tick is first expanded, so expand one without taking it.
       if (way) stepper.take(point, { kind: ActionKind.tick, a: -1 })
       const number =
         way && ways.all.findIndex(({ length, clocks }) => length === way.length && `${clocks}` === `${way.clocks}`)
@@ -144,7 +143,7 @@ export function* followTrace(stuck: StuckRuns, trace: Trace): Generator<void, Ru
     const next: RunState | undefined = stuck.follow(point!, action)
     if (!next) break
     point = next
-    yield* stepper.breakOff()
+    yield* stepper.yieldToCheckClock()
   }
   return point
 }

@@ -3,13 +3,13 @@ import type { Candidate } from '../../../engine/search/schedules/walks.js'
 import { ActionKind, kindsWith, type Model, type Step } from '../../../engine/semantics/index.js'
 import type { SteppedSearch } from '../deviations/runStepper.js'
 
-/** Work for a successor that is computed but neither stored nor checked. Any other successor costs 1. */
-export const peekWork = 0.25
+/** The work charged for a successor that is computed but neither stored nor checked. Other successors cost 1. */
+export const unstoredStepWork = 0.25
 
-/** Chooses the steps of a random search. A run is a sequence of states that it expands. */
+/** Chooses the steps of a random search. A run is the sequence of states that the walker expands. */
 export interface Walker {
   readonly name: string
-  /** Begins a run. @returns the state in which it begins */
+  /** Begins a run. @returns the id of the run's first state */
   begin(): number
   /** Passes some successors of a state to {@link WalkerContext.admit}. */
   expand(state: number): void
@@ -26,11 +26,10 @@ export interface Walker {
 export interface WalkerContext extends SteppedSearch {
   readonly model: Model
   readonly random: Random
-  /** Counts the work for successors that a walker has computed but not stored. Default: one. */
+  /** Charges the work for `peeks` successors (default 1) that a walker has computed but not stored. */
   chargeWork(peeks?: number): void
   /** Draws the first state of a run: an initial state, or one at a milestone. */
   start(): number
-  /** Largest number of steps in a run. */
   readonly maxSteps: number
 }
 
@@ -44,19 +43,19 @@ export interface StoredStep extends EnabledAction {
 }
 
 /** Whether an action of the loaded state changes a machine's control state, and not only its context. */
-export function changesState({ model, expander }: WalkerContext, { node, step }: EnabledAction): boolean {
+export function changesControlState({ model, expander }: WalkerContext, { node, step }: EnabledAction): boolean {
   const { all } = model.localStates
   return step !== undefined && all[step.next].shape !== all[expander.search.successors.configuration[node]].shape
 }
 
-/** Delivering an ignored message is pointless unless it blocks other messages, or the passing of time. */
+/** Whether a step delivers an ignored message, in a model where that message blocks neither others nor the clock. */
 export const isUselessStep = ({ mailboxes, clock }: Model, kind: number, step: Step | undefined): boolean =>
   kind === ActionKind.deliver && step?.silent === true && mailboxes.discipline !== 'fifo' && !clock
 
-/** *Causes*: timeouts, inputs and faults, which happen spontaneously. All other actions follow from them. */
+/** Whether an action kind is a *cause*: a timeout, input or fault. All other actions follow from causes. */
 const isCauseKind = kindsWith((traits) => traits.isCause)
 
-/** Whether an action is a cause. Timers of a timed model are not: leaving them out would stop time. */
+/** Whether an action is spontaneous, so a walker may leave it out. A timed model's timers are not: time would stop. */
 export const isCause = ({ clock }: Model, { kind }: Candidate): boolean =>
   isCauseKind(kind) && !(kind === ActionKind.timer && clock)
 

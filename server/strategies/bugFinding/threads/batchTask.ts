@@ -13,7 +13,7 @@ import { inheritedOptions } from '../shared.js'
 
 /** A `BatchPlan` as plain data, with everything that the batch inherits from the check. */
 export interface BatchTask extends Pick<BatchPlan, 'names' | 'suspected' | 'seed'> {
-  /** The properties of the whole check, apart from the implied ones. */
+  /** The names of all properties that the check covers, except those that the checker adds implicitly. */
   readonly checked: readonly string[]
   readonly incidents: readonly Incident[]
   readonly options: Attempt['options']
@@ -26,7 +26,7 @@ export interface BatchState {
   readonly established: Established | undefined
   readonly covered: RandomSearchReport | undefined
   readonly isConcluding: boolean
-  /** The properties that it would report as violated, or as suspect, if it were stopped now. */
+  /** The properties that the batch would report as violated, or as possibly violated, if it were stopped now. */
   readonly violated: readonly string[]
   readonly suspected: readonly string[]
 }
@@ -38,7 +38,7 @@ export interface BatchEnd extends BatchState {
   readonly isRounded: boolean
 }
 
-/** Serialises a plan. @returns `undefined` if another thread cannot derive its protocol from the declared one */
+/** Serialises a batch's plan. @returns `undefined` if a worker cannot rebuild its protocol from the declared one */
 export function taskOf({ declared, options, thresholds }: Attempt, plan: BatchPlan): BatchTask | undefined {
   const plain = unprepared(plan.protocol)
   const checked = Object.keys(plain.properties)

@@ -12,7 +12,7 @@ import { mergeVerdicts, verdictsWithTrace } from '../../../engine/checker/attemp
 import { Batch, type BatchPlan } from '../batch.js'
 import { type BatchEnd, type BatchState, type BatchTask, taskOf } from './batchTask.js'
 
-/** The check's own thread also runs all other searches, and could not keep up with more workers. */
+/** The limit on threads. The main thread also runs all other searches, and could not keep up with more workers. */
 const maxThreads = 8
 
 type BatchWorker = Channel<BatchTask, BatchEnd>
@@ -20,7 +20,7 @@ type BatchWorker = Channel<BatchTask, BatchEnd>
 export class BatchesAhead {
   readonly #maxThreads: number
   readonly #workers: BatchWorker[] = []
-  /** By the JSON of the task. */
+  /** The batches that workers have started, keyed by the JSON of their `BatchTask`. */
   readonly #recordings = new Map<string, BatchRecording>()
   #hasStarted = false
 
@@ -31,7 +31,6 @@ export class BatchesAhead {
     this.#maxThreads = Math.min(attempt.options.threads ?? os.availableParallelism(), pool.maxThreads, maxThreads)
   }
 
-  /** Number of threads in use, including the check's own. */
   get threads(): number {
     return 1 + this.#workers.length
   }
@@ -44,12 +43,12 @@ export class BatchesAhead {
     return recording && new RecordedBatch(this.attempt, plan, isHarmless, recording)
   }
 
-  /** Assigns batches to idle threads, and cancels obsolete ones. @param next the next plan, if nothing is found */
+  /** Assigns upcoming batches to idle threads, and cancels obsolete batches. @param next the expected next plan */
   prepare(next: BatchPlan): void {
     const first = this.#maxThreads > 1 ? taskOf(this.attempt, next) : undefined
     if (!first) return
-    if (!this.#hasStarted) this.#start()
-    // The check's own thread keeps its share of the batches.
+    if (!this.#hasStarted) this.#startWorkers()
+    // The main thread runs every nth batch itself, where n is the number of threads.
     const isOwn = (seed: number) => (seed - (this.attempt.options.seed ?? 1)) % this.#maxThreads === 0
     const seeds = Array.from({ length: this.#maxThreads }, (_, ahead) => first.seed + ahead).filter(
       (seed) => !isOwn(seed),
@@ -70,11 +69,11 @@ export class BatchesAhead {
     if (this.#hasStarted) this.pool.end()
   }
 
-  #start(): void {
+  #startWorkers(): void {
     this.#hasStarted = true
     // A restarted check may have left the threads of its first attempt running.
     this.pool.end()
-    // A thread that fails to load the protocol does not take part.
+    // A worker thread that fails to load the protocol is left out.
     for (const ready of this.pool.start(this.#maxThreads - 1))
       ready.then(
         (worker) => this.#workers.push(worker),
@@ -86,9 +85,9 @@ export class BatchesAhead {
 /** The turns of a batch, as they arrive from another thread. */
 class BatchRecording {
   readonly states: BatchState[] = []
-  /** Resolves to `undefined` if the batch or its thread fails. */
+  /** The batch's final state. Resolves to `undefined` if the batch or its thread fails. */
   readonly end: Promise<BatchEnd | undefined>
-  readonly #stop = new AbortController()
+  readonly #abortController = new AbortController()
   #onState: (() => void) | undefined
 
   constructor(worker: BatchWorker, task: BatchTask) {
@@ -96,10 +95,10 @@ class BatchRecording {
       this.states.push(state as BatchState)
       this.#onState?.()
     }
-    this.end = worker.ask(task, { signal: this.#stop.signal, progress }).catch(() => undefined)
+    this.end = worker.ask(task, { signal: this.#abortController.signal, progress }).catch(() => undefined)
   }
 
-  /** Waits for the state after a turn. @param signal ends the batch early */
+  /** Waits for the batch's state after the given turn. @param signal cancels the batch */
   async after(turn: number, signal: AbortSignal | undefined): Promise<BatchState | BatchEnd | undefined> {
     if (turn < this.states.length) return this.states[turn]
     const cancel = () => this.cancel()
@@ -110,15 +109,15 @@ class BatchRecording {
   }
 
   cancel(): void {
-    this.#stop.abort()
+    this.#abortController.abort()
   }
 }
 
 class RecordedBatch extends Batch {
-  /** `undefined` once the check's own thread has had to take over. */
+  /** The worker's recording of the batch; `undefined` once the worker has failed and this thread has taken over. */
   #recording: BatchRecording | undefined
-  #state: BatchState | undefined
-  #turns = 0
+  #latestBatchState: BatchState | undefined
+  #turnsTaken = 0
 
   constructor(attempt: Attempt, plan: BatchPlan, isHarmless: Batch['isHarmless'], recording: BatchRecording) {
     super(attempt, plan, isHarmless)
@@ -126,54 +125,54 @@ class RecordedBatch extends Batch {
   }
 
   override get established(): Established | undefined {
-    return this.#recording ? this.#state?.established : super.established
+    return this.#recording ? this.#latestBatchState?.established : super.established
   }
 
   override get covered(): RandomSearchReport | undefined {
-    return this.#recording ? this.#state?.covered : super.covered
+    return this.#recording ? this.#latestBatchState?.covered : super.covered
   }
 
   override get isConcluding(): boolean {
-    return this.#recording ? !this.hasEnded && this.#state?.isConcluding === true : super.isConcluding
+    return this.#recording ? !this.hasEnded && this.#latestBatchState?.isConcluding === true : super.isConcluding
   }
 
   override async takeTurn(): Promise<void> {
     const recording = this.#recording
     if (!recording) return super.takeTurn()
-    const state = await recording.after(this.#turns++, this.attempt.options.signal)
-    if (!state) return this.#takeOver()
-    this.#state = state
+    const state = await recording.after(this.#turnsTaken++, this.attempt.options.signal)
+    if (!state) return this.#rerunOnThisThread()
+    this.#latestBatchState = state
     this.work = state.work
-    if ('report' in state) this.#adopt(state)
+    if ('report' in state) this.#adoptResult(state)
   }
 
-  /** The other thread is ahead, so keep only what it had found by the current turn. */
+  /** Stops the batch. The worker has run ahead, so only what it had found by the current turn is kept. */
   override async stop(): Promise<void> {
     const recording = this.#recording
     if (!recording) return super.stop()
     if (this.hasEnded) return
     this.hasEnded = true
     recording.cancel()
-    const { violated, suspected } = this.#state!
+    const { violated, suspected } = this.#latestBatchState!
     const end = violated.length + suspected.length > 0 && (await recording.end)
     if (!end) return
     const later = Object.keys(verdictsWithTrace(end.report)).filter((name) => !violated.includes(name))
     const report = mergeVerdicts(end.report, Object.fromEntries(later.map((name) => [name, undefined])))
     const suspicions = report.suspicions?.filter(({ property }) => suspected.includes(property!))
-    this.#adopt({ ...end, report: { ...report, suspicions } })
+    this.#adoptResult({ ...end, report: { ...report, suspicions } })
   }
 
-  #adopt({ report, hasUsedBudget, isRounded }: BatchEnd): void {
+  #adoptResult({ report, hasUsedBudget, isRounded }: BatchEnd): void {
     this.report = report
     this.hasUsedBudget = hasUsedBudget
     this.hasEnded = true
     this.attempt.evidence.isRounded = isRounded
   }
 
-  /** Repeats all turns so far on this thread, so that the batch's error is thrown here, in the same turn. */
-  async #takeOver(): Promise<void> {
+  /** Reruns the batch's turns so far on this thread, so that the worker's error is thrown here, in the same turn. */
+  async #rerunOnThisThread(): Promise<void> {
     this.#recording = undefined
     this.work = 0
-    for (let turn = 0; turn < this.#turns && !this.hasEnded; turn++) await super.takeTurn()
+    for (let turn = 0; turn < this.#turnsTaken && !this.hasEnded; turn++) await super.takeTurn()
   }
 }

@@ -8,7 +8,7 @@ import { type CheckOptions, prepared } from '../../../engine/search/index.js'
 import { Batch } from '../batch.js'
 import type { BatchEnd, BatchState, BatchTask } from './batchTask.js'
 
-/** Reports the state after each turn as progress. After an error, the check's own thread reruns the batch. */
+/** Creates the worker's handler, which reports the batch's state after each turn. The caller reruns a failed batch. */
 export function serveBatches(declared: Protocol, { milestones }: CheckOptions = {}): Handler<BatchTask, BatchEnd> {
   return async ({ names, suspected, seed, checked, incidents, options, thresholds }, { signal, progress }) => {
     let end: BatchEnd | undefined

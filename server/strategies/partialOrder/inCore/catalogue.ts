@@ -1,4 +1,4 @@
-/** Writes ample sets into the core's memory, and asks the core about states; see core/assembly/order. */
+/** Stores ample sets in the WebAssembly core, and looks up which applies in a state; see core/assembly/order. */
 
 import { ContentIndex, catalogueOffset } from '../../../engine/search/contentRuns/contentIndex.js'
 import { hashOf } from '../../../engine/search/contentRuns/valueHashes.js'
@@ -14,7 +14,7 @@ import type { StateRegion } from '../conflictAnalysis.js'
 const ampleSetOffset = { number: 0, status: 4, size: 8, entries: 12, end: 16, region: 20, bytes: 24 } as const
 const status = { sound: 0, invalidated: 1, retired: 2 } as const
 const any = -1
-/** A message's first word is its envelope id times this; must match assembly/tables/moveLists.ts. */
+/** The core encodes a message as its envelope id times this factor; must match assembly/tables/moveLists.ts. */
 const envelopeFactor = 4
 
 /** An ample set that has been written into the core's memory. */
@@ -28,41 +28,41 @@ interface CatalogueEntry extends ListedAmpleSet {
   readonly address: number
   /** Id of the partition and exhausted budgets under which the set is valid; see `ValueSummaries.classOf`. */
   readonly environment: number
-  /** First state that may have used the ample set. */
+  /** The id of the first state that may have used the ample set. */
   readonly since: number
-  /** Address and size of the block with its entries and its region. */
+  /** The address and size of the memory block that holds the ample set's actions and the states where it is valid. */
   block?: readonly [address: number, bytes: number]
 }
 
 export class AmpleSetCatalogue extends ContentIndex {
-  readonly #anchors: number
+  readonly #indexMemoAddress: number
   /** Bit set of the states that were expanded with an ample set. */
   readonly reduced: CoreIntArray
   readonly #entries: CatalogueEntry[] = []
-  #invalidated: CatalogueEntry[] = []
+  #unsoundSets: CatalogueEntry[] = []
 
   constructor(model: Model, store: CoreStore, orbits?: OrbitOperations) {
     super(model, store, orbits)
     const { memory } = store
-    this.#anchors = memory.createMemo()
+    this.#indexMemoAddress = memory.createMemo()
     this.reduced = new CoreIntArray(memory, this.address + catalogueOffset.reduced)
-    memory.put(this.address + catalogueOffset.anchors, this.#anchors)
+    memory.put(this.address + catalogueOffset.anchors, this.#indexMemoAddress)
     memory.set(field.usesAmpleSets, 1)
   }
 
   get invalidatedChecksum(): number {
-    return hashOf(this.#invalidated.map(({ number }) => number))[0] | 0
+    return hashOf(this.#unsoundSets.map(({ number }) => number))[0] | 0
   }
 
   /**
-   * Drops the ample sets in a restored memory, but keeps {@link reduced}. @param room that array's length and capacity
+   * Drops the ample sets after a checkpoint is restored. @param room the saved length and capacity of {@link reduced}
    */
   restore(room: readonly number[]): void {
     this.reduced.lengthAndCapacity = room
-    this.memory.core.clearMemo(this.#anchors)
+    this.memory.core.clearMemo(this.#indexMemoAddress)
   }
 
-  /** @param end end of the level's states (exclusive) */
+  /** Prepares for a breadth-first level. @param end the id after the level's last state */
   beginLevel(end: number): void {
     this.memory.put(this.address + catalogueOffset.levelEnd, end)
     this.reduced.set(end >>> 5, this.reduced.get(end >>> 5))
@@ -80,14 +80,14 @@ export class AmpleSetCatalogue extends ContentIndex {
     const entry = { number: this.#entries.length, ample, address, environment, since }
     this.#entries.push(entry)
     this.memory.write(address, [entry.number, status.sound, ample.set.actions.length])
-    this.#write(entry, ample, [])
+    this.#writeAmpleSet(entry, ample, [])
     return entry
   }
 
-  /** Replaces an ample set by one that has the same actions and is valid in more states. */
+  /** Replaces an ample set with another that has the same actions and is valid in more states. */
   widen({ number }: ListedAmpleSet, ample: AmpleSet): void {
     const entry = this.#entries[number]
-    this.#write(entry, ample, entry.ample.set.locals[ample.set.actions[0].node])
+    this.#writeAmpleSet(entry, ample, entry.ample.set.locals[ample.set.actions[0].node])
   }
 
   isSound({ number }: ListedAmpleSet): boolean {
@@ -103,11 +103,11 @@ export class AmpleSetCatalogue extends ContentIndex {
    */
   invalidate(isUnsound: ((ample: AmpleSet) => boolean) | undefined): number | undefined {
     const { memory } = this
-    for (const { address } of this.#invalidated) memory.put(address + ampleSetOffset.status, status.retired)
-    this.#invalidated = isUnsound ? this.#entries.filter((entry) => this.isSound(entry) && isUnsound(entry.ample)) : []
-    for (const { address } of this.#invalidated) memory.put(address + ampleSetOffset.status, status.invalidated)
-    memory.set(field.usesAmpleSets, Number(this.#invalidated.length === 0))
-    return this.#invalidated[0]?.since
+    for (const { address } of this.#unsoundSets) memory.put(address + ampleSetOffset.status, status.retired)
+    this.#unsoundSets = isUnsound ? this.#entries.filter((entry) => this.isSound(entry) && isUnsound(entry.ample)) : []
+    for (const { address } of this.#unsoundSets) memory.put(address + ampleSetOffset.status, status.invalidated)
+    memory.set(field.usesAmpleSets, Number(this.#unsoundSets.length === 0))
+    return this.#unsoundSets[0]?.since
   }
 
   /** The ample set that the core would use in a state. Yields while the stored states must be repacked. */
@@ -123,11 +123,11 @@ export class AmpleSetCatalogue extends ContentIndex {
     }
   }
 
-  /** @param anchored local states under which the ample set is already indexed */
-  #write(entry: CatalogueEntry, ample: AmpleSet, anchored: readonly number[]): void {
+  /** Writes an ample set to the core's memory. @param anchored the local states under which it is already indexed */
+  #writeAmpleSet(entry: CatalogueEntry, ample: AmpleSet, anchored: readonly number[]): void {
     const { memory } = this
     const { set } = ample
-    const entries = this.#entriesOf(ample)
+    const entries = this.#encodeActions(ample)
     const words = [...entries, ...(set.isFromLinks ? [] : encodeRegion(set))]
     if (entry.block) memory.core.free(...entry.block)
     const address = memory.allocate(4 * words.length)
@@ -138,10 +138,10 @@ export class AmpleSetCatalogue extends ContentIndex {
     memory.write(entry.address + ampleSetOffset.entries, [address, end, set.isFromLinks ? 0 : end])
     const [{ node, action }] = set.actions
     const anchor = action.kind === ActionKind.deliver ? action.of * envelopeFactor : any
-    for (const local of set.locals[node]) if (!anchored.includes(local)) this.#list(entry, local, anchor)
+    for (const local of set.locals[node]) if (!anchored.includes(local)) this.#addToIndex(entry, local, anchor)
   }
 
-  #entriesOf({ set, proviso }: AmpleSet): number[] {
+  #encodeActions({ set, proviso }: AmpleSet): number[] {
     return set.actions.flatMap(({ node, action }) => {
       const { kind, of } = action
       const provisoKind =
@@ -154,18 +154,18 @@ export class AmpleSetCatalogue extends ContentIndex {
     })
   }
 
-  #list({ address, environment }: CatalogueEntry, local: number, anchor: number): void {
+  #addToIndex({ address, environment }: CatalogueEntry, local: number, anchor: number): void {
     const { memory } = this
-    let list = memory.core.memoGet(this.#anchors, local, anchor, environment) >>> 0
+    let list = memory.core.memoGet(this.#indexMemoAddress, local, anchor, environment) >>> 0
     if (list === 0) {
       list = memory.allocateWords(1)
-      memory.memoSet(this.#anchors, local, anchor, environment, list)
+      memory.memoSet(this.#indexMemoAddress, local, anchor, environment, list)
     }
     memory.put(list, memory.store([memory.at(list), address]))
   }
 }
 
-/** Encodes a region as an open-addressing hash set that is at most half full. */
+/** Encodes a region's local states and messages as an open-addressing hash set that is at most half full. */
 function encodeRegion({ locals, messages }: StateRegion): number[] {
   const items = [...locals.flat().map((local) => 2 * local + 1), ...messages.flat().map((envelope) => 2 * envelope + 2)]
   const mask = 2 ** Math.ceil(Math.log2(2 * items.length)) - 1

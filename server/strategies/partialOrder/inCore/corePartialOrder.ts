@@ -25,12 +25,12 @@ export class CorePartialOrder implements Reduction {
   readonly report = { partialOrder: { reduced: 0 } }
   readonly finishesLevels = true
   readonly #sampler: LevelSampler
-  readonly #record: Record<'reads' | 'revision', ReturnType<InterningJournal['registerKind']>>
+  readonly #journalWriters: Record<'reads' | 'revision', ReturnType<InterningJournal['registerKind']>>
   /** The current level, as a half-open range of states. */
-  #level = { from: 0, to: 0 }
-  /** Remaining work of sampling the level for ample sets (phase 1). */
+  #levelRange = { from: 0, to: 0 }
+  /** The unfinished sampling of the current level for new ample sets; `undefined` once that is done. */
   #sampling: Iterator<void, void> | undefined
-  /** Are states being expanded again because their ample sets turned out unsound (phase 3)? */
+  /** Whether states are being expanded again because their ample sets turned out to be unsound. */
   #isReexpanding = false
 
   constructor(
@@ -42,10 +42,10 @@ export class CorePartialOrder implements Reduction {
     const { journal } = expander.store.moves
     const names = Object.keys(search.model.protocol.properties)
     this.#sampler = new LevelSampler(search, catalogue, assumptions, journal)
-    this.#record = {
+    this.#journalWriters = {
       reads: journal.registerKind((words) => assumptions.note(readers[words[0]], pairIn(search.model, words, 1))),
       revision: journal.registerKind(([invalidated, ...decided]) => {
-        this.#revise(decided.map((index) => ({ property: names[index], state: 0 })))
+        this.#invalidateUnsoundSets(decided.map((index) => ({ property: names[index], state: 0 })))
         if (catalogue.invalidatedChecksum !== invalidated) throw new StepMismatch()
       }),
     }
@@ -58,22 +58,22 @@ export class CorePartialOrder implements Reduction {
   }
 
   begin(): void {
-    this.assumptions.haveChanged(this.expander.search.findings)
+    this.assumptions.applyNewFacts(this.expander.search.findings)
   }
 
   noteBound(state: VectorPair): void {
-    if (this.assumptions.note('bound', state)) this.#record.reads([0], state.configuration, state.network)
+    if (this.assumptions.note('bound', state)) this.#journalWriters.reads([0], state.configuration, state.network)
   }
 
   noteProperties(state: VectorPair): void {
-    if (this.assumptions.note('properties', state)) this.#record.reads([1], state.configuration, state.network)
+    if (this.assumptions.note('properties', state)) this.#journalWriters.reads([1], state.configuration, state.network)
   }
 
   advance(to: number): boolean {
     const { expander } = this
     const { cursor, store } = expander
-    if (cursor === this.#level.to) {
-      this.#level = { from: cursor, to: store.size }
+    if (cursor === this.#levelRange.to) {
+      this.#levelRange = { from: cursor, to: store.size }
       this.catalogue.beginLevel(store.size)
       this.#sampling = this.#sampler.of(cursor, store.size)
     }
@@ -81,7 +81,7 @@ export class CorePartialOrder implements Reduction {
       // Given an empty range, the expander only repacks the stored states.
       if (!expander.isConsistent || store.memory.get(field.layoutOverflow)) expander.advance(cursor, cursor)
       else if (this.#sampling.next().done) this.#sampling = undefined
-    } else if (this.#isReexpanding) this.#reexpand(to)
+    } else if (this.#isReexpanding) this.#reexpandNextState(to)
     // Use one thread: without an index, the cycle proviso tests whether a state is new, which would be racy.
     else if (!store.isIndexed) expander.advance(to, cursor)
     else return false
@@ -89,7 +89,7 @@ export class CorePartialOrder implements Reduction {
   }
 
   /** Fully expands the next state whose ample set may have turned out unsound. */
-  #reexpand(to: number): void {
+  #reexpandNextState(to: number): void {
     const { expander } = this
     const { core } = expander.store.memory
     if (expander.isConsistent) expander.cursor = core.nextInvalidatedState(expander.cursor, to)
@@ -104,16 +104,16 @@ export class CorePartialOrder implements Reduction {
   /** @throws Restart if the reduction is not worth its cost */
   afterLevel(): void {
     const { expander } = this
-    const { from, to } = this.#level
+    const { from, to } = this.#levelRange
     const { partialOrder } = this.report
     const { search, store } = expander
     // A level at the depth limit is not expanded.
     if (expander.cursor !== to) return
     if (!this.#isReexpanding) partialOrder.reduced += store.memory.core.countReduced(from, to)
     if (search.stopped) return
-    const first = this.#revise(search.findings)
+    const first = this.#invalidateUnsoundSets(search.findings)
     const names = Object.keys(search.model.protocol.properties)
-    this.#record.revision(
+    this.#journalWriters.revision(
       [this.catalogue.invalidatedChecksum],
       search.findings.map(({ property }) => names.indexOf(property)),
     )
@@ -122,16 +122,16 @@ export class CorePartialOrder implements Reduction {
     else if (!search.done) this.assumptions.ampleSets.assertWorthwhile(partialOrder.reduced, this.#sampler.followed, to)
   }
 
-  /** Applies the new reads and links. @returns the first state that may have used an invalidated ample set */
-  #revise(findings: readonly Finding[]): number | undefined {
+  /** Invalidates ample sets that new reads or links make unsound. @returns the first state that may have used any */
+  #invalidateUnsoundSets(findings: readonly Finding[]): number | undefined {
     const { assumptions } = this
     return this.catalogue.invalidate(
-      assumptions.haveChanged(findings) ? (ample) => !assumptions.stillHoldFor(ample) : undefined,
+      assumptions.applyNewFacts(findings) ? (ample) => !assumptions.isAmpleSetStillSound(ample) : undefined,
     )
   }
 
   save(): readonly number[] {
-    const { from, to } = this.#level
+    const { from, to } = this.#levelRange
     const { sampleSize, followed } = this.#sampler
     return [
       from,
@@ -145,7 +145,7 @@ export class CorePartialOrder implements Reduction {
 
   /** Restores the counters. Replaying the journal then finds and proves the ample sets again. */
   restore([from, to, reduced, sampleSize, followed, ...room]: readonly number[]): void {
-    this.#level = { from, to }
+    this.#levelRange = { from, to }
     this.report.partialOrder.reduced = reduced
     Object.assign(this.#sampler, { sampleSize, followed })
     this.catalogue.restore(room)

@@ -16,15 +16,15 @@ import type { NodeAction } from '../conflictAnalysis.js'
 import type { AmpleSetCatalogue, ListedAmpleSet } from './catalogue.js'
 
 /**
- * Sample sizes. A level's first sample has `most` states, halved after each level without a new ample set, down to
- * `least`. If at least one in `enough` states gave a new set, a sample `growth` times as large follows.
+ * A level's first sample has `most` states, halved after each level without a new ample set, down to `least`. If at
+ * least one in `enough` sampled states gave a new ample set, a sample `growth` times as large follows.
  */
 const sampleSizes = { most: 1024, least: 64, growth: 4, enough: 256 }
-/** After this many failures to seed an ample set in a local state, an action is tried with exponential backoff. */
+/** After an action fails this often to start an ample set in a local state, it is retried with exponential backoff. */
 const triesBeforeBackoff = 4
-/** In this many states per level that lack an ample set, all actions are tried: a miss in a narrow level is costly. */
+/** The backoff is ignored in this many states per level without an ample set: a miss in a small level is costly. */
 const thoroughStatesPerLevel = 8
-/** A new ample set tries to merge with at most this many recent ones that have the same actions. */
+/** A new ample set is merged, if possible, with one of this many recent ample sets that have the same actions. */
 const maxMergeCandidates = 3
 /** Stands for the size of a state's ample set if it has none; larger than any real size. */
 const noAmpleSet = 2 ** 30
@@ -33,14 +33,14 @@ export class LevelSampler {
   sampleSize = sampleSizes.most
   /** Number of states in this level that had no ample set when they were examined. */
   #statesWithoutSet = 0
-  /** Number of sampled states with an ample set not from `UsedLinks`. Each one raises the effort budget. */
+  /** The number of sampled states with an ample set from conflict analysis. Each raises that analysis's budget. */
   followed = 0
-  /** For each pair of a local state and an action, its occurrences since it last seeded an ample set. */
-  readonly #failures: number[] = []
-  readonly #pairs = new NumberedPairs()
+  /** By pair of local state and action, how often the action was enabled since it last started an ample set. */
+  readonly #seedFailureCounts: number[] = []
+  readonly #stateActionIds = new NumberedPairs()
   /** Recent ample sets, newest first, keyed by their actions, proviso action and environment class. */
   readonly #recentSets = new Map<string, ListedAmpleSet[]>()
-  readonly #record: ReturnType<InterningJournal['registerKind']>
+  readonly #writeToJournal: ReturnType<InterningJournal['registerKind']>
 
   constructor(
     readonly search: Search,
@@ -48,9 +48,9 @@ export class LevelSampler {
     readonly assumptions: AmpleSetAssumptions,
     readonly journal: InterningJournal,
   ) {
-    this.#record = journal.registerKind(([state, from, to, size, asked, followed, checksum]) => {
+    this.#writeToJournal = journal.registerKind(([state, from, to, size, asked, followed, checksum]) => {
       this.#statesWithoutSet = asked
-      if (checksumOf(this.#improve(state, from, to, size, followed)) !== checksum) throw new StepMismatch()
+      if (checksumOf(this.#addSmallerSet(state, from, to, size, followed)) !== checksum) throw new StepMismatch()
     })
   }
 
@@ -64,7 +64,7 @@ export class LevelSampler {
       const states = yield* this.catalogue.sample(from, to, low, high)
       let found = 0
       for (const state of states) {
-        if (yield* this.#improves(state, from, to)) found++
+        if (yield* this.#examineState(state, from, to)) found++
         yield
       }
       if (found > 0) this.sampleSize = sampleSizes.most
@@ -74,13 +74,14 @@ export class LevelSampler {
   }
 
   /** Looks for a smaller ample set in a state, and adds it to the catalogue. @returns `false` if there is none */
-  *#improves(state: number, from: number, to: number): Generator<void, boolean> {
+  *#examineState(state: number, from: number, to: number): Generator<void, boolean> {
     try {
       const known = yield* this.catalogue.ampleSetIn(state)
       const [size, asked, followed] = [known?.set.actions.length ?? noAmpleSet, this.#statesWithoutSet, this.followed]
       const better =
-        size > 1 ? this.journal.unrecorded(() => this.#improve(state, from, to, size, followed)) : undefined
-      if (size > 1 && this.journal.words) this.#record([state, from, to, size, asked, followed, checksumOf(better)])
+        size > 1 ? this.journal.unrecorded(() => this.#addSmallerSet(state, from, to, size, followed)) : undefined
+      if (size > 1 && this.journal.words)
+        this.#writeToJournal([state, from, to, size, asked, followed, checksumOf(better)])
       const best = better ?? known
       if (best && !best.set.isFromLinks) this.followed++
       return better !== undefined
@@ -91,15 +92,15 @@ export class LevelSampler {
     }
   }
 
-  /** Adds an ample set with fewer than `size` actions, if the state has one. @returns it, with its region */
-  #improve(state: number, from: number, to: number, size: number, followed: number): AmpleSet | undefined {
+  /** Adds an ample set with fewer than `size` actions, if the state has such a set. @returns the set as stored */
+  #addSmallerSet(state: number, from: number, to: number, size: number, followed: number): AmpleSet | undefined {
     return unlessFailing(() => {
-      const ample = this.#find(state, to, size, followed)
-      return ample && ample.set.actions.length < size ? this.#add(ample, from) : undefined
+      const ample = this.#findAmpleSet(state, to, size, followed)
+      return ample && ample.set.actions.length < size ? this.#addOrMergeAmpleSet(ample, from) : undefined
     })
   }
 
-  #find(state: number, levelEnd: number, size: number, followed: number): AmpleSet | undefined {
+  #findAmpleSet(state: number, levelEnd: number, size: number, followed: number): AmpleSet | undefined {
     const { search } = this
     const { ampleSets } = this.assumptions
     search.load(state)
@@ -110,31 +111,31 @@ export class LevelSampler {
       return successor < 0 || successor >= levelEnd
     }
     const isThorough = size >= possible.length && this.#statesWithoutSet++ < thoroughStatesPerLevel
-    const firsts = possible.filter((action) => this.#isDue(action) || isThorough)
+    const firsts = possible.filter((action) => this.#isDueForRetry(action) || isThorough)
     return ampleSets.bestFromSeeds(firsts, possible, Math.min(size, possible.length), followed, isAhead)
   }
 
-  /** Counts an attempt as failed until it succeeds. @returns whether the action is due for another try */
-  #isDue(action: NodeAction): boolean {
-    const key = this.#keyOf(action)
-    const failures = this.#failures[key] ?? 0
-    this.#failures[key] = failures + 1
+  /** Whether the backoff allows starting an ample set from this action. Counts a failure, which a success resets. */
+  #isDueForRetry(action: NodeAction): boolean {
+    const key = this.#stateActionIdOf(action)
+    const failures = this.#seedFailureCounts[key] ?? 0
+    this.#seedFailureCounts[key] = failures + 1
     // Exponential backoff: `triesBeforeBackoff` tries for each doubling of the number of failures.
     return failures < triesBeforeBackoff || failures % 2 ** Math.floor(Math.log2(failures / triesBeforeBackoff)) === 0
   }
 
-  #keyOf({ node, action }: NodeAction): number {
-    return this.#pairs.of(this.search.successors.configuration[node], action.number)
+  #stateActionIdOf({ node, action }: NodeAction): number {
+    return this.#stateActionIds.of(this.search.successors.configuration[node], action.number)
   }
 
-  /** Adds an ample set of the loaded state, merging it with an earlier one if possible, so that few are needed. */
-  #add(ample: AmpleSet, since: number): AmpleSet {
+  /** Adds an ample set of the loaded state, merging it with an earlier set if possible, so that few sets are needed. */
+  #addOrMergeAmpleSet(ample: AmpleSet, since: number): AmpleSet {
     const { catalogue, assumptions, search } = this
     const { set } = ample
     assumptions.verify(set)
     const environment = catalogue.summaries.classOf(search.successors.configuration[search.model.nodes.length])
     if (set.isFromLinks) return catalogue.add(ample, environment, since).ample
-    this.#failures[this.#keyOf(set.actions[0])] = 0
+    this.#seedFailureCounts[this.#stateActionIdOf(set.actions[0])] = 0
     const key = `${environment} ${actionsOf(ample)}`
     const alike = (this.#recentSets.get(key) ?? []).filter((listed) => catalogue.isSound(listed))
     for (const listed of alike) {

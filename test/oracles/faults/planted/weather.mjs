@@ -25,14 +25,14 @@ export const weather = {
   },
   horizonIsTooFar: {
     file: `${folder}/iterativeDeepening.ts`,
-    replace: 'Math.min(this.#horizonMs, this.#milliseconds[id])',
-    by: 'Math.min(this.#horizonMs, 2 * this.#milliseconds[id])',
+    replace: 'Math.min(this.#horizonMs, this.#leastAgeMs[id])',
+    by: 'Math.min(this.#horizonMs, 2 * this.#leastAgeMs[id])',
     ...scopeLaw,
   },
   earlierHorizonIsForgotten: {
     file: `${folder}/iterativeDeepening.ts`,
-    replace: 'this.#level = new Set()',
-    by: 'this.#level = new Set(); this.#horizonMs = Infinity',
+    replace: 'this.#levelStateIds = new Set()',
+    by: 'this.#levelStateIds = new Set(); this.#horizonMs = Infinity',
     trap: 'test/server/strategies/bugFinding/deviations/horizons.slow.test.ts',
     test: 'a scope keeps the horizon of the fault-free schedule',
   },
@@ -45,7 +45,7 @@ export const weather = {
   },
   blockerMayMove: {
     file: `${folder}/backlogs.ts`,
-    replace: '!activeLinks.has(this.#linkOf(head)) && ',
+    replace: '!activeLinks.has(this.#linkIdOf(head)) && ',
     by: '',
     trap: piles,
     test: 'a pile that shrinks',
