@@ -4,11 +4,11 @@ import type { CheckReport, PropertyReport } from '../../common/report/report.js'
 import { listed, plural } from '../../common/util/amounts.js'
 import { alwaysCutting, type CheckOptions, type CutFacts, childBound, type Search } from '../search/index.js'
 
-/** True if the set of bounds that the search hit is deterministic. After an early stop, it depends on the threads. */
+/** True if the search has seen every bound that truncates it. After an early stop, that set depends on threads. */
 export const hasSeenAllBounds = ({ done, schedule, storage }: Search): boolean =>
   (done && !storage) || Boolean(schedule.proved?.size)
 
-/** @param facts the facts of the search, or one entry per partition of a cluster */
+/** @param facts the bounds that truncated the search, with one entry per partition on a cluster */
 export function withBounds(
   report: CheckReport,
   search: Search,
@@ -56,13 +56,13 @@ function boundsText(bounds: readonly BoundReport[]): string {
 
 const maxNamedTransitions = 3
 
-/** Names the transitions that a bound always cuts, as a sentence without a full stop. */
+/** Names the transitions that never stay inside a bound, as a sentence without a full stop. */
 export function alwaysCutsText({ text, alwaysCuts = [] }: BoundReport): string {
   const named = alwaysCuts.slice(0, maxNamedTransitions).map((name) => `“${name}”`)
   const others = alwaysCuts.length - named.length
   return `The bound \`${text}\` cuts ${listed(others > 0 ? [...named, plural(others, 'other transition')] : named)} every time`
 }
 
-/** Did the `max` of a spawned actor truncate the search? */
+/** True if the limit on the number of spawned child actors (`max`) truncated the search. */
 export const boundsChildren = ({ assumed = [] }: CheckReport): boolean =>
   assumed.some(({ kind }) => kind === 'childBound')

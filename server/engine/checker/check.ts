@@ -27,7 +27,7 @@ import { validated } from './validOptions.js'
 
 export type { CheckOptions, EarlierBug }
 
-/** Selects the list or single form. Without a list, `Row` is `unknown`, or `never` during inference. */
+/** Selects the type for a list of protocols or for a single one, whose `Row` is `unknown` or `never`. */
 type IfList<Row, List, Single> = unknown extends Row ? Single : [Row] extends [never] ? Single : List
 
 /**
@@ -57,7 +57,7 @@ export async function checkWith<R extends Machines, P extends string>(
   helpers: Partial<CheckHelpers> &
     Pick<SearchOptions, 'untilViolation'> &
     Partial<Pick<Attempt, 'isSpeculative' | 'thresholds' | 'pool'>> & {
-      /** By property, the last version that this call found violated before its code was edited. */
+      /** For each property, the last protocol version that violated it in this call, before the code was edited. */
       readonly edited?: ReadonlyMap<string, EarlierBug> | undefined
       /** True if nobody will read the counterexamples, so that they need no explanation. */
       readonly isUnseen?: boolean

@@ -17,7 +17,7 @@ interface LocalMove {
   /** The name of the input, event or actor that supplies the value. */
   readonly source: string
   readonly value: JsonValue
-  /** Applies the move to a local state. Returns `undefined` if it is not enabled there. */
+  /** Applies the move to a local state id. Returns `undefined` if the move is not enabled in that state. */
   take(local: number): Step | undefined
 }
 
@@ -100,7 +100,7 @@ function alternativesTo({ inputs, localStates }: Model, action: TraceAction): Lo
   }))
 }
 
-/** Replays moves; `undefined` if one is not enabled. A nondeterministic step fails if any of its outcomes does. */
+/** Replays moves, and returns `undefined` if a move is disabled. A step fails if any of its outcomes throws. */
 function outcomeOfRun(moves: readonly LocalMove[]): 'fails' | 'passes' | undefined {
   let locals = [-1]
   try {
@@ -112,7 +112,7 @@ function outcomeOfRun(moves: readonly LocalMove[]): 'fails' | 'passes' | undefin
       locals = [...new Set(steps.map(({ next }) => next))]
     }
   } catch (error) {
-    // The check never took this step, and would have refused it.
+    // An alternative step that the checker refuses says nothing about the cause of the error.
     if (error instanceof ProtocolError) return undefined
     throw error
   }
@@ -125,7 +125,7 @@ const isEqual = (one: JsonValue | undefined, other: JsonValue | undefined): bool
 const isRecord = (value: JsonValue | undefined): value is { readonly [key: string]: JsonValue } =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !('$undefined' in value)
 
-/** The innermost parts in which a value differs from another, as code: `hits: []`. */
+/** The innermost fields in which `value` differs from `other`, formatted as code, such as `hits: []`. */
 function differences(value: JsonValue | undefined, other: JsonValue | undefined, key = ''): string[] {
   if (isEqual(value, other)) return []
   if (Array.isArray(value) && Array.isArray(other) && value.length === other.length)

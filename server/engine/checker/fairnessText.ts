@@ -43,7 +43,7 @@ export function fairRunsText(protocol: Protocol, fairness: Fairness): string {
 const rejectionAssumptions = ({ capacity }: Protocol, { rejections }: Fairness): Assumption[] =>
   capacity && rejections === 'finite' ? [{ kind: 'finiteRejections' }] : []
 
-/** Kinds of actions that the protocol has, by their fairness: `deliveries`, `inputs of press`, `other inputs`. */
+/** Groups the protocol's kinds of action, such as `deliveries` or `inputs of press`, by their fairness level. */
 function kindsByLevel(
   { faults, inputs, network, timing }: Protocol,
   fairness: Fairness,
@@ -63,7 +63,7 @@ function kindsByLevel(
     restarts: !!faults.crash?.max && faults.crash.restart !== false,
     heals: !!faults.partition?.max,
   }
-  /** Timers are at most weakly fair, since a reset timer is a new one. Timing forces due timers and deliveries. */
+  /** The effective fairness. Timers are at most weakly fair, and a timed model forces due timers and deliveries. */
   const inEffect = (kind: FairKind, level: FairnessLevel): FairnessLevel => {
     const isForced = timing.kind !== 'asynchronous' && (kind === 'timers' || kind === 'deliveries')
     return (level === 'strong' && kind === 'timers') || (level === 'none' && isForced) ? 'weak' : level
@@ -128,9 +128,9 @@ function choicesIn(search: Search, { loop, run }: FairViolation) {
   })
 }
 
-/** Names an outcome of `choose` that a node could take in every iteration of the loop, but never does. */
+/** Names an outcome of `choose` that is possible in the counterexample's loop, but that a node never gets. */
 function neverChosenText(choices: ReturnType<typeof choicesIn>): string {
-  // Handlers and services also make choices that their author has not written.
+  // Skip the choices in the generated machines of handlers and services, which the author has not written.
   const written = choices.filter(({ node }) => !kindOf(node.stepper.machine).isGenerated)
   for (const [id, own] of Map.groupBy(written, ({ node }) => node.id)) {
     const taken = new Set(own.map((choice) => valueText(shownOption(choice))))

@@ -1,4 +1,4 @@
-/** Lists the limits that a search hit, and words the `unknown` verdicts that result. */
+/** Lists the limits that a search hit, and builds the text of the resulting `unknown` verdicts. */
 
 import type { LimitReport } from '../../common/report/report.js'
 import { number, plural, rounded } from '../../common/util/amounts.js'
@@ -81,7 +81,7 @@ export function unknownText(search: Search, limits: readonly LimitReport[], { is
   return `${found} in ${plural(search.result.counts.distinct, 'state')}${why ? `, but ${why}` : ' so far'}.`
 }
 
-/** The text for a liveness property that was not checked in all states. @param judged the states that were checked */
+/** The text for a liveness property that was only partly checked. @param judged the number of states checked */
 export function unjudgedText({ result, storage }: Search, limits: readonly LimitReport[], judged: number): string {
   const visited = plural(result.counts.distinct, 'state')
   const extent =

@@ -1,4 +1,4 @@
-/** An option above its maximum is harmless, so the check uses the maximum and warns. */
+/** Warns about options above their maximum. Such values are harmless, because the check uses the maximum. */
 import { type CheckOptions, defaultMemory, maxThreads } from '../search/index.js'
 
 /** @param options the user's options, not yet validated */

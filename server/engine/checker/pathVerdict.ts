@@ -1,4 +1,4 @@
-/** Verdict on a liveness property, with its sentence. */
+/** Computes the verdict of a liveness property, and the text that explains the verdict. */
 
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { PathDemand } from '../../common/report/propertyKinds.js'
@@ -79,7 +79,7 @@ export function* pathVerdict(
     const text = `No violation was found, but there may be one in which timer ${timer} fires more often than \`timers\` allows. Raise its budget, or remove it.`
     return { verdict: 'unknown', text }
   }
-  // A liveness property can hold within `within`, but not within other bounds, which may be mere defaults.
+  // A liveness property may hold relative to `within`, but not relative to other bounds, which may be mere defaults.
   const isExcused = pending?.isOutside === false && !boundsOf(search)
   if (search.outside > 0 && !isExcused) return { verdict: 'unknown', text: beyondBoundText(search) }
   const untruncated = isUncut() ? '' : ', and no run is truncated while its goal is pending'

@@ -12,7 +12,7 @@ import { pathVerdict } from './pathVerdict.js'
 import { boundsOf, searchedSteps } from './sentences.js'
 import { deadEndVerdict, findingVerdict, unreachableVerdict } from './stateVerdicts.js'
 
-/** @param runs better runs to show instead of those that the search found, by property */
+/** @param runs by property, a shorter or canonical run to show instead of the run that the search found */
 export function* reportOf(
   finished: Omit<FinishedSearch, 'isComplete'>,
   liveness: Liveness,
@@ -99,7 +99,7 @@ export function* reportOf(
   return Object.fromEntries(Object.entries(report).filter(([, value]) => value !== undefined)) as CheckReport
 }
 
-/** The liveness violations that an early pass found in a prefix of the states. */
+/** The liveness violations that a pass over the first BFS levels of a running search has found. */
 export function* violationsIn(liveness: Liveness): Hurriable<Record<string, Omit<PropertyReport, 'asExpected'>>> {
   const verdicts: Record<string, Omit<PropertyReport, 'asExpected'>> = {}
   for (const name of liveness.undecided) {
@@ -114,8 +114,8 @@ export function* violationsIn(liveness: Liveness): Hurriable<Record<string, Omit
 }
 
 /**
- * Was the run found in the last, unfinished level, for a property that the search does not wait for? With a different
- * number of threads, the search might have missed it.
+ * True if the trace was found in the last, unfinished BFS level, for a property that does not keep the search going.
+ * With a different number of threads, the search might have missed that trace.
  */
 const isFoundByChance = (search: Search, name: string, trace: PropertyReport['trace']): boolean =>
   trace !== undefined &&
@@ -146,7 +146,7 @@ function statisticsOf(search: Search, seconds: number, complete: boolean): Check
   }
 }
 
-/** Prepends warnings to a report. The new ones come first, because a folded view shows only one. */
+/** Prepends warnings to a report. New warnings come first, because a folded view shows only the first warning. */
 export function withWarnings<Report extends Pick<CheckReport, 'warnings'>>(
   report: Report,
   more: ReadonlySet<string>,

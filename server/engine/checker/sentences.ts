@@ -33,7 +33,7 @@ export const noneSatisfiesText = (search: Search): string =>
 export const provedFromText = (facts: number): string =>
   `with any number of messages: proved from ${facts > 0 ? `${plural(facts, 'fact')} about` : 'the steps of'} single nodes`
 
-/** A bound or a timer's budget may limit the retries. */
+/** The phrase for "any number of messages". It omits retries if a bound or a timer budget may limit them. */
 const anyNumberText = ({ outside, model }: Search): string =>
   outside > 0 || model.timerBudgets.slots.size > 0
     ? 'any number of messages'
@@ -72,7 +72,7 @@ export const probedText = ({ growing }: Protocol): string =>
     ? `This assumes that the numbers in ${listed(growing.keys)} only grow and are only compared with one another${growing.period ? ` or taken modulo ${growing.period}` : ''}, which was probed, not proved.`
     : 'This assumes that machines and properties only add, subtract and compare times, which was probed, not proved.'
 
-/** @param s plural ending of the noun */
+/** The noun for the states that a search visited. @param s the plural ending, if any */
 function visitedStatesNoun(search: Search, s: '' | 's'): string {
   const { hasOrbits, visits } = guaranteesOf(search)
   if (visits) return hasOrbits ? `orbit${s} of states ${visits}` : `state${s} ${visits}`
@@ -80,7 +80,7 @@ function visitedStatesNoun(search: Search, s: '' | 's'): string {
   return prefixOf(search.model.protocol) ? `state${s} that \`from\` leads to` : `reachable state${s}`
 }
 
-/** Does every trace of the search begin with a `from` prefix? */
+/** True if every trace of the search begins with steps given in the `from` option. */
 export const hasGivenSteps = ({ model }: Pick<Search, 'model'>): boolean => Boolean(prefixOf(model.protocol)?.steps)
 
 /** The number of steps in a trace, excluding its `from` prefix. */
@@ -94,7 +94,7 @@ export function trappedText(search: Search, { stem, least }: DeadEnd['run'], isE
   return steps === 0 ? 'From the start' : `After step ${steps}${isExact && stem.length > 1 ? '' : ' at the latest'}`
 }
 
-/** Describes what a finding's last state or step shows. @param run the minimal run, if one replaces the found run */
+/** Describes a finding's last state or step. @param run the minimised run, if it is shown instead of the original */
 export function sentenceOf(search: ReplayableStates, finding: Finding, run?: MinimalRun): string {
   const { property: name, state } = finding
   const { decidedBy, isGoal, judges, decisive } = propertyOf(search.model.protocol, name)!
@@ -171,7 +171,7 @@ export const roundedAwayText = (tick: number): string =>
  * Sentences that say how a verdict about machines that read clocks depends on the tick.
  *
  * @param tick the finest tick that was searched
- * @param states number of its states; `undefined` if it is the tick of the report
+ * @param states the state count with that tick; `undefined` if no finer tick than the protocol's was searched
  */
 export function finerTickText(tick: number, states: number | undefined): string {
   const searched = states === undefined ? [] : [`Ticks of ${tick} ms give the same verdict (${number(states)} states).`]
@@ -185,7 +185,7 @@ interface TickUncertainty {
   readonly tick: number
   /** The tick to try; `undefined` if there is no finer one. */
   readonly next: number | undefined
-  /** True if the doubt comes from timers due in the same tick; false if it comes from code that reads clocks. */
+  /** True if the uncertainty comes from timers due in the same tick; false if from code that reads clocks. */
   readonly isOfTies: boolean
   /** The error message of the search with the next tick, if it failed. */
   readonly fault: string | undefined
@@ -205,7 +205,7 @@ export function betweenTicksText({ isGoal, tick, next, isOfTies, fault }: TickUn
   return `${found}: ${why}. ${advice}${next && !isOfTies && !fault ? ` ${coarseClocksText(tick)}` : ''}`
 }
 
-/** Advice to rescale time: a tick of 1 ms needs no refinement, so a single search then decides the model. */
+/** Advises rescaling time, because a tick of 1 ms needs no refinement, so a single search gives a verdict. */
 export const coarseClocksText = (tick: number): string =>
   `For a verdict on clocks that count in steps of ${tick} ms, divide all times by ${tick}: those in the timing, and those in the code.`
 
@@ -219,7 +219,7 @@ export function boundsOf({ model: { protocol, coverage }, border }: Search): str
   return [...(hasCut ? ['`within`'] : []), ...(border.isCutByApart ? ['`growing.apart`'] : []), ...ofChildren.sort()]
 }
 
-/** Explains an `unknown` that reusing ids could not decide, because a property or condition reads them. */
+/** Explains that a verdict is `unknown` because the property or a condition reads ids, which rules out reuse. */
 export const withReadIds = (property: PropertyReport): PropertyReport => ({
   ...property,
   text: `${property.text} ${readIdsText}`.trim(),

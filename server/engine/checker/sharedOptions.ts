@@ -28,7 +28,7 @@ const simulationOnlyOptions: readonly string[] = [
   'warmUp',
 ] satisfies (keyof SimulationOptions | 'module')[]
 
-/** Options of a simulated network that set only its speed. A check tries every speed that the protocol allows. */
+/** The options of a simulated network that set only its speed. A check explores every allowed speed anyway. */
 const speedOptions = ['latency', 'jitter', 'bandwidth', 'bytes']
 
 const isOnlySpeed = (network: unknown): boolean =>

@@ -43,8 +43,8 @@ export async function shownRuns(runner: SearchRunner): Promise<ReadonlyMap<strin
 }
 
 /**
- * Deadline for choosing runs, in seconds from the start of the check. If checkpoints have extended a search far beyond
- * `limit`, it gets its total time (`searched`) again.
+ * Deadline for choosing the runs to show, in seconds from the start of the check. A search that was resumed far beyond
+ * `limit` gets as much time again as it has taken in total (`searched`).
  */
 export const secondsForChoosing = (limit: number, searched: number): number =>
   limit + (searched > 2 * limit ? searched : graceAfter(limit))
@@ -60,7 +60,7 @@ function* minimise(search: Search, runs: Map<string, ShownRun>): Generator<void,
 
 function* choose(search: Search, runs: Map<string, ShownRun>): Generator<void, void> {
   for (const finding of search.findings) {
-    // Skip the findings that the minimiser has handled. It handles none of a reduced or sampled search.
+    // Skip the findings whose runs are already minimised. Runs of a reduced or sampled search never are.
     if (!search.reductions && !search.sampled && Minimiser.reaches(search, finding)) continue
     const run = yield* search.chooseRun(finding, (shorter) => runs.set(finding.property, shorter))
     if (run) runs.set(finding.property, run)
@@ -72,7 +72,7 @@ function* choose(search: Search, runs: Map<string, ShownRun>): Generator<void, v
  * index. Yields often.
  *
  * @param search a new search, holding only the initial states
- * @param properties the properties that are decided within the levels that the minimiser covers
+ * @param properties the properties whose findings are shallow enough to be minimised
  * @param runs receives the minimal runs, by property
  */
 export function* minimiseFirstLevels(

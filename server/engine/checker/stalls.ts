@@ -39,7 +39,7 @@ export const establishedBy = ({ model, schedule }: Search): Established => ({
   ...schedule.scope!,
 })
 
-/** Adds a suspected stall, with its warning, for each unknown property that has none yet. */
+/** Adds a trace that seems stuck, with its warning, for each `unknown` property that has no such trace yet. */
 export function withSuspicions(report: CheckReport, found: NonNullable<CheckReport['suspicions']>): CheckReport {
   const all = [...(report.suspicions ?? []), ...found]
   const isFirst = (trace: Trace) => all.find(({ property }) => property === trace.property) === trace
@@ -49,7 +49,7 @@ export function withSuspicions(report: CheckReport, found: NonNullable<CheckRepo
   return withWarnings({ ...report, suspicions }, new Set(added.map(({ warning }) => warning)))
 }
 
-/** Prefixes the text of each `unknown` with what the check did establish. Runs after all searches are merged. */
+/** Prefixes the text of each `unknown` verdict with the runs that were covered. Runs after all searches. */
 export function withEstablishedTexts(report: CheckReport): CheckReport {
   const { established, ...rest } = report
   const properties = { ...report.properties }

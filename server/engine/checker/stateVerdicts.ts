@@ -49,7 +49,7 @@ const entriesOf = ({ nodes, protocol }: Model, states: readonly StateOfNode[]): 
   ...new Set(states.map(({ node, state }) => stateEntry(protocol.nodes, nodes[node].role, pathOf(state)))),
 ]
 
-/** A `holds` with a caveat naming the child machines that ran, because neither property inspects their states. */
+/** A `holds` for `noDeadEnd` or `noUnreachableState`, with a caveat that child machines are not inspected. */
 function holdsVerdict({ localStates }: Model, text: string, own: readonly Untested[] = []): StateVerdict {
   const children = localStates.all.flatMap(({ chart }) => actorsOf(chart)).filter(({ chart }) => chart)
   const names = [...new Set(children.map(({ name }) => name))].sort()
@@ -105,7 +105,7 @@ function transitionsText(transitions: readonly AnyTransition[]): string {
   return listed([...texts, ...(transitions.length > texts.length ? [`${transitions.length - texts.length} more`] : [])])
 }
 
-/** @param unknown as for {@link deadEndVerdict} */
+/** @param unknown the text to report if no violation was found; `undefined` if all states were explored */
 export function unreachableVerdict(
   search: Search,
   { except = [] }: StateOptions,
@@ -157,7 +157,7 @@ const bypassedIn = (root: AnyStateNode, unentered: readonly string[]): AnyStateN
     return unseen.length < children.length ? unseen.filter(({ key }) => key === config.initial) : []
   })
 
-/** The states never entered. Coverage also counts targets of transitions that XState dropped, so cross-check it. */
+/** The paths of the machine states never entered. Coverage alone would count transitions that XState discarded. */
 function unenteredIn({ coverage, localStates }: Model, root: AnyStateNode): string[] {
   const all = stateNodes(root)
   const seen = new Set(all.filter((state) => transitionsOf(state).some((each) => coverage.hasTaken(each))))
@@ -200,7 +200,7 @@ function gapsIn(root: AnyStateNode, unentered: readonly string[]): UnenteredStat
   }))
 }
 
-/** The default target of a history state may be any descendant of its parent. */
+/** The states that a transition may enter. A history state's default target may be any descendant of its parent. */
 const mayEnter = ({ target = [] }: AnyTransition): AnyStateNode[] =>
   target.flatMap((state) => (state.type === 'history' && state.config.target ? stateNodes(state.parent!) : state))
 

@@ -1,4 +1,4 @@
-/** The fault-free scheduler's bookkeeping outside the state: the order of messages, and when timers are due. */
+/** What the fault-free scheduler tracks outside the model's state: the order of messages, and when timers are due. */
 import { spanOf } from '../../../protocols/model/simulation/sampling.js'
 import { SequenceTable } from '../interning/index.js'
 import {
@@ -23,19 +23,19 @@ export const isHeld = (entry: number): boolean => (entry & 1) === 1
 export const held = (entry: number): number => entry | 1
 export const released = (entry: number): number => entry & ~1
 
-/** For each node, the id of a list with the milliseconds that each of its timers has left. */
+/** For each node, the id of an interned list of the milliseconds that each of the node's timers has left. */
 export type RemainingTimes = readonly number[]
 
 /** The remaining time of a timer that never becomes due by itself. */
 export const never = 2 ** 31 - 1
 
-/** Limits on the number of waits in a run. A **wait** advances time until the next timer is due. */
+/** Limits on how often a run may advance time to the next due timer. */
 export const waitLimits = {
-  /** Enough to see the first effects of a fault or a delay. */
+  /** Enough timer expiries to see the first effects of a fault or a delay. */
   few: 6,
-  /** Enough for a timeout that a machine counts in ticks. */
+  /** Enough timer expiries for a timeout that a machine implements by counting ticks. */
   many: 200,
-  /** The hard limit: no run waits more often than this. */
+  /** The hard limit: no run advances time more often than this. */
   most: 5000,
 } as const
 
@@ -73,10 +73,10 @@ export class ListInterner {
 export class Agenda {
   readonly #lists = new ListInterner()
   readonly #timesLeft: (readonly number[])[] = []
-  /** True if the network is a set that does not mark delivered messages, so that only the queue knows which are new. */
+  /** True if the network is a set that keeps delivered messages unmarked, so only the queue knows which are new. */
   readonly #keepsArrived: boolean
 
-  /** @param spread the position of a node's next random delay within its range, from 0 to 1 */
+  /** @param spread returns where a node's next random delay lies within its range, from 0 to 1 */
   constructor(
     readonly model: Model,
     readonly spread: (node: number) => number,
@@ -88,7 +88,7 @@ export class Agenda {
     return (this.#timesLeft[dues[node]] ??= this.#lists.listOf(dues[node]))
   }
 
-  /** The remaining times of a state's timers, as if they had all just been set. */
+  /** The remaining times of a state's timers, as if all the timers had just been set. */
   duesIn({ configuration }: VectorPair): RemainingTimes {
     const { nodes, localStates } = this.model
     const timersOf = (node: number) => localStates.all[configuration[node]].timers
@@ -104,7 +104,7 @@ export class Agenda {
     return dues.with(node, this.#lists.idOf(left))
   }
 
-  /** Milliseconds until the next timer becomes due; {@link never} if none does. */
+  /** Milliseconds until the next timer becomes due; {@link never} if no timer ever will. */
   msToNextTimer(dues: RemainingTimes): number {
     let soonest = never
     for (const node of dues.keys())
@@ -130,7 +130,7 @@ export class Agenda {
     return dues.map((id, node) => id && this.#lists.idOf(this.timesLeft(dues, node).map(less)))
   }
 
-  /** Appends the messages that a step sent. @param state the state after the step */
+  /** Returns the queue with the messages that a step sent appended. @param state the state after the step */
   queueAfter(queue: MessageQueue, { sent }: Step, state: VectorPair): MessageQueue {
     if (sent.length === 0) return queue
     const longer = [...queue]

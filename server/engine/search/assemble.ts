@@ -1,4 +1,4 @@
-/** Builds searches from their parts. */
+/** Builds a search from its components: store, expander, reductions and schedule. */
 
 import { type Model, RoleViews, Successors } from '../semantics/index.js'
 import { ContentIndex } from './contentRuns/contentIndex.js'
@@ -20,13 +20,13 @@ import { TableStore } from './storage/tableStore.js'
 export type DirectSearch = Search<TableStore, DirectExpander>
 export type CoreSearch = Search<CoreStore, CoreExpander, Levels>
 
-/** How a strategy customises a search: it either replaces the search, or adds parts to the standard one. */
+/** How a strategy customises a search: by replacing the whole search, or by adding components to the standard one. */
 export interface SearchExtension {
   replace?(model: Model, options: SearchOptions, plan: SearchPlan & LoadedPlan): Search
   extend?(successors: Successors, plan: Partial<SearchPlan>, options: SearchOptions): ExtensionParts
 }
 
-/** An extension is most of a strategy's code, so it is loaded only for a plan that needs it. */
+/** Imports a `SearchExtension` on demand, because an extension contains most of its strategy's code. */
 export interface ExtensionLoader {
   isNeeded(plan: Partial<SearchPlan>, options: SearchOptions): boolean | undefined
   load(): Promise<SearchExtension>
@@ -38,7 +38,7 @@ const plainPlan: LoadedPlan = { extensions: [] }
 
 type DirectParts = SearchParts<TableStore, DirectExpander, Schedule>
 
-/** The parts that extensions add. Only `inCore` is for the WebAssembly core. `planOf` prevents conflicts. */
+/** The components that extensions add. The WebAssembly core uses only `inCore`. `planOf` rules out conflicts. */
 interface ExtensionParts extends Partial<Pick<DirectParts, 'schedule' | 'chooseRun'>> {
   /** Makes the store merge states with equal normal forms. */
   readonly relative?: Model['relative']
@@ -49,7 +49,7 @@ interface ExtensionParts extends Partial<Pick<DirectParts, 'schedule' | 'chooseR
   }
 }
 
-/** Limits on sampled initial states: an absolute maximum, and a share of the state limit. */
+/** Limits on the number of sampled initial states: an absolute maximum, and a fraction of the state limit. */
 const drawnStarts = { max: 10_000, share: 0.1 }
 
 /** Builds the search that a plan describes, with its initial states stored. */
@@ -71,7 +71,7 @@ export function ifCoreFits(plan: SearchPlan, build: () => CoreSearch): CoreSearc
   try {
     return plan.engine === 'core' ? build() : undefined
   } catch (error) {
-    // Some systems do not let a process reserve the address space of the core.
+    // Some systems do not let a process reserve the address space that the WebAssembly core needs.
     if (isOutOfMemory(error)) return undefined
     throw error
   }

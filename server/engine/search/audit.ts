@@ -1,10 +1,10 @@
-/** Asserts that a search which has run out of states has done all its work. The cost does not grow with the states. */
+/** Asserts the internal invariants of a search that has visited all states, at a cost independent of its size. */
 import { unlessThrown } from '../../common/util/errors.js'
 import { invariant } from '../../common/util/invariant.js'
 import { assertPrepared } from './incidents.js'
 import type { Search } from './search.js'
 
-/** Number of stored states to spot-check by judging and expanding them again, including the first and the last. */
+/** Number of evenly spaced states that are spot-checked by evaluating their properties and successors again. */
 const auditedStates = 5
 
 export function auditSearch(search: Search): void {

@@ -1,7 +1,7 @@
 /**
  * Distinguishes a loop of calls from a long but finite series. Reusing call ids needs the slower engine, and pays off
- * only if a run revisits a state up to these ids. Whole states are compared, because a budget or a server may end the
- * series. A wrong guess costs time, but never changes a decided verdict.
+ * only if a run revisits a state that differs only in call ids. Whole states are compared, because a budget or a server
+ * may end the series. A wrong guess costs time, but never changes a `holds` or `violated` verdict.
  */
 import { CallFreeStates, carriersOf, copyOf, type VectorPair } from '../semantics/index.js'
 import { unprepared } from './incidents.js'
@@ -10,17 +10,17 @@ import { pathTo } from './vectorPairs.js'
 
 /** Loops are looked for only once some node has made more calls than this. */
 const maxCallsWithoutLoop = 16
-/** Each inspection samples `states` states, and examines the runs to the `runs` of them with the most calls. */
+/** Each search for a loop samples `states` states, and examines the paths to the `runs` states with most calls. */
 const maxSampled = { states: 256, runs: 8 }
-/** The factor by which the state count must grow between two inspections. */
+/** The factor by which the state count must grow before the next search for a loop of calls. */
 const minGrowth = 1.5
 
 export class CallLoops {
   #statesAtLastLook = 0
-  /** Cached for one search only, because the user may change what the machines capture. */
+  /** The result of `carriersOf`. Cached per search, because the user may change what the machines capture. */
   #carriers: Set<string> | false | undefined
 
-  /** Would reusing call ids close a loop in this search? */
+  /** True if reusing call ids would close a loop in this search. */
   areFoundIn(search: Search): boolean {
     const { model, states } = search
     if (search.done || !model.nodes.some(({ stepper }) => stepper.names.maxCall > maxCallsWithoutLoop)) return false
@@ -29,7 +29,7 @@ export class CallLoops {
     this.#carriers ??= !keepsMessages && (carriersOf(unprepared(model.protocol)) ?? false)
     const carriers = this.#carriers
     if (!carriers) return false
-    // A relative search uses the slower engine anyway, and its shifting times or terms would hide the loop.
+    // A search that merges shifted times or counters already uses the slower engine, and shifting would hide the loop.
     if (model.relative) return true
     if (!search.stopped && (!search.isConsistent || states.size < minGrowth * this.#statesAtLastLook)) return false
     this.#statesAtLastLook = states.size

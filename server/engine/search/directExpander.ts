@@ -5,15 +5,14 @@ import type { Expander } from './parts.js'
 import type { Search } from './search.js'
 import type { TableStore } from './storage/tableStore.js'
 
-/** Expands states in TypeScript, on one thread. It is slower than the core, but supports every model and schedule. */
+/** Expands states in TypeScript, on one thread. Slower than the WebAssembly core, but supports every model. */
 export class DirectExpander implements Expander, SuccessorSink {
   readonly isConsistent = true
   cursor = 0
   /** Called for each step that stays within the bound and the limits. */
   onStep: ((from: number, action: CodedAction, step: Step | undefined) => void) | undefined
-  /** Takes over the expansion of each loaded state, to record or replay it for a checkpoint. */
+  /** If set, takes over the expansion of each state, in order to record or replay that expansion for a checkpoint. */
   log: { expand(state: number): void } | undefined
-  /** The state that is being expanded. */
   #from = 0
   /** Flags that let the inner loop skip the reduction and limit hooks when none of them inspects successors. */
   #isReduced = false
@@ -41,14 +40,14 @@ export class DirectExpander implements Expander, SuccessorSink {
     }
   }
 
-  /** Expands a state. @param sink gets the successors, and may {@link admit} them. Default: all are admitted. */
+  /** Expands a state. @param sink receives the successors, and may {@link admit} them. Default: admits them all. */
   expand(state: number, sink: SuccessorSink = this): void {
     this.load(state)
     if (this.log) this.log.expand(state)
     else this.expandLoaded(sink)
   }
 
-  /** Loads the state whose successors are admitted next. */
+  /** Loads a state into the search's buffers, and makes it the predecessor of the states admitted next. */
   load(state: number): void {
     const { search } = this
     this.#from = state
@@ -73,9 +72,9 @@ export class DirectExpander implements Expander, SuccessorSink {
   }
 
   /**
-   * Stores the successor currently loaded in `successors` if it is new, and checks it and the step to it.
+   * Stores the successor in `search.successors` if it is new, and evaluates the properties on it and on its step.
    *
-   * @returns `false` if `within` or a limit excludes it
+   * @returns `false` if `within` or a limit excludes the successor
    */
   admit(kind: number, a: number, b: number): boolean {
     const { search, store } = this
@@ -99,7 +98,7 @@ export class DirectExpander implements Expander, SuccessorSink {
     return true
   }
 
-  /** Stores and judges a successor that a checkpoint lists as new. @returns `false` if it is known or excluded */
+  /** Stores and checks a successor that a checkpoint lists as new. @returns `false` if it is known or excluded */
   admitRecorded(state: VectorPair): boolean {
     const configuration = this.store.select(state)
     const isNew = this.#isWithinLimits(state, configuration) && this.store.addSelected(this.#from)

@@ -19,14 +19,14 @@ import {
 /** A node that generates more ids than this in one run may be in a loop. */
 const maxIdsWithoutLoop = 8
 
-/** A protocol tagged with the incidents that its search handles. Without `preparedFor`, incidents are ignored. */
+/** A protocol tagged with the optional features (incidents) that its search handles, if it tracks them at all. */
 interface PreparedProtocol extends Observed, Fitted, Lossy {
   readonly preparedFor?: readonly Incident[]
   /** The protocol without the additions that handle node errors and excess children. */
   readonly unprepared?: Protocol
 }
 
-/** Extends a protocol to handle these incidents. @param declared the protocol with all its properties */
+/** Extends a protocol to handle the given incidents. @param declared the protocol with all its properties */
 export function prepared(protocol: Protocol, declared: Protocol, incidents: readonly Incident[]): Protocol {
   const judged = incidents.includes('error') ? withImpliedProperty(protocol, declared) : protocol
   const bounded = incidents.includes('excess') ? withBoundOnChildren(judged) : judged
@@ -47,7 +47,7 @@ export function prepared(protocol: Protocol, declared: Protocol, incidents: read
 
 export const incidentsOf = (protocol: PreparedProtocol): readonly Incident[] => protocol.preparedFor ?? []
 
-/** The protocol without the additions for node errors and excess children. Checkpoints use it to identify a check. */
+/** The protocol without the additions for node errors and excess children, by which a checkpoint identifies it. */
 export const unprepared = (protocol: PreparedProtocol): Protocol => protocol.unprepared ?? protocol
 
 /** @throws Restart if the protocol is not prepared for one of the `incidents` */

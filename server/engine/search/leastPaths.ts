@@ -20,9 +20,9 @@ export interface CodedStep {
   readonly action: CodedAction
 }
 
-/** Path to a state, as its last step and the path before that step. */
+/** A path to a state, as a linked list: its last step, and the path before that step. */
 export interface CandidatePath {
-  /** Nodes that act on the path, one bit for each. */
+  /** A bit mask of the nodes that act on the path. */
   readonly acted: number
   readonly step?: CodedStep
   readonly before?: CandidatePath
@@ -46,7 +46,7 @@ export function extendPath(model: Model, path: CandidatePath, step: CodedStep): 
   return { acted: node < 0 ? path.acted : path.acted | (1 << node), step, before: path }
 }
 
-/** Adds a path to a state, unless a known path is at least as good. */
+/** Adds a path to the best paths of a state, unless a known path is at least as good. */
 export function addPath(labels: Map<number, BestPaths>, state: number, path: CandidatePath, faults: number): void {
   const label = labels.get(state)
   if (label === undefined || faults < label.faults) labels.set(state, { faults, paths: [path] })
@@ -70,7 +70,7 @@ export function actingNodeCount({ acted }: CandidatePath): number {
  * id, and ids depend on the order of discovery. This class sorts those messages by content instead.
  */
 export class ContentOrder {
-  /** Content of each envelope as a text that can be compared, by the envelope's number. */
+  /** A sort key that describes the content of each envelope, by envelope id. */
   readonly #keys: string[] = []
 
   constructor(readonly model: Model) {}
@@ -89,7 +89,7 @@ export class ContentOrder {
     return found
   }
 
-  /** Do both actions concern messages for the same node? */
+  /** True if both actions concern messages addressed to the same node. */
   #areAlike(one: CodedAction, other: CodedAction): boolean {
     const { all } = this.model.envelopes
     return isAboutMessage(one.kind) && isAboutMessage(other.kind) && all[one.a].to === all[other.a].to

@@ -1,4 +1,4 @@
-/** Detects long idle periods, which make skipping idle time worth the slower engine. It affects no decided verdict. */
+/** Detects long idle periods, which make skipping idle time worth the slower engine. This only affects speed. */
 import { copyOf, type Model, slot, ticksToNextTimer, worthJumping } from '../semantics/index.js'
 import type { Search } from './search.js'
 
@@ -7,7 +7,7 @@ export class LongWaits {
   #nextState = 0
   #hasLongTimer = false
 
-  /** Has the search reached a state in which no timer is due for a long time? */
+  /** True if the search has reached a state in which no timer is due for a long time. */
   areFoundIn(search: Search): boolean {
     const { model, states, store } = search
     const { all } = model.localStates

@@ -3,9 +3,9 @@ import type { Random } from './random.js'
 
 /** A policy that resolves the random delays and choices that the fault-free schedule leaves open. */
 export interface Luck {
-  /** The position of a node's next random delay within its range, from 0 to 1. */
+  /** Returns where a node's next random delay lies within its range, from 0 to 1. */
   spread(node: number): number
-  /** Picks one outcome of a nondeterministic choice, for a search that follows only one. */
+  /** Returns the index of one outcome of a nondeterministic choice, for a search that follows only one outcome. */
   pick(outcomes: number): number
 }
 

@@ -5,17 +5,17 @@ import { isDownForever, type Model, type VectorPair } from '../semantics/index.j
 import type { Search } from './search.js'
 import { envelopesIn, pairOf } from './vectorPairs.js'
 
-/** Network growth is looked for in a sample of `states` states, each compared with its last `steps` ancestors. */
+/** To detect a growing network, `states` sampled states are each compared with their last `steps` ancestors. */
 const growthSample = { states: 100, steps: 12 }
-/** Number of states in the sample of {@link networksPerConfiguration}. */
+/** Number of states that the heuristics for retries and for networks per configuration sample. */
 const sampleStates = 5000
-/** Up to this number of states, it is cheap to visit every state of a network that is a set. */
+/** Up to this state count, a full search is cheap, so retries are not treated as a sign of a growing network. */
 const smallSearchStates = 100_000
 
 /**
- * Does a cycle of steps return to its configuration with more messages in flight? Then it can repeat for ever (Karp,
- * Miller 1969). A set network is always finite, so there the symptom is a timer that only sends. A retry adds nothing
- * to a set, so it counts only in a large search that need not visit all states.
+ * True if a cycle of steps returns to the same node states with more messages in flight, and so can repeat for ever
+ * (Karp, Miller 1969). A set network is always finite, so there the symptom is a timer that only sends. A retry adds
+ * nothing to a set, so retries count only in a large search that need not visit all states.
  */
 export function networkGrows(search: Search, wantsAllStates = false): boolean {
   const { model, states } = search
@@ -41,7 +41,7 @@ const mayRetry = ({ nodes, localStates }: Model, { configuration }: VectorPair):
     .subarray(0, nodes.length)
     .some((local) => localStates.onTimers(local).some((step) => step?.next === local && step.sent.length > 0))
 
-/** Looks for an unbudgeted timer that only sends. With many nodes, few states are deep enough to show such a cycle. */
+/** True if a timer without a budget only sends messages. With many nodes, few states would show such a cycle. */
 function hasRareRetry(search: Search): boolean {
   const { states, model } = search
   const { nodes, localStates, timerBudgets } = model
@@ -76,7 +76,7 @@ function hasGrown(model: Model, before: VectorPair, after: VectorPair): boolean 
   })
 }
 
-/** Estimates how many states share the configuration of a random state, from the collisions in a sample. */
+/** Estimates how many states differ from a random state only in their messages, from collisions in a sample. */
 export function networksPerConfiguration(search: Search): number {
   const { size } = search.states
   const sample = new Set(Array.from({ length: sampleStates }, (_, i) => (mix(i) >>> 0) % size))
@@ -85,7 +85,7 @@ export function networksPerConfiguration(search: Search): number {
   return 1 + (2 * pairs * size) / sample.size ** 2
 }
 
-/** `letters` equal dead letters indicate an endless retry. At least the latest `states` states are examined. */
+/** `letters` equal undeliverable messages indicate an endless retry. At least the latest `states` are examined. */
 const deadLetterBacklog = { letters: 8, states: 200 }
 
 /** The id of a permanently crashed node at which undeliverable messages (dead letters) accumulate, if any. */
@@ -101,7 +101,7 @@ export function nodeWithDeadLetters(search: Search): string | undefined {
     const equals = Map.groupBy(envelopesIn(model, mailbox), likenessOf)
     return [...equals.values()].some(({ length }) => length >= deadLetterBacklog.letters)
   }
-  // Examine whole levels: their contents are independent of threads, but their order is not.
+  // Examine whole BFS levels: the set of states in a level is independent of the threads, but their order is not.
   const start = search.levelEnds.findLast((end) => end <= states.size - deadLetterBacklog.states) ?? 0
   const backlogged = new Set<number>()
   const seen = new Set<number>()

@@ -54,11 +54,11 @@ export const optionNamesFor = (use: OptionUse): (keyof SearchOptions)[] =>
 export const optionsFor = (use: OptionUse, options: SearchOptions): SearchOptions =>
   Object.fromEntries(optionNamesFor(use).map((name) => [name, options[name]]))
 
-/** Is the search unlimited, both by its options and by `within`? */
+/** True if neither an option nor `within` limits the search. */
 export const isUnlimited = ({ model }: Search, options: SearchOptions): boolean =>
   !model.protocol.within && optionNamesFor('limit').every((name) => options[name] === undefined)
 
-/** The option that asks for a search of all states, so that no other search may take its place. */
+/** The option, if any, that demands a search of all states, so that no other strategy may replace that search. */
 export function optionForAllStates({ reductions, checkpoint, storage, cluster }: SearchOptions): string | undefined {
   if (reductions === 'none' || reductions === 'verify') return `reductions: '${reductions}'`
   if (storage === 'fingerprints') return `storage: '${storage}'`
@@ -76,7 +76,7 @@ export function obstacleInOptions(options: SearchOptions): string | undefined {
   return order === 'breadth-first' ? undefined : 'they need a breadth-first search'
 }
 
-/** Do the options allow random searches to run alongside the requested one? */
+/** True if the options allow random searches to run alongside the requested search. */
 export function mayRunAtRandom(options: SearchOptions): boolean {
   const { order = 'breadth-first', reductions, checkpoint, cluster, complete } = options
   const wantsAllStates =

@@ -268,7 +268,7 @@ export function checkFields(protocol: Protocol): Fields<Omit<CheckOptions, 'from
  */
 export type Ended = 'seconds' | 'memory' | 'cancelled' | 'endless' | 'store' | 'violation'
 
-/** Reasons why the parts of a check ended early. `undefined` for a part that is complete. */
+/** Why each phase of a check ended early; `undefined` for a phase that finished. */
 export interface EndedEarly {
   readonly search: Ended | undefined
   /** Why the liveness check, which follows the search, ended early. */
@@ -277,9 +277,9 @@ export interface EndedEarly {
   readonly judgedStates?: number
   /** True if the disk had no room for the states that did not fit in memory. */
   readonly isDiskFull?: boolean
-  /** Value that was still growing at the end. */
+  /** The value that was still growing when the search ended. */
   readonly growing?: Growing | undefined
-  /** Parts of the protocol that multiply its states, if the search was long. */
+  /** The parts of the protocol that multiply its state count. Measured only for a long search. */
   readonly large?: LargeParts | undefined
 }
 
@@ -292,10 +292,10 @@ export const secondsOf = (
   { seconds, states }: CheckOptions,
 ): number | undefined => seconds ?? (search.sampled && states === undefined ? 10 : undefined)
 
-/** Extra seconds beyond a time limit for post-processing the search, so that even a very short limit leaves some. */
+/** Extra seconds beyond a time limit for post-processing the search. Even a very short limit gets some. */
 export const graceAfter = (seconds: number): number => Math.max(0.05 * seconds, Math.min(seconds, 0.25))
 
-/** Number of distinct states, or seconds, after which a search starts its other threads. */
+/** A search starts its worker threads once it has this many distinct states, or has run this many seconds. */
 export const startThreadsAfter = { states: 20_000, seconds: 0.03 }
 
 /** Default of {@link CheckOptions.memory}. */

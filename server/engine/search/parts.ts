@@ -9,23 +9,23 @@ import type { CodedAction, MovableNumbers, States, SuccessorSink, VectorPair, Ve
 import type { RecordFiles } from './storage/recordFiles.js'
 import type { StateTest } from './vectorPairs.js'
 
-/** Stores the visited states. It numbers them in the order of discovery. */
+/** Stores the visited states, and assigns them ids in the order of discovery. */
 export interface StateStore extends States {
   readonly configurations: Vectors
   readonly files: RecordFiles
   readonly bytes: number
   /** True if the store has reached its maximum capacity, regardless of the memory limit. */
   readonly isFull: boolean
-  /** Can the store look up the number of a state? Not after {@link compact}. */
+  /** True if the store can look up the id of a state. False after {@link compact}. */
   readonly isIndexed: boolean
-  /** May two different states have the same fingerprint? */
+  /** True if two different states may have the same fingerprint, so that the search could miss one of them. */
   readonly mayMiss: boolean
   readonly fingerprintBytes: number
-  /** Called when configurations get new numbers, so that caches with the old ones can be cleared. */
+  /** Called when configurations get new ids, so that caches keyed by the old ids can be cleared. */
   onRenumber?: () => void
-  /** Copies a state into two vectors. */
+  /** Copies the state with this id into the two given vectors. */
   read(state: number, locals: Int32Array, network: Int32Array): void
-  /** @returns the number of a state; -1 if it is unknown, or if the store has no index */
+  /** @returns the id of a state; -1 if the state is not stored, or if the store has no index */
   numberOf(state: VectorPair): number
   /** Adds an initial state, which must be loaded in `successors`. Expanders add all other states by a faster route. */
   add(state: VectorPair): void
@@ -41,13 +41,13 @@ export interface StateStore extends States {
 
 /** Computes the successors of states, stores the new ones, and checks the properties in them. */
 export interface Expander {
-  /** The state that {@link advance} expands next. */
+  /** The id of the state that {@link advance} expands next. */
   cursor: number
   /** True if exactly the states before the cursor are expanded, and the store is safe to read. */
   readonly isConsistent: boolean
   /** Called once, after the initial states are stored. */
   begin?(): void
-  /** Expands states from the cursor to about `to`, but never `levelEnd` or a later one. */
+  /** Expands the states from `cursor` up to about the id `to`, but none with an id of `levelEnd` or more. */
   advance(to: number, levelEnd: number): void
   /** Reconstructs a concrete run to a finding, for an expander that stores abstract states. */
   runTo?(finding: Finding): ShownRun
@@ -64,13 +64,13 @@ export interface StoredRun extends ReplayableStates {
   readonly shortest: boolean
 }
 
-/** The run to show for a property. The finding's state number refers to the run's own store. */
+/** The run to show for a property. The finding's state id refers to the run's own store. */
 export interface ShownRun {
   readonly run: StoredRun
   readonly finding: Finding
 }
 
-/** Step of a loop: the state before it, the action, and the state after it. */
+/** One step of a loop: the id of the state before it, the action, and the id of the state after it. */
 export interface LoopStep {
   readonly from: number
   readonly action: CodedAction
@@ -85,7 +85,7 @@ export interface Recurrence {
   readonly rising?: { readonly keys: readonly string[]; readonly numbers: MovableNumbers }
 }
 
-/** A lasso under the fault-free schedule that never reaches a goal, given as state numbers. */
+/** A lasso of the fault-free schedule that never reaches a liveness goal, given as state ids. */
 export interface StuckPath extends Required<StoredPath> {
   readonly property: string
   readonly instance: number
@@ -96,7 +96,7 @@ export type ViolatingLoop = Pick<StuckPath, 'property' | 'instance' | 'loop'>
 
 /** The livelocks that a search has proved or suspects, by property. */
 export interface StallFindings {
-  /** True if the search has liveness goals. Testing loops then adds unreachable local states to its model. */
+  /** True if the search has liveness goals. Testing their loops adds unreachable local states to the model. */
   readonly hasGoals: boolean
   readonly violations: ReadonlyMap<string, StuckPath>
   readonly suspicions: ReadonlyMap<string, Suspicion>
@@ -104,7 +104,7 @@ export interface StallFindings {
 
 /** A run after which the fault-free schedule neither reached a goal nor closed a loop. */
 export interface Suspicion {
-  /** The states of the run, which has `length` steps, followed by a part of its continuation. */
+  /** The state ids of the run, which has `length` steps, followed by the first states of its continuation. */
   readonly states: readonly number[]
   readonly length: number
   /** The number of continuations, each with different random choices, that all failed to reach the goal. */
@@ -115,31 +115,31 @@ export interface Suspicion {
 
 /** The bounds that truncate runs while a liveness goal is still pending. */
 export interface PendingGoalCuts {
-  /** True if such a run leaves `within`. */
+  /** True if a run with a pending goal leaves the `within` bound. */
   isOutside: boolean
-  /** The keys in `timers` of the budgets that such a run would exceed. */
+  /** The keys in `timers` of the budgets that a run with a pending goal would exceed. */
   readonly timers: Set<string>
 }
 
-/** A path from an initial state, by the numbers of its states. */
+/** A path from an initial state, given as state ids. */
 export interface StoredPath {
   readonly stem: readonly number[]
   /** The steps that repeat for ever. If empty, the path stays in its last state; if missing, the path is finite. */
   readonly loop?: readonly LoopStep[]
 }
 
-/** A concrete path, whose state numbers refer to the store of `run`. */
+/** A concrete path, whose state ids refer to the store of `run`. */
 export interface RealPath extends Required<StoredPath> {
   readonly run: StoredRun
 }
 
-/** Edges of one stored state at a time, in the order of `Successors`. */
+/** The outgoing edges of one stored state at a time, in the order in which `Successors` generates them. */
 export interface RecordedEdges {
-  /** State to which each edge leads; -1 if it is not stored. */
+  /** The id of the state to which each edge leads; -1 if that state is not stored. */
   readonly targets: Int32Array
-  /** `kind`, `a` and `b` of each action. */
+  /** The action of each edge, as the three integers of a `CodedAction`: `kind`, `a` and `b`. */
   readonly actions: Int32Array
-  /** @returns the number of edges; -1 if they are not known */
+  /** Loads a state's edges into the two arrays. @returns the number of edges; -1 if they were not recorded */
   expand(state: number): number
 }
 
@@ -149,9 +149,9 @@ export interface Reduction {
   readonly bytes?: number
   /** True if a stored state also represents its time-shifted copies. Not every stored path is then a real run. */
   readonly shiftsNumbers?: boolean
-  /** True if the search must finish the level in which all properties are decided, to be independent of threads. */
+  /** True if the search must finish its current BFS level before stopping, to be independent of the threads. */
   readonly finishesLevels?: boolean
-  /** Is the reduction in the middle of work that cannot be checkpointed? */
+  /** True while the reduction is in the middle of work that cannot be checkpointed. */
   readonly isBusy?: boolean
   /** `false` while the stored states rest on assumptions that are not verified. */
   readonly isVerified?: boolean
@@ -159,7 +159,7 @@ export interface Reduction {
   readonly work?: number
   /** Called once, after the initial states are stored. */
   begin?(): void
-  /** The state to store in place of another one. The result is valid until the next call. */
+  /** Returns the canonical state to store in place of the given state. The result is valid until the next call. */
   represent?(state: VectorPair): VectorPair
   /** Reconstructs a concrete run to a finding, if stored states are not direct successors of their predecessors. */
   runTo?(finding: Finding): ShownRun
@@ -167,17 +167,17 @@ export interface Reduction {
   realPathOf?(property: string, path: StoredPath): RealPath | undefined
   /** Returns a membership test for the states that a stored state represents. */
   orbitOf?(state: VectorPair): StateTest
-  /** Called before the search relies on the successors of a state that the core does not expand. */
+  /** Called before the search relies on the successors of a state that the WebAssembly core does not expand. */
   verifyState?(state: VectorPair, number: number): void
-  /** Called before a step is judged. @returns `false` if the answer depends on the messages in flight */
+  /** Called before step properties are evaluated. @returns `false` if the result depends on the messages in flight */
   verifyStep?(before: VectorPair, action: CodedAction, after: VectorPair): boolean
-  /** Called for a step that leaves the bound, if there are properties of steps. */
+  /** Called for each step that leaves the bound, if the protocol has step properties. */
   noteStepOut?(before: VectorPair, after: VectorPair): void
-  /** Called for a successor that `within` excludes, unless the core has computed it. */
+  /** Called for each successor that `within` excludes, unless the WebAssembly core computed that successor. */
   verifyCut?(state: VectorPair): void
   /** Throws if a loop exists only among the reduced states. Yields often. */
   verifyLoop?(violation: ViolatingLoop): Iterable<void>
-  /** Called after each slice of the search, even one that has failed. */
+  /** Called after each time slice of the search, even if the slice has thrown an error. */
   verifySlice?(depth: number): void
   /** Called for each state in which `within` is evaluated. */
   noteBound?(state: VectorPair, configuration: number): void
@@ -187,52 +187,52 @@ export interface Reduction {
   expand?(state: number, sink: SuccessorSink): boolean
   /** Runs in place of {@link Expander.advance}. @returns `false` if the reduction has nothing to do */
   advance?(to: number): boolean
-  /** Called at the end of a level. It may move the cursor back to expand states again. */
+  /** Called at the end of a BFS level. The reduction may move the expander's cursor back to expand states again. */
   afterLevel?(): void
   /** Clears caches keyed by configuration ids, which have changed. See {@link StateStore.onRenumber}. */
   forgetConfigurations?(): void
-  /** Numbers that a checkpoint needs besides the core's memory and journal. */
+  /** Returns the reduction's own data for a checkpoint, which also holds the WebAssembly core's memory. */
   save?(): readonly number[]
-  /** Called when the core's memory is restored, before its journal is replayed. */
+  /** Restores the data from {@link save}, after the core's memory is loaded and before its journal is replayed. */
   restore?(saved: readonly number[]): void
 }
 
 /** Decides which state is expanded next. */
 export interface Schedule {
-  /** `sample`: only some runs are visited, so a property without a finding is `unknown`. */
+  /** The visiting order. A `sample` visits only some runs, so it can never prove that a property holds. */
   readonly kind: 'levels' | 'depth-first' | 'sample' | 'other'
   /** Number of states on the longest path so far. */
   readonly depth: number
   /** Number of states that wait to be expanded. */
   readonly queue: number
-  /** For each level so far, the exclusive end of its range of state numbers. */
+  /** For each BFS level so far, the exclusive end of its range of state ids. */
   readonly levelEnds?: readonly number[]
   /** Work done so far. If present, `Search.pauseAbove` is compared with this instead of the state count. */
   readonly work?: number | undefined
-  /** Counts at the start of the current level. */
+  /** The search's counts at the start of the current BFS level. */
   readonly levelCounts?: SearchCounts | undefined
   /** An error from a machine or predicate, to be thrown at the end of the level. */
   readonly deferredError?: ProtocolError | undefined
-  /** What the schedule adds to the report. */
+  /** The fields that the schedule adds to the report's statistics. */
   readonly statistics?: Partial<CheckReport['statistics']>
   /** True for a bug-finding search that is interleaved with another search. It then has a {@link scope}. */
   readonly takesTurns?: boolean
   /** The class of runs that the search has covered so far. */
   readonly scope?: Omit<Established, 'properties'>
   readonly stuck?: StallFindings | undefined
-  /** The truncated runs with a pending goal, by property. Present if the schedule checks liveness itself. */
+  /** By property, the bounds that truncated a run with a pending goal. Set if the schedule checks liveness itself. */
   readonly debts?: ReadonlyMap<string, PendingGoalCuts>
   /** The schedule's own memory use, in addition to the store's. */
   readonly ownBytes?: number
-  /** Is the schedule shrinking or confirming a run? */
+  /** True while the schedule is shrinking or confirming a counterexample. */
   readonly isConcluding?: boolean
-  /** In a proof search: the properties proved so far, each with its proof. All others remain undecided. */
+  /** In a proof search: the properties proved so far, each with its proof. All others remain `unknown`. */
   readonly proved?: ReadonlyMap<string, ProofReport>
-  /** In a proof search: the budgets that no step consumes, as values of `slot`. */
+  /** In a proof search: the fault budgets that no step consumes, as values of the `slot` table. */
   readonly unspent?: ReadonlySet<number>
-  /** Words the `unknown` verdict, for a schedule that can say more than the default text for random walks. */
+  /** Returns the text of an `unknown` verdict, in place of the default text for random walks. */
   unknownText?(isGoal: boolean): string
-  /** True if a slice ended in mid-task. The search then neither pauses nor stops, so results never depend on timing. */
+  /** True if a time slice ended mid-task. The search then cannot pause or stop, so results never depend on timing. */
   readonly isMidway?: boolean
   /** Does a few milliseconds of work. @param isDue tests whether the current time slice is used up */
   advance(isDue: () => boolean): void
@@ -249,6 +249,6 @@ export interface SearchCounts {
   readonly localSteps: number
 }
 
-/** The deterministic cost of a search, in successors. Running a machine for a new local step counts as 100. */
+/** The deterministic cost of a search: one unit per successor, and 100 per step that had to run a machine. */
 export const workOf = ({ generated, localSteps }: Pick<SearchCounts, 'generated' | 'localSteps'>): number =>
   generated + 100 * localSteps

@@ -1,4 +1,4 @@
-/** Chooses the parts of a search, or explains why its options are incompatible. */
+/** Chooses the components of a search, or explains why its options are incompatible. */
 
 import { ProtocolError } from '../../../protocols/model/index.js'
 import { refuseHandlers } from '../../../protocols/model/roles/asyncRoles.js'
@@ -14,34 +14,34 @@ import { ReductionRefused, symmetricRoles } from './reductions/refusal.js'
 import type { ProposedRun } from './runs/runs.js'
 
 export interface SearchPlan {
-  /** The store and the expander: those of the WebAssembly core, or those in TypeScript. */
+  /** Whether states are stored and expanded by the WebAssembly core, or directly in TypeScript. */
   readonly engine: 'core' | 'direct'
   readonly order: SearchOrder
-  /** When do states move to disk? */
+  /** When the visited states are moved from memory to disk. */
   readonly disk: 'never' | 'when full' | 'at once'
   readonly symmetry: true | readonly string[] | undefined
   readonly partialOrder: boolean
-  /** Are states merged if they differ only in absolute time, or in the size of growing numbers? */
+  /** True if states that differ only in absolute time, or in the size of growing numbers, are merged. */
   readonly relative: boolean
-  /** Are initial states sampled if there are too many to enumerate? */
+  /** True if initial states are sampled when there are too many to enumerate. */
   readonly drawsStarts: boolean
-  /** Does the search skip idle time by jumping to the next timer? */
+  /** True if the search skips idle time by jumping to the next timer. */
   readonly jumps: boolean
-  /** Could the search skip idle time, if restarted for the incident `longWait`? */
+  /** True if the search could skip idle time, after a restart for the incident `longWait`. */
   readonly couldJump: boolean
 }
 
-/** State that a strategy shares with its own search. It survives restarts, and makes the search pause by work done. */
+/** Data that a strategy shares with its search, across restarts. A search with a task pauses by work done. */
 export interface SearchTask {
-  /** May the search move its states to disk when memory is full? */
+  /** True if the search may move its states to disk when memory is full. */
   readonly mayUseDisk?: boolean
-  /** May the search restart the check in order to reuse call ids? */
+  /** True if the search may restart the check in order to reuse call ids. */
   readonly mayReuseCalls?: boolean
-  /** Does the search compute local states that no run reaches? */
+  /** True if the search may compute local states that no run reaches. */
   readonly overapproximates?: boolean
-  /** Properties that the strategy has abandoned. The search's verdicts on them are unreliable. */
+  /** The properties that the strategy has abandoned, for which the search's verdicts are unreliable. */
   readonly abandoned?: ReadonlySet<string>
-  /** Shown in place of the search's progress. */
+  /** The activity that progress reports show in place of the search's counts. */
   readonly stage?: CheckProgress['stage']
 }
 
@@ -52,15 +52,15 @@ export interface SearchOptions extends CheckOptions {
   readonly task?: SearchTask
   /** True for a bug-finding search that is interleaved with another search. */
   readonly takesTurns?: true
-  /** The kind of random search. Default: `novelty`. `deviations` is exhaustive in its scope, so it cannot sample. */
+  /** The kind of random search. Default: `novelty`. `deviations` enumerates its runs, so it cannot sample states. */
   readonly member?: 'randomRuns' | 'rounds' | 'novelty' | 'persuasion' | 'deviations'
   /** Runs that a random search tries first: traces, or random runs from another model of the same protocol. */
   readonly firstRuns?: readonly (Trace | ProposedRun)[] | undefined
   /** The part of `seconds` that earlier searches of the check have used up. */
   readonly spentSeconds?: number
-  /** Ends soon after the first violation, and spends no time on a smaller counterexample or on advice. */
+  /** True to stop soon after the first violation, without shrinking the counterexample or computing advice. */
   readonly untilViolation?: boolean
-  /** The reductions that the author requested, even if this search runs without them. Advice must respect them. */
+  /** The reductions that the user requested, even if this search runs without them. Size advice must respect them. */
   readonly askedFor?: Reductions
 }
 
@@ -94,7 +94,7 @@ const ownReduction =
 const needsLevels = 'it needs a breadth-first search. Remove `order`.'
 const onCluster = (what: string, option?: string) => `${what}. Remove ${option ? `\`${option}\`, or ` : ''}\`cluster\`.`
 
-/** Why a technique does not work with a feature. All other pairs work. `NAME` is that of a liveness property. */
+/** Why a technique does not work with a feature; unlisted pairs work. `NAME` stands for a liveness property. */
 export const conflicts: { readonly [T in Technique]?: { readonly [F in Feature]?: string } } = {
   cluster: {
     'depth-first': onCluster('is breadth-first', 'order'),
@@ -142,9 +142,9 @@ export const conflicts: { readonly [T in Technique]?: { readonly [F in Feature]?
   },
 }
 
-/** Largest number of components of a state in the core; as in core/assembly/thread.ts. */
+/** Most integers in a state vector that the WebAssembly core supports. Must match core/assembly/thread.ts. */
 const maxComponents = 1024
-/** Largest number of symmetric nodes in the core, which has 4 bits for each in a 64-bit word. */
+/** Most symmetric nodes that the WebAssembly core supports, since it packs 4 bits per node into a 64-bit word. */
 const maxSymmetric = 15
 
 /** @throws ProtocolError with the reason if no search can do what the options ask for */
@@ -184,7 +184,7 @@ export function planOf(model: Model, options: SearchOptions): SearchPlan {
         conflict[1].replace('NAME', () => liveness!),
       )
   }
-  // The core supports neither normal forms nor branching ticks, and its moves read only their own node's mailbox.
+  // The WebAssembly core can neither normalise states nor branch on a tick, and a step reads only its own mailbox.
   const fitsCore =
     model.width + model.nodes.length <= maxComponents &&
     !model.relative &&
@@ -210,10 +210,10 @@ export function planOf(model: Model, options: SearchOptions): SearchPlan {
     mayJump(model) &&
     !has.checkpoint &&
     !has.cluster &&
-    // A losable dead letter prevents a jump, so states that were merged would behave differently.
+    // An undeliverable message that can be lost prevents a jump, so states merged despite it would behave differently.
     !(model.relative?.parts.ignoresDeadLetters && (model.protocol.network.loss || model.losses.ofDeadLetters)) &&
     !propertiesOf(model.protocol).some(([, { judges }]) => judges === 'steps')
-  // The core cannot jump, but is faster unless there are long waits. Random searches never use the core.
+  // The WebAssembly core cannot jump, but is faster unless there are long waits. Random searches never use it.
   const jumps = couldJump && (Boolean(has.hunt) || incidentsOf(model.protocol).includes('longWait'))
   const countOf = (role: string) => model.nodes.filter((node) => node.role === role).length
   const isDirect =
@@ -222,11 +222,11 @@ export function planOf(model: Model, options: SearchOptions): SearchPlan {
     seesLivingKeys(model.protocol) ||
     !fitsCore ||
     order !== 'breadth-first' ||
-    // An image of the core's memory would lack the states on disk.
+    // A checkpoint of the WebAssembly core is a memory image, which would lack the states on disk.
     (has.checkpoint && has.fingerprints) ||
     // Checkpoints of these protocols are logs of expansions, which also verify the conditions in each state.
     (has.checkpoint && (has.when || has.capacity || has.prematureTimeouts)) ||
-    // Only the direct expander compares conditions under renamings.
+    // Only the TypeScript expander verifies that the `when` conditions of inputs are symmetric.
     (symmetry && has.when) ||
     (symmetry && sumOf(symmetricRoles(model, symmetry), countOf) > maxSymmetric)
   // The fault-free scheduler identifies messages by content, so it needs concrete states.
@@ -256,10 +256,10 @@ export function planOf(model: Model, options: SearchOptions): SearchPlan {
 export const livenessIn = (model: Model): string | undefined =>
   Object.keys(model.protocol.properties).find((name) => isOfPathsIn(model, name))
 
-/** Is this a liveness property, which is decided by infinite runs? */
+/** True if the named property is a liveness property, whose verdict depends on infinite runs. */
 export const isOfPathsIn = (model: Model, name: string): boolean =>
   propertyOf(model.protocol, name)?.decidedBy === 'path' || mayPend(model, name)
 
-/** Can the monitor of a property be in a state that is tagged pending? */
+/** True if the named property has a monitor with a state that is tagged `pending`. */
 export const mayPend = ({ observers }: Model, name: string): boolean =>
   observers.all.some((observer) => observer.property === name && observer.mayPend)

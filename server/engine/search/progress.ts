@@ -6,17 +6,17 @@ import type { CheckProgress } from '../../common/report/report.js'
 import { now } from '../confinement/index.js'
 import type { Search } from './search.js'
 
-/** Time between two reports, in milliseconds. */
+/** Time between two progress reports. */
 export const progressIntervalMs = 250
-/** Delay before looking for growing values. Most checks finish sooner. */
+/** Delay before looking for values that grow without bound. Most checks finish sooner. */
 const growthAfterMs = 1000
-/** Explains why a search is large. It affects no verdict, and is implemented in `audits/advice`. */
+/** Explains why a search is large. The advice affects no verdict, and is implemented in `audits/advice`. */
 export interface Advisor {
-  /** The latest results, which cost nothing to read. */
+  /** The latest advice, which is cached and so costs nothing to read. */
   readonly latest: { readonly growing: Growing | undefined; readonly large: LargeParts | undefined }
-  /** Value of the search's model that grows without end, or seems to; `undefined` if there is none. */
+  /** Finds a value in the model that seems to grow without bound; `undefined` if there is none. */
   findGrowth(search: Search): Growing | undefined
-  /** Measures the parts that multiply the states, if the last measurement is old enough. */
+  /** Measures which parts of the protocol multiply the state count, unless the last measurement is recent. */
   measureIfDue(search: Search, growing: Growing | undefined): void
   /** Computes the advice for a finished search. @param isLate tests whether the time for measuring is up */
   conclude(search: Search, isLate: () => boolean): Advisor['latest']
@@ -43,7 +43,7 @@ export class Progress {
     public advisor?: Advisor,
   ) {}
 
-  /** Has the search lasted long enough for a report, which may need advice? */
+  /** True once the search has lasted long enough to send a progress report, which may include advice. */
   get isLong(): boolean {
     return now() - this.#startedAt >= progressIntervalMs
   }
@@ -51,7 +51,7 @@ export class Progress {
   /**
    * Reports the progress, if the last report is old enough.
    *
-   * @param stage work that follows the search, if that is under way
+   * @param stage describes the post-processing that is under way, if the search itself has ended
    */
   report(search: Search, stage?: () => CheckProgress['stage']): void {
     const elapsed = now() - this.#reportedAt
@@ -97,9 +97,9 @@ export class Progress {
 const trendLevels = 8
 /** Minimum number of growth ratios needed to fit a trend. */
 const minTrendPoints = 4
-/** Smaller levels are ignored, because their growth is mostly noise. */
+/** BFS levels with fewer states are ignored in the estimate, because their growth is mostly noise. */
 const minLevelStates = 20
-/** An estimate needs the growth to slow down this many times faster than polynomial growth would. */
+/** The remaining states are estimated only if growth slows this many times faster than polynomial growth would. */
 const minSlowdownFactor = 2
 /** Larger estimates are not reported, because they would help nobody. */
 const maxEstimateStates = 1e12

@@ -21,19 +21,19 @@ export class Random {
       z = imul(z ^ (z >>> 13), 0xc2b2ae35)
       this.#state[i] = z ^ (z >>> 16)
     }
-    // The upper half of a large seed, and the label.
+    // Mix in the upper half of a large seed, and the label.
     const rest = Math.floor(seed / 2 ** 32) | 0
     if (rest === 0 && label === '') return
     let hash = mix(rest ^ 0x5bd1e995)
     for (let i = 0; i < label.length; i++) hash = mix(imul(hash, 31) + label.charCodeAt(i))
-    // Mixed once more, because the generator turns states that differ in a fixed pattern into numbers that depend on
-    // each other.
+    // Hash each word once more, because generator states that differ in a fixed pattern would give correlated
+    // sequences.
     for (let i = 0; i < 4; i++) this.#state[i] = mix(this.#state[i] ^ mix(hash + imul(i + 1, 0x9e3779b9)))
   }
 
   /** Returns a whole number from 0 to `bound` - 1. @param bound 1 to 2^32 */
   below(bound: number): number {
-    // Values from the largest multiple of `bound` on are skipped, because they would make small results more probable.
+    // Reject values from the largest multiple of `bound` upwards, which would bias the result towards small numbers.
     for (;;) {
       const value = this.#next()
       if (value < 2 ** 32 - bound || value < 2 ** 32 - (2 ** 32 % bound)) return value % bound

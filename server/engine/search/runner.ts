@@ -46,18 +46,18 @@ export class SearchRunner {
   readonly progress: Progress
   checkpoint: Checkpoint | undefined
   search: Search
-  /** True if the search was stopped at a pause, in favour of other results. Only its findings then matter. */
+  /** True if the search was stopped while paused, because other strategies had made it unnecessary. */
   isSuperseded = false
   /** Time that this check has taken to verify its checkpoint. */
   resumingSeconds = 0
-  /** Tests whether the check has hit the time limit for infinite models, as judged by its other searches. */
+  /** Tests whether the check has hit the time limit for seemingly infinite models. */
   isOverdue = (): boolean => false
-  /** Called between two slices, so that the check can do other work. */
+  /** Called between two time slices, so that the check can do other work. */
   onIdle: (() => Promise<void>) | undefined
   #isPaused = false
-  /** Value of {@link seconds} when an interrupt ended the search. */
+  /** The value of {@link seconds} when an interrupt ended the search. */
   #interruptedAt = Number.POSITIVE_INFINITY
-  /** Wall time of the search before this check; `undefined` if it does not continue from a checkpoint. */
+  /** Wall time that earlier checks spent on this search; `undefined` unless it resumes from a checkpoint. */
   #earlierSeconds: number | undefined
   /** Values of {@link seconds} when the search resumed, and when it was last saved. */
   #resumedAt = 0
@@ -123,7 +123,7 @@ export class SearchRunner {
     return runner
   }
 
-  /** Wall time of the whole search, earlier checks included. In seconds. */
+  /** Wall time of the whole search in seconds, including the earlier checks that it resumes. */
   get seconds(): number {
     return this.ownSeconds + (this.#earlierSeconds ?? 0)
   }
@@ -225,14 +225,14 @@ export class SearchRunner {
     return this.#usedSeconds >= limit + graceAfter(limit)
   }
 
-  /** The time that counts towards the limit. */
+  /** The time that counts towards the `seconds` limit, which excludes resuming from a checkpoint. */
   get #usedSeconds(): number {
     return this.seconds - this.#resumedAt + (this.options.spentSeconds ?? 0)
   }
 
   /**
-   * Checking liveness or finding every failure takes about as long as the search, so the search then stops at half
-   * time. The exception is a search past its widest level, which may still finish and decide the other properties.
+   * Checking liveness or finding every failure takes about as long as the search, so in those cases the search stops at
+   * half time. The exception is a search past its widest BFS level, which may still finish.
    */
   get #isTimeUp(): boolean {
     const { search, options } = this
@@ -256,13 +256,13 @@ export class SearchRunner {
     return this.search.store.isFull || this.search.bytes > (this.options.memory ?? defaultMemory)
   }
 
-  /** Judges the states of a checkpoint again. That does not count towards the time limit. */
+  /** Re-evaluates the properties in the states of a checkpoint. This work does not count towards the time limit. */
   async #resume(): Promise<Ended | undefined> {
     const { search, checkpoint, options } = this
     if (!checkpoint || this.#earlierSeconds === undefined) return undefined
     if (search.states.size > startThreadsAfter.states) search.expander.startThreads?.(options.threads ?? processors)
     const ended = await this.complete(checkpoint.judgeAgain(), () => undefined)
-    // Do not restart for call loops, which would discard the checkpoint of an earlier release.
+    // Do not restart to reuse call ids, because that would discard a checkpoint written by an earlier release.
     if (checkpoint.hasNumberedIds && this.#callLoops?.areFoundIn(search)) this.#callLoops = undefined
     this.resumingSeconds = this.ownSeconds
     this.#resumedAt = this.#savedAt = this.seconds
@@ -338,15 +338,15 @@ export class SearchRunner {
     for (;;) {
       this.#isWorthSaving = true
       try {
-        // If the last slice left the search inconsistent, end this one as soon as it is consistent. Otherwise it might
-        // never be consistent between two slices.
+        // If the last time slice stopped in the middle of an expansion, end this slice as soon as the search is
+        // consistent. Otherwise the search might never be consistent between two slices.
         const explore = () => search.run(now, now() + slice, !search.isConsistent)
         const hasEnded = await inTask(() => pure(() => this.runSlice(explore)))
         assertPrepared(search.model)
         if (this.#callLoops?.areFoundIn(search)) assertPreparedFor(search.model.protocol, ['manyCalls'])
         if (this.#longWaits?.areFoundIn(search)) assertPreparedFor(search.model.protocol, ['longWait'])
         if (hasEnded) return undefined
-        // Interleaved searches check memory only at the end of a turn, which, unlike a slice, is deterministic.
+        // Interleaved searches check memory only at the end of a turn, which is deterministic, unlike a time slice.
         const isAtRest = options.takesTurns ? search.isPaused : search.isConsistent
         const cut = isAtRest && this.#isMemoryFull && (await this.#makeRoom())
         if (cut) return cut
@@ -354,8 +354,8 @@ export class SearchRunner {
         if (isOutOfMemory(error)) return 'exhausted'
         if (restartFor(error, 'round')) return 'next round'
         if (error instanceof TimedOut) throw error
-        // A new incident takes precedence: the error may lie beyond the bound on children, or beyond an unhandled
-        // error.
+        // A restart for a missing feature takes precedence, because the error may occur only past the limit on child
+        // actors, or after another unhandled error.
         if (error instanceof ProtocolError) assertPrepared(search.model)
         throw error
       }
@@ -379,7 +379,7 @@ export class SearchRunner {
     if (isConsistent && isLate && (await inTask(() => progress.advisor?.findGrowth(search)))) return 'endless'
     await pause()
     if (isConsistent) await this.onIdle?.()
-    // A checkpoint cannot hold a deferred error.
+    // Do not save while an error is deferred, because a checkpoint cannot store that error.
     const isDue = checkpoint && this.seconds >= this.#savedAt + checkpoint.intervalSeconds
     if (isDue && isConsistent && !search.error && !signal?.aborted) await this.save()
     // Without a checkpoint or findings nobody reads the states, so the search need not be consistent to end.

@@ -22,15 +22,15 @@ import { type StepFacts, stepFactsOf } from './stepFacts.js'
 import { fingerprintBits, missProbability } from './storage/fingerprints.js'
 import { pairOf, pathTo } from './vectorPairs.js'
 
-/** The parts of a search. The search calls the factory methods in the order listed here. */
+/** The components of a search. The search calls the factory methods in the order listed here. */
 export interface SearchParts<Store, E, S> {
   readonly store: Store
-  /** Makes the views of states that properties read. */
+  /** Creates the read-only objects through which properties see a state. */
   readonly views?: Views
   expander(search: Search): E
   reductions(search: Search, expander: E): readonly Reduction[]
   schedule(search: Search, expander: E): S
-  /** Chooses the run to show for a finding, after the search. Yields often. Default: the run by which it was found. */
+  /** Chooses the run to show for a finding, after the search. Default: the run by which the search reached it. */
   chooseRun?(
     search: Search,
     finding: Finding,
@@ -40,19 +40,19 @@ export interface SearchParts<Store, E, S> {
 
 /** The outcome of a search so far. */
 export interface SearchResult {
-  /** If the search has `endedInLevel`, only complete levels count. */
+  /** The search's counts. If `endedInLevel` is true, they cover only the complete BFS levels. */
   readonly counts: SearchCounts
   readonly levelEnds: readonly number[]
   /** Number of states that are not expanded. */
   readonly queue: number
   readonly bytes: number
-  /** Did the search stop mid-level, because all properties were decided? How far it got depends on thread timing. */
+  /** True if the search stopped mid-level because every property had a verdict. Its extent then depends on threads. */
   readonly endedInLevel: boolean
   /** The fault budgets that some state has consumed, as values of `slot`. Set only by a cluster search. */
   readonly spent?: ReadonlySet<number>
 }
 
-/** A search of a state space. It keeps the limits, counts and findings; its parts do the rest. */
+/** A search of a state space. It holds the limits, counts and findings, and delegates the rest to `SearchParts`. */
 export class Search<
   Store extends StateStore = StateStore,
   E extends Expander = Expander,
@@ -68,28 +68,28 @@ export class Search<
   generated = 0
   /** Number of successors outside `within`. */
   outside = 0
-  /** Is an initial state outside `within`? */
+  /** True if some initial state is outside the `within` bound. */
   hasStartOutside = false
   /** Number of states at the depth limit that have successors. */
   cutByDepth = 0
   cutByInFlight = 0
-  /** Did the state limit stop the search? */
+  /** True if the state limit stopped the search. */
   cutByStates = false
   stopped = false
-  /** The search pauses before the first level that starts with more states than this. */
+  /** The search pauses before the first BFS level that starts with more states than this. */
   pauseAbove = Number.POSITIVE_INFINITY
-  /** {@link stepFacts} as of the level before the depth limit. The last level's steps depend on message ids. */
+  /** {@link stepFacts} as of the level before the depth limit, since the last level's steps depend on message ids. */
   factsAtDepthLimit: StepFacts | undefined
   /** The result of a cluster search. This local search then holds only the runs to its findings. */
   distributedResult: SearchResult | undefined
   /** True if a host of the cluster found steps that take no time. */
   hasInstantStepsElsewhere = false
-  /** Number of states when the store became compact; `asked` if the options demand fingerprints. */
+  /** The state count when the states moved to disk; `asked` if the options demand fingerprints from the start. */
   #exactUntil: number | 'asked' = 0
   readonly #chooseRun: SearchParts<Store, E, S>['chooseRun']
   readonly #before: VectorPair
 
-  /** Stores and judges the initial states. @param complete `true` to continue after all properties are decided */
+  /** Stores and checks the initial states. @param complete true to continue after every property has a verdict */
   constructor(
     successors: Successors,
     readonly limits: Limits,
@@ -127,7 +127,7 @@ export class Search<
     return this.reducers.reduce((sum, { bytes = 0 }) => sum + bytes, own)
   }
 
-  /** For each level, the exclusive end of its range of state numbers. Empty unless the search is breadth-first. */
+  /** For each BFS level, the exclusive end of its range of state ids. Empty unless the search is breadth-first. */
   get levelEnds(): readonly number[] {
     return this.schedule.levelEnds ?? []
   }
@@ -136,12 +136,12 @@ export class Search<
     return this.schedule.kind === 'sample'
   }
 
-  /** Is the run to a finding a shortest one? */
+  /** True if the run by which the search reaches a counterexample or witness is a shortest run. */
   get shortest(): boolean {
     return this.schedule.kind === 'levels' && !guaranteesOf(this).skipsOrders && !this.storage
   }
 
-  /** Does a stored state also stand for its copies with shifted times or terms? See {@link Reduction.shiftsNumbers}. */
+  /** True if a stored state also represents its copies with shifted times or counters. */
   get isRelative(): boolean {
     return this.reducers.some(({ shiftsNumbers }) => shiftsNumbers)
   }
@@ -167,7 +167,7 @@ export class Search<
     }
   }
 
-  /** Can the search be read and saved? If not, a few more calls of {@link run} get it there. */
+  /** True if the search can be read and saved. If not, a few more calls of {@link run} make it consistent. */
   get isConsistent(): boolean {
     return this.expander.isConsistent && !this.reducers.some(({ isBusy }) => isBusy)
   }
@@ -177,12 +177,12 @@ export class Search<
     return work > this.pauseAbove && this.isConsistent && !isMidway
   }
 
-  /** Are all states expanded? */
+  /** True if all reachable states have been expanded. */
   get done(): boolean {
     return !this.sampled && (this.distributedResult ?? this.schedule).queue === 0
   }
 
-  /** The deferred error of a machine or predicate, unless its level has decided all properties. */
+  /** The deferred error of a machine or predicate, unless the same BFS level gave every property a verdict. */
   get error(): ProtocolError | undefined {
     return this.stopped && !this.cutByStates ? undefined : this.schedule.deferredError
   }
@@ -225,7 +225,7 @@ export class Search<
     const isDue = () => now() >= until
     try {
       while (this.schedule.isMidway || !(this.stopped || this.done || this.isPaused)) {
-        // A search for bugs leaves this to the search beside it, and to the replay of its counterexample.
+        // A bug-finding search skips identity checks: the main search and the replay of a counterexample make them.
         if (this.schedule.takesTurns) runs.checksIdentities = false
         this.schedule.advance(isDue)
         if (isDue() || (untilConsistent && this.isConsistent)) break
@@ -248,14 +248,14 @@ export class Search<
     return this.store.compact(why === 'full')
   }
 
-  /** Replaces the findings. Their properties are not judged any more. */
+  /** Replaces the counterexamples and witnesses found. Their properties are no longer evaluated. */
   setFindings(findings: readonly Finding[]): void {
     const known = this.findings.map(({ property }) => property)
     this.judge.decide(findings.map(({ property }) => property).filter((property) => !known.includes(property)))
     this.findings.splice(0, Number.POSITIVE_INFINITY, ...findings)
   }
 
-  /** Notes a violation of a liveness property. The search stops if no other property is open. */
+  /** Records a violation of a liveness property. The search stops if every other property has a verdict. */
   decideOnPaths(property: string): void {
     this.violatedOnPaths.add(property)
     this.judge.decide([property])
@@ -270,7 +270,7 @@ export class Search<
     if (!this.reducers.some(({ finishesLevels }) => finishesLevels)) this.stopIfDecided()
   }
 
-  /** Are all states with this configuration inside the bound? `undefined` if that depends on the network. */
+  /** Tests whether the states with this configuration are inside the bound; `undefined` if the messages matter. */
   admitsConfiguration(state: VectorPair, number: number): boolean | undefined {
     const isInside = this.judge.insideWith(number, state.configuration, state.network)
     if (isInside !== false) return isInside
@@ -279,7 +279,7 @@ export class Search<
     return false
   }
 
-  /** Is a state inside the bound? For cases that its configuration alone does not decide. @param number its id */
+  /** Tests whether a state is inside the bound, including its messages. @param number its configuration id */
   admitsNetwork(state: VectorPair, number: number): boolean {
     const { judge } = this
     const known = judge.insideWith(number, state.configuration, state.network)
@@ -289,20 +289,20 @@ export class Search<
     return isInside
   }
 
-  /** A reduction has to preserve what the properties read just beyond the bound, too. */
+  /** Evaluates the properties just outside the bound, where reductions must also preserve what the properties read. */
   #judgeOutside(state: VectorPair, number: number): void {
     this.border.judge(state, number, this.border.needsEveryState)
     for (const each of this.reducers) each.noteProperties?.(state)
   }
 
-  /** Like {@link judgeStepTo}, for a step that leaves the bound. */
+  /** Evaluates the step properties on a step that leaves the bound. See {@link judgeStepTo}. */
   judgeStepOut(state: number, action: CodedAction, after: VectorPair): boolean {
     this.readState(state, this.#before.configuration, this.#before.network)
     for (const each of this.reducers) each.noteStepOut?.(this.#before, after)
     return this.border.judgeStep(this.#before, action, after)
   }
 
-  /** Is there room for another state under the state limit? If not, stops the search. */
+  /** True if the state limit leaves room for another state. If not, this method stops the search. */
   hasRoom(): boolean {
     if (this.states.size < (this.limits.states ?? Number.POSITIVE_INFINITY)) return true
     this.cutByStates = this.stopped = true
@@ -316,7 +316,7 @@ export class Search<
     return state
   }
 
-  /** Id of a successor of the loaded state; -1 if it is unknown, or if the step to it is cut. */
+  /** The id of a successor of the loaded state; -1 if the successor is not stored, or if a bound excludes its step. */
   find(state: VectorPair = this.successors): number {
     return this.model.relative?.gaps?.cuts(state) ? -1 : this.store.numberOf(state)
   }
@@ -334,7 +334,7 @@ export class Search<
     return this.store.numberOf(state)
   }
 
-  /** @param after the successor itself, not its representative */
+  /** @param after the successor itself, not its canonical representative under the reductions */
   override judgeStepTo(state: number, action: CodedAction, after: StateVectors): boolean {
     let isSettled = true
     for (const each of this.reducers) {
@@ -358,7 +358,7 @@ export class Search<
     return runThroughOrbits(this, orbits, finding, this.schedule.deferredError)
   }
 
-  /** Converts a violating path to the concrete one to show. See {@link Reduction.realPathOf}. */
+  /** Converts a path of stored states that violates a liveness property to the concrete path to show. */
   shownPath<Path extends StoredPath>(property: string, path: Path): Path | undefined {
     const unfolding = this.reducers.find(({ realPathOf }) => realPathOf)
     if (!unfolding) return path

@@ -1,9 +1,9 @@
 import type { Model } from '../semantics/index.js'
 
-/** Facts about the steps of nodes that a search has taken, which its report mentions. */
+/** Facts for the report about the node steps that a search has computed. */
 export interface StepFacts {
   readonly localSteps: number
-  /** Largest rounding of a timer; `undefined` if all moments are whole ticks. */
+  /** The largest rounding of a timer's delay to ticks; `undefined` if no delay was rounded. */
   readonly rounding: NonNullable<Model['clock']>['rounded']
 }
 

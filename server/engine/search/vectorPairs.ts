@@ -1,4 +1,4 @@
-/** Helpers for states held as a pair of vectors (configuration and network), rather than as numbers in a store. */
+/** Helpers for states held as a pair of vectors (configuration and network), rather than as ids in a store. */
 
 import type { ReplayableStates } from '../properties/index.js'
 import {
@@ -14,13 +14,13 @@ import {
 
 export type StateTest = (state: VectorPair) => boolean
 
-/** Vectors of a stored state. */
+/** Returns a copy of the configuration and network vectors of a stored state. */
 export function pairOf(search: Pick<ReplayableStates, 'load' | 'successors'>, state: number): VectorPair {
   search.load(state)
   return copyOf(search.successors)
 }
 
-/** Returns a test: is a state equal to one of `states`? */
+/** Returns a predicate that is true for a state equal to one of `states`. */
 export function isOneOf(states: readonly VectorPair[]): StateTest {
   if (states.length === 1) return (state) => isSameState(state, states[0])
   const textOf = ({ configuration, network }: VectorPair) => `${configuration} ${network}`
@@ -34,7 +34,7 @@ export const pairIn = ({ width, nodes }: Model, words: Int32Array, at = 0): Vect
   network: words.subarray(at + width, at + width + nodes.length),
 })
 
-/** The states by which a search has reached a state, from an initial one to the state itself. */
+/** The ids of the states by which a search has reached a state, from an initial state to the state itself. */
 export function pathTo(states: Pick<States, 'predecessor'>, state: number): number[] {
   const path: number[] = []
   for (let at = state; at >= 0; at = states.predecessor(at)) path.push(at)

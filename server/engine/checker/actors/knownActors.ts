@@ -1,4 +1,4 @@
-/** The actors of each role: those that its machines name, and those that a step has started. */
+/** The XState actors of one role: those that its machines declare, and those that a step has started. */
 import type { AnyActorLogic, AnyStateMachine } from 'xstate'
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import { rolesWithNodes } from '../../../../protocols/model/roles/nodes.js'
@@ -12,7 +12,7 @@ export interface RoleActors {
   readonly logics: readonly Logic[]
 }
 
-/** @param nodes nodes that have taken steps. Only they know the actors that are spawned without a name. */
+/** @param nodes the nodes of a model that has run, which also know the actors that were spawned without a name */
 export function knownActors(protocol: Protocol, nodes: Model['nodes'] = []): RoleActors[] {
   return rolesWithNodes(protocol).map(([role, { machine, actors = {} }]) => {
     const named = new Logics(actors, undefined, (child) => child)

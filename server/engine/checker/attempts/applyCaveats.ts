@@ -1,4 +1,4 @@
-/** Applies the caveats of each `holds`, which can make it vacuous or `unknown`. Runs after all searches and audits. */
+/** Turns a `holds` verdict into vacuous or `unknown` if its caveats require that. Runs after all searches. */
 import { mapValues } from 'es-toolkit'
 import type { CheckReport, PropertyReport } from '../../../common/report/report.js'
 import { outcomeOfCaveat, untestedFields, warningOf } from '../../../common/wording/caveats.js'
@@ -7,7 +7,7 @@ import { mergeVerdicts } from './merge.js'
 
 export function applyCaveats(found: CheckReport): CheckReport {
   const { warnings = [], ...report } = mergeVerdicts(found, mapValues(found.properties, applyCaveatsTo))
-  // Drop the warnings that an `unknown` already shows as its advice.
+  // Drop each warning that already appears as the advice of an `unknown` verdict.
   const advice = Object.values(report.properties).flatMap(({ hints = [] }) =>
     hints.flatMap((hint) => (hint.kind === 'untried' ? (hint.advice ?? []) : [])),
   )
@@ -18,7 +18,7 @@ export function applyCaveats(found: CheckReport): CheckReport {
 function applyCaveatsTo(property: PropertyReport, name: string): PropertyReport {
   const { kind, verdict, untested, trace, bounds, expected, asExpected } = property
   if (verdict !== 'holds' || !untested) return property
-  // A witness remains valid, whatever else the check has not tried.
+  // A property that holds by a witness trace stays valid, whichever cases the check has not tried.
   const untried = trace ? [] : untested.filter((each) => outcomeOfCaveat(each) === 'unknown')
   if (untried.length === 0) return { ...property, ...untestedFields(untested) }
   // An untried case may be the reason why a premise never occurred, so do not also call the property vacuous.

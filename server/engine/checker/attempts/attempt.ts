@@ -1,4 +1,4 @@
-/** One protocol variant, plus everything needed to search or check it. A check derives more attempts from its first. */
+/** One protocol variant, plus everything needed to search it. A check derives further attempts from the first. */
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import type { CheckReport, SearchKind } from '../../../common/report/report.js'
 import type { Pool } from '../../../common/threads/pool.js'
@@ -30,7 +30,7 @@ export interface Attempt {
   readonly isMain?: boolean | undefined
   /** The work budget of the strategy that owns this attempt, if any. Derived attempts share it. */
   readonly turns?: WorkAllowance
-  /** True if it may run user code in unreachable states. The attempt is then dropped if that code hangs. */
+  /** True if the attempt may run user code in unreachable states. It is abandoned if that code hangs. */
   readonly isSpeculative?: boolean
   /** The search's name in progress reports. By default it is inferred from the options and the protocol. */
   readonly shownAs?: SearchKind | undefined
@@ -40,14 +40,14 @@ export interface Attempt {
 export interface Checker {
   /** Runs a single search, restarting it if one of its {@link Premises} is disproved. */
   search(attempt: Attempt): Promise<CheckReport>
-  /** Runs all phases of a check. @param before stop before this follow-up; the caller must then handle restarts */
+  /** Runs all phases of a check. @param before the follow-up at which to stop; the caller then handles restarts */
   check(attempt: Attempt, before?: FollowUp): Promise<CheckReport>
 }
 
-/** A step that refines a report after the search. After its first `await`, it must run machines inside `inTask`. */
+/** A post-processing step for a report. After its first `await`, the step must run machines inside `inTask`. */
 export type FollowUp = (report: CheckReport, attempt: Attempt) => CheckReport | Promise<CheckReport>
 
-/** An audit that may follow up the check with searches of its own. */
+/** An audit that may run extra searches after the main search has ended. */
 export interface SearchingAudit extends Audit {
   readonly followUp?: FollowUp
 }
@@ -64,14 +64,14 @@ export interface WorkAllowance {
   readonly workLeft: number
   /** `false` once the attempt is known to have infinitely many states. */
   mayFinish: boolean
-  /** Charges work, and waits while the budget is exhausted. @param search the search that did it, unless nested */
+  /** Charges work to the budget, and waits while it is exhausted. @param search the working search, unless nested */
   spend(work: number, search?: Search): Promise<void>
 }
 
 /** Optimistic assumptions that let a search merge states. The search restarts if a step disproves one. */
 export interface Premises {
   readonly ignoredOrders: IgnoredOrders
-  /** Where user code observed the order of a collection, which is why no order is ignored. */
+  /** The place where user code observed the order of a collection. If this is set, no order can be ignored. */
   readonly orderRead?: OrderRead
   readonly datesMatter: boolean
   /** Set if absolute times cannot be ignored because the timing's `horizon` is too short. */
@@ -110,7 +110,7 @@ export const forProtocol = (protocol: Protocol): Pick<Attempt, 'protocol' | 'evi
 export const restartWith = (attempt: Attempt, protocol: Protocol, options: SearchOptions = {}): Promise<CheckReport> =>
   attempt.checker.check(deriveAttempt(attempt, { ...forProtocol(protocol), options, isMain: attempt.isMain }))
 
-/** Wraps a follow-up that only explains verdicts, to skip it under `untilViolation`, whose report nobody reads. */
+/** Skips an explanatory follow-up under `untilViolation`, because no user reads the report of such a check. */
 export const unlessReportUnread =
   (followUp: FollowUp): FollowUp =>
   (report, attempt) =>

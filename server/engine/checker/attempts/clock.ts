@@ -9,14 +9,14 @@ export interface Probe {
   run(): Iterable<unknown>
 }
 
-/** Tracks the elapsed time and the time limit of one attempt. */
+/** Tracks the elapsed time and the time limit of one `Attempt`, that is, of the check of one protocol variant. */
 export class AttemptClock {
   readonly started = now()
   /** Time spent verifying a checkpoint, which does not count towards the time limit. */
   resumingSeconds = 0
-  /** Tests whether the main search has hit the time limit for seemingly infinite models. Set while it runs. */
+  /** Tests whether the time limit for seemingly infinite models has expired. Set while the main search runs. */
   isEndless: (() => boolean) | undefined
-  /** Detects hanging user code in speculative work. Shared by the whole check. */
+  /** Detects user code that hangs in possibly unreachable states. The whole check shares one detector. */
   readonly #speculation: Speculation
 
   /** @param timeoutMs the timeout of speculative work, if no ordinary search runs first to calibrate it */
@@ -47,7 +47,7 @@ export class AttemptClock {
     return seconds && Math.max(0, seconds - this.spentSeconds)
   }
 
-  /** The time limit for infinite models stops the main search and its strategies, but not the follow-ups. */
+  /** True once the time limit for infinite models has expired. Post-processing searches ignore that limit. */
   get isOverdue(): boolean {
     return this.isMain ? this.isEndless?.() === true : this.parent!.isOverdue
   }
@@ -56,12 +56,12 @@ export class AttemptClock {
     return this.secondsLeft !== 0 && !this.isOverdue && !this.options.signal?.aborted
   }
 
-  /** Speculative slices run under a timeout. Other slices run without one, and their duration calibrates it. */
+  /** Returns a runner for time slices. Speculative slices get a timeout, which ordinary slices calibrate. */
   runnerFor(isSpeculative = false): SliceRunner {
     return (work) => (isSpeculative ? this.#speculation.run(work) : this.#speculation.calibrate(work))
   }
 
-  /** Runs a probe until it finishes or hits a limit. @param hasGrace allow it to overrun `seconds` slightly */
+  /** Runs a probe until it finishes or hits a limit. @param hasGrace true if it may overrun `seconds` slightly */
   async runProbe(probe: Probe, hasGrace = false): Promise<void> {
     const { signal, memory = defaultMemory, seconds = Number.POSITIVE_INFINITY } = this.options
     const maxSeconds = seconds + (hasGrace ? graceAfter(seconds) : 0)

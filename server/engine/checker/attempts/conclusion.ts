@@ -35,7 +35,7 @@ export async function concludeSearch(
   const isUnseen = options.untilViolation
   const advice = isUnseen || runner.isSuperseded || attempt.turns ? undefined : await adviceOn(runner)
   const liveness = new Liveness(search)
-  // Save first: liveness checking and finer ticks take as long as the search, which must survive an interrupt.
+  // Save the checkpoint first: the liveness check and the searches with finer ticks are long, and may be interrupted.
   const hasPaths = liveness.isNeeded && search.store.isIndexed
   if (!ended && search.done && (hasPaths || search.model.clock)) await runner.save()
   const cut = ended === 'cancelled' ? ended : await paths.judge(liveness)
@@ -64,7 +64,7 @@ export async function concludeSearch(
   return { report, isFinished: !ended && !(cut && hasPaths) && !isLateFor(options.signal) }
 }
 
-/** Computes size advice. The advisor is loaded only if the search was truncated or may have resumed a long one. */
+/** Explains why a search is large. The advisor is loaded only for a truncated search, or one with a checkpoint. */
 async function adviceOn(runner: SearchRunner): Promise<Advisor['latest'] | undefined> {
   const { search, progress } = runner
   const isCut = !search.done || search.cutByDepth > 0 || search.cutByInFlight > 0
@@ -72,7 +72,7 @@ async function adviceOn(runner: SearchRunner): Promise<Advisor['latest'] | undef
   return inTask(() => progress.advisor?.conclude(search, () => runner.isGraceOver))
 }
 
-/** Adds the bounds that truncated the search. The scan ignores limits: it is cheap, and a bounded `holds` needs it. */
+/** Adds the bounds that truncated the search. The scan for them is cheap and essential, so no limit stops it. */
 async function withScannedBounds(report: CheckReport, { search, options }: SearchRunner): Promise<CheckReport> {
   const mayCut = search.outside > 0
   const facts = await unlessInterrupted(options.signal, search.border.scanCuts(search, mayCut))
@@ -86,7 +86,7 @@ async function withScannedBounds(report: CheckReport, { search, options }: Searc
   return mergeVerdicts({ ...report, limits }, Object.fromEntries(open))
 }
 
-/** Adds the attempt's premises to the report. @param isRelative true if the search merged shifted times or counters */
+/** Lists the search's assumptions in the report. @param isRelative true if it merged shifted times or counters */
 export function withPremises(report: CheckReport, { protocol, premises }: Attempt, isRelative = false): CheckReport {
   const { ignoredOrders, orderRead, datesMatter, shortHorizon } = premises
   const { growing } = protocol

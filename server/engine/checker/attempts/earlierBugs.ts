@@ -16,9 +16,9 @@ import { declaredNames } from '../../properties/index.js'
 import type { SearchOptions } from '../../search/index.js'
 import { differenceBetween } from './versions.js'
 
-/** An earlier version that violates a property. One named by `fixes` has no trace until the check finds one. */
+/** An earlier protocol version that violates a property. A version given as `fixes` has no trace at first. */
 export interface EarlierBug {
-  /** Missing if all that remains of that version is the stored output of an earlier kernel. */
+  /** The faulty version. Missing if only its stored output remains, because the kernel has restarted since. */
   readonly protocol?: Protocol
   readonly trace?: Trace | undefined
 }
@@ -79,17 +79,17 @@ export class EarlierBugs {
     return isAlike ? protocol : undefined
   }
 
-  /** The old counterexample and its replay in the edited protocol. Empty until a comparable one is known. */
+  /** A property's old counterexample and its replay in the edited protocol. Empty if the two are not comparable. */
   runsOf(name: string): Trace[] {
     const run = this.#runs.get(name)
     return run && this.versionOf(name) ? [run.before, run.after] : []
   }
 
-  /** Replays an old counterexample on the edited code. Errors and hangs are ignored: the check may never get there. */
+  /** Replays an old counterexample on the edited code. Errors and hangs in the replay are ignored. */
   replay(before: Trace): void {
     const { property, steps, part, loop, trap } = before
     if (steps.length > maxReplayedSteps || part) return
-    // Drop the budget for premature timeouts: merely bounding the bug away does not count as a fix.
+    // Remove the `prematureTimeouts` budget, because hiding the bug behind a bound does not count as a fix.
     const edited = { ...this.declared, prematureTimeouts: undefined }
     const tried = <T>(follow: (edited: Protocol, before: Trace) => T) =>
       unlessThrown(() => withTimeout(3 * briefTimeoutMs, () => pure(() => follow(edited, before))))
@@ -120,7 +120,7 @@ export class EarlierBugs {
     return fixes.length > 0 ? { ...judged, fixes } : judged
   }
 
-  /** Fails each `unknown`, even an expected one, unless the check had enough evidence to expose the faulty version. */
+  /** Marks each `unknown` verdict as unexpected, unless the same check would have exposed the faulty version. */
   #requireFixEvidence(report: CheckReport): CheckReport {
     const properties = mapValues(report.properties, (property, name): PropertyReport => {
       const { expected, hints = [], ...rest } = property

@@ -20,9 +20,9 @@ import { isFound } from './portfolio/profile.js'
 
 /** A search is repeated only once the check has done this multiple of its work, which keeps the overhead small. */
 const workFactorBeforeRepeat = 3
-/** Below this many portions of work, a check can only be slow because the host is busy. */
+/** Minimum work, in multiples of `thresholds.portion`, before verdicts are published. Shorter checks are quick. */
 const minPortions = 5
-/** Longer traces wait for the final report: building one twice and resending it with each update would cost seconds. */
+/** Traces with more steps appear only in the final report, because resending them with each update takes seconds. */
 const maxEarlySteps = 2000
 
 /** The search that the user asked for, or its replacement after a restart. */
@@ -47,7 +47,7 @@ export class EarlyVerdicts {
   #foundAt = new Map<string, SearchPosition>()
   #main: MainSearch | undefined
   #hasWorked = false
-  /** The properties that a main search has decided, perhaps only provisionally. */
+  /** The properties to which a main search has given a verdict, which may still be provisional. */
   readonly #decided = new Set<string>()
   #portfolio: Portfolio | undefined
 
@@ -57,7 +57,7 @@ export class EarlyVerdicts {
     readonly repeat: (attempt: Attempt) => Promise<CheckReport>,
   ) {}
 
-  /** The verdicts to publish. Empty early in a check, unless other properties are delaying a counterexample. */
+  /** The verdicts for a progress report. A young check has none, unless a counterexample is ready to be shown. */
   get progress(): Pick<CheckProgress, 'verdicts' | 'suspicions'> {
     const suspicions = this.#suspicions.filter(({ property }) => !this.#verdicts[property!])
     const hasCounterexample = Object.values(this.#verdicts).some(
@@ -77,7 +77,7 @@ export class EarlyVerdicts {
     }
   }
 
-  /** The properties that no search has decided, with what is known about each. */
+  /** The properties that have no verdict yet, each with hints on what has been checked so far. */
   get open(): Map<string, Hint[]> {
     const { protocol, options } = this.first
     const search = this.#main?.runner.search
@@ -114,7 +114,7 @@ export class EarlyVerdicts {
     if (main) this.#decided.clear()
   }
 
-  /** Collects newly final verdicts. Call it only between slices, while no search is running. */
+  /** Collects the verdicts that have become final. Call this only between time slices, while no search runs. */
   async update(): Promise<void> {
     const main = this.#main
     if (!main) return
@@ -132,7 +132,7 @@ export class EarlyVerdicts {
     }
   }
 
-  /** Records the final verdicts of the main search, since the follow-ups after it may take a long time. */
+  /** Records the final verdicts of the main search, because the post-processing that follows may be slow. */
   conclude({ properties }: CheckReport): void {
     for (const [name, { verdict }] of Object.entries(properties)) if (verdict !== 'unknown') this.#decided.add(name)
     if (!this.#main) return
@@ -142,7 +142,7 @@ export class EarlyVerdicts {
     this.#add(Object.fromEntries(Object.entries(properties).filter(isFinal)))
   }
 
-  /** Copies early traces into the report of an interrupted check, which had no time to find or explain them again. */
+  /** Copies the traces published so far into the report of an interrupted check, which could not rebuild them. */
   restore(report: CheckReport): CheckReport {
     const isPoorer = (name: string) => {
       const { trace } = report.properties[name] ?? {}
@@ -161,7 +161,7 @@ export class EarlyVerdicts {
     work: number,
   ): Promise<void> {
     const { search } = runner
-    // If the search ends in this level, it omits findings for properties that it does not wait for.
+    // If the search ends in the current BFS level, its report omits findings for properties outside `awaitedNames`.
     const isInDoubt = !awaitedNames(attempt.protocol).includes(name) && search.levelEnds.length === position.levels
     if (isInDoubt || this.#verdicts[name]?.trace) return
     const { kind } = attempt.protocol.properties[name]
@@ -176,7 +176,7 @@ export class EarlyVerdicts {
     if (isReal) this.#add({ [name]: { kind, verdict: isGoal ? 'holds' : 'violated', text: '' } })
   }
 
-  /** Repeats the search to get a trace. Returns no verdict if that search fails, which does not fail the check. */
+  /** Repeats the search to build a property's trace. If the repeat fails, the result is empty, not an error. */
   async #findAgain(attempt: Attempt, search: Search, name: string): Promise<CheckReport['properties']> {
     const { signal, threads, order, depth, inFlight, reductions, isDirect, memory = defaultMemory } = attempt.options
     const protocol = withOnlyProperties(attempt.protocol, [name])

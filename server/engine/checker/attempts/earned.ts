@@ -4,15 +4,15 @@ import type { CheckReport } from '../../../common/report/report.js'
 import { getOrMake } from '../../../common/util/collections.js'
 import { invariant } from '../../../common/util/invariant.js'
 
-/** The `holds` verdicts that need justification. One with a trace is justified by that witness. */
+/** The properties that hold without a witness trace, and so need a complete search or a proof. */
 const holdsWithoutWitness = ({ properties }: CheckReport) =>
   Object.entries(properties).filter(([, { verdict, trace }]) => verdict === 'holds' && !trace)
 
 export class EarnedVerdicts {
-  /** The justified properties, per declared protocol: a trial of a smaller model reuses the same property names. */
+  /** The properties shown to hold, by protocol, because a trial of a smaller model has the same property names. */
   readonly #names = new Map<Protocol, Set<string>>()
 
-  /** Checks the report of one search, and records its `holds` verdicts as justified. */
+  /** Asserts that each `holds` of one search rests on a complete search or a proof, and records the property. */
   add(report: CheckReport, declared: Protocol): void {
     const { statistics, limits } = report
     const isWhole = statistics.complete && !statistics.storage && !limits.some(({ cut }) => cut)

@@ -12,26 +12,26 @@ export interface SearchEvidence {
   readonly borders: BorderHistory
   readonly obstacles: Obstacles
   readonly probe: GrowthProbe
-  /** Did a search merge states that differ only in absolute time, or in the size of growing numbers? */
+  /** True if a search merged states that differ only in absolute time, or in the size of growing numbers. */
   isRelative?: boolean
-  /** May a timer overtake another one between two ticks? */
+  /** True if two timers that are due in the same tick could fire in either order in real time. */
   hasTies?: boolean
-  /** Was a timer's firing interval rounded outward to whole ticks? */
+  /** True if the interval in which some timer may fire was rounded outward to whole ticks. */
   isRounded?: boolean
-  /** Does a machine or a monitor act on a strict comparison of times, such as `readClock() > until`? */
+  /** True if a machine or a monitor acts on a strict comparison of times, such as `readClock() > until`. */
   isStrict?: boolean
   /** The reached local states with times erased (see `TimeGrain.outlines`). Missing if no machine reads a clock. */
   outlines?: ReadonlySet<string>
   /** Estimated greatest common divisor of the time constants, in ms; `undefined` if no clock is read between two ticks. */
   grain?: number
-  /** Has a search of an over-approximation of the infinite model found a possible violation? */
+  /** True if a search of an over-approximation of the infinite model has found a possible violation. */
   hasSuspectedViolation?: boolean
-  /** The properties that the message-set strategy, and below the link strategy, are still trying to decide. */
+  /** The properties without a verdict that the `messageSets` strategy (next field: `links`) is still checking. */
   pendingInMessageSets?: readonly string[]
   pendingInLinks?: readonly string[]
-  /** The properties with random delays that a nested search with an even finer tick has decided. */
+  /** The properties that depend on random delays and got their verdict from a nested search with a finer tick. */
   decidedByFinerTick?: readonly string[]
-  /** The properties decided by a strategy that has already looked beyond the bound for them. */
+  /** The properties for which a strategy has already searched the states just outside the `within` bound. */
   checkedBeyondBound?: readonly string[]
 }
 
@@ -44,7 +44,7 @@ export const emptyEvidence = (protocol: Protocol): SearchEvidence => ({
 /** Accumulates what all searches of one protocol observed in the states just outside its bound. */
 export class BorderHistory {
   readonly facts: BorderFacts[] = []
-  /** The model of the latest search, kept for its step cache. */
+  /** The `Model` of the latest search, kept so that later searches can reuse its cache of steps. */
   model: Model | undefined
   isRelative = false
 
@@ -90,7 +90,7 @@ export async function gatherEvidence(
   Object.assign(evidence, await probeNumbers(runner, open, evidence.grain, speculate))
 }
 
-/** Can a step happen between two ticks in real time? Not if only exact timers and instant messages cause steps. */
+/** True if steps can occur between two ticks, that is, unless only exact timers and instant messages cause them. */
 function hasStepsBetweenTicks({ protocol, clock, inputs, envelopes, localStates }: Model): boolean {
   const { crash, partition, byzantine } = protocol.faults
   const causesSteps: Record<keyof Faults, unknown> = {
@@ -112,21 +112,21 @@ function hasStepsBetweenTicks({ protocol, clock, inputs, envelopes, localStates 
 
 export { unfinished } from '../../../common/report/obstacles.js'
 
-/** Records why each stronger search could not be used, to explain an `unknown`; see `strategies/sayWhy.ts`. */
+/** Records why each reduction or proof technique was not applicable, to explain an `unknown` verdict. */
 export class Obstacles {
   readonly #notes: { search: StrongerSearch; reason: string; names: readonly string[] | undefined }[] = []
 
   /**
-   * Records a reason. Only the first one per search and property is reported.
+   * Records why a search does not apply. Only the first reason per search and property is reported.
    *
    * @param reason a clause or a sentence
-   * @param names the properties that it applies to. Default: all.
+   * @param names the properties that the reason applies to. Default: all.
    */
   note(search: StrongerSearch, reason: string, names?: readonly string[]): void {
     this.#notes.push({ search, reason: reason.replace(/\.$/, ''), names })
   }
 
-  /** The obstacles to one stronger search. @param open names of the undecided properties */
+  /** The reasons why one technique did not apply. @param open the names of the properties without a verdict */
   forSearch(search: StrongerSearch, open: readonly string[]): Obstacle[] {
     const reasonFor = (name: string | undefined) =>
       this.#notes.find((note) => note.search === search && (note.names?.includes(name!) ?? true))?.reason

@@ -7,7 +7,7 @@ import { Turns } from './turns.js'
 
 const variantOptions = { only: undefined, reductions: undefined, storage: 'exact' } as const
 
-/** Derives an optional, speculative attempt that checks a different protocol. */
+/** Derives an attempt that checks a variant of the protocol, and that is abandoned if user code hangs. */
 export const variantOf = (attempt: Attempt, protocol: Protocol, changes: Partial<Attempt>): Attempt =>
   deriveAttempt(attempt, { ...forProtocol(protocol), isSpeculative: true, ...changes }, [
     'states',
@@ -37,7 +37,7 @@ export async function checkVariant(
   return found instanceof ProtocolError ? undefined : found
 }
 
-/** Like {@link checkVariant}, but runs a random search that only the audits read. `portions` limits its work. */
+/** Like {@link checkVariant}, but runs a random search, for at most `portions` turns, that only the audits read. */
 export async function searchVariantAtRandom(
   attempt: Attempt,
   variant: Protocol,

@@ -1,4 +1,4 @@
-/** Decides which verdicts of a running search no follow-up can overturn. When in doubt, a verdict is not final. */
+/** Determines which verdicts of a running search are final, in that no later search can overturn them. */
 import { traitsOf } from '../../../common/report/propertyKinds.js'
 import type { PropertyReport } from '../../../common/report/report.js'
 import { baselineOf, isImplied } from '../../properties/index.js'
@@ -6,14 +6,14 @@ import { incidentsOf, type Search } from '../../search/index.js'
 import { clockOf, prefixOf } from '../../semantics/index.js'
 import type { Attempt } from './attempt.js'
 
-/** Are found traces final? A finer tick may refute one with rounded times, and fresh ids one with reused ids. */
+/** True if the traces found are certainly real. A trace with rounded times or reused ids may be spurious. */
 export const areRunsFinal = ({ protocol, evidence }: Attempt, search: Search): boolean =>
   !evidence.isRounded && search.stepFacts.rounding === undefined && !incidentsOf(protocol).includes('manyIds')
 
 /**
- * Is a verdict of the form "no such run exists" final? Not if it is qualified by a bound or a caveat.
+ * True if a verdict of the form "no such run exists" is final. A bound or a caveat makes it provisional.
  *
- * @param isOfWholeCheck true if finer ticks have already confirmed it
+ * @param isOfWholeCheck true if searches with finer ticks have already confirmed the verdict
  */
 export function isAbsenceFinal(
   { protocol, declared }: Attempt,
@@ -21,7 +21,7 @@ export function isAbsenceFinal(
   isOfWholeCheck = false,
 ): boolean {
   const isQualified = found.bounds || found.untested || protocol.growing || prefixOf(protocol)
-  // Follow-ups may still look beyond the bound, between ticks, at expiring keys, or at a truncated baseline.
+  // Later searches may still look outside the bound, between ticks, at expiring keys, or at a truncated baseline.
   const isFollowedUp =
     protocol.within ||
     (clockOf(protocol) && !isOfWholeCheck) ||

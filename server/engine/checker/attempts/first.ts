@@ -38,7 +38,7 @@ export function firstAttempt(given: Protocol, options: SearchOptions, thresholds
   }
 }
 
-/** Runs the first attempt, after its prerequisites: checking the properties' baseline, and replaying `from`. */
+/** Runs the first attempt, after checking the properties' baseline protocol and replaying the `from` steps. */
 export function checkFirst(asked: FirstAttempt, helpers: CheckHelpers): Promise<CheckReport> {
   const searches = new Searches(helpers, checkInPhases)
   const search = async (changes?: SearchOptions) => {
@@ -49,7 +49,7 @@ export function checkFirst(asked: FirstAttempt, helpers: CheckHelpers): Promise<
   return baseline ? baseline.check(asked.protocol, asked.options, search) : search()
 }
 
-/** Replays the `from` prefix. That runs the machines, so it must wait until their side effects are intercepted. */
+/** Replays the `from` steps. Replaying runs the machines, so their side effects must already be intercepted. */
 async function withFrom(attempt: FirstAttempt): Promise<FirstAttempt> {
   const { protocol, declared, options } = attempt
   const { startingFrom } = await import('../../following/index.js')

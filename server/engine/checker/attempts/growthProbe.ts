@@ -5,15 +5,15 @@ import type { Model } from '../../semantics/index.js'
 import type { AttemptClock } from './clock.js'
 import { isIgnorableError } from './ignorableErrors.js'
 
-/** Catching up stops once a value has had `records` new maxima. A value still climbing gets `climbing` portions. */
+/** `catchUp` stops after `records` new maxima of a value. A value still rising gets `climbing` turns of work. */
 const catchUpLimits = { records: 100, climbing: 100 }
 
-/** Work limit of the probe, in portions. Further runs would be unlikely to show anything new. */
+/** Work limit of the growth probe, in multiples of `thresholds.portion`. More runs rarely show anything new. */
 export const maxProbePortions = 250
 
 export class GrowthProbe {
   rises: GrowthFindings = unknownGrowth
-  /** `undefined` before the first run. */
+  /** Makes the random runs. `undefined` before the first run. */
   finder: GrowthFinder | undefined
   #hasFailed = false
 
@@ -32,7 +32,7 @@ export class GrowthProbe {
     return this.run(clock, (finder) => finder.run(work))
   }
 
-  /** Runs the probe for the work that it missed because the search hit a limit early. */
+  /** Gives the probe the work that it did not get because the search hit a limit early. */
   async catchUp(clock: AttemptClock, maxWork: number, portion: number): Promise<void> {
     const needsMore = () => this.work < Math.max(maxWork, this.rises.isClimbing ? catchUpLimits.climbing * portion : 0)
     for (
@@ -54,7 +54,7 @@ export class GrowthProbe {
     return model
   }
 
-  /** Runs work on the finder. If user code hangs or throws, the probe is disabled, but keeps its results so far. */
+  /** Runs `work` on the growth finder. If user code hangs or throws, the probe stops, but keeps its results. */
   async run(clock: AttemptClock, work: (finder: GrowthFinder) => Iterable<void>): Promise<void> {
     if (this.#hasFailed) return
     const loaded = await loadGrowthFinder()

@@ -2,13 +2,13 @@
 import { ProtocolError } from '../../../../protocols/model/index.js'
 import { restartFor } from '../../confinement/index.js'
 
-/** Can the error be ignored in a search on which no `holds` depends? */
+/** True for the errors that can be ignored in an auxiliary search, on which no `holds` verdict depends. */
 export const isIgnorableError = (error: unknown): boolean =>
   error instanceof ProtocolError || restartFor(error, 'incident') !== undefined
 
 /**
- * Should an error end only the strategy that threw it? A strategy may take steps that are unreachable, or that the full
- * search never needs. The exception is a node's unhandled error: the check restarts to report it as a violation.
+ * True if an error should end only the strategy that threw it, which may have taken an unreachable or unneeded step. A
+ * node's unhandled error is the exception: the check restarts to report that error as a violation.
  */
 export const isStrategyLocalError = (error: unknown): boolean =>
   restartFor(error, 'incident')?.incidents.some((incident) => incident !== 'error') ?? error instanceof ProtocolError

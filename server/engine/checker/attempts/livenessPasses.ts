@@ -22,11 +22,11 @@ import type { Attempt } from './attempt.js'
 import { mergeVerdicts } from './merge.js'
 import { pauseFactor } from './turns.js'
 
-/** All early passes together judge at most this share of the states that the search is expected to have. */
+/** All early liveness passes together cover at most this fraction of the search's expected number of states. */
 const earlyPassShare = 1 / 3
-/** Each pass starts from scratch, so it waits until it can afford this multiple of the previous pass's states. */
+/** Each liveness pass starts from scratch, so it must cover this many times the states of the previous pass. */
 const minGrowthBetweenPasses = 1.5
-/** No early pass runs below this many portions of work: a search that completes gives shorter counterexamples. */
+/** Turns of work before the first liveness pass. A search that completes sooner gives shorter counterexamples. */
 const shortSearchPortions = 50
 
 export class LivenessPasses {
@@ -46,12 +46,12 @@ export class LivenessPasses {
     this.#dueAbove = this.#mayJudgeEarly ? attempt.thresholds.first : Number.POSITIVE_INFINITY
   }
 
-  /** See {@link Search.pauseAbove}. A search that pauses by work rather than by size already pauses often enough. */
+  /** See {@link Search.pauseAbove}. Infinite if the search pauses by work done, which is frequent enough. */
   get pauseAbove(): number {
     return this.runner.search.schedule.work === undefined ? this.#dueAbove : Number.POSITIVE_INFINITY
   }
 
-  /** Never with a checkpoint: a pass may intern values, and resuming would have to replay those calls. */
+  /** False with a checkpoint, because a liveness pass may intern values, which resuming would have to replay. */
   get #mayJudgeEarly(): boolean {
     const { search, options, checkpoint } = this.runner
     const hasRoom = search.store.isIndexed && search.bytes < (options.memory ?? defaultMemory) / 2
@@ -68,7 +68,7 @@ export class LivenessPasses {
     const { thresholds, evidence } = this.attempt
     const isShort = workOf(search.countsNow()) < shortSearchPortions * thresholds.portion
     if (!mayJudge || (isShort && !evidence.hasSuspectedViolation)) return undefined
-    // Only complete levels are independent of the number of threads. The last level is not expanded yet.
+    // Only complete BFS levels are independent of the number of threads. The last level is not expanded yet.
     const affordable = earlyPassShare * expectedStates(search) - this.#spentStates
     const size = search.levelEnds.slice(0, -1).findLast((end) => end <= affordable)
     if (size === undefined || size < minGrowthBetweenPasses * this.judgedStates) return undefined
@@ -112,7 +112,7 @@ export class LivenessPasses {
   }
 }
 
-/** Level sizes follow a bell curve, so while they are growing, at least half of the states are still to come. */
+/** Estimates the final state count. Level sizes follow a bell curve, so while they grow, half the states remain. */
 function expectedStates({ levelEnds, states }: Search): number {
   const [first, second, third] = levelEnds.slice(-3)
   return third - second > second - first ? 2 * states.size : states.size

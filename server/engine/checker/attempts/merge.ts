@@ -27,7 +27,7 @@ export function mergeVerdicts(
   return { ...report, properties, verdict: overallVerdict(verdicts, complete), asExpected }
 }
 
-/** Keeps only the coverage gaps of both reports, so that no step of a counterexample is listed as never taken. */
+/** Keeps only the coverage gaps that both reports share, so that no step of a trace is listed as never taken. */
 export function withCoverageOf(report: CheckReport, { vacuity: other }: CheckReport): CheckReport {
   const gaps = Object.entries<readonly string[]>({ ...report.vacuity }).map(([kind, names]) => [
     kind,
@@ -40,7 +40,7 @@ export function withCoverageOf(report: CheckReport, { vacuity: other }: CheckRep
 export const verdictsWithTrace = ({ properties }: CheckReport): CheckReport['properties'] =>
   Object.fromEntries(Object.entries(properties).filter(([, { trace }]) => trace))
 
-/** Names of the properties whose verdict claims that no such run exists, so that one more run could overturn it. */
+/** The properties whose verdict rests on the absence of any counterexample or witness, and so has no trace. */
 export const exhaustivelyDecided = ({ properties }: Pick<CheckReport, 'properties'>): string[] =>
   Object.keys(properties).filter((name) => properties[name].verdict !== 'unknown' && !properties[name].trace)
 
@@ -62,7 +62,7 @@ export function noteUntested(
   return { ...report, properties }
 }
 
-/** Adds the caveat `interrupted` to each `holds` without a witness: the skipped work might have weakened it. */
+/** Adds the caveat `interrupted` to each `holds` that has no witness, since skipped work might have weakened it. */
 export function noteInterruption(report: CheckReport): CheckReport {
   const isNew = ({ verdict, untested = [] }: PropertyReport) =>
     verdict === 'holds' && !untested.some(({ kind }) => kind === 'interrupted')

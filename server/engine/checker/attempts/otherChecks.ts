@@ -10,20 +10,20 @@ import { mergeVerdicts } from './merge.js'
 export interface ProtocolVariant {
   /** The declared restrictions that the variant drops. */
   readonly without: readonly Restriction[]
-  /** The properties that are checked together on this variant. */
+  /** The names of the properties that are checked together on this variant. */
   readonly names: readonly string[]
 }
 
 export interface CheckedVariant extends ProtocolVariant {
-  /** Contains the variant's properties, plus the implied one if a node throws. */
+  /** The report on the variant's properties, and on the implicit `noUnhandledError` if a node throws. */
   readonly report: CheckReport
 }
 
-/** The verdicts that carry over to the protocol. A looser model's counterexample may be spurious, so it does not. */
+/** The variant's verdicts that are valid for the original protocol. A looser variant contributes only `holds`. */
 export function verdictsOf({ without, report, names }: CheckedVariant): Record<string, PropertyReport> {
   const decided = Object.entries(report.properties).filter(([, { verdict }]) => verdict !== 'unknown')
   if (without.length === 0) return Object.fromEntries(decided)
-  // Reports omit an unknown implied property, so a `holds` here would pass the check although a node may throw.
+  // A node has thrown in the variant. Reports omit an unknown `noUnhandledError`, so a `holds` would hide the error.
   if (decided.some(([name]) => !names.includes(name))) return {}
   const holding = decided.filter(([, { verdict }]) => verdict === 'holds')
   return Object.fromEntries(
@@ -31,14 +31,14 @@ export function verdictsOf({ without, report, names }: CheckedVariant): Record<s
   )
 }
 
-/** Is the variant's verdict final? Not if searching the protocol may find a shorter run, or one beyond the bound. */
+/** True for a `holds` that needs no bound on messages. Other verdicts may be improved by searching the original. */
 export function isFinal(checked: CheckedVariant, name: string): boolean {
   const { assumed = [] } = checked.report
   const isBounded = assumed.some((each) => each.kind === 'messageBound' && each.properties.includes(name))
   return verdictsOf(checked)[name]?.verdict === 'holds' && !isBounded
 }
 
-/** Merges in the variants' verdicts. @param isUnknown selects the properties that a variant may decide */
+/** Merges in the variants' verdicts. @param isUnknown selects the properties whose verdict may be replaced */
 export function withVerdictsOf(
   report: CheckReport,
   all: readonly CheckedVariant[],
@@ -55,7 +55,7 @@ export function withVerdictsOf(
   }, report)
 }
 
-/** For a fully decided report: replaces its statistics with those of the variant's search that decided it. */
+/** Replaces a report's statistics with those of the variant search that supplied its verdicts. */
 export function withVariantStatistics(report: CheckReport, all: readonly CheckedVariant[]): CheckReport {
   const { estimate: _, large: __, growing: ___, ...rest } = report
   const deciding = all.filter((each) => Object.keys(verdictsOf(each)).length > 0)
@@ -63,7 +63,7 @@ export function withVariantStatistics(report: CheckReport, all: readonly Checked
   if (!last) return report
   if (report.statistics.complete) return { ...rest, limits: [] }
   const { statistics, vacuity, exercised } = last.report
-  // Coverage gaps of a looser model also apply to the protocol, but what it exercised may not.
+  // What a looser model never does, the protocol never does either, but the converse is false.
   return { ...rest, limits: [], statistics, vacuity, exercised: last.without.length === 0 ? exercised : undefined }
 }
 

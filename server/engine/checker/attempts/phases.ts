@@ -53,7 +53,7 @@ export async function checkInPhases(searches: Searches, attempt: Attempt, before
   }
 }
 
-/** Runs the check that the user asked for, which has more follow-ups than the checks derived from it. */
+/** Runs the check that the user asked for, which has more post-processing than the checks derived from it. */
 export async function checkTopLevel(attempt: Attempt): Promise<CheckReport> {
   const followUps: FollowUp[] = [
     ignoreMessageBound, // A bound on the number of messages cuts a transition every time: restart without it.

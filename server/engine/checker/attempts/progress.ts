@@ -10,7 +10,7 @@ import { runningReport } from './runningReport.js'
 
 /** The real timer functions, saved because a check patches the global ones. */
 const realTimers = { setInterval, clearInterval }
-/** Interval of the fallback progress report. It is longer than the interval at which searches report themselves. */
+/** Interval of the fallback progress report, which is sent only if no search has reported in the meantime. */
 const heartbeatMs = 400
 
 const searchKindsByStrength: readonly SearchKind[] = [
@@ -28,10 +28,10 @@ const searchKindsByStrength: readonly SearchKind[] = [
 ]
 
 export class CombinedProgress {
-  /** The check's partial results, other than its counts. */
+  /** What the check has established so far, and the value that seems to grow without bound, if any. */
   partialResults: Pick<CheckProgress, 'established' | 'growing'> = {}
   early: Pick<EarlyVerdicts, 'progress' | 'open'> | undefined
-  /** The searches that are running or waiting for their turn, each with its latest report. */
+  /** The searches that are running or waiting for their turn, each with its latest progress report. */
   readonly #open = new Map<Attempt, CheckProgress | undefined>()
   /** The counts of the largest search, kept even after all searches have ended. */
   #largest: CheckProgress | undefined
@@ -48,7 +48,7 @@ export class CombinedProgress {
     if (!progress) return work()
     const heartbeat = realTimers.setInterval(() => {
       try {
-        // A strategy's search may never get a turn in which to report its stage.
+        // A strategy's search may never get a turn in which to report its current activity (`stage`).
         const [stage] = [...this.#open.keys()].flatMap(({ options }) => options.task?.stage ?? [])
         if (this.#isSilent && this.#largest)
           progress({ ...this.#combined(), statesPerSecond: 0, ...(stage && { stage }) })
@@ -86,7 +86,7 @@ export class CombinedProgress {
 
   #note(attempt: Attempt, latest: CheckProgress): void {
     this.#open.set(attempt, latest)
-    // Show the largest search: the counts of whichever is running would jump around with each turn.
+    // Show the counts of the largest search. Those of the running search would jump with each turn.
     this.#largest = [...this.#open.values()].reduce<CheckProgress>(
       (most, each) => (each && each.distinct > most.distinct ? each : most),
       latest,
@@ -113,7 +113,7 @@ export class CombinedProgress {
     return report ? { ...joint, report } : joint
   }
 
-  /** A provisional report on the open properties. A short check gets one only if it replayed an old counterexample. */
+  /** A provisional report on the properties without a verdict, once the check is long or has confirmed a fix. */
   #reportOf(progress: CheckProgress): CheckReport | undefined {
     const [first, open] = [this.#first, this.early?.open]
     if (!first || !open?.size) return undefined
@@ -139,7 +139,7 @@ export class CombinedProgress {
     }
   }
 
-  /** Rethrows an error of the progress callback. Thrown inside a timer, it would have crashed the process. */
+  /** Rethrows an error of the progress callback, which would have crashed the process if thrown inside the timer. */
   #rethrow(): void {
     if (this.#failure) throw this.#failure.error
   }

@@ -9,7 +9,7 @@ import { decideWithReusedIds } from './followUps/reuseIds.js'
 import { mergeVerdicts } from './merge.js'
 import { forgottenOf, ordersOf } from './orders.js'
 
-/** Restarts the check if one of its searches hit a new `Incident`. Rethrows any other error. */
+/** Restarts the check if a search needs a feature that was switched off (an `Incident`). Rethrows other errors. */
 export function restartCheck(error: unknown, attempt: Attempt): Promise<CheckReport> {
   const { protocol, declared } = attempt
   const known = incidentsOf(protocol)
@@ -21,7 +21,7 @@ export function restartCheck(error: unknown, attempt: Attempt): Promise<CheckRep
   return restartWith(attempt, prepared(unprepared(protocol), declared, incidents))
 }
 
-/** Hides the implied property (no unhandled error) unless it is violated, since the error may have been unreachable. */
+/** Hides the implicit `noUnhandledError` property unless it is violated, since the error may be unreachable. */
 export const hideImplied: FollowUp = (report, { declared }) => {
   const name = impliedName(declared)
   const isShown = name === undefined || report.properties[name]?.verdict === 'violated'
@@ -48,7 +48,7 @@ export function withoutPremise(error: unknown, searched: Attempt): Attempt | und
 /** True if a slice timed out without hanging, as when the host is busy. That must not affect any verdict. */
 export const isSpuriousTimeout = (error: unknown): boolean => error instanceof TimedOut && !error.isStuck
 
-/** Falls back to a random search over sampled initial states if there are too many of them to enumerate. */
+/** Falls back to a random search from sampled initial states if there are too many initial states to enumerate. */
 export function restartWithSampledStarts(error: unknown, attempt: Attempt): Promise<CheckReport> {
   if (!(error instanceof TooManyStarts) || !mayRunAtRandom(attempt.options) || attempt.options.order === 'hunt')
     throw error

@@ -1,4 +1,4 @@
-/** Builds a provisional report on the open properties of a running check, matching what an interrupt would produce. */
+/** Builds a provisional report on the properties that have no verdict yet, as an interrupted check would. */
 
 import type { Hint } from '../../../common/report/hints.js'
 import {
@@ -11,7 +11,7 @@ import { assuming } from '../../../common/wording/assumptions.js'
 import { assumptionsOf } from '../declared/assumptions.js'
 import type { Attempt } from './attempt.js'
 
-/** @param open the hints of each open property, by its name */
+/** @param open the hints for each property without a verdict, by property name */
 export function runningReport(
   { declared, options, earlier }: Attempt,
   open: ReadonlyMap<string, readonly Hint[]>,

@@ -1,4 +1,4 @@
-/** Runs the searches of one check, and holds what they share: progress, the checkpoint and justified verdicts. */
+/** Runs the searches of one check, and holds what they share: progress, the checkpoint and the proved properties. */
 import { loadAdvisor } from '../../../audits/index.js'
 import type { CheckReport, LimitReport } from '../../../common/report/report.js'
 import { extensions } from '../../../strategies/extensions.js'
@@ -49,7 +49,7 @@ export type FirstAttempt = Omit<Attempt, 'checker' | 'clock'>
 /** After these limits, the checkpoint is kept, because the next check may get further. */
 const resumableLimits: readonly LimitReport['limit'][] = ['seconds', 'cancelled', 'memory']
 
-/** Timeout for speculative work that no earlier search has calibrated. The first steps are slow: they analyse code. */
+/** Timeout for user code in possibly unreachable states, until a search has measured how long steps take. */
 const uncalibratedTimeoutMs = 5000
 
 /** Maximum number of retries after a spurious timeout. Each retry quadruples the timeout. */
@@ -68,7 +68,7 @@ export class Searches {
     readonly check: (searches: Searches, attempt: Attempt, before?: FollowUp) => Promise<CheckReport>,
   ) {}
 
-  /** Starts the check. @param work what to do with the first attempt. Default: a single search. */
+  /** Starts the check. @param work the function to run on the first attempt. Default: a single search. */
   async begin(given: FirstAttempt, work?: (first: Attempt) => Promise<CheckReport>): Promise<CheckReport> {
     const { options, declared } = given
     const checker: Checker = { search: (own) => this.run(own), check: (own, before) => this.check(this, own, before) }
@@ -86,7 +86,7 @@ export class Searches {
     return this.#early?.restore(report) ?? report
   }
 
-  /** Runs a search, restarting it whenever a premise fails. @param portfolio runs while the search pauses */
+  /** Runs a search, restarting it whenever an assumption fails. @param portfolio runs while the search pauses */
   async run(attempt: Attempt, portfolio?: Portfolio): Promise<CheckReport> {
     if (attempt.isMain) this.#progress.partialResults = portfolio ?? {}
     for (let searched = attempt, timeouts = 0; ;) {
@@ -180,11 +180,11 @@ export class Searches {
   }
 }
 
-/** Partial-order reduction tries steps that may be unreachable, so it needs a timeout even when requested. */
+/** Partial-order reduction may try unreachable steps, so it needs a timeout even if the user asked for it. */
 const needsTimeout = ({ isSpeculative, options: { reductions } }: FirstAttempt): boolean =>
   isSpeculative || (typeof reductions === 'object' && Boolean(reductions.partialOrder))
 
-/** A string value of `reductions` is handled by other searches. The attempt itself searches without reductions. */
+/** Removes a string value of `reductions`, such as `'auto'`, which other searches implement. */
 const searchOptionsOf = ({ options }: Attempt): SearchOptions =>
   typeof options.reductions === 'string'
     ? { ...options, reductions: undefined, ...(options.reductions === 'verify' && { complete: true }) }

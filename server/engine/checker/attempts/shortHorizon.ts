@@ -20,7 +20,7 @@ export function shortHorizonText(protocol: Protocol, { subject, age, isCompared,
   return `the horizon of ${number(horizon)} ms is too short: ${subject} ${use}${places.length > 0 ? ` (${places.join(', ')})` : ''}`
 }
 
-/** Reports time as a growing value while the search runs, since it cannot finish unless `within` bounds the time. */
+/** Reports absolute time as an unbounded value, which keeps the search from finishing unless `within` bounds it. */
 export function growthOfTime(protocol: Protocol, short: ShortHorizon): Growing | undefined {
   if (protocol.within) return undefined
   const reason = shortHorizonText(protocol, short)
@@ -31,7 +31,7 @@ export function growthOfTime(protocol: Protocol, short: ShortHorizon): Growing |
 export function withHorizonAdvice(report: CheckReport, protocol: Protocol, short: ShortHorizon): CheckReport {
   const { tick, timing } = clockOf(protocol)!
   const age = Math.max(short.age, timing.horizon!)
-  // If the age is not merely compared, the horizon needed is unknown, so guess about twice the age.
+  // If the code does more than compare the timestamp's age, the necessary horizon is unknown, so guess twice that age.
   const horizon = tick * (Math.floor((short.isCompared ? age : 2 * age - 1) / tick) + 1)
   const advice = [
     `${capital(shortHorizonText(protocol, short))}.`,

@@ -16,30 +16,30 @@ export const thresholds = {
   renamings: 24,
   /** Whether to abandon macro steps if a sample shows that they save few states. */
   weighsSavings: true,
-  /** Time after which a check without limits stops, if the growth probe has found an unbounded value. */
+  /** Time after which a check without limits stops, if random runs have found a value that grows without bound. */
   endlessSeconds,
   /** Time after which progress reports include the verdicts found so far. */
   earlySeconds: 2,
-  /** Minimum work (see `workOf`) of an infinite check after an unexpected violation, and then of each bug finder. */
+  /** Work (see `workOf`) that an infinite check, and then each strategy, still gets after an unexpected violation. */
   afterViolation: 200_000,
   /** Work of one batch of the random search. The next batch has a new seed, and starts with empty tables. */
   batch: 2_000_000,
-  /** If above 0, the full search gets no head start, and waits until the proving strategies reach this rank. */
+  /** If positive, the full search waits until the proving strategies have done this many weighted turns. */
   waitsForProvers: 0,
   /** Names of strategies that never start. */
   idle: [] as readonly string[],
-  /** A portion is the work of one turn, in the units of `workOf`. */
+  /** The work of one scheduling turn, in the units of `workOf`. */
   portion: 20_000,
 }
 
 export type Thresholds = Readonly<typeof thresholds>
 
-/** Thresholds for the checks that tools run. These expect violations and need all verdicts, so none stops early. */
+/** Thresholds for the checks that other features run. Such checks need all verdicts, so they never stop early. */
 export const thresholdsOfTools: Thresholds = {
   ...thresholds,
   earlySeconds: Number.POSITIVE_INFINITY,
   afterViolation: Number.POSITIVE_INFINITY,
 }
 
-/** Converts work to portions, rounded up to a power of two, since a truncated search's counts vary with its threads. */
+/** Converts work to turns, rounded up to a power of two, since a truncated search's counts vary with its threads. */
 export const portionsOf = (work: number, { portion }: Thresholds): number => 2 ** Math.ceil(Math.log2(work / portion))

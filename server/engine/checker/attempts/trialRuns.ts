@@ -13,7 +13,7 @@ import { isIgnorableError } from './ignorableErrors.js'
 import { mergeVerdicts, withCoverageOf } from './merge.js'
 import { Turns } from './turns.js'
 
-/** Creates a trial that runs in turns. @param declared the smaller model */
+/** Creates a check of a smaller model that runs in turns. @param declared the smaller model */
 export function trialOf(
   attempt: Attempt,
   declared: Protocol,
@@ -23,24 +23,24 @@ export function trialOf(
 ): Turns {
   const protocol = prepared(withOnlyProperties(declared, names), declared, [])
   const own = { only: names, threads: 1, storage: 'exact', progress: undefined } as const
-  // What happens in another protocol must not count for this one.
+  // Keep only the audits' `read` hooks, because the coverage of the smaller model must not count for the original.
   const audits = attempt.audits.map(({ read }) => ({ read }))
   const changes = { declared, options: { ...own, ...limits }, thresholds, audits, earlier: undefined }
   return new Turns(variantOf(attempt, protocol, changes), isIgnorableError, attempt.checker.check)
 }
 
-/** Reports a trial's verdict, if conclusive. @param code the source of the change that makes the smaller model */
+/** A hint with a trial's verdict, if conclusive. @param code the source of the change that shrinks the model */
 export function triedHint(trial: CheckReport, name: string, code: string): (Hint & { kind: 'tried' }) | undefined {
   const { verdict, kind, mayBeVacuous } = trial.properties[name]
   // A goal that is unreachable in the smaller model may still be reachable in the real one.
   if (verdict === 'unknown' || mayBeVacuous || (verdict === 'violated' && traitsOf(kind).isGoal)) return undefined
-  // A transition that always leaves the bound counts as untaken, since nothing after it was explored.
+  // A transition that the bound always truncates counts as never taken, since nothing after it was explored.
   const untaken = [...new Set([...neverTaken(trial), ...(trial.bounds ?? []).flatMap((each) => each.alwaysCuts ?? [])])]
   const isKnown = trial.statistics.complete && (trial.exercised || untaken.length > 0)
   return { kind: 'tried', code: `.with({ ${code} })`, verdict, ...(isKnown && { untaken }) }
 }
 
-/** May counterexamples from trials be reported? Not if the options demand one specific search, or only short runs. */
+/** True if counterexamples from smaller models may be reported: the options demand no specific or short search. */
 export function acceptsRuns({ options, thresholds }: Attempt): boolean {
   const { depth, inFlight, states = Number.POSITIVE_INFINITY } = options
   return depth === undefined && inFlight === undefined && states >= thresholds.few && !optionForAllStates(options)
@@ -56,7 +56,7 @@ export function withRunsOf(report: CheckReport, trials: ReadonlyMap<string, Chec
   const open = [...trials].filter(([name]) => report.properties[name]?.verdict === 'unknown')
   const merged = open.reduce((all, [name, trial]) => withRunOf(all, trial, name), report)
   const isOpen = Object.values(merged.properties).some(({ verdict }) => verdict === 'unknown')
-  // Advice about a search's limits is useless once all its properties are decided.
+  // Advice about a search's limits is useless once all its properties have a verdict.
   return open.length === 0 || isOpen
     ? merged
     : { ...merged, limits: [], estimate: undefined, large: undefined, growing: undefined }

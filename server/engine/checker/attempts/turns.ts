@@ -3,18 +3,18 @@ import type { CheckReport } from '../../../common/report/report.js'
 import { type Search, workOf } from '../../search/index.js'
 import type { Attempt, WorkAllowance } from './attempt.js'
 
-/** A search that pauses by size pauses again once its state count has grown by this factor. */
+/** A search that pauses by state count pauses again once that count has grown by this factor. */
 export const pauseFactor = 1.25
 
 /** Decides when a search pauses, and does other work during the pause. */
 export interface PauseHandler {
   /** See {@link Search.pauseAbove}. */
   pauseAbove(search: Search): number
-  /** Called at every pause, even one that another handler requested. @returns `true` to stop the search */
+  /** Called whenever the search pauses, even at another handler's request. @returns `true` to stop the search */
   onPause(search: Search, searched: Attempt): Promise<boolean>
 }
 
-/** Runs an attempt, and those derived from it, as a coroutine: either it or the caller of `runTurn` is running. */
+/** Runs an attempt and its child attempts as a coroutine, which alternates with the caller of `runTurn`. */
 export class Turns implements WorkAllowance {
   work = 0
   /** Set once the attempt has finished without an error. */
@@ -52,7 +52,7 @@ export class Turns implements WorkAllowance {
     return Math.min(this.#allowedWork - this.work, this.#outer?.workLeft ?? Number.POSITIVE_INFINITY)
   }
 
-  /** Starts or resumes the attempt, and resolves after about one portion of work. */
+  /** Starts or resumes the attempt, and resolves after about `thresholds.portion` units of work. */
   runTurn(): Promise<void> {
     this.#allowedWork = this.work + this.attempt.thresholds.portion
     return new Promise((resolve, reject) => {
@@ -96,7 +96,7 @@ export class Turns implements WorkAllowance {
   }
 }
 
-/** Returns the unfinished attempt in `all`, or starts and appends a new one. */
+/** Returns the unfinished coroutine in `all`, or starts a new coroutine and appends it. */
 export function currentOrNew<T extends Turns>(all: T[], begin: () => T): T {
   if (all.every(({ hasEnded }) => hasEnded)) all.push(begin())
   return all.at(-1)!
@@ -104,7 +104,7 @@ export function currentOrNew<T extends Turns>(all: T[], begin: () => T): T {
 
 /** A pause handler that charges a search's work to the attempt's budget, and waits for the next turn. */
 export function pauseHandlerFor(turns: WorkAllowance, { options, thresholds }: Attempt): PauseHandler {
-  // Other searches can pause only between two levels, so they pause by size.
+  // The remaining kinds of search can pause only between two BFS levels, so they pause by state count.
   const countsWork = Boolean(options.task || options.takesTurns)
   let nextSize = thresholds.first / 2
   let counted = 0

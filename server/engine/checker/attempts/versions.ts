@@ -7,7 +7,7 @@ import { timersOf } from '../../../../protocols/model/validation/machineNames.js
 import { digestOf } from '../../code/digest.js'
 import { isObject, isPlainObject } from '../../code/objects.js'
 
-/** The fields to ignore. All others are compared, so a new field cannot be forgotten. */
+/** The protocol fields that the comparison ignores. All others are compared, so a new field cannot be forgotten. */
 const notCompared = ['declaredAt', 'name', 'identity', 'growing', 'picture', 'with'] as const
 
 /** The name of a protocol field that differs, if any. @param name the property being compared */
@@ -26,7 +26,7 @@ export function differenceBetween(faulty: Protocol, fixed: Protocol, name: strin
   return Object.keys(before).find((part) => !isDeepStrictEqual(comparable(before[part]), comparable(after[part])))
 }
 
-/** A role without its code. A handler's failing calls count as faults, although its machine declares them. */
+/** A role's declaration without its code, but with the budget for failing calls that its machine declares. */
 const environmentOf = (role: Role): object => ({
   ...omit(role, ['machine', 'durable', 'effects', 'runs']),
   count: role.count ?? 1,

@@ -29,7 +29,7 @@ import { knownActors } from '../actors/knownActors.js'
 import { fairnessAssumptions } from '../fairnessText.js'
 import { impossibleFaults } from './impossibleFaults.js'
 
-/** Can a fault happen? True unless it is known to be impossible. */
+/** Tests whether a kind of fault can happen. The result is true unless the fault is known to be impossible. */
 type IsFaultPossible = (fault: ImpossibleFault['fault']) => boolean
 
 /**
@@ -71,7 +71,7 @@ export function assumptionsOf(
   return [...all()]
 }
 
-/** Timer budgets. In a timed model, an exhausted budget stops time, and so hides all later timers too. */
+/** The assumptions about timer budgets. In a timed model, an exhausted budget stops time for all later timers. */
 export function timerAssumptions(protocol: Protocol): Assumption[] {
   const stopsTime = protocol.timing.kind !== 'asynchronous'
   const { prematureTimeouts } = protocol
@@ -125,7 +125,7 @@ function overlapOf(protocol: Protocol, mayBreak: boolean): AssumptionOf<'connect
   return mayBreak && possible.includes(true) ? 'none' : undefined
 }
 
-/** Does every message travel on a connection? Then a crash delays no messages, but may lose a step's last ones. */
+/** True if every message travels on a connection. A crash then delays no messages, although it may lose some. */
 function isAllConnected(protocol: Protocol): boolean {
   const nodes = nodesOf(protocol)
   const peers = connectedPeers(protocol)
@@ -172,7 +172,7 @@ function partitionAssumption({ faults: { partition } }: Protocol, impossible: re
     : { kind: 'noFault', fault: 'partition' }
 }
 
-/** Whether crashes and partitions lose or only delay messages. Connections are described separately. */
+/** The assumptions on whether crashes and partitions lose or only delay messages outside connections. */
 function* lossAssumptions(protocol: Protocol, impossible: readonly ImpossibleFault[]): Iterable<Assumption> {
   if (nodesOf(protocol).length < 2 || isAllConnected(protocol)) return
   const { byCrash, byPartition } = declaredLosses(protocol)
@@ -221,7 +221,7 @@ function* inputAssumptions({ inputs }: Protocol): Iterable<Assumption> {
 
 // Assumptions about the stubbed actors, whose bodies never run during a check.
 
-/** One record per group of a role's actors that behave alike. @param nodes see {@link knownActors} */
+/** One assumption for each group of a role's actors that behave alike. @param nodes see {@link knownActors} */
 export function actorAssumptions(protocol: Protocol, nodes?: Model['nodes']): Assumption[] {
   const isTimed = protocol.timing.kind !== 'asynchronous'
   return knownActors(protocol, nodes).flatMap(({ role, logics }): Assumption[] => {

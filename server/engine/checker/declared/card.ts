@@ -1,4 +1,4 @@
-/** Output of a cell that declares a protocol. */
+/** Builds the summary card that a notebook shows for a cell that declares a protocol. */
 
 import type { AnyStateMachine } from 'xstate'
 import { choicesOf, idsByRole, type Protocol } from '../../../../protocols/model/index.js'
@@ -33,7 +33,7 @@ export function protocolCard(protocol: Protocol): ProtocolCard {
   }
 }
 
-/** Lists the declared `now` and `random`. A check lists them only once a step uses them, but a card runs no steps. */
+/** The assumptions for the roles' `now` and `random` options. Unlike a check, a card lists them even if unused. */
 function* declaredSources({ nodes }: Protocol): Iterable<Assumption> {
   for (const [role, { now, random }] of Object.entries(nodes)) {
     if (now !== undefined) yield { kind: 'fixedDate', role, now }

@@ -14,7 +14,7 @@ import { connectedPairs, mayHit, maySplitSteps, Topology } from '../../semantics
 /** `losesMessages` is excluded because it occurs only in reports stored by earlier releases. */
 type Fault = Exclude<ImpossibleFault['fault'], 'losesMessages'> | keyof Faults
 
-/** For each fault, why it cannot happen. `false` or `undefined` means that it can. */
+/** For each kind of fault, the reason why it cannot happen; `false` or `undefined` if the fault can happen. */
 export type ImpossibilityReasons = { readonly [F in Exclude<Fault, 'partition'>]?: string | false | undefined }
 
 /**
@@ -54,7 +54,7 @@ function declaredFaults(protocol: Protocol): Record<Fault, boolean> {
   }
 }
 
-/** Number of messages that a node can process and queue at once. It rejects any more. */
+/** Number of messages that a node can process and queue at once. The node rejects any further messages. */
 function capacityOf({ capacity }: Protocol, { id, role }: NodeOfRole): number {
   const { concurrency = 1, queue = Number.POSITIVE_INFINITY } = { ...capacity?.[role], ...capacity?.[id] }
   return concurrency + queue
@@ -116,7 +116,7 @@ function reasonsIn(protocol: Protocol): ImpossibilityReasons {
   }
 }
 
-/** Partition shapes that can never occur. Does not enumerate the partitions: with many nodes there are too many. */
+/** The partition shapes that can never occur, found without enumerating the partitions, which may be too many. */
 function impossiblePartitions(protocol: Protocol): ImpossibleFault[] {
   const { nodes, shape: shapes = 'halves' } = protocol.faults.partition ?? {}
   const all = nodesOf(protocol)
@@ -135,7 +135,7 @@ function impossiblePartitions(protocol: Protocol): ImpossibleFault[] {
   })
 }
 
-/** Returns a test: is there a link from a node in `from` to a different node in `to`? */
+/** Returns a predicate that is true if a link leads from a node in `from` to a different node in `to`. */
 function linksOf(protocol: Protocol): (from: readonly NodeOfRole[], to: readonly NodeOfRole[]) => boolean {
   const topology = new Topology(protocol)
   const numbers = new Map(nodesOf(protocol).map(({ id }, number) => [id, number]))

@@ -1,4 +1,4 @@
-/** Checks the rows of a table concurrently, so that one that never finishes does not block the others. */
+/** Checks a list of protocols concurrently, as rows of a table, so that an endless check blocks no other row. */
 
 import { type CheckRow, type CheckTable, checkTableOf, hasEnded } from '../../../common/report/checkTable.js'
 import type { CheckProgress, CheckReport } from '../../../common/report/report.js'

@@ -1,4 +1,4 @@
-/** If a violating row differs from a correct one in a single guard or action, blame that guard or action. */
+/** If a violating protocol differs from a correct one in a single guard or action, blames that guard or action. */
 import { isDeepStrictEqual } from 'node:util'
 import { mapValues } from 'es-toolkit'
 import type { Protocol } from '../../../../protocols/model/index.js'
@@ -28,7 +28,7 @@ export function nameDifferingRules(rows: readonly CheckedRow[]): void {
     }
 }
 
-/** The guards and actions that `provide` has replaced. `undefined` if the protocols also differ in something else. */
+/** The guards and actions in which two protocols differ; `undefined` if they also differ in anything else. */
 function differences(own: Protocol, other: Protocol): [name: string, code: unknown][] | undefined {
   const withoutMachines = ({ nodes }: Protocol) =>
     mapValues(nodes, (role) => ({ ...role, machine: role.machine.config }))

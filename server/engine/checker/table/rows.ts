@@ -79,7 +79,7 @@ function protocolsIn(list: readonly unknown[]): Protocol[] {
   })
 }
 
-/** `only` may name a property of any row. `expect` names rows, and their own checks validate the rest. */
+/** Validates that `only` names properties of some protocol, and that the keys of `expect` name protocols. */
 function validateNames(protocols: readonly Protocol[], options: Pick<TableOptions, 'only' | 'expect'>): void {
   const rows: Names = { known: protocols.map(({ name }) => name), lack: 'is not the name of a protocol in the list' }
   const known = [...new Set(protocols.flatMap(({ properties }) => Object.keys(properties)))]

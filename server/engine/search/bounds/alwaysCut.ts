@@ -1,7 +1,8 @@
 /**
- * Finds the transitions that a bound always cuts, and the timers whose budgets truncate a run. The core does not report
- * which steps it dropped, so this scans the stored states afterwards. For each attempted transition, it looks for one
- * step that stays inside the bound, and expands only the nodes that can take a transition still in doubt.
+ * Finds the transitions that always lead outside a bound, and the timers whose budgets truncate a run. The WebAssembly
+ * core does not report the steps that it dropped, so this module scans the stored states afterwards. For each
+ * transition, the scan looks for one step that stays inside the bound, expanding only the nodes that might take such a
+ * step.
  */
 import type { BoundReport } from '../../../common/report/bounds.js'
 import { guaranteesOf } from '../../../common/report/guarantees.js'
@@ -22,17 +23,17 @@ import {
 import { pairOf } from '../vectorPairs.js'
 import { type CuttingBounds, timerBound } from './cuts.js'
 
-/** The parts of a search that the scan reads. */
+/** The members of a search that `CutScan` reads. */
 export interface ScannedSearch extends Pick<ReplayableStates, 'model' | 'load' | 'successors'> {
   readonly states: States
   readonly reductions: ReductionReport | undefined
 }
 
-/** The results of a scan. Plain JSON, because the workers of a cluster send it. */
+/** The transitions that a bound does or does not truncate. Plain JSON, because cluster workers send it. */
 export interface CutScanFacts {
   /** The transitions and message sends that occur in some step inside the bound. */
   readonly passed: string[]
-  /** Transitions and sends of steps that leave the bound. A send is not reported if its transition is always cut. */
+  /** Transitions and sends of steps that leave the bound. A send is not reported if its transition always leaves it. */
   readonly cut: { readonly name: string; readonly bound: BoundReport; readonly transitions: readonly string[] }[]
   readonly timers: BoundReport[]
 }
@@ -44,9 +45,9 @@ interface StepNames {
   readonly all: readonly string[]
 }
 
-/** Above this many states, a step whose target local state alone violates the bound is not retried in every state. */
+/** In a larger search, a step is taken to leave the bound everywhere if its target local state alone violates it. */
 const maxStatesForFullScan = 20_000
-/** Most states are deep, so after the `first` ones the scan takes every `stride`-th, to cover all levels early. */
+/** The scan visits the `first` states in order, and then every `stride`-th state, to sample all depths early. */
 const scanOrder = { first: 1024, stride: 61 }
 /** The envelope id used for steps that are not caused by a delivery. */
 const noEnvelope = -1
@@ -56,9 +57,8 @@ export class CutScan {
   readonly #passed = new Set<string>()
   readonly #cut = new Set<string>()
   readonly #names = new Map<string, Map<Step['effects'], StepNames>>()
-  /** By local state and envelope: the steps with a transition or send not yet seen inside the bound. */
+  /** The steps whose transition or send has not been seen inside the bound, by local state id and envelope id. */
   readonly #open = new Map<number, Map<number, Step[]>>()
-  /** The first state that has not been scanned yet. */
   #next = 0
 
   constructor(
@@ -66,7 +66,7 @@ export class CutScan {
     readonly cuts: () => CuttingBounds,
   ) {}
 
-  /** Scans the states added since the last call, which must all be expanded. Yields often. */
+  /** Scans the states added since the last call, which must all be expanded. The generator yields often. */
   *run(mayCut: boolean): Generator<void, void> {
     const { states, model, successors } = this.search
     const [from, to] = [this.#next, states.size]
@@ -149,7 +149,7 @@ export class CutScan {
       if (step && this.#isOpen(step)) found.push({ step, after: copyOf(successors) })
       return true
     }
-    // Partial-order reduction may have left out a step that fails.
+    // Ignore errors: partial-order reduction may have skipped this step, so the search never saw it fail.
     if (!unlessFailing(() => successors.expandNode(node, { successor }))) this.search.load(state)
     const known = this.#passed.size
     for (const { step, after } of found) if (this.#isOpen(step)) this.#note(step, this.cuts().excluding(after))
@@ -168,7 +168,7 @@ export class CutScan {
     return this.#namesOf(step).all.some((name) => !this.#passed.has(name))
   }
 
-  /** Records a step's transitions and sends. @param bound the bound that cuts it; `undefined` if it stays inside */
+  /** Records a step's transitions and sends. @param bound the bound that the step leaves, if any */
   #note(step: Step, bound: BoundReport | undefined): void {
     const { all, transitions } = this.#namesOf(step)
     for (const name of all) {
@@ -208,7 +208,7 @@ function* interleavedStates(from: number, to: number): Iterable<number> {
     for (let state = first + offset; state < to; state += scanOrder.stride) yield state
 }
 
-/** The bounds that always cut some transition, given the scans of all partitions of a complete search. */
+/** The bounds that some transition always leaves. @param scans one per partition of a complete search */
 export function alwaysCutting(scans: readonly CutScanFacts[]): BoundReport[] {
   const passed = new Set(scans.flatMap((each) => each.passed))
   return scans

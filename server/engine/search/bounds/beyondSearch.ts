@@ -21,7 +21,7 @@ import { TableStore } from '../storage/tableStore.js'
 import { pairOf, pathTo } from '../vectorPairs.js'
 import { MessageBound } from './messageBound.js'
 
-/** Limit on the steps of a run beyond the bound, where each step may make the states larger and slower. */
+/** Limit on the length of a run outside the bound, where each step may make the states larger and slower. */
 const maxStepsBeyondBound = 40
 
 /** A real run that leaves the bound of a check, and violates a property. */
@@ -32,13 +32,13 @@ export interface RunBeyond {
 }
 
 export interface BeyondTask {
-  /** Safety properties that no run inside the bound is known to violate. */
+  /** The names of the safety properties that no run inside the bound is known to violate. */
   readonly names: readonly string[]
-  /** The properties for which every step out of the bound must be checked. */
+  /** The properties that may be violated just outside the bound, so that every step leaving it must be checked. */
   readonly sought: readonly string[]
   /** True if `within` has read only the number of messages, and not their contents. */
   readonly countsMessages: boolean
-  /** Are states the same if they differ only in absolute time, or in the size of growing numbers? */
+  /** True if states that differ only in absolute time, or in the size of growing numbers, are merged. */
   readonly isRelative: boolean
   readonly maxInsideStates: number
   /** Limit on the states explored beyond the soft bounds: the default child limit and the message count. */
@@ -46,13 +46,13 @@ export interface BeyondTask {
 }
 
 /**
- * Looks for violations beyond the bound. It revisits the states inside, and checks the steps that leave it. Then it
- * continues past the soft bounds, which do not excuse a violation: the default child limit, and a message count. It
- * uses no reductions and orders steps by content, so its runs do not depend on how the check searched.
+ * Looks for violations outside the bound. The search revisits the states inside, and checks the steps that leave the
+ * bound. It then continues past the soft bounds (the default child limit and the message count), which do not excuse a
+ * violation. It uses no reductions and orders steps by content, so its runs do not depend on how the check searched.
  */
 export class BeyondSearch {
   readonly isSpeculative = true
-  /** Were all steps out of the bound judged? */
+  /** True if the properties were evaluated on every step that leaves the bound. */
   isComplete = false
   readonly #runs = new Map<string, RunBeyond & { readonly leavesEarly: boolean }>()
   readonly #store: TableStore
@@ -62,7 +62,7 @@ export class BeyondSearch {
   readonly #bound: MessageBound
   /** The declared `within`, and a version without its limit on the number of messages. */
   readonly #within: { readonly declared: StatePredicate; readonly lifted: StatePredicate }
-  /** States inside the bound with a step that crosses only a soft bound. */
+  /** The ids of the states inside the bound that have a step past the default child limit or the message count. */
   readonly #exits = new Set<number>()
   #isBeyondBound = false
 
@@ -76,7 +76,7 @@ export class BeyondSearch {
     const declared = judge.predicate('within', bound.within)
     const successors = new Successors(model)
     let initialCount = 0
-    // Reading `messages` needlessly would restart the check, to add the message losses that it omitted.
+    // Read `messages` only if `within` does, because reading them restarts the check with more message losses.
     for (const start of task.countsMessages ? successors.starts : []) {
       successors.initialise(start)
       const { configuration, network } = copyOf(successors)
@@ -95,7 +95,7 @@ export class BeyondSearch {
   }
 
   get runs(): RunBeyond[] {
-    // `within` may first read a message's contents after a run was found, which makes it a hard bound.
+    // If `within` has since read a message's contents, no counterexample may continue past it.
     return [...this.#runs.values()].flatMap((run): RunBeyond | [] => {
       if (run.exceeds !== 'messages' || !this.#bound.hasReadContents) return run
       return run.leavesEarly ? [] : { ...run, exceeds: 'declared' }
@@ -106,7 +106,7 @@ export class BeyondSearch {
     return this.#store.bytes + this.model.bytes
   }
 
-  /** Yields after each state. */
+  /** Runs the search, yielding after each state. */
   *run(): Generator<void, void> {
     const store = this.#store
     const { sought, maxInsideStates, maxStatesBeyond } = this.task
@@ -156,7 +156,7 @@ export class BeyondSearch {
     }
   }
 
-  /** @param from the state before; -1 for an initial state */
+  /** Visits a successor. @param from the id of its predecessor; -1 for an initial state */
   #visit(from: number, state: StateVectors, violates: (test: PropertyTest) => boolean, action?: CodedAction): void {
     const { configuration, locals, network } = state
     if (!this.#isBeyondBound && this.#unlessFailing(() => this.#judge.inside(configuration, locals, network))) {
@@ -171,7 +171,7 @@ export class BeyondSearch {
     else if (from >= 0 && this.#exits.size < this.task.maxStatesBeyond) this.#exits.add(from)
   }
 
-  /** Records the run to a state for each property that has no counterexample yet and that the state violates. */
+  /** Records the run to `state` as the counterexample of each property that it violates and that has none yet. */
   #record(
     from: number,
     state: StateVectors,

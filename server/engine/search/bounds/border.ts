@@ -15,7 +15,7 @@ import { CutScan, type CutScanFacts, type ScannedSearch } from './alwaysCut.js'
 import { apartBound, CuttingBounds } from './cuts.js'
 import { MessageBound } from './messageBound.js'
 
-/** A state beyond the bound, and the number of its configuration. */
+/** A state just outside the bound, and the id of its configuration (the state without its messages). */
 interface OutsideState {
   readonly state: VectorPair
   readonly number: number
@@ -27,18 +27,18 @@ interface ExitingStep {
   readonly after: VectorPair
 }
 
-/** Tests one property. `isViolatedBy` returns `undefined` if it holds here but depends on the messages in flight. */
+/** Evaluates one property. `isViolatedBy` returns `undefined` if other messages in flight might violate it. */
 interface BorderTest<Out> {
   readonly name: string
   isViolatedBy(out: Out): boolean | undefined
-  /** Is the value for this configuration cached? */
+  /** True if the property's value is cached for the configuration with this id. */
   knows?(configuration: number): boolean
   forget?(): void
 }
 
 const batchSize = 1024
 
-/** What a search observed just outside its bound. Plain JSON, because the workers of a cluster send it. */
+/** What a search observed just outside its bound. Plain JSON, because cluster workers send it. */
 export interface BorderFacts {
   /** How much `within` has read of the messages in flight. */
   read?: 'count' | 'contents'
@@ -50,21 +50,21 @@ export interface BorderFacts {
 
 /** The bounds that truncated a search. Plain JSON, like {@link BorderFacts}. */
 export interface CutFacts {
-  /** The parts of `within`, and `growing.apart`, that have excluded a state. */
+  /** The conditions of `within`, and the `growing.apart` limit, that have excluded some state. */
   readonly met: readonly BoundReport[]
-  /** This key is stored in the checkpoints of clusters, so it cannot be renamed. */
+  /** The result of the `CutScan`. The key `survey` is stored in cluster checkpoints, so it cannot be renamed. */
   readonly survey: CutScanFacts
 }
 
 /** Evaluates properties in batches, because setting up a timeout costs as much as many predicate calls. */
 class BatchedTests<Out> {
   readonly #speculation = new Speculation()
-  /** `isEvery` is true if the search reports each network separately, so that this entry represents only itself. */
+  /** The pending states or steps. `isEvery` is false if an entry also stands for states with other messages. */
   #batch: { readonly out: Out; readonly isEvery: boolean }[] = []
   /** True if the source of some property mentions `messages`. */
   readonly readsMessages: boolean
 
-  /** @param tests one for each property that is not yet known to be violated beyond the bound */
+  /** @param tests one test for each property that is not yet known to be violated outside the bound */
   constructor(
     public tests: readonly BorderTest<Out>[],
     { protocol }: Model,
@@ -81,7 +81,7 @@ class BatchedTests<Out> {
   judge(): void {
     if (this.#batch.length === 0) return
     const judgeAll = () => this.tests.filter((test) => this.#holdsInBatch(test))
-    // A nested `pure` would forget the effects that were blocked before it.
+    // Avoid nesting `pure`, which would forget the side effects that were blocked so far.
     this.tests = isPure() ? judgeAll() : pure(judgeAll)
     this.#batch = []
   }
@@ -110,19 +110,19 @@ function addOnce(names: string[], name: string): void {
 }
 
 /**
- * Checks the states just outside a bound, and the steps to them, as the search discards them. It keeps no runs, so it
- * only tells `BeyondSearch` what to look for.
+ * Evaluates the safety properties in the states just outside a bound, and on the steps to them, as the search discards
+ * those states. No runs are kept, so the results only tell `BeyondSearch` which properties to examine.
  */
 export class Border {
   readonly #facts: BorderFacts = { violated: [], unjudged: [] }
-  /** Created lazily, because most searches never hit a bound. */
+  /** The property tests for states, and below for steps. Created lazily, because most searches never hit a bound. */
   #ofStates: BatchedTests<OutsideState> | undefined
   #ofSteps: BatchedTests<ExitingStep> | undefined
   #views: Views | undefined
 
   #knownCuts: CuttingBounds | undefined
   #cutScan: CutScan | undefined
-  /** Has `growing.apart` excluded a state? */
+  /** True if the `growing.apart` limit on the difference between counters has excluded a state. */
   isCutByApart = false
 
   constructor(readonly model: Model) {}
@@ -133,7 +133,7 @@ export class Border {
     return this.#facts
   }
 
-  /** Must {@link judge} see each state beyond the bound, and not only one for each configuration? */
+  /** True if a property reads messages, so that testing one excluded state per configuration is not enough. */
   get needsEveryState(): boolean {
     return this.#states.readsMessages
   }
@@ -153,19 +153,19 @@ export class Border {
     return { met: [...(this.#knownCuts?.parts ?? []), ...ofApart], survey: scan }
   }
 
-  /** Runs a {@link CutScan}. @param mayCut true if a bound may have cut a step, in any partition of the search */
+  /** Runs a {@link CutScan}. @param mayCut true if some step may have left a bound, in any partition of the search */
   *scanCuts(search: ScannedSearch, mayCut: boolean): Generator<void, CutScanFacts> {
     this.#cutScan ??= new CutScan(search, () => this.#cuts)
     yield* this.#cutScan.run(mayCut)
     return this.#cutScan.facts
   }
 
-  /** Records that `within` read a state's messages. @param isByCount true if it certainly read only their number */
+  /** Records that `within` read a state's messages. @param isByCount true if it certainly read only their count */
   noteRead({ configuration, network }: VectorPair, isByCount: boolean): void {
     const [facts, model] = [this.#facts, this.model]
     facts.read ??= 'count'
     if (isByCount || facts.read === 'contents') return
-    // The engine also reads messages on a predicate's behalf, as when counting them mid-step, so test `within` itself.
+    // The engine itself may have read the messages on behalf of `within`, so run `within` alone to see what it reads.
     const bound = new MessageBound(model.protocol.within!)
     this.#views ??= new Views(model)
     bound.admits(this.#views.of(configuration, network) as never)
@@ -173,9 +173,9 @@ export class Border {
   }
 
   /**
-   * Checks a state beyond the bound.
+   * Evaluates the invariants in a state just outside the bound.
    *
-   * @param number the id of its configuration
+   * @param number the id of the state's configuration
    * @param isEvery true if the search reports every such state, with its real network
    */
   judge(state: VectorPair, number: number, isEvery = false): void {
@@ -189,10 +189,10 @@ export class Border {
   }
 
   /**
-   * Judges a step that leaves the bound.
+   * Evaluates the step properties on a step that leaves the bound.
    *
-   * @param hasNetworks are these the real messages in flight?
-   * @returns `true` if the same action in the same configuration need not be judged again
+   * @param hasNetworks true if `before` and `after` contain the real messages in flight
+   * @returns `true` if the result holds for every step with the same action and configuration
    */
   judgeStep(before: VectorPair, action: CodedAction, after: VectorPair, hasNetworks = true): boolean {
     const steps = (this.#ofSteps ??= new BatchedTests(stepRulesOf(this.model), this.model, this.#facts))
@@ -201,7 +201,7 @@ export class Border {
     return !steps.readsMessages
   }
 
-  /** Clears the caches when configurations are renumbered. */
+  /** Clears the caches that are keyed by configuration id. Called when those ids change. */
   forget(): void {
     this.#ofStates?.judge()
     for (const test of this.#ofStates?.tests ?? []) test.forget?.()

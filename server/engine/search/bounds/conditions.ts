@@ -47,7 +47,7 @@ export class WithinConditions {
     this.#ofFunction(root, true)
   }
 
-  /** Is the expression just a reference to a captured function or value, like `helper` or `limits.check`? */
+  /** True if the expression only refers to a captured function or value, like `helper` or `limits.check`. */
   isCaptured(node: AnyNode): boolean {
     if (node.type === 'SequenceExpression') return this.isCaptured(node.expressions.at(-1)!)
     return node.type === 'MemberExpression' ? !node.computed && this.isCaptured(node.object) : this.#captured.has(node)
@@ -95,7 +95,7 @@ export class WithinConditions {
     }
   }
 
-  /** The function that decides a call: a local helper, or the callback of `every`, or of a `some` that must fail. */
+  /** The function that determines a call's result: a local helper, or the callback of `every` or a negated `some`. */
   #functionIn(node: AnyNode, wanted: boolean): FunctionNode | undefined {
     if (node.type !== 'CallExpression') return undefined
     const called = isQuantifier(node, wanted) ? node.arguments[0] : node.callee
@@ -105,7 +105,7 @@ export class WithinConditions {
     return 'params' in found && !isOfMessages ? found : undefined
   }
 
-  /** The member of the state that an expression may stand for: the `x` of `x` and of `state.x`. */
+  /** The name of the state member to which an expression may refer: `x` for both `x` and `state.x`. */
   #memberOf(node: AnyNode): string {
     if (node.type === 'Identifier') return this.#aliases.get(node.name) ?? node.name
     const isOfState =
@@ -127,7 +127,7 @@ export class WithinConditions {
     const find = (part: AnyNode): AnyNode[] => {
       if (part.type === 'Literal') return []
       if (this.#isConstant(part)) return [part]
-      // A constant that is declared in a callback is not in scope beside the condition.
+      // Skip callbacks with a block body, whose local constants are not in scope where the condition is evaluated.
       if ('params' in part && part.body.type === 'BlockStatement') return []
       return (
         part.type === 'CallExpression' && part.callee.type !== 'MemberExpression' ? part.arguments : operandsOf(part)
@@ -150,7 +150,7 @@ export class WithinConditions {
   }
 }
 
-/** Is a node a call of `every` that must be true, or of `some` that must be false? */
+/** True if the syntax node is a call of `every` that must return true, or of `some` that must return false. */
 export const isQuantifier = (node: AnyNode, wanted: boolean): boolean =>
   node.type === 'CallExpression' && node.arguments.length > 0 && memberOf(node.callee) === (wanted ? 'every' : 'some')
 

@@ -17,7 +17,7 @@ import { unprepared } from '../incidents.js'
 import { declaredWithin, MessageBound } from './messageBound.js'
 import { WithinParts } from './withinParts.js'
 
-/** A helper may get a limit that depends on the state. With more values than this, `within` is shown as a whole. */
+/** With more distinct failing conditions than this, the report shows the whole source of `within` instead. */
 const maxParts = 12
 
 export class CuttingBounds {
@@ -36,22 +36,22 @@ export class CuttingBounds {
     this.#parts = declared && new WithinParts(declared, Object.keys(model.protocol.nodes))
   }
 
-  /** The parts of `within` that excluded some state passed to {@link note}. */
+  /** The conditions of `within` that have excluded some state so far. */
   get parts(): BoundReport[] {
     return this.#hasWhole ? [this.#parts!.whole] : [...this.#seen]
   }
 
-  /** Records which part of `within` excludes a state, if any does. Costs nothing once all parts are known. */
+  /** Records which condition of `within` excludes a state, if any. Costs nothing once all conditions are known. */
   note(state: VectorPair): void {
     const parts = this.#parts
     if (!parts || this.#hasWhole || (this.#seen.size > 0 && parts.isExhausted)) return
-    // Only the bound on children can have excluded a state that `within` admits.
+    // If `within` admits the state, only the limit on child actors can have excluded it.
     if (this.#childBound(state) && this.#admits(state)) return
     this.#seen.add(this.#partExcluding(state))
     this.#hasWhole = this.#seen.size > maxParts
   }
 
-  /** The bound that excludes a state, if any. Its kind is `messages` only if fewer messages would admit the state. */
+  /** The bound that excludes a state, if any. The bound has kind `messages` only if fewer messages would help. */
   excluding(state: VectorPair): BoundReport | undefined {
     const { relative, protocol } = this.model
     if (protocol.growing && relative && !relative.isInside(state)) return apartBound(protocol)
@@ -61,7 +61,7 @@ export class CuttingBounds {
     const bound = new MessageBound(this.#within!)
     if (isTrue(() => bound.admitsAnyNumber(this.#viewOf(state)))) return { ...part, kind: 'messages' }
     if (part.kind !== 'messages') return part
-    // Fewer messages would not help if another part excludes the state, too.
+    // Fewer messages would not help if another condition also excludes the state.
     const uncounted = withoutLength(this.#viewOf(state))
     return isTrue(() => truthOf(this.#within!(uncounted))) ? part : this.#parts!.excluding(uncounted)
   }

@@ -12,7 +12,7 @@ type State = Parameters<Within>[0]
  * evaluate `within` without its limit on that number.
  */
 export class MessageBound {
-  /** Once true, `within` is more than a limit on the message count, and no counterexample may leave it. */
+  /** True once `within` has read a message's contents. No counterexample may then continue outside `within`. */
   hasReadContents = false
   #isCertainCut: ((state: object) => boolean) | undefined
 
@@ -23,7 +23,7 @@ export class MessageBound {
   }
 
   /**
-   * Like {@link admits}, but lifts the limit if `within` only counts the messages.
+   * Evaluates `within` in a state, but ignores its limit on messages if `within` only counts them.
    *
    * @param initialCount the initial number of messages. Counts up to this are tried, in case `within` has a minimum.
    */
@@ -38,7 +38,7 @@ export class MessageBound {
     return false
   }
 
-  /** Like {@link admitsAnyNumber}, but avoids reading the messages if possible, as if `within` ignored them. */
+  /** Like {@link admitsAnyNumber}, but avoids reading the state's messages whenever the result allows that. */
   admitsUncounted(state: State): boolean {
     const quiet = withMessages(state, () => [])
     const { read, isInside } = this.#evaluate(quiet)

@@ -5,7 +5,7 @@ import { type AnyNode, rewritten, writtenText } from '../../code/syntax.js'
 
 const maxChars = 60
 
-/** For each comparison: its sign, its negation, and the same with the sides swapped. */
+/** For each comparison operator: its printed sign, its negation, and its equivalent with the operands swapped. */
 const comparisons: Readonly<Record<string, { sign: string; negated: string; swapped: string }>> = {
   '<': { sign: '<', negated: '>=', swapped: '>' },
   '<=': { sign: '≤', negated: '>', swapped: '>=' },
@@ -21,7 +21,7 @@ export interface Condition {
   readonly wanted: boolean
   /** The largest subexpressions, other than literals, whose values do not depend on the state. */
   readonly constants: readonly AnyNode[]
-  /** Its operand `messages.length`, if it has one. */
+  /** The condition's operand `messages.length`, if there is one. */
   readonly count: AnyNode | undefined
   /** Maps variable names, which a bundler may have changed, to the state members that they hold. */
   readonly aliases: ReadonlyMap<string, string>
@@ -66,7 +66,7 @@ export function boundOf(
   return { kind: 'within', text: `${shortened(name, maxChars)} ${sign} ${value}`, value }
 }
 
-/** A bound that can only be shown as it is written. */
+/** The report of a bound that is no simple comparison, and so is shown as source text. */
 export const sourceBound = (text: string): BoundReport => ({
   kind: 'within',
   text: shortened(tidiedSource(text), maxChars),

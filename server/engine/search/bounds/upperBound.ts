@@ -3,9 +3,9 @@ import { type AnyNode, childrenOf } from '../../code/syntax.js'
 import { watchMessages } from '../../semantics/index.js'
 
 /**
- * Returns a test for a message-free state that `within` excludes: does the source prove that adding messages cannot
- * admit it? The source may use messages only in `length < n`, `length <= n`, `every` and `!some`, optionally after
- * `filter`, and combine these only with `&&`, `||` and the `every` or `some` of other arrays.
+ * Returns a predicate for a message-free state that `within` excludes. The predicate is true if the source of `within`
+ * proves that adding messages cannot admit the state. That source may use messages only in `length < n`, `length <= n`,
+ * `every` and `!some`, optionally after `filter`, combined by `&&`, `||` and the `every` or `some` of other arrays.
  */
 export function excludesWithAnyMessages(within: (state: never) => unknown): (state: object) => boolean {
   const syntax = syntaxOf(within)
@@ -14,7 +14,7 @@ export function excludesWithAnyMessages(within: (state: never) => unknown): (sta
   if (parameter.type === 'Identifier') {
     const uses = new MessageUses(parameter.name)
     if (uses.isUpperBound(syntax.body)) return () => true
-    // In `state.messages.length <= 5 && helper(state)`, only running it shows that the helper reads no messages.
+    // In `state.messages.length <= 5 && helper(state)`, only running `within` shows that `helper` reads no messages.
     const beginsWithBound = uses.beginsWithBound(syntax.body)
     return (state) => beginsWithBound && countReads(within, state) === 1
   }
@@ -36,7 +36,7 @@ function countReads(within: (state: never) => unknown, state: object): number {
 }
 
 class MessageUses {
-  /** @param state name of the variable that leads to the whole state */
+  /** @param state the name of the variable through which `within` can reach the whole state */
   constructor(readonly state: string) {}
 
   mayRead(node: AnyNode): boolean {
@@ -90,7 +90,7 @@ class MessageUses {
     )
   }
 
-  /** The callback does not matter, because it never runs while no message is in flight. */
+  /** True for `messages.method(...)`. The callback is ignored, because it never runs while no message is in flight. */
   #isCallOnMessages(node: AnyNode, method: string): boolean {
     return node.type === 'CallExpression' && this.#areMessages(ownerOf(node.callee, method))
   }
@@ -98,6 +98,6 @@ class MessageUses {
 
 const isName = (node: AnyNode | undefined, name: string): boolean => node?.type === 'Identifier' && node.name === name
 
-/** The `x` of `x.key`. */
+/** Returns the `x` of the expression `x.key`; `undefined` for any other expression. */
 const ownerOf = (node: AnyNode, key: string): AnyNode | undefined =>
   node.type === 'MemberExpression' && !node.computed && isName(node.property, key) ? node.object : undefined

@@ -1,7 +1,7 @@
 /**
- * Finds the part of `within` that excludes a state, by running an instrumented copy of the function and its helpers, in
- * which each condition reports its value. No verdict depends on the copy: if it cannot be built, or disagrees with the
- * original, the whole source of `within` is reported.
+ * Finds the condition of `within` that excludes a state, by running an instrumented copy of the function and its
+ * helpers, in which each condition reports its value. No verdict depends on the copy: if it cannot be built, or
+ * disagrees with the original, the whole source of `within` is reported.
  */
 import type { BoundReport } from '../../../common/report/bounds.js'
 import { getOrMake } from '../../../common/util/collections.js'
@@ -13,7 +13,7 @@ import { type AnyNode, rewritten } from '../../code/syntax.js'
 import { isQuantifier, WithinConditions } from './conditions.js'
 import { boundOf, type Condition, sourceBound } from './partTexts.js'
 
-/** A `within` may make new closures in every call, and copying one takes about a millisecond. */
+/** Limit on instrumented helper functions. `within` may create closures in every call, and each copy takes 1 ms. */
 const maxCopies = 32
 
 type Predicate = (state: object) => unknown
@@ -22,7 +22,7 @@ interface WithinPart extends Condition {
   readonly source: string
   /** The condition's formatted bounds, cached by the values of its constants. */
   readonly bounds: Map<string, BoundReport>
-  /** True if the condition always formats the same way, which excludes helpers and their calls. */
+  /** True if the condition is always printed the same way, because it neither calls a helper nor is inside one. */
   readonly isFixed: boolean
 }
 
@@ -40,12 +40,12 @@ export class WithinParts {
     this.#copy = this.#compile(within, false)
   }
 
-  /** True once {@link excluding} has returned every possible answer. */
+  /** True once every condition has excluded some state, so that further states can reveal no new bound. */
   get isExhausted(): boolean {
     return this.#parts.every(({ isFixed, bounds }) => isFixed && bounds.size > 0)
   }
 
-  /** `within` as a whole. */
+  /** A bound that shows the whole source of `within`. */
   get whole(): BoundReport {
     const root = syntaxOf(this.within)
     if (!root || !('params' in root)) return sourceBound('within')
@@ -60,7 +60,7 @@ export class WithinParts {
   /** The condition that excludes a state. @param state a state that `within` excludes */
   excluding(state: object): BoundReport {
     this.#failed = undefined
-    // The original has not thrown, so a copy that throws lacks something, such as its `this`.
+    // The original `within` has not thrown, so if the copy throws, it lacks something such as its `this`.
     return unlessThrown(() => !this.#copy?.(state) && this.#failed) || this.whole
   }
 
@@ -73,7 +73,7 @@ export class WithinParts {
     return value
   }
 
-  /** Returns the instrumented copy of a helper predicate, or the original if it is not user code. */
+  /** Returns the instrumented copy of a helper predicate, or the helper itself if it is not user code. */
   #helper = (value: unknown): unknown => {
     if (!isFunction(value) || (!this.#copies.has(value) && this.#copies.size >= maxCopies)) return value
     return getOrMake(this.#copies, value, () => this.#compile(value, true) ?? value)
@@ -110,7 +110,7 @@ export class WithinParts {
   }
 }
 
-/** The expression for the function that decides a condition, as in `helper(state)` and `server.every(helper)`. */
+/** The `helper` in a condition such as `helper(state)` or `server.every(helper)`, if there is one. */
 function helperOf({ node, wanted }: Condition, conditions: WithinConditions): AnyNode | undefined {
   if (node.type !== 'CallExpression' || !wanted) return undefined
   const called = isQuantifier(node, wanted) ? node.arguments[0] : node.callee

@@ -1,4 +1,4 @@
-/** When a search may drop messages that will never have an effect. */
+/** Determines when a search may drop messages that can never have an effect. */
 import type { Fairness, Protocol } from '../../../../protocols/model/index.js'
 import { fairnessFor, type KnownProperty, propertiesOf } from '../../properties/index.js'
 import { callCarriersOf, maySplitSteps } from '../../semantics/index.js'
@@ -6,13 +6,13 @@ import { callCarriersOf, maySplitSteps } from '../../semantics/index.js'
 export const areCrashesFinal = (protocol: Protocol): boolean =>
   !protocol.membership && protocol.faults.crash?.restart === false
 
-/** Does the declaration let a search with `growing` counters ignore dead letters? A `step` property sees their loss. */
+/** True if a search with `growing` counters may ignore undeliverable messages. A `step` property rules that out. */
 export const mayIgnoreDeadLetters = (protocol: Protocol): boolean =>
   areCrashesFinal(protocol) &&
   obstacleToDropping({ ...protocol, growing: undefined }) === undefined &&
   propertiesOf(protocol).every(([, property]) => property.decidedBy !== 'step' && !obstacleToPaths(protocol, property))
 
-/** Why undeliverable messages cannot be dropped, if so. `capacity` is no obstacle: a crashed node rejects nothing. */
+/** Why undeliverable messages must be kept, if so. `capacity` is no reason, as a crashed node rejects nothing. */
 export function obstacleToDropping(protocol: Protocol): string | undefined {
   if (protocol.growing) return '`growing` rewrites all nodes after each step'
   if (protocol.network.connections) return 'whether a connection loses a message depends on both of its ends'
@@ -22,7 +22,7 @@ export function obstacleToDropping(protocol: Protocol): string | undefined {
   return undefined
 }
 
-/** Why dead messages cannot be dropped for a liveness property, as a clause. */
+/** Why a liveness property needs even the messages that have no effect, as a clause; `undefined` if it does not. */
 export function obstacleToPaths(protocol: Protocol, property: KnownProperty): string | undefined {
   const { kind, demand } = property
   if (demand === 'possible') return kind === 'alwaysPossible' ? undefined : `\`${kind}\` asks for all states`

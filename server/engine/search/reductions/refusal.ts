@@ -5,10 +5,10 @@ import type { CheckOptions } from '../options.js'
 
 /** Thrown when a reduction would not preserve the verdicts. */
 export class ReductionRefused extends ProtocolError {
-  /** Number of levels that the core had found. `undefined` if the refusal does not come from a search in the core. */
+  /** The BFS depth at the time of the refusal; `undefined` unless the search ran in the WebAssembly core. */
   depth: number | undefined
 
-  /** @param example illustrates the reason. It is omitted from the report if the check only tried the reduction. */
+  /** @param example illustrates the reason. It is reported only if the user asked for the reduction. */
   constructor(
     readonly reduction: 'symmetry' | 'partialOrder',
     readonly why: string,
@@ -22,18 +22,18 @@ export const savesTooLittle = (why: string): Restart =>
   new Restart({ kind: 'savesTooLittle' }, `The reduction \`partialOrder\` is not used: ${why}.`)
 
 /**
- * May the check allow any order of a step's sends? Not in timed models, which fix the order of waiting messages, nor
- * with checkpoints or random-search threads, which know only the declared model.
+ * True if the check may allow any order of a step's sends. Timed models fix the order of waiting messages, and
+ * checkpoints and the threads of a random search know only the declared model.
  */
 export const mayReorderSends = ({ timing }: Protocol, { checkpoint, order }: CheckOptions): boolean =>
   timing.kind === 'asynchronous' && checkpoint === undefined && order !== 'hunt'
 
 // Conditions on the declaration that rule out the `reductions` option, whatever the machines do.
 
-/** Largest number of nodes, because sets of nodes are stored as the bits of an integer. */
+/** Most nodes that a reduction supports, because sets of nodes are stored as the bits of an integer. */
 export const maxNodes = 31
 
-/** Roles with several nodes. */
+/** The names of the roles that have more than one node. */
 export const multiNodeRoles = ({ nodes }: Protocol): string[] =>
   Object.entries(nodes).flatMap(([role, { count = 1 }]) => (count > 1 ? [role] : []))
 
@@ -62,7 +62,7 @@ function refuseNamedNodes({ faults, network, membership }: Protocol, ids: readon
     if (named) refuseSymmetry(`${option} names ${named}, so it differs from the others of its role.`)
   }
   const { crash, partition, storage, clockSkew, byzantine } = faults
-  // Add a fault here only if renaming nodes covers everything that the fault stores about them.
+  // Add a fault here only if symmetry reduction renames every node id that the fault's state contains.
   const renamed = { crash, partition, storage, clockSkew, byzantine } satisfies Record<keyof Faults, unknown>
   const groups = { faults: renamed, membership: { join: membership?.join, leave: membership?.leave } }
   for (const [group, options] of Object.entries(groups)) {

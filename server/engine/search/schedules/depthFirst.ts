@@ -3,11 +3,11 @@ import type { Schedule } from '../parts.js'
 import type { Search } from '../search.js'
 import { workPerSlice } from './slices.js'
 
-/** The newest state first. Like breadth-first search, it can show that a property holds. */
+/** Expands the newest state first. Like breadth-first search, this order can prove that a property holds. */
 export class DepthFirst implements Schedule {
   readonly kind = 'depth-first'
   depth = 1
-  /** States to expand, each followed by its depth. */
+  /** A flat stack of pairs: the id of a state to expand, and its depth. */
   readonly #stack: number[] = []
 
   constructor(

@@ -4,11 +4,11 @@ import type { Schedule, SearchCounts } from '../parts.js'
 import type { Search } from '../search.js'
 import { workPerSlice } from './slices.js'
 
-/** Number of states to expand between two readings of the clock. */
+/** Default number of states to expand between two readings of the clock. */
 const usualStride = 256
-/** Above this many symmetry permutations the stride shrinks, since a predicate may be evaluated once for each. */
+/** With more node permutations, the clock is read more often, since a predicate may run once per permutation. */
 const maxRenamingsAtFullStride = 120
-/** If a stride takes longer than this, the next one is shortened. */
+/** If the states between two readings of the clock take longer than this, the next batch is made smaller. */
 const maxStrideMs = 250
 
 /** Breadth-first order: level by level, so that counterexamples are the shortest. */
@@ -78,17 +78,17 @@ export class Levels implements Schedule {
   }
 
   /**
-   * Defers an error in user code to the end of the level. Another state of the level may decide all properties, and
-   * which comes first depends on the threads. So the rest of the level is expanded one state at a time.
+   * Defers an error in user code to the end of the BFS level. Another state of the level may end the search without an
+   * error, and which state comes first depends on the threads. The rest of the level is expanded one state at a time.
    */
   #defer(error: unknown): void {
     if (!(error instanceof ProtocolError) || error instanceof TimedOut || this.search.complete) throw error
-    // The first error comes from a batch of states, which is expanded again. Later ones come from a single state.
+    // The first error comes from a batch of states, which is expanded again. A later error skips its single state.
     if (this.deferredError) this.search.expander.cursor++
     if (!this.deferredError || error.message < this.deferredError.message) this.deferredError = error
   }
 
-  /** Counts the states at the depth limit that have successors, and judges those that are stuck. */
+  /** Counts the states at the depth limit that have successors, and checks the others for deadlock. */
   #visitDepthLimit(to: number): void {
     const { search } = this
     const { expander, successors } = search

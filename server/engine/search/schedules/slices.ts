@@ -1,10 +1,10 @@
 import type { Search } from '../search.js'
 
 /**
- * The work that a schedule does between two readings of the clock. A relative search retests each new step with many
- * shifted numbers, so one state can take a second. It reads the clock after each state, to respect `seconds`.
+ * The work that a schedule does between two readings of the clock. A search that merges shifted times or counters can
+ * take a second per state, so it reads the clock after each state, to respect `seconds`.
  *
- * @param usual by default counts both states and successors, because one state can have hundreds of successors
+ * @param usual the work in any other search. The default counts states plus successors, of which a state has many.
  */
 export const workPerSlice = ({ isRelative }: Search, usual = 2048): number => (isRelative ? 1 : usual)
 

@@ -9,10 +9,10 @@ import { workPerSlice } from './slices.js'
 /** Largest number of steps in a walk. */
 export const walkLength = ({ depth = 500 }: Limits): number => depth - 1
 
-/** Sampling gives up after this many consecutive steps without a new state. */
+/** Random walks stop after this many consecutive steps without a new state, given the state count so far. */
 export const maxStepsWithoutNew = (states: number): number => Math.max(100_000, 100 * states)
 
-/** Random walks from an initial state, one after the other. Only the states on a walk are stored and judged. */
+/** Makes random walks from the initial states, one after the other. Only the visited states are stored and checked. */
 export class Walks implements Schedule {
   readonly kind = 'sample'
   readonly queue = 0
@@ -56,7 +56,7 @@ export class Walks implements Schedule {
     search.generated += candidates.length
     this.#state = -1
     const chosen = this.#choose(candidates)
-    // If no initial state has a step, no walk ever takes one.
+    // Count an empty walk as a step, so that the search ends even if no initial state has a successor.
     if (!chosen && this.#steps === 0) this.#countStep(size)
     if (!chosen || search.stopped) return
     search.load(from)
@@ -67,7 +67,7 @@ export class Walks implements Schedule {
     this.#countStep(size)
   }
 
-  /** @param size number of states before the step */
+  /** Stops the search if walks no longer find new states. @param size the state count before the step */
   #countStep(size: number): void {
     const { search } = this
     this.#stepsWithoutNew = search.states.size > size ? 0 : this.#stepsWithoutNew + 1
@@ -75,7 +75,7 @@ export class Walks implements Schedule {
   }
 }
 
-/** An action, and the node that takes it; -1 for the network. */
+/** An enabled action, and the index of the node that takes it; -1 for the network. */
 export interface Candidate extends CodedAction {
   readonly node: number
 }
@@ -91,8 +91,8 @@ export function uniformly<C>(random: Random, candidates: readonly C[]): C | unde
 }
 
 /**
- * Number of priority changes per walk. A bug that depends on at most one more ordering constraint than this is found
- * with a known probability.
+ * Number of priority changes per walk. The walks find a bug with a known probability if the bug depends on at most this
+ * number plus one ordering constraints.
  */
 const priorityChangePoints = 3
 

@@ -17,16 +17,16 @@ import { mergeVerdicts, noteInterruption } from '../merge.js'
 
 /** State budgets of the search beyond the bound: `min` plus `share` times the check's state count, up to `max`. */
 const stateBudgets = {
-  /** To reach a violating or unjudged exit step from inside the bound. Generous: the check may have used reductions. */
+  /** For reaching a possibly violating step out of the bound. Generous, as the check may have used reductions. */
   real: { min: 200_000, share: 100, max: Number.POSITIVE_INFINITY },
-  /** As `real`, but the step was seen among covering (abstract) states, so no real run may reach it. */
+  /** Like `real`, for a step that was seen only among abstract states, and so may be unreachable. */
   covering: { min: 10_000, share: 0.005, max: 1_000_000 },
   moreMessages: { min: 500, share: 2, max: 5000 },
-  /** Steps with many children are slow, and none of them is cached. */
+  /** For exceeding the limit on child actors. Small, because steps with many children are slow and uncached. */
   moreChildren: { min: 100, share: 0.01, max: 500 },
 }
 
-/** Searches for violations on steps that leave the bound. @throws Restart if the check must restart */
+/** Searches for violations in the states just outside the bound. @throws Restart if the check must restart */
 export async function lookBeyondBound(
   report: CheckReport,
   { evidence, options, clock }: Attempt,
@@ -54,7 +54,7 @@ function unknownAtBound({ kind, bounds }: PropertyReport): Omit<PropertyReport, 
   return { kind, verdict: 'unknown', text, ...(bounds && { bounds }), hints: [{ kind: 'border' }] }
 }
 
-/** @param judged the properties for which another attempt has already looked beyond the bound */
+/** @param judged the properties for which another attempt has already searched outside the bound */
 function beyondTaskOf(report: CheckReport, borders: BorderHistory, judged: readonly string[]): BeyondTask {
   const { properties, statistics } = report
   const { distinct } = statistics

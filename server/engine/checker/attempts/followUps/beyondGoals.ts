@@ -12,7 +12,7 @@ const maxStates = 20_000
  * A check with only `reachable` properties stops at its last witness, so a short second search looks for unhandled
  * errors. If it finds one, the implied `noUnhandledError` property is added to the report.
  *
- * @param withoutTightBound the follow-up to apply to that search
+ * @param withoutTightBound post-processes the report of the second search
  */
 export const seekErrorsBeyondGoals =
   (withoutTightBound: FollowUp): FollowUp =>

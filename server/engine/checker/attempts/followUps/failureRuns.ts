@@ -72,7 +72,7 @@ export async function showEveryFailure(report: CheckReport, attempt: Attempt): P
   return withWarnings(withAssumptions({ ...report, properties }, substitutionsOf(model)), warnings)
 }
 
-/** The check's own model, for its step cache, or a new one if that reuses ids and so may have spurious runs. */
+/** The check's own model, which has cached steps, or a new model if reused ids could cause spurious runs. */
 function modelOf({ protocol, declared, evidence }: Attempt): Model {
   const incidents = incidentsOf(protocol)
   if (incidents.includes('manyIds') && !incidents.includes('freshIds'))
@@ -80,7 +80,7 @@ function modelOf({ protocol, declared, evidence }: Attempt): Model {
   return evidence.borders.model ?? new Model(protocol)
 }
 
-/** The state limit: as many states as the check expanded, or none after a complete reduced search. */
+/** The failure search's state limit: the states that the check expanded, or infinity after a complete reduction. */
 function statesToVisit({ statistics: { distinct, complete, reductions }, limits }: CheckReport): number {
   if (complete && reductions) return Number.POSITIVE_INFINITY
   return distinct - (limits.find(({ limit }) => limit === 'seconds' || limit === 'states')?.cut ?? 0)
@@ -99,7 +99,7 @@ function* tracesOf(failures: readonly FoundFailure[]): Hurriable<Trace[]> {
   return traces
 }
 
-/** Identifies a failure by its final state, to recognise the one already reported even if its run differs. */
+/** Identifies a failure by its final state, so that a reported failure is recognised even by a different run. */
 function finalStateKey(trace: Trace): string {
   const last = nodesAfter(trace, trace.steps.length)
   const states = trace.nodes.map(({ id, role }) => JSON.stringify([role, last[id]?.status, last[id]?.value]))
@@ -118,7 +118,7 @@ function lastTransitionsKey(trace: Trace): string {
 
 // Decides which unhandled errors, deadlocks and invariant violations differ enough to get a trace of their own.
 
-/** One assertion may catch several bugs, so each transition into a location gets a run, up to this many. */
+/** Maximum number of traces per failing location. One assertion may catch several bugs, by different transitions. */
 const maxRunsPerLocation = 3
 
 /** Groups the failures of one property by location. */
@@ -169,7 +169,7 @@ function outerStateOf(value: StateValue = ''): string {
   return keys.length === 1 ? `${keys[0]}.${outerStateOf(value[keys[0]])}` : ''
 }
 
-/** Attaches a trace to the error that aborted the check, using a plain search: the original may have been reduced. */
+/** Attaches a trace to the error that aborted the check. An unreduced search finds the trace. */
 export async function attachRunToError(error: unknown, attempt: Attempt): Promise<never> {
   const isOfStep = error instanceof MachineError || isMarkedBug(error) || subjectOf(error).role !== undefined
   if (isOfStep && !attempt.options.untilViolation) await catchProtocolError(findRunToError(error as Error, attempt))

@@ -36,14 +36,14 @@ const minTicks = { always: 2, strict: 4 }
 /** The state count is assumed to grow as (1 / tick) to this power, until two searches give a measured exponent. */
 const defaultGrowthExponent = 3
 
-/** A complete search with one tick length. */
+/** The tick length of a complete search, in ms, and what that search found. */
 interface TickSearch {
   readonly tick: number
   readonly states: number
   readonly evidence: SearchEvidence
 }
 
-/** Default state limit of a later search: `factor` times the states of the first search, but no less than `min`. */
+/** Default state limit with a finer tick: `factor` times the states of the first search, but at least `min`. */
 const finerStateLimit = { min: 100_000, factor: 64 }
 
 /** The options for a search with a finer tick. @param maxStates an extra cap on its state limit */
@@ -70,7 +70,7 @@ class TickRefinement {
   #open: readonly string[]
   /** The verdicts that the finer searches have changed. */
   readonly #verdicts: Record<string, PropertyReport> = {}
-  /** Complete searches, the finest first. */
+  /** The complete searches so far, sorted from the finest tick to the coarsest. */
   readonly #searches: TickSearch[]
   /** What the searches with finer ticks have assumed. */
   readonly #assumed: Assumption[] = []
@@ -133,9 +133,7 @@ class TickRefinement {
     return [await catchProtocolError(finer.checker.check(finer, refineTick)), evidence] as const
   }
 
-  /**
-   * The undecided properties whose verdict is not confirmed when timers due in the same tick may overtake each other.
-   */
+  /** The properties whose verdict is not confirmed once timers that are due in the same tick may fire in any order. */
   async #findUnconfirmed(): Promise<readonly string[]> {
     const [loose] = await this.#search(withLooseTies(this.attempt.protocol), this.#open, 1)
     const confirmed = loose instanceof ProtocolError ? [] : exhaustivelyDecided(loose)
@@ -145,7 +143,7 @@ class TickRefinement {
   /**
    * Searches with successively finer ticks.
    *
-   * @param tied properties that loose ties did not confirm, so that only a counterexample can decide them
+   * @param tied the properties that `#findUnconfirmed` returned, to which only a counterexample can give a verdict
    * @returns the limits or the error that stopped the last search, if any
    */
   async #refine(tied: readonly string[]): Promise<{ limits?: readonly LimitReport[]; fault?: string } | undefined> {
@@ -173,7 +171,7 @@ class TickRefinement {
     return undefined
   }
 
-  /** Was the finest tick so far fine enough for the clocks that machines read? */
+  /** True if the finest tick searched so far is fine enough for the clocks that machines read. */
   get #isSettled(): boolean {
     const [{ tick, evidence }, coarser] = this.#searches
     if (evidence.grain === undefined || tick === 1) return true
@@ -204,6 +202,6 @@ class TickRefinement {
   }
 }
 
-/** Does the tick divide `grain`, the common divisor of the protocol's time constants, into enough whole steps? */
+/** True if `grain`, the greatest common divisor of the time constants, spans enough whole ticks. */
 const isFineEnough = (tick: number, { grain, isStrict }: SearchEvidence): boolean =>
   grain === undefined || (grain % tick === 0 && grain / tick >= minTicks[isStrict ? 'strict' : 'always'])

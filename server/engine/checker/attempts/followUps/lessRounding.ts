@@ -20,7 +20,7 @@ import {
 import { mergeVerdicts, noteUntested } from '../merge.js'
 import { finerTickOptions } from './finerTicks.js'
 
-/** Refining stops once the tick is this many times finer, because a real run would survive every refinement. */
+/** Largest factor by which the tick is refined. A limit is needed because a real run survives every refinement. */
 const maxRefinement = 10
 
 /** Rechecks found runs with finer ticks, and replaces refuted verdicts. An explicit `tick` is never refined. */
@@ -77,7 +77,7 @@ const existentialVerdicts = ({ properties }: CheckReport): string[] =>
     return trace || (verdict === 'holds' && traitsOf(kind).demand === 'possible')
   })
 
-/** Divisors of a tick, each at most half of the one before. */
+/** Yields divisors of a tick length in decreasing order, each at most half of the previous divisor. */
 function* finerTicks(tick: number): Iterable<number> {
   for (let last = tick, next = tick - 1; next >= 1 && maxRefinement * last > tick; next--) {
     if (tick % next !== 0 || 2 * next > last) continue
@@ -86,8 +86,8 @@ function* finerTicks(tick: number): Iterable<number> {
   }
 }
 
-// Random delays are drawn in whole ticks. If a probability-1 violation may be an artefact of that (see the search's
-// `betweenTicks.ts`), a finer tick decides. That attempt runs this follow-up too, refining down to 1 ms.
+// Random delays are drawn in whole ticks, which can cause a spurious violation (see `betweenTicks.ts`). The property is
+// then checked again with a finer tick, recursively, down to 1 ms.
 
 /** The tick to try next, if the verdict is unknown because random delays were drawn in whole ticks. */
 const nextTickOf = ({ hints = [] }: PropertyReport): number | undefined =>

@@ -6,12 +6,12 @@ import { type Attempt, type SearchingAudit, withOnlyProperties } from '../attemp
 import { checkVariant } from '../extraSearches.js'
 import { exhaustivelyDecided, mergeVerdicts, noteUntested, verdictsWithTrace } from '../merge.js'
 
-/** Minimum state limit of the unreduced search. It is cheap compared with a check that needs reductions. */
+/** Minimum state limit of the extra, unreduced search. So few states cost little next to a reduced check. */
 const minStates = 250_000
 
 /**
- * Reductions and the WebAssembly core judge `quiescent` only in states where nothing can happen. So an extra, unreduced
- * search judges the states in which only the expiry of keys remains; see `properties/livingKeys.ts`.
+ * Reductions and the WebAssembly core evaluate `quiescent` only in states without any step. This audit adds an
+ * unreduced search for the states in which keys can still expire; see `properties/livingKeys.ts`.
  */
 export function livingKeys(): SearchingAudit {
   let hasExpiries = false

@@ -1,7 +1,7 @@
 /**
  * Generated ids are unique, so a loop that generates them has infinitely many states. Reusing dropped ids can make the
- * search finite, but is only tested, not proved, to be sound. So it decides only what fresh ids leave open, and only
- * its lassos and traps are shown. It proves nothing about a property that reads id values: see idProbe.ts.
+ * search finite, but is only tested, not proved, to be sound. So reuse applies only to properties that fresh ids leave
+ * `unknown`, and only its liveness counterexamples are shown. It proves nothing if id values are read: see idProbe.ts.
  */
 
 import type { Assumption } from '../../../../common/report/assumptions.js'
@@ -18,15 +18,15 @@ import { exhaustivelyDecided, mergeVerdicts, verdictsWithTrace } from '../merge.
 /** State limit of the first search with fresh ids, before reuse is tried. */
 const initialFreshIdStates = 1000
 
-/** State limit of a second search with fresh ids, in case it is finite after all. The multiple shrinks with size. */
+/** State limit of a second search with fresh ids, in case that state space is finite after all. */
 const freshIdStatesAfterReuse = ({ statistics: { distinct } }: CheckReport): number =>
   Math.min(10 * distinct, 2 * distinct + 20_000)
 
-/** Default state limit of the search with fresh ids for properties that reuse cannot prove. */
+/** Default state limit of the search with fresh ids for the properties that depend on the values of ids. */
 const freshIdStatesForUnproved = ({ statistics: { distinct } }: CheckReport): number =>
   2 * (distinct + initialFreshIdStates)
 
-/** The share of `seconds` that is granted for confirming a run, even if finding it used up the time limit. */
+/** The fraction of `seconds` granted for confirming a trace with fresh ids, even after the time limit. */
 const minConfirmingShare = 0.25
 
 /** Retries with reused ids if a search with fresh ids hit its state or depth limit. */
@@ -35,7 +35,7 @@ export const reuseIds: FollowUp = async (report, attempt) => {
   const makesIds = assumes(report, 'ids') || assumes(report, 'randomBytes')
   if (incidents.includes('manyIds') || !hasHitLimit(report, 'states', 'depth') || !makesIds) return report
   const decided = await decideWithReusedIds(attempt, [...incidents, 'manyIds'], report)
-  // A truncated search may still have verdicts, from a proof, from message sets or from a variant.
+  // A truncated search may still have verdicts, from a proof or from another strategy.
   const kept = exhaustivelyDecided(report).filter((name) => decided.properties[name]?.verdict === 'unknown')
   if (kept.length === 0) return decided
   const verdicts = Object.fromEntries(kept.map((name) => [name, report.properties[name]]))
@@ -51,7 +51,7 @@ export async function decideWithReusedIds(
   const { states = Number.POSITIVE_INFINITY, seconds, checkpoint, cluster } = attempt.options
   const asked = unprepared(attempt.protocol)
   const search = (more: readonly Incident[], overrides?: SearchOptions, names?: readonly string[]) => {
-    // The implied property is not declared. `prepared` adds it back if the `error` incident has occurred.
+    // The implicit `noUnhandledError` property is not declared. `prepared` adds it again once a node has thrown.
     const own = names?.filter((name) => name in asked.properties)
     const protocol = prepared(withOnlyProperties(asked, own), attempt.declared, [...incidents, ...more])
     return restartWith(attempt, protocol, { seconds: attempt.clock.secondsLeft, ...overrides })
@@ -92,10 +92,10 @@ export async function decideWithReusedIds(
   return warnOfReuse(mergeVerdicts(assuming, confirmed.properties), reused)
 }
 
-/** The properties that reuse cannot prove, because they or a condition depend on the values of ids. */
+/** The properties that a search with reused ids cannot prove, because they or a guard read the values of ids. */
 function dependingOnIds(report: CheckReport): string[] {
   const names = (report.assumed ?? []).flatMap((each) => (each.kind === 'dependsOnIds' ? each.role : []))
-  // A condition decides which states there are, so it affects every property.
+  // A condition such as `within` determines which states exist, so it affects every property.
   const affectsAll = names.some((name) => name === 'within' || !(name in report.properties))
   return exhaustivelyDecided(report).filter((name) => affectsAll || names.includes(name))
 }
@@ -111,10 +111,10 @@ function withReuseCaveat(report: CheckReport, except: readonly string[]): CheckR
   return mergeVerdicts(report, Object.fromEntries(noted))
 }
 
-/** Replaces the verdicts of these properties with those of a search with fresh ids. */
+/** Replaces the verdicts of the named properties with the verdicts of a search with fresh ids. */
 function withoutReuse(report: CheckReport, fresh: CheckReport, names: readonly string[]): CheckReport {
   const verdicts = names.map((name) => {
-    // The implied property is left out unless a node has failed.
+    // The implicit `noUnhandledError` property is missing from a report unless a node has thrown.
     const own = fresh.properties[name] ?? { kind: report.properties[name].kind, verdict: 'unknown', text: '' }
     return [name, own.verdict === 'unknown' ? withReadIds(own) : own]
   })
@@ -147,6 +147,6 @@ const isCut = (report: CheckReport): boolean => hasHitLimit(report, 'states', 's
 
 const isOpen = (report: CheckReport): boolean => isCut(report) || hasHitLimit(report, 'depth')
 
-/** Fresh ids are exact up to `depth`, so reuse is worth its extra assumption only if that search completes. */
+/** True unless reuse helps: fresh ids are exact up to `depth`, so only a complete search with reuse beats them. */
 const areFreshIdsEnough = (fresh: CheckReport, reused: CheckReport): boolean =>
   !isOpen(fresh) || (!isCut(fresh) && isOpen(reused))

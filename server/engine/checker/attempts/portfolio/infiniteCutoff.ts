@@ -24,7 +24,7 @@ import type { CheckStatus } from './strategy.js'
 /** One bug often violates several properties, so after each verdict the total work may still grow by this factor. */
 const graceFactor = 2
 
-/** A shorter growth probe, in portions, for a search that keeps widening and so would never reach a high ceiling. */
+/** Turns of the growth probe if the BFS levels keep widening. Such a search never reaches high values anyway. */
 const probePortionsIfWide = 25
 
 /** The parts of the portfolio that the cutoff uses. */
@@ -39,7 +39,7 @@ interface PortfolioView {
 export const mayProve = ({ strategy }: PortfolioEntry): boolean => strategy.proves && strategy.mayFinish
 
 export class InfiniteModelCutoff {
-  /** True if the check will stop after `#dueWork`, provided that its state space seems infinite. */
+  /** True if the check will stop at a certain amount of work, provided that its state space seems infinite. */
   mayGiveUp = false
   #isOverdue = false
   #openCount = Number.POSITIVE_INFINITY
@@ -47,7 +47,7 @@ export class InfiniteModelCutoff {
 
   constructor(readonly attempt: Attempt) {}
 
-  /** True once the time is up and the growth probe has seen a value rise more often than the search has levels. */
+  /** True once `endlessSeconds` have passed and some value has had more new maxima than the search has levels. */
   isOverdue(search: Search): boolean {
     const { clock, thresholds, options, evidence } = this.attempt
     if (clock.checkSeconds < thresholds.endlessSeconds || !isUnlimited(search, options)) return false
@@ -57,7 +57,7 @@ export class InfiniteModelCutoff {
     return this.#isOverdue
   }
 
-  /** Decides whether to stop after an unexpected violation. It first gives the strategies a last chance. */
+  /** Decides whether to stop the check after an unexpected violation. The strategies first get a few more turns. */
   async givesUp(pause: PausedSearch, portfolio: PortfolioView): Promise<boolean> {
     const { search, attempt } = pause
     const { open } = portfolio
@@ -78,7 +78,7 @@ export class InfiniteModelCutoff {
   async #doValuesGrow({ search, attempt, profile: { keepsWidening } }: PausedSearch): Promise<boolean> {
     const { protocol, clock, thresholds, evidence } = attempt
     const { probe } = evidence
-    // Random runs are inconclusive here: a bound they never reach, or merging shifted states, may make the search
+    // The probe's random runs say nothing here: a `within` bound, or merging shifted states, may make the search
     // finite.
     if (protocol.within || search.isRelative) return false
     const maxWork = thresholds.portion * (keepsWidening ? probePortionsIfWide : maxProbePortions)
@@ -95,13 +95,13 @@ export class InfiniteModelCutoff {
     const work = status.totalWork
     if (open.length < this.#openCount) this.#dueWork = Math.max(graceFactor * work, work + thresholds.afterViolation)
     this.#openCount = open.length
-    // The author expects a counterexample or witness for these, so a longer search is likely to decide them.
+    // The author expects a counterexample or witness for these properties, so a longer search will probably find it.
     const expectsRun = (name: string) => isExpected(name) || isGoal(name)
     this.mayGiveUp = open.length > 0 && !open.some(expectsRun) && Number.isFinite(this.#dueWork)
     return this.mayGiveUp && work >= this.#dueWork
   }
 
-  /** May the check stop early? `seconds` permits it; other options make the search finite or demand all states. */
+  /** True if the check may stop early: no option, apart from `seconds`, limits the search or demands all states. */
   get #mayEnd(): boolean {
     const { protocol, options, isMain } = this.attempt
     // The searches with and without reused ids confirm each other's verdicts.

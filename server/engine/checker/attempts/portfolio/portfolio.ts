@@ -21,17 +21,17 @@ import type { CheckStatus, Strategy, StrategyCoverage, StrategyRow } from './str
 export class Portfolio implements PauseHandler {
   /** True if the portfolio stopped a seemingly infinite search after an unexpected violation. */
   hasGivenUp = false
-  /** The strategies' verdicts that no follow-up can overturn, provided that `areRunsFinal` holds. */
+  /** The strategies' verdicts that no later search can overturn, provided that `areRunsFinal` is true. */
   readonly finalVerdicts: Record<string, PropertyReport> = {}
-  /** True if, at the last pause, some strategy that can prove properties seemed likely to finish. */
+  /** True if, when the full search last paused, a strategy that can prove properties seemed likely to finish. */
   hasLikelyProver = false
   afterTurn: (() => Promise<void>) | undefined
   readonly #cutoff: InfiniteModelCutoff
-  /** The strategies, in the order of their table. Loaded lazily. */
+  /** The strategies, in the order of `strategies/index.ts`. `undefined` until they are loaded. */
   #entries: PortfolioEntry[] | undefined
-  /** The full search as of its latest pause. */
+  /** The exhaustive search, and what was observed about it when it last paused. */
   #paused: { readonly search: Search; readonly attempt: Attempt; readonly signs: SearchObservations } | undefined
-  /** The full search's work at the time it first seemed about to finish. */
+  /** The work that the full search had done when it first seemed about to finish. */
   #finishingSince: number | undefined
   /** The strategy whose verdicts made the rest of the full search unnecessary. */
   #decider: PortfolioEntry | undefined
@@ -96,7 +96,7 @@ export class Portfolio implements PauseHandler {
     return true
   }
 
-  /** Adds the verdicts of the strategies that search this protocol. */
+  /** Adds the verdicts of the strategies that search the protocol itself, rather than a variant of it. */
   addSearches(report: CheckReport): Promise<CheckReport> {
     return this.#conclude(report, (row) => !row.checksVariants)
   }
@@ -105,7 +105,7 @@ export class Portfolio implements PauseHandler {
     return this.#conclude(report, (row) => row.checksVariants === true)
   }
 
-  /** Adds what is known about the properties that stay undecided. */
+  /** Adds the strategies' partial results for the properties whose verdict is still `unknown`. */
   annotate(searched: CheckReport): CheckReport {
     const report = this.hasGivenUp ? endedAfterViolation(searched) : searched
     const established = this.#establishedFor(Object.keys(report.properties).filter((name) => isUnknownIn(report, name)))
@@ -142,7 +142,7 @@ export class Portfolio implements PauseHandler {
     return sumOf(this.#strategies, ({ work }) => work)
   }
 
-  /** Has the check used up the time for a model that seems infinite? */
+  /** True if the model seems infinite and the check has used up the time allowed for such a model. */
   get isEndless(): boolean {
     return this.#paused !== undefined && this.#cutoff.isOverdue(this.#paused.search)
   }
@@ -156,18 +156,18 @@ export class Portfolio implements PauseHandler {
     return this.attempt.evidence.probe.rises.capped
   }
 
-  /** What the strategies have established about the properties that are still undecided. */
+  /** The classes of runs that the strategies have covered for the properties without a verdict. */
   get established(): Established | undefined {
     return this.#establishedFor(this.open)
   }
 
-  /** Runs that may be stuck, at most one per undecided property. */
+  /** Runs that seem to make no progress towards a liveness goal, at most one per property without a verdict. */
   get suspicions(): StrategyCoverage['suspicions'] {
     const all = this.#coverage.flatMap(({ suspicions }) => suspicions)
     return this.open.flatMap((name) => all.find(({ property }) => property === name) ?? [])
   }
 
-  /** The undecided properties that the check is waiting for. Empty before the first pause. */
+  /** The properties that still need a verdict before the check can end. Empty until the search first pauses. */
   get open(): string[] {
     return this.#paused ? awaitedNames(this.attempt.protocol).filter(this.status.isOpen) : []
   }
@@ -243,7 +243,7 @@ function withVerdicts(report: CheckReport, { verdicts }: Strategy): CheckReport 
   return news.length > 0 ? mergeVerdicts(report, Object.fromEntries(news)) : report
 }
 
-/** Did a limit or a bound truncate the search, or is a property still undecided? */
+/** True if a limit or a bound truncated the search, or if a required verdict is still `unknown`. */
 function isInconclusive(report: CheckReport, { protocol }: Attempt): boolean {
   const isCut = report.limits.length > 0 || Boolean(report.bounds?.length) || report.statistics.outside > 0
   return isCut || awaitedNames(protocol).some((name) => isUnknownIn(report, name))

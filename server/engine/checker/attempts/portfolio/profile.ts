@@ -26,40 +26,40 @@ export interface SearchObservations {
    * - `piling`: one does, without limit.
    */
   readonly network: 'bounded' | 'cut' | 'growing' | 'piling'
-  /** Do messages accumulate at a node that has crashed permanently? */
+  /** True if undeliverable messages accumulate at a node that has crashed permanently. */
   readonly hasDeadLetters: boolean
-  /** Do the states differ mostly in their messages? */
+  /** True if many states have the same node states, and differ only in their messages in flight. */
   readonly hasFewConfigurations: boolean
-  /** As `hasFewConfigurations`, but only for a search that is large or about to be. */
+  /** Like `hasFewConfigurations`, but true only if the search is large or is about to become large. */
   readonly differsMostlyInMessages: boolean
   readonly states: number
   readonly levels: number
   /** The factor by which the last level multiplied the state count. */
   readonly growth: number
-  /** Is the search shallow, with three times as many states as after half of its levels? */
+  /** True if the search is shallow, and its state count has tripled over the second half of its levels. */
   readonly keepsWidening: boolean
-  /** Has the search expanded three quarters of the states that it has discovered? */
+  /** True if the search has expanded three quarters of the states that it has discovered. */
   readonly nearsEnd: boolean
   /** Work so far (see `workOf`), with a discount for successors computed in the WebAssembly core. */
   readonly work: number
-  /** Has the author bounded something, so that the local states are likely to be finite? */
+  /** True if the protocol has a `within` or a timer budget, so that the local states are probably finite. */
   readonly isBounded: boolean
-  /** Has the search seen a message or a timer, or are faults declared? If not, no run can deviate. */
+  /** True if the model has messages, timers or faults. Otherwise all runs follow the fault-free schedule. */
   readonly isDistributed: boolean
   readonly discipline: Model['mailboxes']['discipline']
-  /** Is a liveness property undecided? */
+  /** True if some liveness property has no verdict yet. */
   readonly seeksPaths: boolean
 }
 
 export interface ModelProfile extends SearchObservations, GrowthFindings {}
 
-/** Below this ratio, message sets cost more than they save. Trying them early needs the higher one. */
+/** States per combination of node states from which the message-set strategy pays off, early or late in a search. */
 const minNetworksPerConfiguration = { early: 100, late: 20 }
 
 /** The cost of a successor in the WebAssembly core, relative to one in TypeScript. */
 const coreSuccessorWork = 1 / 10
 
-/** A deeper search may reach a value's ceiling that the probe's short runs miss. */
+/** Most levels of a shallow search. A deeper one may reach an upper limit of a value that the growth probe misses. */
 const maxShallowLevels = 200
 
 /** @param earlier the observations at the previous pause. Network growth, once seen, is not tested again. */
@@ -100,7 +100,7 @@ export function observeSearch(
   }
 }
 
-/** With a backlog, each level adds a message that slows every step. This quadratic term matters in deep searches. */
+/** If messages accumulate, each level adds a message that slows every step, which the quadratic term accounts for. */
 function workOfFullSearch(search: Search, hasBacklog: boolean): number {
   const saved = search.expander.startThreads ? (1 - coreSuccessorWork) * search.generated : 0
   return workOf(search.countsNow()) - saved + (hasBacklog ? search.levelEnds.length ** 2 / 4 : 0)
@@ -112,13 +112,13 @@ function differsMostlyInMessages(search: Search, attempt: Attempt, size: Size, e
   const { options, thresholds, protocol } = attempt
   const hasNetworks = (least: number) => pure(() => networksPerConfiguration(search)) >= least
   if (size.states > thresholds.large) return hasNetworks(minNetworksPerConfiguration.late)
-  // With few nodes, macro steps may decide everything within one pause, so wait for the next.
+  // With few nodes, the macro-step strategy may finish within one pause, so use the size at the previous pause.
   const isMany = (hasManyNodes(protocol) ? size.states : earlierStates) > thresholds.many
   const getsLarge = Math.min(statesAfter(size, 4), options.states ?? Number.POSITIVE_INFINITY) > thresholds.large
   return isMany && getsLarge && hasNetworks(minNetworksPerConfiguration.early)
 }
 
-/** Does the number of messages in flight grow in the full search, with no `within` to limit it? */
+/** True if the number of messages in flight grows in the full search, with no `within` to limit it. */
 export const doMessagesGrow = ({ network }: SearchObservations): boolean =>
   network === 'growing' || network === 'piling'
 
@@ -133,7 +133,7 @@ export function isGrowing(profile: ModelProfile, thresholds: Attempt['thresholds
   return growsExponentially(profile, thresholds) && (!profile.isBounded || profile.states > thresholds.some)
 }
 
-/** Do the nodes seem to have finitely many local states? Otherwise no reduced search can finish. */
+/** True if the nodes seem to have finitely many local states. Otherwise no reduced search can finish. */
 export const areNodesFinite = (
   { values, isBounded, hasFewConfigurations }: ModelProfile,
   { turns, evidence }: Attempt,
@@ -156,9 +156,9 @@ const hasTimers = ({ localStates }: Model): boolean => localStates.all.some(({ t
 export const isDistributed = (model: Model): boolean =>
   model.envelopes.all.length > 0 || Object.keys(model.protocol.faults).length > 0 || hasTimers(model)
 
-/** Has the search itself found a counterexample or witness for the property? */
+/** True if the given search has found a counterexample or witness for the named property. */
 export const isFound = ({ findings, violatedOnPaths }: Search, name: string): boolean =>
   violatedOnPaths.has(name) || findings.some(({ property }) => property === name)
 
-/** Does a role have over three nodes? Message sets grow exponentially in that number, while proof tables do not. */
+/** True if a role has over three nodes. The cost of message sets is exponential in that number, unlike proofs. */
 export const hasManyNodes = ({ nodes }: Protocol): boolean => Object.values(nodes).some(({ count = 1 }) => count > 3)

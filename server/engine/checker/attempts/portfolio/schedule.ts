@@ -4,7 +4,7 @@ import type { Attempt } from '../attempt.js'
 import { doMessagesGrow, isGrowing, type ModelProfile } from './profile.js'
 import type { Strategy, StrategyRow } from './strategy.js'
 
-/** Portions that the full search runs alone, as [finite, growing], so small models get shortest counterexamples. */
+/** Turns that the full search runs alone, for [finite, growing] models, so small ones get shortest traces. */
 const fullSearchHeadStart = [4, 1]
 
 /**
@@ -16,7 +16,7 @@ const rankNearLimit = ({ options }: Attempt): number => Math.min(24, options.sta
 const nearsLimit = ({ states }: ModelProfile, { options }: Attempt): boolean =>
   states > (options.states ?? Number.POSITIVE_INFINITY) / 8
 
-/** Is the full search still in its head start? It ends early if further states would only add more messages. */
+/** True while the full search runs alone. That period ends early if further states would only add more messages. */
 export function isWithinHeadStart(profile: ModelProfile, attempt: Attempt): boolean {
   const { thresholds } = attempt
   const portions = fullSearchHeadStart[Number(isGrowing(profile, thresholds))]

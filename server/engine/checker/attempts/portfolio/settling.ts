@@ -15,16 +15,16 @@ export interface PausedSearch {
   readonly profile: ModelProfile
 }
 
-/** The full search continues for up to this many portions of work to try to refute a verdict based on a guess. */
+/** Turns of work for which the full search continues in order to refute a verdict that rests on a conjecture. */
 const maxPortionsToRefuteGuess = 500
 
-/** The full search continues for up to this many portions of work to find a shorter trace. */
+/** Turns of work for which the full search continues in order to find a shorter trace than a strategy has. */
 const shorterRunPortions = 10
 
-/** A lasso with more steps is worth a longer search for a shorter one. */
+/** If a strategy's lasso has more steps than this, the full search continues in order to find a shorter lasso. */
 const maxAcceptedLassoSteps = 100
 
-/** Is a strategy's verdict final, so that no follow-up can overturn it? */
+/** True if a strategy's verdict is final, in that no later search can overturn it. */
 export function isFinal(found: PropertyReport, { row, strategy }: PortfolioEntry, pause: PausedSearch): boolean {
   const { attempt } = pause
   const { verdict, trace } = found
@@ -38,7 +38,7 @@ export function isFinal(found: PropertyReport, { row, strategy }: PortfolioEntry
   return !(strategy.isGuess?.(found) && mayFinish(pause))
 }
 
-/** Finds a strategy whose verdicts make the rest of the full search unnecessary. @param last the latest to run */
+/** Finds a strategy whose verdicts make the full search unnecessary. @param last the strategy that ran last */
 export function deciderAmong(
   entries: readonly PortfolioEntry[],
   last: PortfolioEntry | undefined,
@@ -59,7 +59,7 @@ export function deciderAmong(
     const endsAtViolation = attempt.options.untilViolation || (search.sampled && !search.complete)
     if (endsAtViolation && own.some(([, { verdict }]) => verdict === 'violated')) return true
     if (!own.some(([name]) => isSettled(name)) || !awaited.every(isSettled)) return false
-    // Reports omit an unknown implied property, so a `holds` would hide that a node may throw.
+    // Reports omit an unknown `noUnhandledError`, so ending with a `holds` would hide that a node may throw.
     const implied = Object.keys(properties).filter((name) => isImplied(properties[name]))
     return implied.every(isSettled) || entry.strategy.rulesOutErrors || awaited.every(hasRun)
   }
@@ -69,14 +69,14 @@ export function deciderAmong(
   return deciders.find(isComplete) ?? deciders.find(({ strategy }) => strategy.proves) ?? deciders[0]
 }
 
-/** Might the full search still finish cheaply? One that grows exponentially never gets deep enough to refute a loop. */
+/** True if the full search may still finish cheaply, which rules out exponential growth and growing networks. */
 const mayFinish = ({ search, profile, attempt: { thresholds } }: PausedSearch): boolean =>
   !profile.isSample &&
   workOf(search.countsNow()) < maxPortionsToRefuteGuess * thresholds.portion &&
   !growsExponentially(profile, thresholds) &&
   !doMessagesGrow(profile)
 
-/** Should this trace be accepted? Not if breadth-first search can cheaply reach its depth and find a shorter one. */
+/** True if a strategy's trace is acceptable. False if breadth-first search can cheaply find a shorter trace. */
 function isShortEnough({ trace }: PropertyReport, { search, profile, attempt: { thresholds } }: PausedSearch): boolean {
   if (!trace || !search.shortest) return true
   // The full search can never close a loop that raises counters or leaves undeliverable messages.

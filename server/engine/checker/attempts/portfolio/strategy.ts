@@ -14,21 +14,21 @@ export interface StrategyRow {
   readonly name: string
   /** The strategy's share of work relative to the full search, for finite and for growing models. */
   readonly weights: readonly [finite: number, growing: number]
-  /** Portions of work that it gets before the weights apply. A negative value delays its start instead. */
+  /** Turns that the strategy gets before the weights apply. A negative value delays its start instead. */
   readonly headStart?: readonly [finite: number, growing: number]
   /** Multiplies the weight when the check compares a fix with a faulty version. */
   readonly forFixes?: number
-  /** True if it runs whole checks of other protocols, whose verdicts need no further follow-up. */
+  /** True if the strategy runs whole checks of protocol variants, whose verdicts need no post-processing. */
   readonly checksVariants?: true
-  /** True if it also runs under `order: 'hunt'`, where the novelty search replaces the full search. */
+  /** True if the strategy also runs in a random search (`order: 'hunt'`). */
   readonly isRandom?: true
-  /** Imports the strategy's class. Never called if the full search decides everything within its head start. */
+  /** Imports the strategy's class. Never called if the full search finishes within its head start. */
   load(): Promise<(new (attempt: Attempt) => Strategy) & Pick<typeof Strategy, 'isRuledOut'>>
 }
 
 /** The combined results of the full search and all strategies so far. */
 export interface KnownResults {
-  /** Is the property still undecided by every search? */
+  /** True if no search has given the property a verdict yet. */
   isOpen(name: string): boolean
   hasRun?(name: string): boolean
   /** The model's profile; missing once the full search has ended. */
@@ -41,9 +41,9 @@ export interface CheckStatus extends Required<KnownResults> {
   readonly search: Search
   /** The work of all searches together. */
   readonly totalWork: number
-  /** May the check end soon, because of an unexpected violation? */
+  /** True if the check may end soon, because a property was unexpectedly violated. */
   readonly mayGiveUp: boolean
-  /** Does the check wait for a verdict on one of these properties? */
+  /** True if one of the named properties still needs a verdict before the check can end. */
   awaits(names: readonly string[]): boolean
   hintsOn(name: string): readonly Hint[]
 }
@@ -57,21 +57,21 @@ export interface LastTurns extends KnownResults {
 
 /** Base class of the portfolio's strategies. A subclass only has to implement the three abstract members. */
 export abstract class Strategy {
-  /** Do the protocol or the options rule this strategy out? It may record the reason in `evidence.obstacles`. */
+  /** True if the protocol or the options rule this strategy out. The reason may go to `evidence.obstacles`. */
   static isRuledOut(_attempt: Attempt): boolean {
     return false
   }
 
-  /** The attempts that this strategy has started. */
+  /** The searches that this strategy has started, each as a coroutine that runs in turns. */
   readonly turns: Turns[] = []
-  /** True if it can prove that no violation exists, rather than only find counterexamples and witnesses. */
+  /** True if the strategy can prove that no violation exists, rather than only find traces. */
   readonly proves: boolean = false
 
   constructor(readonly attempt: Attempt) {}
 
-  /** Is the strategy useful for this model, judging by what the check knows so far? */
+  /** True if the strategy is useful for this model, given what the check knows so far. */
   abstract appliesTo(status: CheckStatus): boolean
-  /** Does about one portion of work. After its first `await`, it must run machines inside `inTask`. */
+  /** Does one turn of work. After its first `await`, this method must run machines inside `inTask`. */
   abstract step(known: KnownResults): Promise<void>
   abstract get verdicts(): CheckReport['properties']
 
@@ -80,7 +80,7 @@ export abstract class Strategy {
     return sumOf(this.turns, ({ work }) => work)
   }
 
-  /** True if it needs the next turn regardless of its weight, for example to confirm a counterexample. */
+  /** True if the strategy needs the next turn regardless of its weight, for example to confirm a counterexample. */
   get isUrgent(): boolean {
     return false
   }
@@ -90,29 +90,29 @@ export abstract class Strategy {
     return this.turns.every(({ hasEnded, mayFinish }) => hasEnded || mayFinish)
   }
 
-  /** True if its report should replace that of the full search, whatever its verdicts are. */
+  /** True if the strategy's report should replace the report of the full search, whatever its verdicts are. */
   get replacesFullSearch(): boolean {
     return false
   }
 
-  /** Has it found a counterexample or witness for the property, even one not yet in `verdicts`? */
+  /** True if the strategy has found a counterexample or witness for the property, even if not yet in `verdicts`. */
   hasRun(name: string): boolean {
     return this.verdicts[name]?.trace !== undefined
   }
 
-  /** Does this verdict depend on a conjecture about counters, which a search of real states may refute? */
+  /** True if the verdict depends on a conjecture about counters, which a search of concrete states may refute. */
   isGuess?(verdict: PropertyReport): boolean
-  /** True if it merges states whose counters differ only by a common offset. */
+  /** True if the strategy merges states whose counters differ only by a common offset. */
   readonly shiftsCounters?: true
-  /** True if each of its `holds` verdicts also implies that no node throws. */
+  /** True if each `holds` verdict of the strategy also implies that no node throws. */
   readonly rulesOutErrors?: true
-  /** The runs that it has covered without reaching a verdict. */
+  /** The classes of runs that the strategy has covered without reaching a verdict. */
   coverage?(): StrategyCoverage
   /** Hints for the report about a property that stays unknown. */
   hintsOn?(name: string): readonly Hint[]
   lastTurns?(report: CheckReport): LastTurns | undefined
   /**
-   * Merges its verdicts into the report. By default, they simply replace each `unknown`.
+   * Merges the strategy's verdicts into the report. By default, they replace each `unknown` verdict.
    *
    * @param isDecisive true if the full search was stopped because this strategy decided everything
    */
