@@ -3,10 +3,10 @@ import { withGrowth } from '../audits/advice/nextSteps.js'
 import type { Growing } from '../common/report/estimate.js'
 import type { CheckReport } from '../common/report/report.js'
 import type { Attempt } from '../engine/checker/attempts/attempt.js'
-import { maxProbePortions } from '../engine/checker/attempts/growthProbe.js'
+import { maxGrowthProbeTurns } from '../engine/checker/attempts/growthProbe.js'
 import { type CheckStatus, Strategy } from '../engine/checker/attempts/portfolio/strategy.js'
 import { portionsOf } from '../engine/checker/attempts/thresholds.js'
-import { isLimitOfSize } from '../engine/checker/limits.js'
+import { isResourceLimit } from '../engine/checker/limits.js'
 import { isUnlimited, withoutCopies, workOf } from '../engine/search/index.js'
 
 /** After the full search hits a limit, the growth probe may match its work, clamped to this range of portions. */
@@ -33,7 +33,7 @@ export class GrowthProbing extends Strategy {
   appliesTo({ search, awaits }: CheckStatus): boolean {
     const { evidence, thresholds, clock, options, protocol } = this.attempt
     this.#isUrgent = clock.isMain && clock.checkSeconds >= thresholds.endlessSeconds / 3 && isUnlimited(search, options)
-    const isDone = evidence.probe.isDone || this.work >= maxProbePortions * thresholds.portion
+    const isDone = evidence.probe.isDone || this.work >= maxGrowthProbeTurns * thresholds.portion
     return !isDone && awaits(Object.keys(protocol.properties))
   }
 
@@ -48,7 +48,7 @@ export class GrowthProbing extends Strategy {
     const { limits, statistics } = report
     const hitLimit = report.growing
       ? limits.length > 0
-      : limits.some(isLimitOfSize) && statistics.distinct >= thresholds.first
+      : limits.some(isResourceLimit) && statistics.distinct >= thresholds.first
     const isShownToUser = isMain && !isSpeculative && !options.untilViolation
     if (!isShownToUser || !(hitLimit || (options.signal?.aborted && limits.length > 0))) return report
     const { probe } = evidence

@@ -4,7 +4,7 @@ import { ProtocolError } from '../../protocols/model/index.js'
 import { type StrongerSearch, searchNames } from '../common/report/obstacles.js'
 import type { CheckReport } from '../common/report/report.js'
 import type { Attempt } from '../engine/checker/attempts/attempt.js'
-import { isLimitOfSize } from '../engine/checker/limits.js'
+import { isResourceLimit } from '../engine/checker/limits.js'
 import { declaredNames } from '../engine/properties/index.js'
 import { multiNodeRoles, planOf, ReductionRefused } from '../engine/search/index.js'
 import { lossesMatter, refusePartialOrder } from './partialOrder/refusal.js'
@@ -17,7 +17,7 @@ export function sayWhy(report: CheckReport, attempt: Attempt): CheckReport {
   // No other search can exhaust a context that grows forever, and a single node has no interleavings to reduce.
   const isHopeless = (growing?.endless && growing.unit !== 'messages') || isSingleNode(attempt)
   const isRandom = !['breadth-first', 'depth-first', undefined].includes(attempt.options.order)
-  if (!limits.some(isLimitOfSize) || (open.length === 0 && report.verdict !== 'unknown') || isRandom) return report
+  if (!limits.some(isResourceLimit) || (open.length === 0 && report.verdict !== 'unknown') || isRandom) return report
   if (!isHopeless) recordDeclaredObstacles(attempt)
   // Name no obstacle for a reduction that was used or is suggested: one role may be symmetric even if another is not.
   const isUsable = (search: StrongerSearch) =>

@@ -6,7 +6,7 @@ import type { CheckReport } from '../../common/report/report.js'
 import { listed, number } from '../../common/util/amounts.js'
 import { quoted } from '../../common/wording/caveats/phrases.js'
 import type { Audit } from '../../engine/checker/audit.js'
-import { isLimitOfSize } from '../../engine/checker/limits.js'
+import { isResourceLimit } from '../../engine/checker/limits.js'
 import type { Model } from '../../engine/semantics/index.js'
 import { placeIn } from '../../engine/traces/index.js'
 import { withAdvice } from './nextSteps.js'
@@ -39,7 +39,7 @@ function orderWarnings({ values }: Model): string[] {
 /** Words the hints and obstacles of a report, once all searches are merged. */
 function withLimitAdvice(report: CheckReport): CheckReport {
   const { limits, obstacles = [] } = report
-  const at = limits.findIndex(isLimitOfSize)
+  const at = limits.findIndex(isResourceLimit)
   if (at < 0) return report
   const { hints: all = [], ...limit } = limits[at]
   const hints = all.filter(({ kind }) => !obstacles.some(({ search }) => search === kind))

@@ -6,13 +6,13 @@ import { traitsOf } from '../../common/report/propertyKinds.js'
 import type { CheckReport, LimitReport } from '../../common/report/report.js'
 import { unlessThrown } from '../../common/util/errors.js'
 import type { FinishedSearch } from '../../engine/checker/audit.js'
-import { isLimitOfSize } from '../../engine/checker/limits.js'
+import { isResourceLimit } from '../../engine/checker/limits.js'
 import {
   type CheckOptions,
   defaultMemory,
   type EndedEarly,
   estimateOf,
-  isOfPathsIn,
+  isLivenessIn,
   mayReorderSends,
   multiNodeRoles,
   nodeWithDeadLetters,
@@ -41,7 +41,7 @@ export function withAdvice(
       ? estimateOf([0, ...levelEnds], counts.distinct, seconds > 0 ? counts.distinct / seconds : 0)
       : undefined
   const open = Object.keys(properties).filter((name) => properties[name].verdict === 'unknown' && properties[name].text)
-  const hidesLiveness = open.length > 0 && open.every((name) => isOfPathsIn(search.model, name))
+  const hidesLiveness = open.length > 0 && open.every((name) => isLivenessIn(search.model, name))
   const growing = ended.growing && { ...ended.growing, ...(hidesLiveness && { hidesLiveness }) }
   const advised = limits.map((limit) => (hidesLiveness ? withoutBound(limit, growing) : withBound(limit, growing)))
   return {
@@ -83,7 +83,7 @@ function withoutBound(limit: LimitReport, growing: Growing | undefined): LimitRe
 
 /** Adds hints to the first limit on states, time or memory, or else to the last one. */
 function withNextSteps(limits: readonly LimitReport[], outcome: Outcome): readonly LimitReport[] {
-  const ended = limits.find(isLimitOfSize) ?? limits.at(-1)
+  const ended = limits.find(isResourceLimit) ?? limits.at(-1)
   if (!ended) return limits
   const finders = [idBound, deadLetters, manyNodes, symmetry, randomSearch, moreMemory]
   const hints = [...(ended.hints ?? []), ...finders.flatMap((find) => find(outcome, ended) ?? [])]

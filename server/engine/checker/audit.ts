@@ -22,7 +22,6 @@ export interface FinishedSearch {
   readonly search: Search
   readonly options: SearchOptions
   readonly ended: EndedEarly
-  /** Wall time of the search. */
   readonly seconds: number
   /** True if the search visited all states without hitting a limit. */
   readonly isComplete: boolean

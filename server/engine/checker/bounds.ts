@@ -2,7 +2,7 @@
 import { type BoundReport, joinBounds } from '../../common/report/bounds.js'
 import type { CheckReport, PropertyReport } from '../../common/report/report.js'
 import { listed, plural } from '../../common/util/amounts.js'
-import { alwaysCutting, type CheckOptions, type CutFacts, childBound, type Search } from '../search/index.js'
+import { boundsAlwaysExceeded, type CheckOptions, type CutFacts, childBound, type Search } from '../search/index.js'
 
 /** True if the search has seen every bound that truncates it. After an early stop, that set depends on threads. */
 export const hasSeenAllBounds = ({ done, schedule, storage }: Search): boolean =>
@@ -25,7 +25,7 @@ export function withBounds(
     ...scans.flatMap(({ timers }) => timers),
     ...(early === undefined ? [] : [{ kind: 'premature', text: `prematureTimeouts: ${early}`, value: early } as const]),
     ...(counts.outside > 0 ? [...search.model.coverage.excesses.values()].map(childBound) : []),
-    ...(isCovered ? alwaysCutting(scans) : []),
+    ...(isCovered ? boundsAlwaysExceeded(scans) : []),
     ...(counts.cutByDepth ? [{ kind: 'depth', text: `depth ≤ ${depth}`, value: depth } as const] : []),
     ...(counts.cutByInFlight ? [{ kind: 'inFlight', text: `inFlight ≤ ${inFlight}`, value: inFlight } as const] : []),
   ])
@@ -64,5 +64,5 @@ export function alwaysCutsText({ text, alwaysCuts = [] }: BoundReport): string {
 }
 
 /** True if the limit on the number of spawned child actors (`max`) truncated the search. */
-export const boundsChildren = ({ assumed = [] }: CheckReport): boolean =>
+export const hitsChildLimit = ({ assumed = [] }: CheckReport): boolean =>
   assumed.some(({ kind }) => kind === 'childBound')

@@ -16,7 +16,7 @@ import { noteInterruption } from './attempts/merge.js'
 import type { CheckHelpers, FirstAttempt, RemoteSearch } from './attempts/searches.js'
 import { thresholds } from './attempts/thresholds.js'
 import { withBoundTexts } from './bounds.js'
-import { warningsOfMaxima } from './maxima.js'
+import { warningsAboveMaximum } from './maxima.js'
 import { withWarnings } from './report.js'
 import { forCheck, ignoredByCheck } from './sharedOptions.js'
 import { withEstablishedTexts } from './stalls.js'
@@ -28,7 +28,7 @@ import { validated } from './validOptions.js'
 export type { CheckOptions, EarlierBug }
 
 /** Selects the type for a list of protocols or for a single one, whose `Row` is `unknown` or `never`. */
-type IfList<Row, List, Single> = unknown extends Row ? Single : [Row] extends [never] ? Single : List
+type IfProtocolList<Row, List, Single> = unknown extends Row ? Single : [Row] extends [never] ? Single : List
 
 /**
  * Checks a protocol. Given a list of protocols, checks each of them, and returns their reports by name. A notebook shows
@@ -42,12 +42,12 @@ type IfList<Row, List, Single> = unknown extends Row ? Single : [Row] extends [n
  */
 export function check<R extends Machines, P extends string, Row = unknown>(
   protocol: Protocol<R, P> | readonly (Row & Design)[],
-  options?: IfList<Row, TableOptions<NoInfer<Row>>, CheckOptions<NoInfer<P>, View<NoInfer<R>>>>,
-): Promise<IfList<Row, RowReports, CheckReport<P>>>
+  options?: IfProtocolList<Row, TableOptions<NoInfer<Row>>, CheckOptions<NoInfer<P>, View<NoInfer<R>>>>,
+): Promise<IfProtocolList<Row, RowReports, CheckReport<P>>>
 // Callers see one signature, because with two, a misspelt option would be reported as "No overload matches this call".
 export async function check(subject: Protocol | readonly Design[], options = {}): Promise<CheckReport | RowReports> {
   const checkOne = (protocol: Protocol, own: CheckOptions) =>
-    checkWith({ warnings: warningsOfMaxima(own) }, protocol, own)
+    checkWith({ warnings: warningsAboveMaximum(own) }, protocol, own)
   if (!Array.isArray(subject)) return checkOne(subject as Protocol, options)
   return checkRows(rowsOf(subject, options), (row) => checkOne(row.protocol, row.options))
 }

@@ -13,7 +13,7 @@ import { propertyOf } from '../properties/index.js'
 import { type Model, outcomesOf, outcomeValue, type Step } from '../semantics/index.js'
 
 /** One step of a single node, driven by a declared value: its initial input, an event, or an actor's outcome. */
-interface LocalMove {
+interface ValueDrivenStep {
   /** The name of the input, event or actor that supplies the value. */
   readonly source: string
   readonly value: JsonValue
@@ -33,7 +33,7 @@ export function withCauses(model: Model, name: string, report: PropertyReport): 
     node?.status === 'error' && isAcceptable(node.error) ? errorEntry(fromJson(node.error ?? null)) : [],
   )
   const [trace, ...otherTraces] = traces.map((each) => {
-    const cause = each.lacksOnError ? undefined : tryBriefly(() => causeOf(model, each))
+    const cause = each.lacksOnError ? undefined : tryBriefly(() => errorCauseText(model, each))
     return cause ? { ...each, reason: `${each.reason ?? each.text} ${cause}` } : each
   })
   const exceptions = [...new Set(entries)].filter((entry) => !except.includes(entry))
@@ -41,10 +41,10 @@ export function withCauses(model: Model, name: string, report: PropertyReport): 
 }
 
 /** Finds the value that causes an error, by replaying the run with each alternative value, from the last step back. */
-function causeOf(model: Model, { steps }: Trace): string | undefined {
+function errorCauseText(model: Model, { steps }: Trace): string | undefined {
   if (model.nodes.length > 1 || model.clock) return undefined
   const starts = model.nodes[0].inputs.map(
-    (input, index): LocalMove => ({
+    (input, index): ValueDrivenStep => ({
       source: 'input',
       value: toJson(input),
       take: () => model.localStates.initial(0, index),
@@ -68,9 +68,9 @@ function causeOf(model: Model, { steps }: Trace): string | undefined {
 }
 
 /** The move that an action took, followed by the alternatives that differ only in their value. */
-function alternativesTo({ inputs, localStates }: Model, action: TraceAction): LocalMove[] {
+function alternativesTo({ inputs, localStates }: Model, action: TraceAction): ValueDrivenStep[] {
   if (action.type === 'input') {
-    const all = inputs.map(({ event }): LocalMove => {
+    const all = inputs.map(({ event }): ValueDrivenStep => {
       return { source: event.type, value: toJson(event), take: (local) => localStates.onEvent(local, event) }
     })
     const taken = all.find(({ value }) => isEqual(value, action.event))
@@ -101,7 +101,7 @@ function alternativesTo({ inputs, localStates }: Model, action: TraceAction): Lo
 }
 
 /** Replays moves, and returns `undefined` if a move is disabled. A step fails if any of its outcomes throws. */
-function outcomeOfRun(moves: readonly LocalMove[]): 'fails' | 'passes' | undefined {
+function outcomeOfRun(moves: readonly ValueDrivenStep[]): 'fails' | 'passes' | undefined {
   let locals = [-1]
   try {
     for (const [at, move] of moves.entries()) {

@@ -17,7 +17,7 @@ import { anyTime, findStep, firstRange, type Model, shownOption } from '../seman
  */
 export function fairnessAssumptions(protocol: Protocol, fairness = protocol.fairness): Assumption[] {
   if (!propertiesOf(protocol).some(([, { demand }]) => demand && demand !== 'possible')) return []
-  const byLevel = kindsByLevel(protocol, fairness)
+  const byLevel = actionKindsByFairness(protocol, fairness)
   const levels = (['weak', 'strong', 'none'] as const).filter((level) => byLevel[level].length > 0)
   return [
     ...levels.map((level): Assumption => ({ kind: 'fairness', level, actions: byLevel[level] })),
@@ -31,7 +31,7 @@ export function fairnessAssumptions(protocol: Protocol, fairness = protocol.fair
  * Empty if nothing needs to be fair.
  */
 export function fairRunsText(protocol: Protocol, fairness: Fairness): string {
-  const { weak, strong } = kindsByLevel(protocol, fairness)
+  const { weak, strong } = actionKindsByFairness(protocol, fairness)
   const fair = [
     ...(strong.length ? [`${listed(strong)} that are possible again and again`] : []),
     ...(weak.length ? [`${listed(weak)} that stay possible`] : []),
@@ -44,7 +44,7 @@ const rejectionAssumptions = ({ capacity }: Protocol, { rejections }: Fairness):
   capacity && rejections === 'finite' ? [{ kind: 'finiteRejections' }] : []
 
 /** Groups the protocol's kinds of action, such as `deliveries` or `inputs of press`, by their fairness level. */
-function kindsByLevel(
+function actionKindsByFairness(
   { faults, inputs, network, timing }: Protocol,
   fairness: Fairness,
 ): Record<FairnessLevel, string[]> {
@@ -102,22 +102,22 @@ export function luckText(search: Search, { chance }: Fairness, violation: FairVi
       : `${lead}; ${fairChanceOption} rules that out.`
   }
   if (loop.length === 0) return ''
-  const choices = pure(() => choicesIn(search, violation))
+  const choices = pure(() => choicesInLoop(search, violation))
   const neglect = neverChosenText(choices)
   if (chance !== 'fair') return neglect && `${neglect} For a random pick, use \`randomInt\` or \`toss\`.`
   const choice = choices.length > 0 ? neglect + chooseText : ''
-  if (choice && !luck) return `${choice}${delaysText(search.model, false)}`
+  if (choice && !luck) return `${choice}${randomDelaysText(search.model, false)}`
   const lead = luck
     ? ` No luck helps: whatever is drawn, the run can be kept in a set of ${plural(luck.states, 'state')}.`
     : ' No luck helps: chance decides nothing in this loop.'
-  return `${lead}${choice}${delaysText(search.model, luck !== undefined)}`
+  return `${lead}${choice}${randomDelaysText(search.model, luck !== undefined)}`
 }
 
 const chooseText =
   ' The scheduler decides each `choose` in this loop, and need not be fair. For chance, use `toss` or `randomInt`.'
 
 /** The calls of `choose` in the loop that had more than one outcome. */
-function choicesIn(search: Search, { loop, run }: FairViolation) {
+function choicesInLoop(search: Search, { loop, run }: FairViolation) {
   const states = run ?? search
   const { nodes, localStates } = states.successors.model
   return loop.flatMap(({ from, action }) => {
@@ -129,7 +129,7 @@ function choicesIn(search: Search, { loop, run }: FairViolation) {
 }
 
 /** Names an outcome of `choose` that is possible in the counterexample's loop, but that a node never gets. */
-function neverChosenText(choices: ReturnType<typeof choicesIn>): string {
+function neverChosenText(choices: ReturnType<typeof choicesInLoop>): string {
   // Skip the choices in the generated machines of handlers and services, which the author has not written.
   const written = choices.filter(({ node }) => !kindOf(node.stepper.machine).isGenerated)
   for (const [id, own] of Map.groupBy(written, ({ node }) => node.id)) {
@@ -143,7 +143,7 @@ function neverChosenText(choices: ReturnType<typeof choicesIn>): string {
 }
 
 /** Warns if the model ignores or coarsens the randomness of a delay. */
-function delaysText(model: Model, hasDraws: boolean): string {
+function randomDelaysText(model: Model, hasDraws: boolean): string {
   const { clock, localStates } = model
   const isRandom = (delay: number) => delay >= firstRange && delay !== anyTime
   const random = localStates.all.filter(({ timers }) =>

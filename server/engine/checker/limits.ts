@@ -12,7 +12,7 @@ import {
   secondsOf,
 } from '../search/index.js'
 
-export function limitsMet(
+export function limitsReached(
   search: Search,
   options: CheckOptions,
   ended: Ended | undefined,
@@ -63,7 +63,7 @@ export function limitsMet(
   return met
 }
 
-export const isLimitOfSize = ({ limit }: LimitReport): boolean =>
+export const isResourceLimit = ({ limit }: LimitReport): boolean =>
   limit === 'states' || limit === 'seconds' || limit === 'memory'
 
 export function unknownText(search: Search, limits: readonly LimitReport[], { isGoal }: KnownProperty): string {
@@ -77,24 +77,24 @@ export function unknownText(search: Search, limits: readonly LimitReport[], { is
     const chance = rounded(search.storage.missProbability, 2)
     return `${found} in ${plural(search.result.counts.distinct, 'state')}, and none was left. But the states were stored as fingerprints, so one may have been missed: the probability is ${chance}.`
   }
-  const why = namesOf(limits)
+  const why = limitsReachedText(limits)
   return `${found} in ${plural(search.result.counts.distinct, 'state')}${why ? `, but ${why}` : ' so far'}.`
 }
 
 /** The text for a liveness property that was only partly checked. @param judged the number of states checked */
-export function unjudgedText({ result, storage }: Search, limits: readonly LimitReport[], judged: number): string {
+export function uncheckedText({ result, storage }: Search, limits: readonly LimitReport[], judged: number): string {
   const visited = plural(result.counts.distinct, 'state')
   const extent =
     judged > 0
       ? `No violation was found in the first ${number(judged)} of ${visited}, and the others were not judged`
       : `The search has found ${visited}, but has not judged the runs through them`
   if (storage) return `${extent}. Liveness properties need states that are stored exactly.`
-  const why = namesOf(limits)
+  const why = limitsReachedText(limits)
   return `${extent}${why && `, because ${why}`}.`
 }
 
 /** Names the limits that were hit. An interrupt is left out, because the cell or the CLI reports it. */
-const namesOf = (limits: readonly LimitReport[]): string =>
+const limitsReachedText = (limits: readonly LimitReport[]): string =>
   limits.flatMap(({ limit }) => (limit === 'cancelled' ? [] : limitNames[limit])).join(' and ')
 
 const limitNames: Record<Exclude<LimitReport['limit'], 'cancelled'>, string> = {

@@ -2,7 +2,7 @@
 import { type CheckOptions, defaultMemory, maxThreads } from '../search/index.js'
 
 /** @param options the user's options, not yet validated */
-export function warningsOfMaxima(options: CheckOptions | null): Set<string> {
+export function warningsAboveMaximum(options: CheckOptions | null): Set<string> {
   const { threads = 0, memory = 0, cluster } = options ?? {}
   const warnings = new Set<string>()
   if (threads > maxThreads) warnings.add(`\`threads\` is ${threads}, but a search uses at most ${maxThreads}.`)

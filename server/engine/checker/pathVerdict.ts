@@ -12,7 +12,7 @@ import type { FairViolation, Liveness, Search } from '../search/index.js'
 import { isRejection } from '../semantics/index.js'
 import { traceWriter } from '../traces/index.js'
 import { fairnessAssumptions, fairRunsText, luckText } from './fairnessText.js'
-import { allVisitedText, boundsOf, hasGivenSteps, roundingText, stoppedAtText, trappedText } from './sentences.js'
+import { allVisitedText, boundsOf, hasFromPrefix, roundingText, stoppedAtText, trappedText } from './sentences.js'
 
 /** @param unknown the text to report if no violation was found; `undefined` if all states were explored */
 export function* pathVerdict(
@@ -49,7 +49,7 @@ export function* pathVerdict(
   }
   const violation = violations.find(({ property }) => property === name)
   if (violation) {
-    const hasStem = hasGivenSteps(search) || violation.stem.length > 1
+    const hasStem = hasFromPrefix(search) || violation.stem.length > 1
     const repeated = violation.loop.length
     const lead = repeated
       ? `The last ${repeated === 1 ? 'step repeats' : `${repeated} steps repeat`} for ever`
@@ -65,7 +65,7 @@ export function* pathVerdict(
     const length = hasStem ? distanceText(trace) : ''
     return {
       verdict: 'violated',
-      text: `${text}${fair}${length}${luck}${overload}${risingText(violation)}${roundingText(search)}${assumed}`,
+      text: `${text}${fair}${length}${luck}${overload}${risingCountersText(violation)}${roundingText(search)}${assumed}`,
       trace: trace.reason ? { ...trace, reason: `${trace.reason}${luck}` } : trace,
     }
   }
@@ -89,7 +89,7 @@ export function* pathVerdict(
   }
 }
 
-function risingText({ recurrence }: FairViolation): string {
+function risingCountersText({ recurrence }: FairViolation): string {
   const keys = recurrence?.rising?.keys
   if (!keys) return ''
   const change =

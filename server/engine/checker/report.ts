@@ -7,9 +7,9 @@ import { awaitedNames, isAlmostSure, isImplied, propertiesOf, propertyOf } from 
 import { type Liveness, mayPend, type Search, type ShownRun } from '../search/index.js'
 import { machinesOf } from '../traces/index.js'
 import type { Audit, FinishedSearch } from './audit.js'
-import { limitsMet, unjudgedText, unknownText } from './limits.js'
+import { limitsReached, uncheckedText, unknownText } from './limits.js'
 import { pathVerdict } from './pathVerdict.js'
-import { boundsOf, searchedSteps } from './sentences.js'
+import { boundsOf, stepCountAfterPrefix } from './sentences.js'
 import { deadEndVerdict, findingVerdict, unreachableVerdict } from './stateVerdicts.js'
 
 /** @param runs by property, a shorter or canonical run to show instead of the run that the search found */
@@ -22,9 +22,9 @@ export function* reportOf(
   const { search, options, ended, seconds } = finished
   const { model } = search
   const { protocol } = model
-  const ofSearch = limitsMet(search, options, ended.search, ended.isDiskFull)
+  const ofSearch = limitsReached(search, options, ended.search, ended.isDiskFull)
   const complete = search.done && ofSearch.length === 0
-  const limits = ofSearch.length === 0 ? limitsMet(search, options, ended.paths) : ofSearch
+  const limits = ofSearch.length === 0 ? limitsReached(search, options, ended.paths) : ofSearch
   const notes = audits.flatMap(({ read }) => read?.({ ...finished, isComplete: complete }) ?? [])
   const unjudged = liveness.finished ? [] : liveness.undecided
   const judgedStates = ended.judgedStates ?? 0
@@ -36,7 +36,7 @@ export function* reportOf(
     const isCovered = search.schedule.proved ? proof !== undefined : complete
     const isUnjudged = unjudged.includes(name)
     const unknown = isUnjudged
-      ? unjudgedText(search, limits, judgedStates)
+      ? uncheckedText(search, limits, judgedStates)
       : isCovered
         ? undefined
         : unknownText(search, limits, property)
@@ -49,7 +49,7 @@ export function* reportOf(
           : demand && isOfPaths
             ? yield* pathVerdict(liveness, name, demand, unknown)
             : yield* findingVerdict(search, property, finding, unknown, runs.get(name), proof?.facts)
-    if (isImplied(property) && isFoundByChance(search, name, judged.trace)) {
+    if (isImplied(property) && isFindingThreadDependent(search, name, judged.trace)) {
       properties[name] = { kind, verdict: 'unknown', text: '', asExpected: false }
       continue
     }
@@ -117,11 +117,11 @@ export function* violationsIn(liveness: Liveness): Hurriable<Record<string, Omit
  * True if the trace was found in the last, unfinished BFS level, for a property that does not keep the search going.
  * With a different number of threads, the search might have missed that trace.
  */
-const isFoundByChance = (search: Search, name: string, trace: PropertyReport['trace']): boolean =>
+const isFindingThreadDependent = (search: Search, name: string, trace: PropertyReport['trace']): boolean =>
   trace !== undefined &&
   search.result.endedInLevel &&
   search.result.levelEnds.length > 0 &&
-  searchedSteps(trace) >= search.result.counts.depth &&
+  stepCountAfterPrefix(trace) >= search.result.counts.depth &&
   !awaitedNames(search.model.protocol).includes(name)
 
 function statisticsOf(search: Search, seconds: number, complete: boolean): CheckReport['statistics'] {
@@ -154,7 +154,6 @@ export function withWarnings<Report extends Pick<CheckReport, 'warnings'>>(
   return more.size === 0 ? report : { ...report, warnings: [...more, ...(report.warnings ?? [])] }
 }
 
-/** Verdict of the whole check, from those of its properties. */
 export function overallVerdict(verdicts: readonly Verdict[], complete: boolean): Verdict {
   if (verdicts.includes('violated')) return 'violated'
   if (verdicts.includes('unknown')) return 'unknown'

@@ -81,10 +81,10 @@ function visitedStatesNoun(search: Search, s: '' | 's'): string {
 }
 
 /** True if every trace of the search begins with steps given in the `from` option. */
-export const hasGivenSteps = ({ model }: Pick<Search, 'model'>): boolean => Boolean(prefixOf(model.protocol)?.steps)
+export const hasFromPrefix = ({ model }: Pick<Search, 'model'>): boolean => Boolean(prefixOf(model.protocol)?.steps)
 
 /** The number of steps in a trace, excluding its `from` prefix. */
-export const searchedSteps = ({ steps, part, given = 0 }: Trace): number => (part?.of ?? steps.length) - given
+export const stepCountAfterPrefix = ({ steps, part, given = 0 }: Trace): number => (part?.of ?? steps.length) - given
 
 /** Says at which step a run enters a trap: a state from which the goal is unreachable. */
 export function trappedText(search: Search, { stem, least }: DeadEnd['run'], isExact = true): string {
@@ -98,7 +98,7 @@ export function trappedText(search: Search, { stem, least }: DeadEnd['run'], isE
 export function sentenceOf(search: ReplayableStates, finding: Finding, run?: MinimalRun): string {
   const { property: name, state } = finding
   const { decidedBy, isGoal, judges, decisive } = propertyOf(search.model.protocol, name)!
-  const isInitial = search.states.predecessor(state) < 0 && !hasGivenSteps(search)
+  const isInitial = search.states.predecessor(state) < 0 && !hasFromPrefix(search)
   const place = isInitial ? 'initial state' : 'last state'
   switch (decidedBy) {
     case 'state':
@@ -162,7 +162,7 @@ export const looseTiesText = 'The order of timers that are due in the same tick 
 export const foundWithTickText = (tick: number): string =>
   `The run was found with \`tick: ${tick}\`, because steps between two longer ticks matter.`
 
-export const drawnFinerText = 'because a random delay between two longer ticks may end a loop'
+export const finerRandomDelayText = 'because a random delay between two longer ticks may end a loop'
 
 export const roundedAwayText = (tick: number): string =>
   `This is with \`tick: ${tick}\`, because longer ticks round drifting timers too much.`
@@ -220,7 +220,7 @@ export function boundsOf({ model: { protocol, coverage }, border }: Search): str
 }
 
 /** Explains that a verdict is `unknown` because the property or a condition reads ids, which rules out reuse. */
-export const withReadIds = (property: PropertyReport): PropertyReport => ({
+export const withReadsIdsExplanation = (property: PropertyReport): PropertyReport => ({
   ...property,
   text: `${property.text} ${readIdsText}`.trim(),
   hints: [{ kind: 'readIds' }, ...(property.hints ?? []).filter(({ kind }) => kind === 'partlyJudged')],

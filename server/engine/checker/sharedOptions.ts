@@ -31,18 +31,18 @@ const simulationOnlyOptions: readonly string[] = [
 /** The options of a simulated network that set only its speed. A check explores every allowed speed anyway. */
 const speedOptions = ['latency', 'jitter', 'bandwidth', 'bytes']
 
-const isOnlySpeed = (network: unknown): boolean =>
+const setsOnlyNetworkSpeed = (network: unknown): boolean =>
   typeof network === 'object' && network !== null && Object.keys(network).every((name) => speedOptions.includes(name))
 
 type Option = readonly [name: string, value: unknown]
 
-const isOfCheck = ([name]: Option): boolean => checkOnlyOptions.includes(name)
+const isCheckOnly = ([name]: Option): boolean => checkOnlyOptions.includes(name)
 
-const isOfSimulation = ([name, value]: Option): boolean =>
-  simulationOnlyOptions.includes(name) || (name === 'network' && isOnlySpeed(value))
+const isSimulationOnly = ([name, value]: Option): boolean =>
+  simulationOnlyOptions.includes(name) || (name === 'network' && setsOnlyNetworkSpeed(value))
 
 /** The options without those that a check ignores. */
-export const forCheck = <Options extends object>(options: Options): Options => withoutOptions(options, isOfSimulation)
+export const forCheck = <Options extends object>(options: Options): Options => withoutOptions(options, isSimulationOnly)
 
 /**
  * The options without those that a simulation ignores.
@@ -50,14 +50,16 @@ export const forCheck = <Options extends object>(options: Options): Options => w
  * @throws ProtocolError if a check would refuse one of these, such as a misplaced `order: 'fifo'`
  */
 export function forSimulation<Options extends object>(where: string, protocol: Protocol, options: Options): Options {
-  const ofCheck = Object.fromEntries(Object.entries(options).filter(isOfCheck))
+  const ofCheck = Object.fromEntries(Object.entries(options).filter(isCheckOnly))
   validateOptions<Omit<CheckOptions, 'from' | 'tick'>>(where, ofCheck, checkFields(protocol))
-  return withoutOptions(options, isOfCheck)
+  return withoutOptions(options, isCheckOnly)
 }
 
-export const ignoredByCheck = (options: object): string[] => warningsOf(options, isOfSimulation, 'check', 'simulation')
+export const ignoredByCheck = (options: object): string[] =>
+  warningsOf(options, isSimulationOnly, 'check', 'simulation')
 
-export const ignoredBySimulation = (options: object): string[] => warningsOf(options, isOfCheck, 'simulation', 'check')
+export const ignoredBySimulation = (options: object): string[] =>
+  warningsOf(options, isCheckOnly, 'simulation', 'check')
 
 function withoutOptions<Options extends object>(options: Options, isIgnored: (option: Option) => boolean): Options {
   const all = Object.entries(options ?? {})

@@ -32,7 +32,7 @@ export async function shownRuns(runner: SearchRunner): Promise<ReadonlyMap<strin
   const until =
     maxSeconds === undefined || search.sampled || guaranteesOf(search).skipsOrders
       ? undefined
-      : secondsForChoosing(maxSeconds, runner.seconds)
+      : runChoiceDeadlineSeconds(maxSeconds, runner.seconds)
   if (isUnexplained(search.model.protocol) && search.shortest) return runs
   await complete(minimise(search, runs))
   await complete(
@@ -46,7 +46,7 @@ export async function shownRuns(runner: SearchRunner): Promise<ReadonlyMap<strin
  * Deadline for choosing the runs to show, in seconds from the start of the check. A search that was resumed far beyond
  * `limit` gets as much time again as it has taken in total (`searched`).
  */
-export const secondsForChoosing = (limit: number, searched: number): number =>
+export const runChoiceDeadlineSeconds = (limit: number, searched: number): number =>
   limit + (searched > 2 * limit ? searched : graceAfter(limit))
 
 function* minimise(search: Search, runs: Map<string, ShownRun>): Generator<void, void> {
@@ -55,7 +55,7 @@ function* minimise(search: Search, runs: Map<string, ShownRun>): Generator<void,
   if (search.result.counts.distinct <= Minimiser.maxStates || !search.shortest || search.reductions) return
   const { model, limits, complete, findings } = search
   const near = findings.filter((finding) => Minimiser.reaches(search, finding)).map(({ property }) => property)
-  yield* minimiseFirstLevels(directSearch(model, { ...limits, complete }), near, runs)
+  yield* minimiseShallowFindings(directSearch(model, { ...limits, complete }), near, runs)
 }
 
 function* choose(search: Search, runs: Map<string, ShownRun>): Generator<void, void> {
@@ -75,7 +75,7 @@ function* choose(search: Search, runs: Map<string, ShownRun>): Generator<void, v
  * @param properties the properties whose findings are shallow enough to be minimised
  * @param runs receives the minimal runs, by property
  */
-export function* minimiseFirstLevels(
+export function* minimiseShallowFindings(
   search: Search,
   properties: readonly string[],
   runs: Map<string, ShownRun>,

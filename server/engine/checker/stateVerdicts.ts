@@ -27,8 +27,8 @@ import {
   noneSatisfiesText,
   provedFromText,
   roundingText,
-  searchedSteps,
   sentenceOf,
+  stepCountAfterPrefix,
   stoppedAtText,
   trappedText,
 } from './sentences.js'
@@ -38,14 +38,14 @@ type StateVerdict = Pick<
   'verdict' | 'text' | 'trace' | 'otherTraces' | 'exceptions' | 'untested' | 'notes'
 >
 
-const maxRuns = 10
+const maxDeadEndTraces = 10
 const maxNamedTransitions = 3
 
 const pathOf = ({ path }: AnyStateNode): string => path.join('.')
 const codeList = (texts: readonly string[]): string => listed(texts.map((text) => `\`${text}\``))
-const isCut = (search: Search): boolean => search.outside > 0 || exhaustedTimer(search) !== undefined
+const isTruncatedByBound = (search: Search): boolean => search.outside > 0 || exhaustedTimer(search) !== undefined
 
-const entriesOf = ({ nodes, protocol }: Model, states: readonly StateOfNode[]): string[] => [
+const exceptEntriesOf = ({ nodes, protocol }: Model, states: readonly StateOfNode[]): string[] => [
   ...new Set(states.map(({ node, state }) => stateEntry(protocol.nodes, nodes[node].role, pathOf(state)))),
 ]
 
@@ -66,13 +66,13 @@ export function* deadEndVerdict(
 ): Hurriable<StateVerdict> {
   const ends = deadEnds.get(name)
   if (ends?.found.length) {
-    const shown = ends.found.toSorted((a, b) => a.run.stem.length - b.run.stem.length).slice(0, maxRuns)
-    const isShortest = search.shortest && unknown === undefined && !isCut(search)
+    const shown = ends.found.toSorted((a, b) => a.run.stem.length - b.run.stem.length).slice(0, maxDeadEndTraces)
+    const isShortest = search.shortest && unknown === undefined && !isTruncatedByBound(search)
     const traces: Trace[] = []
     for (const end of shown)
       traces.push(yield* traceWriter().trapTraceOf(search, name, end.run, deadEndText(search, end), isShortest))
     const [trace, ...otherTraces] = traces
-    const exceptions = entriesOf(search.model, shown)
+    const exceptions = exceptEntriesOf(search.model, shown)
     return { verdict: 'violated', text: trace.text, trace, ...(otherTraces.length > 0 && { otherTraces }), exceptions }
   }
   if (unknown !== undefined) return { verdict: 'unknown', text: unknown }
@@ -81,7 +81,7 @@ export function* deadEndVerdict(
     const promise = `Every state can be left${finishes ? ', and a final one stays within reach' : ''}`
     return holdsVerdict(search.model, `${promise}, without the help of a fault. ${allVisitedText(search)}.`)
   }
-  const exceptions = entriesOf(
+  const exceptions = exceptEntriesOf(
     search.model,
     ends.undecided.filter(({ state }) => state.parent),
   )
@@ -114,10 +114,15 @@ export function unreachableVerdict(
   const { model } = search
   const gaps = model.nodes.flatMap(({ role, kind, stepper: { machine } }, node) => {
     if (kind.isGenerated || model.nodes.findIndex((each) => each.role === role) < node) return []
-    const unentered = unenteredIn(model, machine.root)
+    const unentered = unenteredStatePaths(model, machine.root)
     const isAsked = ({ state }: { state: AnyStateNode }) => !isListed(except, role, pathOf(state))
     const bypassed = bypassedIn(machine.root, unentered).map((state) => ({ node, state }))
-    return { node, role, all: gapsIn(machine.root, unentered).filter(isAsked), bypassed: bypassed.filter(isAsked) }
+    return {
+      node,
+      role,
+      all: gapsIn(machine.root, unentered).filter(isAsked),
+      bypassed: bypassed.filter(isAsked),
+    }
   })
   const found = gaps.flatMap(({ node, role, all }) => {
     // In an incomplete search, a state is certainly unreachable only if no transition leads to it.
@@ -125,11 +130,11 @@ export function unreachableVerdict(
     if (certain.length === 0) return []
     const states = certain.map(({ state }) => state)
     const incoming = [...new Set(certain.flatMap((gap) => gap.incoming))]
-    const inside = incoming.length > 0 && isCut(search) ? ' inside the bound' : ''
+    const inside = incoming.length > 0 && isTruncatedByBound(search) ? ' inside the bound' : ''
     const why = incoming.length > 0 ? `No run takes ${transitionsText(incoming)}.` : 'No transition leads there.'
     const text = `${role} never enters ${codeList(states.map(pathOf))}${inside}. ${why}`
     return {
-      entries: entriesOf(
+      entries: exceptEntriesOf(
         model,
         states.map((state) => ({ node, state })),
       ),
@@ -139,7 +144,7 @@ export function unreachableVerdict(
   const exceptions = found.flatMap(({ entries }) => entries)
   if (found.length > 0) return { verdict: 'violated', text: found.map(({ text }) => text).join(' '), exceptions }
   if (unknown) return { verdict: 'unknown', text: unknown }
-  const states = entriesOf(
+  const states = exceptEntriesOf(
     model,
     gaps.flatMap(({ bypassed }) => bypassed),
   )
@@ -158,7 +163,7 @@ const bypassedIn = (root: AnyStateNode, unentered: readonly string[]): AnyStateN
   })
 
 /** The paths of the machine states never entered. Coverage alone would count transitions that XState discarded. */
-function unenteredIn({ coverage, localStates }: Model, root: AnyStateNode): string[] {
+function unenteredStatePaths({ coverage, localStates }: Model, root: AnyStateNode): string[] {
   const all = stateNodes(root)
   const seen = new Set(all.filter((state) => transitionsOf(state).some((each) => coverage.hasTaken(each))))
   for (const { chart } of localStates.all) for (const state of chart?._nodes ?? []) seen.add(state)
@@ -184,7 +189,7 @@ function gapsIn(root: AnyStateNode, unentered: readonly string[]): UnenteredStat
   const missed = all.filter((state) => !isEntered(state))
   const outermost = missed.filter(({ parent }) => isEntered(parent!))
   const opened = (transition: AnyTransition) =>
-    outermost.filter((state) => mayEnter(transition).some((target) => isWithin(target, state)))
+    outermost.filter((state) => possibleTargetsOf(transition).some((target) => isWithin(target, state)))
   const ways = all
     .filter(isEntered)
     .flatMap(transitionsOf)
@@ -201,7 +206,7 @@ function gapsIn(root: AnyStateNode, unentered: readonly string[]): UnenteredStat
 }
 
 /** The states that a transition may enter. A history state's default target may be any descendant of its parent. */
-const mayEnter = ({ target = [] }: AnyTransition): AnyStateNode[] =>
+const possibleTargetsOf = ({ target = [] }: AnyTransition): AnyStateNode[] =>
   target.flatMap((state) => (state.type === 'history' && state.config.target ? stateNodes(state.parent!) : state))
 
 /**
@@ -220,14 +225,14 @@ export function* findingVerdict(
     const shown = chosen ?? search.runTo(finding)
     const text = sentenceOf(shown.run, shown.finding, isMinimal(shown) ? shown : undefined)
     const trace = yield* traceWriter().traceOf(search, finding, isGoal ? 'witness' : 'violation', text, shown)
-    const steps = `${plural(searchedSteps(trace), 'step')}${trace.given ? ` after the ${number(trace.given)} of \`from\`` : ''}`
+    const steps = `${plural(stepCountAfterPrefix(trace), 'step')}${trace.given ? ` after the ${number(trace.given)} of \`from\`` : ''}`
     const shortest = trace.shortest ? ' There is no shorter way to get there.' : ''
     const length = trace.steps.length > 0 ? distanceText(trace) : ''
     return isGoal
       ? {
           verdict: 'holds',
           text:
-            searchedSteps(trace) > 0
+            stepCountAfterPrefix(trace) > 0
               ? `A state that satisfies it is reached in ${steps}.${shortest}${roundingText(search, 'this run')}`
               : `The ${trace.given ? 'state after `from`' : 'initial state'} satisfies it.`,
           trace,

@@ -14,7 +14,7 @@ export function validated(protocol: Protocol, options: CheckOptions): CheckOptio
   refuseUndeclaredDelays(protocol, subject)
   if (options.milestones && options.order !== 'hunt')
     throw new ProtocolError(`${subject}: only a random search follows \`milestones\`. Set \`order: 'hunt'\`.`)
-  const other = options.fixes && optionsWithoutRandomRuns.find((name) => isSet(options, name))
+  const other = options.fixes && optionsWithoutRandomRuns.find((name) => rulesOutRandomRuns(options, name))
   if (other)
     throw new ProtocolError(
       `${subject}: \`fixes\` needs the random runs of a default check or a random search. Remove it, or \`${other}\`.`,
@@ -43,7 +43,7 @@ const optionsWithoutRandomRuns = [
   'reductions',
 ] as const
 
-const isSet = (options: CheckOptions, name: keyof CheckOptions): boolean =>
+const rulesOutRandomRuns = (options: CheckOptions, name: keyof CheckOptions): boolean =>
   name === 'reductions'
     ? options.reductions === 'none' || options.reductions === 'verify'
     : Boolean(options[name]) && options[name] !== 'breadth-first' && options[name] !== 'hunt'

@@ -72,35 +72,35 @@ export class ListInterner {
 
 export class Agenda {
   readonly #lists = new ListInterner()
-  readonly #timesLeft: (readonly number[])[] = []
+  readonly #timesLeftByListId: (readonly number[])[] = []
   /** True if the network is a set that keeps delivered messages unmarked, so only the queue knows which are new. */
-  readonly #keepsArrived: boolean
+  readonly #keepsDeliveredMessages: boolean
 
   /** @param spread returns where a node's next random delay lies within its range, from 0 to 1 */
   constructor(
     readonly model: Model,
     readonly spread: (node: number) => number,
   ) {
-    this.#keepsArrived = model.mailboxes.discipline === 'set' && !model.mailboxes.marksArrivals
+    this.#keepsDeliveredMessages = model.mailboxes.discipline === 'set' && !model.mailboxes.marksArrivals
   }
 
   timesLeft(dues: RemainingTimes, node: number): readonly number[] {
-    return (this.#timesLeft[dues[node]] ??= this.#lists.listOf(dues[node]))
+    return (this.#timesLeftByListId[dues[node]] ??= this.#lists.listOf(dues[node]))
   }
 
   /** The remaining times of a state's timers, as if all the timers had just been set. */
-  duesIn({ configuration }: VectorPair): RemainingTimes {
+  remainingTimesIn({ configuration }: VectorPair): RemainingTimes {
     const { nodes, localStates } = this.model
     const timersOf = (node: number) => localStates.all[configuration[node]].timers
     return nodes.map((_, node) =>
-      this.#lists.idOf(timersOf(node).map(({ delay }) => (delay === anyTime ? 1 : this.#durationOf(delay, node)))),
+      this.#lists.idOf(timersOf(node).map(({ delay }) => (delay === anyTime ? 1 : this.#durationMsOf(delay, node)))),
     )
   }
 
-  duesAfter(dues: RemainingTimes, node: number, { timers }: Step): RemainingTimes {
+  remainingTimesAfter(dues: RemainingTimes, node: number, { timers }: Step): RemainingTimes {
     if (timers === noChange) return dues
     const left = [...this.timesLeft(dues, node)]
-    changeTimers(left, timers, (delay) => this.#durationOf(delay, node))
+    changeTimers(left, timers, (delay) => this.#durationMsOf(delay, node))
     return dues.with(node, this.#lists.idOf(left))
   }
 
@@ -112,7 +112,6 @@ export class Agenda {
     return soonest
   }
 
-  /** Milliseconds until the last timer becomes due. */
   msToLastTimer(dues: RemainingTimes): number {
     let longest = 0
     for (const node of dues.keys())
@@ -135,7 +134,7 @@ export class Agenda {
     if (sent.length === 0) return queue
     const longer = [...queue]
     for (const content of sent) {
-      const isMerged = this.#keepsArrived && longer.some((entry) => contentOf(entry) === content)
+      const isMerged = this.#keepsDeliveredMessages && longer.some((entry) => contentOf(entry) === content)
       const vanishes = this.model.envelopes.entering(content) === nowhere
       if (!isMerged && !vanishes && !this.#isDeadLetter(content, state)) longer.push(2 * content)
     }
@@ -156,7 +155,7 @@ export class Agenda {
       const at = missing.indexOf(contentOf(entry))
       return at >= 0 && missing.splice(at, 1)
     })
-    return this.#keepsArrived && !isStart ? kept : [...kept, ...missing.map((content) => 2 * content)]
+    return this.#keepsDeliveredMessages && !isStart ? kept : [...kept, ...missing.map((content) => 2 * content)]
   }
 
   #isDeadLetter(envelope: number, { configuration }: VectorPair): boolean {
@@ -164,7 +163,7 @@ export class Agenda {
     return !order && isDownForever(this.model, configuration[to])
   }
 
-  #durationOf(delay: number, node: number): number {
+  #durationMsOf(delay: number, node: number): number {
     return delay === anyTime ? never : Math.min(never - 1, durationOf(this.model, delay, node, this.spread))
   }
 }

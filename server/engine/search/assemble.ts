@@ -50,24 +50,24 @@ interface ExtensionParts extends Partial<Pick<DirectParts, 'schedule' | 'chooseR
 }
 
 /** Limits on the number of sampled initial states: an absolute maximum, and a fraction of the state limit. */
-const drawnStarts = { max: 10_000, share: 0.1 }
+const sampledInitialStateLimits = { max: 10_000, share: 0.1 }
 
 /** Builds the search that a plan describes, with its initial states stored. */
 export function searchOf(model: Model, options: SearchOptions, plan: SearchPlan & LoadedPlan): Search {
   model.jumps = plan.jumps
   if (plan.drawsStarts) {
     const { states = Number.POSITIVE_INFINITY, seed = 1 } = options
-    const count = Math.min(drawnStarts.max, drawnStarts.share * states)
+    const count = Math.min(sampledInitialStateLimits.max, sampledInitialStateLimits.share * states)
     model.starts.sampling = { count, random: new Random(seed, 'starts') }
   }
   return (
     plan.extensions.find(({ replace }) => replace)?.replace?.(model, options, plan) ??
-    ifCoreFits(plan, () => coreSearch(model, options, plan)) ??
+    tryWasmCoreSearch(plan, () => coreSearch(model, options, plan)) ??
     directSearch(model, options, plan)
   )
 }
 
-export function ifCoreFits(plan: SearchPlan, build: () => CoreSearch): CoreSearch | undefined {
+export function tryWasmCoreSearch(plan: SearchPlan, build: () => CoreSearch): CoreSearch | undefined {
   try {
     return plan.engine === 'core' ? build() : undefined
   } catch (error) {
@@ -82,7 +82,7 @@ export function directSearch(model: Model, options: SearchOptions, plan: LoadedP
   const { order = 'breadth-first' } = plan
   const { seed = 1, complete = false } = options
   const successors = new Successors(model)
-  const added = additionsTo(successors, plan, options)
+  const added = extensionPartsFor(successors, plan, options)
   const store = new TableStore(successors, added.relative)
   return new Search(successors, options, complete, {
     store,
@@ -100,7 +100,7 @@ export function directSearch(model: Model, options: SearchOptions, plan: LoadedP
 /** Builds a search that expands states in the WebAssembly core. By default it has no reductions. */
 export function coreSearch(model: Model, options: SearchOptions, plan: LoadedPlan = plainPlan): CoreSearch {
   const successors = new Successors(model)
-  const added = additionsTo(successors, plan, options)
+  const added = extensionPartsFor(successors, plan, options)
   const store = new CoreStore(successors)
   const { orbits, reduction, chooseRun } = added.inCore?.(store) ?? {}
   const views = orbits?.views ?? new RoleViews(model)
@@ -113,12 +113,13 @@ export function coreSearch(model: Model, options: SearchOptions, plan: LoadedPla
     schedule: (search) => new Levels(search),
     *chooseRun(search, finding, onShorter) {
       if (chooseRun) return yield* chooseRun(search, finding, onShorter)
-      if (store.isFull || store.memory.get(field.hasThreadFailed) || search.lastLevelOf(finding) < 0) return undefined
+      if (store.isFull || store.memory.get(field.hasThreadFailed) || search.levelOfFinding(finding) < 0)
+        return undefined
       chooser ??= new RunChooser(search, new ContentIndex(model, store, orbits))
       return yield* chooser.runTo(finding)
     },
   })
 }
 
-export const additionsTo = (successors: Successors, plan: LoadedPlan, options: SearchOptions): ExtensionParts =>
+export const extensionPartsFor = (successors: Successors, plan: LoadedPlan, options: SearchOptions): ExtensionParts =>
   Object.assign({}, ...plan.extensions.map(({ extend }) => extend?.(successors, plan, options)))

@@ -5,7 +5,7 @@ import { assertPrepared } from './incidents.js'
 import type { Search } from './search.js'
 
 /** Number of evenly spaced states that are spot-checked by evaluating their properties and successors again. */
-const auditedStates = 5
+const spotCheckedStateCount = 5
 
 export function auditSearch(search: Search): void {
   if (!search.done || search.stopped) return
@@ -25,8 +25,8 @@ export function auditSearch(search: Search): void {
   if (schedule.kind !== 'levels' && schedule.kind !== 'depth-first') return
   invariant((search.levelEnds.at(-1) ?? states.size) === states.size, 'every stored state is in a finished level')
   if (!store.isIndexed) return
-  const sampled = Array.from({ length: auditedStates }, (_, at) =>
-    Math.floor((at * (states.size - 1)) / (auditedStates - 1)),
+  const sampled = Array.from({ length: spotCheckedStateCount }, (_, at) =>
+    Math.floor((at * (states.size - 1)) / (spotCheckedStateCount - 1)),
   )
   for (const state of new Set(sampled)) auditState(search, state)
 }

@@ -11,14 +11,14 @@ import { pathTo } from './vectorPairs.js'
 /** Loops are looked for only once some node has made more calls than this. */
 const maxCallsWithoutLoop = 16
 /** Each search for a loop samples `states` states, and examines the paths to the `runs` states with most calls. */
-const maxSampled = { states: 256, runs: 8 }
+const loopSampleSizes = { states: 256, runs: 8 }
 /** The factor by which the state count must grow before the next search for a loop of calls. */
 const minGrowth = 1.5
 
 export class CallLoops {
-  #statesAtLastLook = 0
+  #lastStateCount = 0
   /** The result of `carriersOf`. Cached per search, because the user may change what the machines capture. */
-  #carriers: Set<string> | false | undefined
+  #callIdCarriers: Set<string> | false | undefined
 
   /** True if reusing call ids would close a loop in this search. */
   areFoundIn(search: Search): boolean {
@@ -26,18 +26,18 @@ export class CallLoops {
     if (search.done || !model.nodes.some(({ stepper }) => stepper.names.maxCall > maxCallsWithoutLoop)) return false
     // An untimed set network may keep every message, and so every call id.
     const keepsMessages = model.mailboxes.discipline === 'set' && !model.clock
-    this.#carriers ??= !keepsMessages && (carriersOf(unprepared(model.protocol)) ?? false)
-    const carriers = this.#carriers
+    this.#callIdCarriers ??= !keepsMessages && (carriersOf(unprepared(model.protocol)) ?? false)
+    const carriers = this.#callIdCarriers
     if (!carriers) return false
     // A search that merges shifted times or counters already uses the slower engine, and shifting would hide the loop.
     if (model.relative) return true
-    if (!search.stopped && (!search.isConsistent || states.size < minGrowth * this.#statesAtLastLook)) return false
-    this.#statesAtLastLook = states.size
-    return hasLoop(search, new CallFreeStates(model, carriers))
+    if (!search.stopped && (!search.isConsistent || states.size < minGrowth * this.#lastStateCount)) return false
+    this.#lastStateCount = states.size
+    return hasCallLoop(search, new CallFreeStates(model, carriers))
   }
 }
 
-function hasLoop(search: Search, callFree: CallFreeStates): boolean {
+function hasCallLoop(search: Search, callFree: CallFreeStates): boolean {
   const { states } = search
   const read = (state: number): VectorPair => {
     const pair = copyOf(search.successors)
@@ -45,10 +45,10 @@ function hasLoop(search: Search, callFree: CallFreeStates): boolean {
     return pair
   }
   const sample: { state: number; calls: number }[] = []
-  for (let state = states.size - 1; state >= 0; state -= Math.ceil(states.size / maxSampled.states))
+  for (let state = states.size - 1; state >= 0; state -= Math.ceil(states.size / loopSampleSizes.states))
     sample.push({ state, calls: callFree.countCalls(read(state)) })
   return sample
     .sort((one, other) => other.calls - one.calls)
-    .slice(0, maxSampled.runs)
+    .slice(0, loopSampleSizes.runs)
     .some(({ state }) => callFree.recurIn(pathTo(states, state).map(read)))
 }

@@ -13,10 +13,10 @@ export class DirectExpander implements Expander, SuccessorSink {
   onStep: ((from: number, action: CodedAction, step: Step | undefined) => void) | undefined
   /** If set, takes over the expansion of each state, in order to record or replay that expansion for a checkpoint. */
   log: { expand(state: number): void } | undefined
-  #from = 0
+  #expandedStateId = 0
   /** Flags that let the inner loop skip the reduction and limit hooks when none of them inspects successors. */
-  #isReduced = false
-  #isFiltered = false
+  #hasReductionHooks = false
+  #mayExcludeSuccessors = false
   #seesLivingKeys = false
   #maxStates = Number.POSITIVE_INFINITY
 
@@ -27,8 +27,9 @@ export class DirectExpander implements Expander, SuccessorSink {
 
   begin(): void {
     const { reducers, model, limits } = this.search
-    this.#isReduced = reducers.some(({ represent, noteBound }) => represent || noteBound)
-    this.#isFiltered = this.#isReduced || model.protocol.within !== undefined || limits.inFlight !== undefined
+    this.#hasReductionHooks = reducers.some(({ represent, noteBound }) => represent || noteBound)
+    this.#mayExcludeSuccessors =
+      this.#hasReductionHooks || model.protocol.within !== undefined || limits.inFlight !== undefined
     this.#seesLivingKeys = seesLivingKeys(model.protocol)
     this.#maxStates = limits.states ?? this.#maxStates
   }
@@ -50,7 +51,7 @@ export class DirectExpander implements Expander, SuccessorSink {
   /** Loads a state into the search's buffers, and makes it the predecessor of the states admitted next. */
   load(state: number): void {
     const { search } = this
-    this.#from = state
+    this.#expandedStateId = state
     this.store.load(state)
     for (const each of search.reducers) each.verifyState?.(search.successors, state)
   }
@@ -58,16 +59,16 @@ export class DirectExpander implements Expander, SuccessorSink {
   expandLoaded(sink: SuccessorSink): void {
     const { search } = this
     let isDone = false
-    for (const each of search.reducers) isDone ||= each.expand?.(this.#from, sink) ?? false
+    for (const each of search.reducers) isDone ||= each.expand?.(this.#expandedStateId, sink) ?? false
     if (!isDone) search.successors.expand(sink)
     if (search.stopped) return
-    if (!search.successors.progress) search.judgeStuck(this.#from)
-    else if (this.#seesLivingKeys) search.judgeLivingKeys(this.#from)
+    if (!search.successors.progress) search.judgeStuck(this.#expandedStateId)
+    else if (this.#seesLivingKeys) search.judgeLivingKeys(this.#expandedStateId)
   }
 
   successor(kind: number, a: number, b: number, step: Step | undefined): boolean {
     this.search.generated++
-    if (this.admit(kind, a, b)) this.onStep?.(this.#from, { kind, a, b }, step)
+    if (this.admit(kind, a, b)) this.onStep?.(this.#expandedStateId, { kind, a, b }, step)
     return !this.search.stopped
   }
 
@@ -79,36 +80,36 @@ export class DirectExpander implements Expander, SuccessorSink {
   admit(kind: number, a: number, b: number): boolean {
     const { search, store } = this
     const { successors } = search
-    const state = this.#isReduced ? search.representative() : successors
+    const state = this.#hasReductionHooks ? search.representative() : successors
     const configuration = store.select(state)
     const { outside } = search
-    if (this.#isFiltered && !this.#isWithinLimits(state, configuration)) {
+    if (this.#mayExcludeSuccessors && !this.#isWithinLimits(state, configuration)) {
       if (search.outside > outside && search.judge.judgesSteps)
-        search.judgeStepOut(this.#from, { kind, a, b }, successors)
+        search.judgeStepLeavingBound(this.#expandedStateId, { kind, a, b }, successors)
       return false
     }
     if (store.size >= this.#maxStates && !store.hasSelected() && !search.hasRoom()) return false
-    const isNew = store.addSelected(this.#from)
+    const isNew = store.addSelected(this.#expandedStateId)
     if (search.judge.judgesSteps) {
       const { configuration: locals, network } = successors
       const number = state === successors ? configuration : store.configurations.intern(locals)
-      search.judgeStepTo(this.#from, { kind, a, b }, { configuration: number, locals, network })
+      search.judgeStepTo(this.#expandedStateId, { kind, a, b }, { configuration: number, locals, network })
     }
-    if (isNew) this.#judge(state, configuration)
+    if (isNew) this.#evaluateProperties(state, configuration)
     return true
   }
 
   /** Stores and checks a successor that a checkpoint lists as new. @returns `false` if it is known or excluded */
   admitRecorded(state: VectorPair): boolean {
     const configuration = this.store.select(state)
-    const isNew = this.#isWithinLimits(state, configuration) && this.store.addSelected(this.#from)
-    if (isNew) this.#judge(state, configuration)
+    const isNew = this.#isWithinLimits(state, configuration) && this.store.addSelected(this.#expandedStateId)
+    if (isNew) this.#evaluateProperties(state, configuration)
     return isNew
   }
 
   #isWithinLimits(state: VectorPair, configuration: number): boolean {
     const { search, store } = this
-    if (this.#isReduced) for (const each of search.reducers) each.noteBound?.(state, configuration)
+    if (this.#hasReductionHooks) for (const each of search.reducers) each.noteBound?.(state, configuration)
     const isInside =
       search.admitsConfiguration(state, configuration) ??
       (store.hasSelected() || search.admitsNetwork(state, configuration))
@@ -121,7 +122,7 @@ export class DirectExpander implements Expander, SuccessorSink {
     return isInside && !isCut
   }
 
-  #judge(state: VectorPair, configuration: number): void {
+  #evaluateProperties(state: VectorPair, configuration: number): void {
     const { search } = this
     if (!search.judge.knowsState(configuration))
       search.judgeVectors(search.states.size - 1, configuration, state.configuration, state.network)

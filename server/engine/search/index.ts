@@ -4,7 +4,7 @@ export type { Finding } from '../properties/index.js'
 export { Agenda, contentOf, durationOf, never, type RemainingTimes, released } from './agenda.js'
 export { type DirectSearch, directSearch, type ExtensionLoader } from './assemble.js'
 export { auditSearch } from './audit.js'
-export { alwaysCutting } from './bounds/alwaysCut.js'
+export { boundsAlwaysExceeded } from './bounds/alwaysCut.js'
 export { BeyondSearch, type BeyondTask, type RunBeyond } from './bounds/beyondSearch.js'
 export type { BorderFacts, CutFacts } from './bounds/border.js'
 export { childBound } from './bounds/cuts.js'
@@ -73,7 +73,7 @@ export {
   optionsFor,
 } from './optionTable.js'
 export { type RecordedEdges, type SearchCounts, type ShownRun, workOf } from './parts.js'
-export { isOfPathsIn, mayPend, planOf, type SearchOptions } from './plan.js'
+export { isLivenessIn, mayPend, planOf, type SearchOptions } from './plan.js'
 export { type Advisor, estimateOf, Progress, progressIntervalMs, progressOf } from './progress.js'
 export { Random } from './random.js'
 export {

@@ -58,7 +58,6 @@ export function addPath(labels: Map<number, BestPaths>, state: number, path: Can
 /** Steps of a path, from the initial state on. */
 export const stepsOf = (path: CandidatePath): CodedStep[] => chainTo(path).flatMap(({ step }) => step ?? [])
 
-/** Number of nodes that act on a path. */
 export function actingNodeCount({ acted }: CandidatePath): number {
   let count = 0
   for (let rest = acted; rest !== 0; rest &= rest - 1) count++
@@ -70,8 +69,7 @@ export function actingNodeCount({ acted }: CandidatePath): number {
  * id, and ids depend on the order of discovery. This class sorts those messages by content instead.
  */
 export class ContentOrder {
-  /** A sort key that describes the content of each envelope, by envelope id. */
-  readonly #keys: string[] = []
+  readonly #sortKeysByEnvelope: string[] = []
 
   constructor(readonly model: Model) {}
 
@@ -79,9 +77,9 @@ export class ContentOrder {
   sorted<T extends { readonly action: CodedAction }>(found: T[]): readonly T[] {
     for (let from = 0; from < found.length;) {
       let to = from + 1
-      while (to < found.length && this.#areAlike(found[from].action, found[to].action)) to++
+      while (to < found.length && this.#haveSameRecipient(found[from].action, found[to].action)) to++
       if (to - from > 1) {
-        const part = found.slice(from, to).sort((a, b) => this.#compare(a.action, b.action))
+        const part = found.slice(from, to).sort((a, b) => this.#compareActions(a.action, b.action))
         for (const [index, each] of part.entries()) found[from + index] = each
       }
       from = to
@@ -89,26 +87,25 @@ export class ContentOrder {
     return found
   }
 
-  /** True if both actions concern messages addressed to the same node. */
-  #areAlike(one: CodedAction, other: CodedAction): boolean {
+  #haveSameRecipient(one: CodedAction, other: CodedAction): boolean {
     const { all } = this.model.envelopes
     return isAboutMessage(one.kind) && isAboutMessage(other.kind) && all[one.a].to === all[other.a].to
   }
 
-  #compare(one: CodedAction, other: CodedAction): number {
+  #compareActions(one: CodedAction, other: CodedAction): number {
     if (one.a === other.a) return one.kind - other.kind || one.b - other.b
     return this.compareEnvelopes(one.a, other.a)
   }
 
   compareEnvelopes(one: number, other: number): number {
-    const [a, b] = [this.#key(one), this.#key(other)]
+    const [a, b] = [this.#sortKeyOf(one), this.#sortKeyOf(other)]
     return a < b ? -1 : a > b ? 1 : 0
   }
 
-  #key(envelope: number): string {
+  #sortKeyOf(envelope: number): string {
     const { envelopes, values } = this.model
     const { from, event, left, arrived } = envelopes.all[envelope]
-    this.#keys[envelope] ??= `${from} ${values.of(event).key} ${left} ${arrived}`
-    return this.#keys[envelope]
+    this.#sortKeysByEnvelope[envelope] ??= `${from} ${values.of(event).key} ${left} ${arrived}`
+    return this.#sortKeysByEnvelope[envelope]
   }
 }

@@ -18,7 +18,6 @@ export const limitFields: Fields<Limits> = { depth: limit, states: limit, inFlig
 /** Order in which a search visits states. Default of a check: `breadth-first`. */
 export type SearchOrder = 'breadth-first' | 'depth-first' | 'random' | 'priority' | 'hunt'
 
-/** True if a network holds more messages than the `inFlight` limit allows. */
 export const exceedsInFlight = ({ model, limits }: { model: Model; limits: Limits }, network: Int32Array): boolean =>
   limits.inFlight !== undefined && messagesIn(model, network) > limits.inFlight
 

@@ -4,7 +4,7 @@ import type { Search } from './search.js'
 
 export class LongWaits {
   #nextLocalState = 0
-  #nextState = 0
+  #nextStateId = 0
   #hasLongTimer = false
 
   /** True if the search has reached a state in which no timer is due for a long time. */
@@ -17,8 +17,8 @@ export class LongWaits {
     // States on disk are too slow to read.
     if (!store.isIndexed) return true
     const { configuration, network } = copyOf(search.successors)
-    for (; this.#nextState < states.size; this.#nextState++) {
-      search.readState(this.#nextState, configuration, network)
+    for (; this.#nextStateId < states.size; this.#nextStateId++) {
+      search.readState(this.#nextStateId, configuration, network)
       if (ticksToNextTimer(model, configuration) >= worthJumping.delay) return true
     }
     return false

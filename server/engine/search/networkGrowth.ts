@@ -8,7 +8,7 @@ import { envelopesIn, pairOf } from './vectorPairs.js'
 /** To detect a growing network, `states` sampled states are each compared with their last `steps` ancestors. */
 const growthSample = { states: 100, steps: 12 }
 /** Number of states that the heuristics for retries and for networks per configuration sample. */
-const sampleStates = 5000
+const sampledStateCount = 5000
 /** Up to this state count, a full search is cheap, so retries are not treated as a sign of a growing network. */
 const smallSearchStates = 100_000
 
@@ -21,14 +21,14 @@ export function networkGrows(search: Search, wantsAllStates = false): boolean {
   const { model, states } = search
   const countsRetries = model.mailboxes.discipline === 'set' && states.size > smallSearchStates && !wantsAllStates
   const mayAccumulate = model.mailboxes.discipline !== 'set' && !model.clock
-  if (mayAccumulate && states.size > smallSearchStates && hasRareRetry(search)) return true
+  if (mayAccumulate && states.size > smallSearchStates && hasUnbudgetedRetryTimer(search)) return true
   const count = Math.min(growthSample.states, states.size)
   for (let i = 0; i < count; i++) {
     let state = states.size - 1 - Math.floor((i * states.size) / count)
     const later: VectorPair[] = []
     for (; state >= 0 && later.length <= growthSample.steps; state = states.predecessor(state)) {
       const before = pairOf(search, state)
-      if (later.some((after) => hasGrown(model, before, after))) return true
+      if (later.some((after) => hasNetworkGrown(model, before, after))) return true
       if (countsRetries && later.length > 0 && mayRetry(model, before)) return true
       later.push(before)
     }
@@ -42,12 +42,12 @@ const mayRetry = ({ nodes, localStates }: Model, { configuration }: VectorPair):
     .some((local) => localStates.onTimers(local).some((step) => step?.next === local && step.sent.length > 0))
 
 /** True if a timer without a budget only sends messages. With many nodes, few states would show such a cycle. */
-function hasRareRetry(search: Search): boolean {
+function hasUnbudgetedRetryTimer(search: Search): boolean {
   const { states, model } = search
   const { nodes, localStates, timerBudgets } = model
   const locals = new Set<number>()
-  for (let i = 0; i < sampleStates; i++) {
-    const expanded = states.predecessor(states.size - 1 - Math.floor((i * states.size) / sampleStates))
+  for (let i = 0; i < sampledStateCount; i++) {
+    const expanded = states.predecessor(states.size - 1 - Math.floor((i * states.size) / sampledStateCount))
     if (expanded < 0) continue
     for (const local of pairOf(search, expanded).configuration.subarray(0, nodes.length)) locals.add(local)
   }
@@ -60,7 +60,7 @@ function hasRareRetry(search: Search): boolean {
   )
 }
 
-function hasGrown(model: Model, before: VectorPair, after: VectorPair): boolean {
+function hasNetworkGrown(model: Model, before: VectorPair, after: VectorPair): boolean {
   if (!areEqual(before.configuration, after.configuration)) return false
   const [earlier, added] = [before, after].map(({ network }) =>
     [...network].flatMap((each) => envelopesIn(model, each)),
@@ -79,7 +79,7 @@ function hasGrown(model: Model, before: VectorPair, after: VectorPair): boolean 
 /** Estimates how many states differ from a random state only in their messages, from collisions in a sample. */
 export function networksPerConfiguration(search: Search): number {
   const { size } = search.states
-  const sample = new Set(Array.from({ length: sampleStates }, (_, i) => (mix(i) >>> 0) % size))
+  const sample = new Set(Array.from({ length: sampledStateCount }, (_, i) => (mix(i) >>> 0) % size))
   const seen = new Map<string, number>()
   const pairs = sumOf(sample, (state) => countIn(seen, pairOf(search, state).configuration.join()) - 1)
   return 1 + (2 * pairs * size) / sample.size ** 2

@@ -33,7 +33,6 @@ export interface SearchPlan {
 
 /** Data that a strategy shares with its search, across restarts. A search with a task pauses by work done. */
 export interface SearchTask {
-  /** True if the search may move its states to disk when memory is full. */
   readonly mayUseDisk?: boolean
   /** True if the search may restart the check in order to reuse call ids. */
   readonly mayReuseCalls?: boolean
@@ -89,29 +88,30 @@ export const modelFeatures = [
 type Technique = (typeof techniques)[number]
 export type Feature = Technique | (typeof modelFeatures)[number]
 
-const ownReduction =
+const growingConflictText =
   'the protocol has numbers that only grow (`growing`), which are a reduction of their own. Use only one of the two.'
-const needsLevels = 'it needs a breadth-first search. Remove `order`.'
-const onCluster = (what: string, option?: string) => `${what}. Remove ${option ? `\`${option}\`, or ` : ''}\`cluster\`.`
+const needsBfsText = 'it needs a breadth-first search. Remove `order`.'
+const clusterConflict = (what: string, option?: string) =>
+  `${what}. Remove ${option ? `\`${option}\`, or ` : ''}\`cluster\`.`
 
 /** Why a technique does not work with a feature; unlisted pairs work. `NAME` stands for a liveness property. */
 export const conflicts: { readonly [T in Technique]?: { readonly [F in Feature]?: string } } = {
   cluster: {
-    'depth-first': onCluster('is breadth-first', 'order'),
-    hunt: onCluster('is breadth-first', 'order'),
-    fingerprints: onCluster('stores states exactly', 'storage'),
-    symmetry: onCluster('has no reductions', 'reductions'),
-    partialOrder: onCluster('has no reductions', 'reductions'),
-    checkpoint: onCluster('keeps its checkpoints in the store', 'checkpoint'),
+    'depth-first': clusterConflict('is breadth-first', 'order'),
+    hunt: clusterConflict('is breadth-first', 'order'),
+    fingerprints: clusterConflict('stores states exactly', 'storage'),
+    symmetry: clusterConflict('has no reductions', 'reductions'),
+    partialOrder: clusterConflict('has no reductions', 'reductions'),
+    checkpoint: clusterConflict('keeps its checkpoints in the store', 'checkpoint'),
     liveness:
       'cannot judge "NAME", because a liveness property needs all states on one machine. Name the other properties in `only`, or remove `cluster`.',
-    skew: onCluster('cannot hold clocks that machines read (`skew` in the timing)'),
-    growing: onCluster('cannot hold numbers that only grow (`growing`)'),
-    when: onCluster('cannot hold inputs with a condition (`when`)'),
-    connections: onCluster('cannot hold connections'),
-    capacity: onCluster('cannot hold full queues (`capacity`)'),
-    prematureTimeouts: onCluster('cannot tell which timeouts are premature', 'prematureTimeouts'),
-    from: onCluster('begins in the initial states', 'from'),
+    skew: clusterConflict('cannot hold clocks that machines read (`skew` in the timing)'),
+    growing: clusterConflict('cannot hold numbers that only grow (`growing`)'),
+    when: clusterConflict('cannot hold inputs with a condition (`when`)'),
+    connections: clusterConflict('cannot hold connections'),
+    capacity: clusterConflict('cannot hold full queues (`capacity`)'),
+    prematureTimeouts: clusterConflict('cannot tell which timeouts are premature', 'prematureTimeouts'),
+    from: clusterConflict('begins in the initial states', 'from'),
   },
   hunt: {
     checkpoint: 'Random searches have no checkpoints. Remove `checkpoint`, and run them again with another `seed`.',
@@ -121,16 +121,16 @@ export const conflicts: { readonly [T in Technique]?: { readonly [F in Feature]?
   symmetry: {
     skew: 'the protocol has clocks (`skew`), and each node has its own.',
     capacity: 'it does not know the queues of `capacity`.',
-    growing: ownReduction,
+    growing: growingConflictText,
     prematureTimeouts: 'whether a timeout is premature may depend on the order of the nodes.',
     from: 'the steps of `from` tell the nodes apart.',
     liveness:
       '"NAME" is a liveness property, and the fairness of a single node or link is lost when nodes are exchanged.',
   },
   partialOrder: {
-    'depth-first': needsLevels,
-    hunt: needsLevels,
-    growing: ownReduction,
+    'depth-first': needsBfsText,
+    hunt: needsBfsText,
+    growing: growingConflictText,
     skew: 'in a protocol with timing, a tick of the clock depends on every node and every message.',
     capacity: 'a full queue depends on the messages of all senders, so no node is independent.',
     connections: 'whether a connection loses a message depends on both of its ends, so no node is independent.',
@@ -143,15 +143,15 @@ export const conflicts: { readonly [T in Technique]?: { readonly [F in Feature]?
 }
 
 /** Most integers in a state vector that the WebAssembly core supports. Must match core/assembly/thread.ts. */
-const maxComponents = 1024
+const maxWasmStateComponents = 1024
 /** Most symmetric nodes that the WebAssembly core supports, since it packs 4 bits per node into a 64-bit word. */
-const maxSymmetric = 15
+const maxWasmSymmetricNodes = 15
 
 /** @throws ProtocolError with the reason if no search can do what the options ask for */
 export function planOf(model: Model, options: SearchOptions): SearchPlan {
   const { order = 'breadth-first', storage, checkpoint, reductions, task } = options
   const { symmetry, partialOrder = false } = typeof reductions === 'object' ? reductions : {}
-  const liveness = livenessIn(model)
+  const liveness = firstLivenessPropertyIn(model)
   const has: Record<Feature, unknown> = {
     symmetry,
     partialOrder,
@@ -186,7 +186,7 @@ export function planOf(model: Model, options: SearchOptions): SearchPlan {
   }
   // The WebAssembly core can neither normalise states nor branch on a tick, and a step reads only its own mailbox.
   const fitsCore =
-    model.width + model.nodes.length <= maxComponents &&
+    model.width + model.nodes.length <= maxWasmStateComponents &&
     !model.relative &&
     !model.connections &&
     !model.callNumbers &&
@@ -196,7 +196,7 @@ export function planOf(model: Model, options: SearchOptions): SearchPlan {
     if (reductions === 'auto' || reductions === 'verify') refuse('cluster', conflicts.cluster!.symmetry!)
     if (options.states !== undefined)
       refuse('cluster', 'cannot stop at a number of states. Use `depth` or `seconds` in place of `states`.')
-    if (!fitsCore) refuse('cluster', onCluster('cannot hold so many nodes'))
+    if (!fitsCore) refuse('cluster', clusterConflict('cannot hold so many nodes'))
   }
   if (partialOrder && model.callNumbers)
     refuse('partialOrder', 'the numbers of calls are reused, and which are free depends on every node.')
@@ -228,7 +228,7 @@ export function planOf(model: Model, options: SearchOptions): SearchPlan {
     (has.checkpoint && (has.when || has.capacity || has.prematureTimeouts)) ||
     // Only the TypeScript expander verifies that the `when` conditions of inputs are symmetric.
     (symmetry && has.when) ||
-    (symmetry && sumOf(symmetricRoles(model, symmetry), countOf) > maxSymmetric)
+    (symmetry && sumOf(symmetricRoles(model, symmetry), countOf) > maxWasmSymmetricNodes)
   // The fault-free scheduler identifies messages by content, so it needs concrete states.
   const isSystematic = options.member === 'deviations'
   const needsRealStates = isSystematic || (order === 'hunt' && model.protocol.growing?.apart === undefined)
@@ -253,11 +253,11 @@ export function planOf(model: Model, options: SearchOptions): SearchPlan {
 }
 
 /** Name of the first liveness property; `undefined` if there is none. */
-export const livenessIn = (model: Model): string | undefined =>
-  Object.keys(model.protocol.properties).find((name) => isOfPathsIn(model, name))
+export const firstLivenessPropertyIn = (model: Model): string | undefined =>
+  Object.keys(model.protocol.properties).find((name) => isLivenessIn(model, name))
 
 /** True if the named property is a liveness property, whose verdict depends on infinite runs. */
-export const isOfPathsIn = (model: Model, name: string): boolean =>
+export const isLivenessIn = (model: Model, name: string): boolean =>
   propertyOf(model.protocol, name)?.decidedBy === 'path' || mayPend(model, name)
 
 /** True if the named property has a monitor with a state that is tagged `pending`. */

@@ -6,10 +6,9 @@ import type { CheckProgress } from '../../common/report/report.js'
 import { now } from '../confinement/index.js'
 import type { Search } from './search.js'
 
-/** Time between two progress reports. */
 export const progressIntervalMs = 250
 /** Delay before looking for values that grow without bound. Most checks finish sooner. */
-const growthAfterMs = 1000
+const growthDetectionDelayMs = 1000
 /** Explains why a search is large. The advice affects no verdict, and is implemented in `audits/advice`. */
 export interface Advisor {
   /** The latest advice, which is cached and so costs nothing to read. */
@@ -34,9 +33,9 @@ export const progressOf = ({ model, states, generated, schedule, bytes }: Search
 })
 
 export class Progress {
-  readonly #startedAt = now()
-  #reportedAt = this.#startedAt
-  #reportedStates = 0
+  readonly #startedAtMs = now()
+  #lastReportAtMs = this.#startedAtMs
+  #stateCountAtLastReport = 0
 
   constructor(
     readonly progress: ((progress: CheckProgress) => void) | undefined,
@@ -45,7 +44,7 @@ export class Progress {
 
   /** True once the search has lasted long enough to send a progress report, which may include advice. */
   get isLong(): boolean {
-    return now() - this.#startedAt >= progressIntervalMs
+    return now() - this.#startedAtMs >= progressIntervalMs
   }
 
   /**
@@ -54,11 +53,12 @@ export class Progress {
    * @param stage describes the post-processing that is under way, if the search itself has ended
    */
   report(search: Search, stage?: () => CheckProgress['stage']): void {
-    const elapsed = now() - this.#reportedAt
+    const elapsed = now() - this.#lastReportAtMs
     if (elapsed < progressIntervalMs) return
-    const growing = stage || now() - this.#startedAt < growthAfterMs ? undefined : this.advisor?.findGrowth(search)
+    const growing =
+      stage || now() - this.#startedAtMs < growthDetectionDelayMs ? undefined : this.advisor?.findGrowth(search)
     if (!this.progress) {
-      this.#reportedAt = now()
+      this.#lastReportAtMs = now()
       return
     }
     if (!stage) this.advisor?.measureIfDue(search, growing)
@@ -70,14 +70,14 @@ export class Progress {
    * that stays silent for that long is terminated.
    */
   reportInterrupt(search: Search): void {
-    this.#send(search, Math.max(1, now() - this.#reportedAt), this.advisor?.latest.growing)
+    this.#send(search, Math.max(1, now() - this.#lastReportAtMs), this.advisor?.latest.growing)
   }
 
   /** @param elapsed time since the last report, in milliseconds */
   #send(search: Search, elapsed: number, growing: Growing | undefined, stage?: () => CheckProgress['stage']): void {
     const { states, levelEnds } = search
     const large = this.advisor?.latest.large
-    const statesPerSecond = Math.round((Math.max(0, states.size - this.#reportedStates) / elapsed) * 1000)
+    const statesPerSecond = Math.round((Math.max(0, states.size - this.#stateCountAtLastReport) / elapsed) * 1000)
     const estimate =
       search.shortest && !stage && !growing ? estimateOf([0, ...levelEnds], states.size, statesPerSecond) : undefined
     this.progress?.({
@@ -88,8 +88,8 @@ export class Progress {
       ...(large && { large }),
       ...(stage && { stage: stage() }),
     })
-    this.#reportedAt = now()
-    this.#reportedStates = states.size
+    this.#lastReportAtMs = now()
+    this.#stateCountAtLastReport = states.size
   }
 }
 
@@ -131,7 +131,7 @@ export function estimateOf(
   const now = logs[logs.length - 1]
   const growth = Math.exp(now)
   if (logs.length < minTrendPoints) return { growth }
-  const { slope, error, mean } = lineThrough(logs)
+  const { slope, error, mean } = leastSquaresLine(logs)
   const depth = last - logs.length / 2
   if (growth >= 1 && slope + 2 * error > (-minSlowdownFactor * mean) / depth) return { growth }
   const steep = remainingStates(known[known.length - 1], now, slope - 2 * error)
@@ -170,7 +170,7 @@ function remainingStates(level: number, log: number, slope: number): number | un
 }
 
 /** Line through equally spaced values by least squares. `error` is the standard error of the slope. */
-function lineThrough(values: readonly number[]): { slope: number; error: number; mean: number } {
+function leastSquaresLine(values: readonly number[]): { slope: number; error: number; mean: number } {
   const count = values.length
   const middle = (count - 1) / 2
   const mean = values.reduce((sum, value) => sum + value, 0) / count

@@ -5,7 +5,7 @@ import { sumOf } from '../../common/util/collections.js'
 import { imul, mix } from '../interning/index.js'
 
 export class Random {
-  readonly #state = new Uint32Array(4)
+  readonly #generatorState = new Uint32Array(4)
 
   /**
    * @param seed a whole number
@@ -19,7 +19,7 @@ export class Random {
       let z = x
       z = imul(z ^ (z >>> 16), 0x85ebca6b)
       z = imul(z ^ (z >>> 13), 0xc2b2ae35)
-      this.#state[i] = z ^ (z >>> 16)
+      this.#generatorState[i] = z ^ (z >>> 16)
     }
     // Mix in the upper half of a large seed, and the label.
     const rest = Math.floor(seed / 2 ** 32) | 0
@@ -28,27 +28,28 @@ export class Random {
     for (let i = 0; i < label.length; i++) hash = mix(imul(hash, 31) + label.charCodeAt(i))
     // Hash each word once more, because generator states that differ in a fixed pattern would give correlated
     // sequences.
-    for (let i = 0; i < 4; i++) this.#state[i] = mix(this.#state[i] ^ mix(hash + imul(i + 1, 0x9e3779b9)))
+    for (let i = 0; i < 4; i++)
+      this.#generatorState[i] = mix(this.#generatorState[i] ^ mix(hash + imul(i + 1, 0x9e3779b9)))
   }
 
   /** Returns a whole number from 0 to `bound` - 1. @param bound 1 to 2^32 */
   below(bound: number): number {
     // Reject values from the largest multiple of `bound` upwards, which would bias the result towards small numbers.
     for (;;) {
-      const value = this.#next()
+      const value = this.#nextUint32()
       if (value < 2 ** 32 - bound || value < 2 ** 32 - (2 ** 32 % bound)) return value % bound
     }
   }
 
   /** Returns a multiple of 2^-53 that is at least 0 and less than 1. */
   unit(): number {
-    const high = this.#next() >>> 5
-    return (high * 67108864 + (this.#next() >>> 6)) / 9007199254740992
+    const high = this.#nextUint32() >>> 5
+    return (high * 67108864 + (this.#nextUint32() >>> 6)) / 9007199254740992
   }
 
   /** Returns `true` with the given probability. */
   draw(probability: number): boolean {
-    return probability > 0 && this.#next() < probability * 2 ** 32
+    return probability > 0 && this.#nextUint32() < probability * 2 ** 32
   }
 
   oneOf<T>(values: readonly T[]): T {
@@ -57,7 +58,7 @@ export class Random {
 
   /** Returns a random index, with probability proportional to its weight. */
   weighted(weights: readonly number[]): number {
-    let left = (this.#next() / 2 ** 32) * sumOf(weights, Number)
+    let left = (this.#nextUint32() / 2 ** 32) * sumOf(weights, Number)
     for (let at = 0; at < weights.length; at++) if ((left -= weights[at]) < 0) return at
     return 0
   }
@@ -72,8 +73,8 @@ export class Random {
     return all
   }
 
-  #next(): number {
-    const s = this.#state
+  #nextUint32(): number {
+    const s = this.#generatorState
     const product = imul(s[1], 5)
     const result = imul((product << 7) | (product >>> 25), 9) >>> 0
     const shifted = s[1] << 9

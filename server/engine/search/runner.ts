@@ -55,19 +55,18 @@ export class SearchRunner {
   /** Called between two time slices, so that the check can do other work. */
   onIdle: (() => Promise<void>) | undefined
   #isPaused = false
-  /** The value of {@link seconds} when an interrupt ended the search. */
-  #interruptedAt = Number.POSITIVE_INFINITY
+  #interruptedAtSeconds = Number.POSITIVE_INFINITY
   /** Wall time that earlier checks spent on this search; `undefined` unless it resumes from a checkpoint. */
-  #earlierSeconds: number | undefined
+  #secondsBeforeCheckpoint: number | undefined
   /** Values of {@link seconds} when the search resumed, and when it was last saved. */
-  #resumedAt = 0
-  #savedAt = 0
+  #resumedAtSeconds = 0
+  #savedAtSeconds = 0
   /** True if the search has advanced since its last checkpoint, and its tables are intact. */
-  #isWorthSaving = false
+  #hasUnsavedProgress = false
   /** Detects when to restart with reused call ids; `undefined` if that is not allowed. */
-  #callLoops: CallLoops | undefined
+  #callLoopDetector: CallLoops | undefined
   /** Detects when to restart with jumps over idle time; `undefined` if that is not allowed. */
-  readonly #longWaits: LongWaits | undefined
+  readonly #longWaitDetector: LongWaits | undefined
 
   /** @param started the start time of the check */
   private constructor(
@@ -78,12 +77,12 @@ export class SearchRunner {
     readonly loadAdvisor: (() => Promise<Advisor>) | undefined,
     readonly runSlice: SliceRunner,
   ) {
-    this.search = this.#searchOf(model)
+    this.search = this.#buildSearch(model)
     const { task, askedFor } = options
     const mayReuseCalls =
       !this.search.sampled && !plan.partialOrder && !askedFor?.partialOrder && (!task || task.mayReuseCalls)
-    if (mayReuseCalls && !model.callNumbers) this.#callLoops = new CallLoops()
-    if (plan.couldJump && !plan.jumps) this.#longWaits = new LongWaits()
+    if (mayReuseCalls && !model.callNumbers) this.#callLoopDetector = new CallLoops()
+    if (plan.couldJump && !plan.jumps) this.#longWaitDetector = new LongWaits()
     if (plan.disk === 'at once') for (const _ of this.search.compact('asked'));
     this.checkpoint = options.checkpoint === undefined ? undefined : new Checkpoint(this.search, options)
     this.progress = new Progress(options.progress)
@@ -116,7 +115,7 @@ export class SearchRunner {
     const runner = await inTask(() =>
       pure(() => new SearchRunner(model, { ...plan, extensions }, options, started, loadAdvisor, runSlice)),
     )
-    runner.#earlierSeconds = await runner.checkpoint?.load().catch((error) => {
+    runner.#secondsBeforeCheckpoint = await runner.checkpoint?.load().catch((error) => {
       runner.close()
       throw error
     })
@@ -125,10 +124,9 @@ export class SearchRunner {
 
   /** Wall time of the whole search in seconds, including the earlier checks that it resumes. */
   get seconds(): number {
-    return this.ownSeconds + (this.#earlierSeconds ?? 0)
+    return this.ownSeconds + (this.#secondsBeforeCheckpoint ?? 0)
   }
 
-  /** Wall time of this check, in seconds. */
   get ownSeconds(): number {
     return (now() - this.started) / 1000
   }
@@ -141,10 +139,10 @@ export class SearchRunner {
    * @returns the limit; `undefined` if no states are left; after `paused`, call this again or {@link supersede}
    */
   async run(pauseAbove = Number.POSITIVE_INFINITY): Promise<Ended | 'paused' | undefined> {
-    const start = this.#isPaused ? this.#betweenSlices() : this.#resume()
+    const start = this.#isPaused ? this.#doHousekeeping() : this.#resumeFromCheckpoint()
     this.#isPaused = false
     try {
-      const ended = (await start) ?? (await this.#exploreAll(pauseAbove))
+      const ended = (await start) ?? (await this.#exploreWithRestarts(pauseAbove))
       this.#isPaused = ended === 'paused'
       return ended === 'paused' ? ended : ended && (await this.#endEarly(ended))
     } catch (error) {
@@ -167,15 +165,15 @@ export class SearchRunner {
     if (this.search.error) throw this.search.error
     if (ended === 'cancelled') this.progress.reportInterrupt(this.search)
     await this.save()
-    if (this.options.signal?.aborted) this.#interruptedAt = this.seconds
+    if (this.options.signal?.aborted) this.#interruptedAtSeconds = this.seconds
     return ended
   }
 
   /** Writes the checkpoint, if there is one. Reports progress meanwhile, so that the kernel does not look stuck. */
   async save(): Promise<void> {
-    if (!this.checkpoint || !this.#isWorthSaving) return
-    this.#isWorthSaving = false
-    this.#savedAt = this.seconds
+    if (!this.checkpoint || !this.#hasUnsavedProgress) return
+    this.#hasUnsavedProgress = false
+    this.#savedAtSeconds = this.seconds
     const written = this.checkpoint.write(this.seconds).then(() => true)
     while (!(await Promise.race([written, sleep(savingIntervalMs, false, { ref: false })])))
       this.progress.report(this.search, () => ({ doing: 'saving' }))
@@ -220,14 +218,14 @@ export class SearchRunner {
 
   /** True once the grace period has expired too, so that even post-processing must stop. */
   get isGraceOver(): boolean {
-    if (this.seconds >= this.#interruptedAt + interruptGraceSeconds) return true
+    if (this.seconds >= this.#interruptedAtSeconds + interruptGraceSeconds) return true
     const limit = secondsOf(this.search, this.options) ?? Number.POSITIVE_INFINITY
     return this.#usedSeconds >= limit + graceAfter(limit)
   }
 
   /** The time that counts towards the `seconds` limit, which excludes resuming from a checkpoint. */
   get #usedSeconds(): number {
-    return this.seconds - this.#resumedAt + (this.options.spentSeconds ?? 0)
+    return this.seconds - this.#resumedAtSeconds + (this.options.spentSeconds ?? 0)
   }
 
   /**
@@ -247,8 +245,8 @@ export class SearchRunner {
   }
 
   get #hasViolation(): boolean {
-    const { findings, violatedOnPaths, model } = this.search
-    if (violatedOnPaths.size > 0) return true
+    const { findings, livenessViolations, model } = this.search
+    if (livenessViolations.size > 0) return true
     return findings.some(({ property }) => !traitsOf(model.protocol.properties[property].kind).isGoal)
   }
 
@@ -257,25 +255,25 @@ export class SearchRunner {
   }
 
   /** Re-evaluates the properties in the states of a checkpoint. This work does not count towards the time limit. */
-  async #resume(): Promise<Ended | undefined> {
+  async #resumeFromCheckpoint(): Promise<Ended | undefined> {
     const { search, checkpoint, options } = this
-    if (!checkpoint || this.#earlierSeconds === undefined) return undefined
+    if (!checkpoint || this.#secondsBeforeCheckpoint === undefined) return undefined
     if (search.states.size > startThreadsAfter.states) search.expander.startThreads?.(options.threads ?? processors)
     const ended = await this.complete(checkpoint.judgeAgain(), () => undefined)
     // Do not restart to reuse call ids, because that would discard a checkpoint written by an earlier release.
-    if (checkpoint.hasNumberedIds && this.#callLoops?.areFoundIn(search)) this.#callLoops = undefined
+    if (checkpoint.hasNumberedIds && this.#callLoopDetector?.areFoundIn(search)) this.#callLoopDetector = undefined
     this.resumingSeconds = this.ownSeconds
-    this.#resumedAt = this.#savedAt = this.seconds
+    this.#resumedAtSeconds = this.#savedAtSeconds = this.seconds
     return ended
   }
 
-  #searchOf(model: Model): Search {
+  #buildSearch(model: Model): Search {
     return searchOf(model, this.options, this.plan)
   }
 
   #startOver(): void {
     this.close()
-    this.search = pure(() => this.#searchOf(new Model(this.search.model.protocol, this.search.model)))
+    this.search = pure(() => this.#buildSearch(new Model(this.search.model.protocol, this.search.model)))
   }
 
   #replaceCheckpoint({ file, orderRead, shortHorizon, outdatedBy }: Checkpoint): void {
@@ -296,29 +294,29 @@ export class SearchRunner {
     )
   }
 
-  async #exploreAll(pauseAbove: number): Promise<Ended | 'paused' | undefined> {
+  async #exploreWithRestarts(pauseAbove: number): Promise<Ended | 'paused' | undefined> {
     const { checkpoint } = this
     if (checkpoint?.outdatedBy) await inTask(() => this.#replaceCheckpoint(checkpoint))
     this.search.pauseAbove = pauseAbove
     const ended = await this.#explore()
     if (ended === 'next round') {
       this.close()
-      this.search = await inTask(() => pure(() => this.#searchOf(this.search.model)))
-      return this.#exploreAll(pauseAbove)
+      this.search = await inTask(() => pure(() => this.#buildSearch(this.search.model)))
+      return this.#exploreWithRestarts(pauseAbove)
     }
     if (ended !== 'exhausted') return ended
     if (this.search.error) throw this.search.error
-    this.#isWorthSaving = false
+    this.#hasUnsavedProgress = false
     if (this.plan.disk === 'never' || !this.search.store.isIndexed) return 'memory'
     // The tables may be incomplete, so the search starts over, with its states on disk.
     await inTask(() => this.#startOver())
     pure(() => [...this.search.compact('restart')])
     collectGarbage()
-    return this.#exploreAll(pauseAbove)
+    return this.#exploreWithRestarts(pauseAbove)
   }
 
   /** Moves states to disk, if the plan allows it. @returns the limit that ends the search; `undefined` if there is room */
-  async #makeRoom(): Promise<Ended | undefined> {
+  async #freeMemory(): Promise<Ended | undefined> {
     const { store } = this.search
     if (!store.isIndexed) store.spill()
     else if (this.plan.disk !== 'never' && store.files.folder.isUsable) {
@@ -336,19 +334,19 @@ export class SearchRunner {
   async #explore(): Promise<Ended | 'paused' | 'exhausted' | 'next round' | undefined> {
     const { search, options } = this
     for (;;) {
-      this.#isWorthSaving = true
+      this.#hasUnsavedProgress = true
       try {
         // If the last time slice stopped in the middle of an expansion, end this slice as soon as the search is
         // consistent. Otherwise the search might never be consistent between two slices.
         const explore = () => search.run(now, now() + slice, !search.isConsistent)
         const hasEnded = await inTask(() => pure(() => this.runSlice(explore)))
         assertPrepared(search.model)
-        if (this.#callLoops?.areFoundIn(search)) assertPreparedFor(search.model.protocol, ['manyCalls'])
-        if (this.#longWaits?.areFoundIn(search)) assertPreparedFor(search.model.protocol, ['longWait'])
+        if (this.#callLoopDetector?.areFoundIn(search)) assertPreparedFor(search.model.protocol, ['manyCalls'])
+        if (this.#longWaitDetector?.areFoundIn(search)) assertPreparedFor(search.model.protocol, ['longWait'])
         if (hasEnded) return undefined
         // Interleaved searches check memory only at the end of a turn, which is deterministic, unlike a time slice.
         const isAtRest = options.takesTurns ? search.isPaused : search.isConsistent
-        const cut = isAtRest && this.#isMemoryFull && (await this.#makeRoom())
+        const cut = isAtRest && this.#isMemoryFull && (await this.#freeMemory())
         if (cut) return cut
       } catch (error) {
         if (isOutOfMemory(error)) return 'exhausted'
@@ -361,13 +359,13 @@ export class SearchRunner {
       }
       if (options.untilViolation && search.isConsistent && this.#hasViolation) return 'cancelled'
       if (this.progress.isLong) this.progress.advisor ??= await this.loadAdvisor?.()
-      const ended = search.isPaused ? 'paused' : await this.#betweenSlices()
+      const ended = search.isPaused ? 'paused' : await this.#doHousekeeping()
       if (ended) return ended
     }
   }
 
   /** Starts threads, saves and reports progress as needed. @returns the limit that stops the search, if any */
-  async #betweenSlices(): Promise<Ended | undefined> {
+  async #doHousekeeping(): Promise<Ended | undefined> {
     const { search, options, checkpoint, progress } = this
     const { signal, threads = processors } = options
     const { isConsistent } = search
@@ -375,12 +373,12 @@ export class SearchRunner {
       search.expander.startThreads?.(threads)
     if (isConsistent && this.#isTimeUp) return 'seconds'
     if (isConsistent && this.isOverdue()) return 'endless'
-    const isLate = this.seconds - this.#resumedAt >= endlessSeconds && isUnlimited(search, options)
+    const isLate = this.seconds - this.#resumedAtSeconds >= endlessSeconds && isUnlimited(search, options)
     if (isConsistent && isLate && (await inTask(() => progress.advisor?.findGrowth(search)))) return 'endless'
     await pause()
     if (isConsistent) await this.onIdle?.()
     // Do not save while an error is deferred, because a checkpoint cannot store that error.
-    const isDue = checkpoint && this.seconds >= this.#savedAt + checkpoint.intervalSeconds
+    const isDue = checkpoint && this.seconds >= this.#savedAtSeconds + checkpoint.intervalSeconds
     if (isDue && isConsistent && !search.error && !signal?.aborted) await this.save()
     // Without a checkpoint or findings nobody reads the states, so the search need not be consistent to end.
     if (signal?.aborted && (isConsistent || !(checkpoint || search.findings.length))) return 'cancelled'

@@ -64,16 +64,14 @@ export class Search<
   readonly schedule: S
   readonly border = new Border(this.model)
   /** The liveness properties that were found violated during the search. */
-  readonly violatedOnPaths = new Set<string>()
+  readonly livenessViolations = new Set<string>()
   generated = 0
   /** Number of successors outside `within`. */
   outside = 0
-  /** True if some initial state is outside the `within` bound. */
-  hasStartOutside = false
+  hasInitialStateOutside = false
   /** Number of states at the depth limit that have successors. */
   cutByDepth = 0
   cutByInFlight = 0
-  /** True if the state limit stopped the search. */
   cutByStates = false
   stopped = false
   /** The search pauses before the first BFS level that starts with more states than this. */
@@ -85,9 +83,9 @@ export class Search<
   /** True if a host of the cluster found steps that take no time. */
   hasInstantStepsElsewhere = false
   /** The state count when the states moved to disk; `asked` if the options demand fingerprints from the start. */
-  #exactUntil: number | 'asked' = 0
+  #exactUntilStateCount: number | 'asked' = 0
   readonly #chooseRun: SearchParts<Store, E, S>['chooseRun']
-  readonly #before: VectorPair
+  readonly #predecessorBuffer: VectorPair
 
   /** Stores and checks the initial states. @param complete true to continue after every property has a verdict */
   constructor(
@@ -98,7 +96,7 @@ export class Search<
   ) {
     super(successors.model, successors, parts.views)
     workDone.searches++
-    this.#before = copyOf(successors)
+    this.#predecessorBuffer = copyOf(successors)
     this.#chooseRun = parts.chooseRun
     this.store = parts.store
     this.expander = parts.expander(this)
@@ -155,7 +153,7 @@ export class Search<
   /** Report on the storage of states as fingerprints; `undefined` if they are stored exactly. */
   get storage(): StorageReport | undefined {
     const { store, states } = this
-    const exactUntil = this.#exactUntil
+    const exactUntil = this.#exactUntilStateCount
     if (exactUntil !== 'asked' && !store.mayMiss) return undefined
     return {
       kind: 'fingerprints',
@@ -244,7 +242,7 @@ export class Search<
    * @param why `restart`: an earlier search has run out of memory
    */
   compact(why: 'asked' | 'full' | 'restart'): Generator<number, void> {
-    this.#exactUntil = why === 'asked' ? why : why === 'full' ? this.states.size : 0
+    this.#exactUntilStateCount = why === 'asked' ? why : why === 'full' ? this.states.size : 0
     return this.store.compact(why === 'full')
   }
 
@@ -256,8 +254,8 @@ export class Search<
   }
 
   /** Records a violation of a liveness property. The search stops if every other property has a verdict. */
-  decideOnPaths(property: string): void {
-    this.violatedOnPaths.add(property)
+  recordLivenessViolation(property: string): void {
+    this.livenessViolations.add(property)
     this.judge.decide([property])
     this.stopIfDecided()
   }
@@ -275,7 +273,7 @@ export class Search<
     const isInside = this.judge.insideWith(number, state.configuration, state.network)
     if (isInside !== false) return isInside
     if (this.border.needsEveryState) return undefined
-    this.#judgeOutside(state, number)
+    this.#evaluateOutsideBound(state, number)
     return false
   }
 
@@ -285,21 +283,21 @@ export class Search<
     const known = judge.insideWith(number, state.configuration, state.network)
     const isInside = known ?? judge.inside(number, state.configuration, state.network)
     if (known === undefined) this.border.noteRead(state, judge.insideByCount)
-    if (!isInside) this.#judgeOutside(state, number)
+    if (!isInside) this.#evaluateOutsideBound(state, number)
     return isInside
   }
 
   /** Evaluates the properties just outside the bound, where reductions must also preserve what the properties read. */
-  #judgeOutside(state: VectorPair, number: number): void {
+  #evaluateOutsideBound(state: VectorPair, number: number): void {
     this.border.judge(state, number, this.border.needsEveryState)
     for (const each of this.reducers) each.noteProperties?.(state)
   }
 
   /** Evaluates the step properties on a step that leaves the bound. See {@link judgeStepTo}. */
-  judgeStepOut(state: number, action: CodedAction, after: VectorPair): boolean {
-    this.readState(state, this.#before.configuration, this.#before.network)
-    for (const each of this.reducers) each.noteStepOut?.(this.#before, after)
-    return this.border.judgeStep(this.#before, action, after)
+  judgeStepLeavingBound(state: number, action: CodedAction, after: VectorPair): boolean {
+    this.readState(state, this.#predecessorBuffer.configuration, this.#predecessorBuffer.network)
+    for (const each of this.reducers) each.noteStepOut?.(this.#predecessorBuffer, after)
+    return this.border.judgeStep(this.#predecessorBuffer, action, after)
   }
 
   /** True if the state limit leaves room for another state. If not, this method stops the search. */
@@ -339,8 +337,8 @@ export class Search<
     let isSettled = true
     for (const each of this.reducers) {
       if (!each.verifyStep) continue
-      this.readState(state, this.#before.configuration, this.#before.network)
-      if (!each.verifyStep(this.#before, action, { configuration: after.locals, network: after.network }))
+      this.readState(state, this.#predecessorBuffer.configuration, this.#predecessorBuffer.network)
+      if (!each.verifyStep(this.#predecessorBuffer, action, { configuration: after.locals, network: after.network }))
         isSettled = false
     }
     return super.judgeStepTo(state, action, after) && isSettled
@@ -372,7 +370,7 @@ export class Search<
   }
 
   /** The 0-based level of the state whose expansion produced a finding; -1 for a finding in an initial state. */
-  lastLevelOf({ property, state, last }: Finding): number {
+  levelOfFinding({ property, state, last }: Finding): number {
     const isExpanded = last !== undefined || propertyOf(this.model.protocol, property)!.decidedBy === 'deadlock'
     return pathTo(this.states, state).length - (isExpanded ? 1 : 2)
   }
@@ -384,7 +382,7 @@ export class Search<
       this.generated++
       if (!(this.admitsConfiguration(successors, configuration) ?? this.admitsNetwork(successors, configuration))) {
         this.outside++
-        this.hasStartOutside = true
+        this.hasInitialStateOutside = true
         continue
       }
       for (const each of this.reducers) each.noteBound?.(successors, configuration)

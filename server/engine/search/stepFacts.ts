@@ -7,7 +7,6 @@ export interface StepFacts {
   readonly rounding: NonNullable<Model['clock']>['rounded']
 }
 
-/** Facts about all steps that a model has computed. */
 export const stepFactsOf = (model: Model): StepFacts => ({
   localSteps: model.localStates.computed,
   rounding: model.clock?.rounded,

@@ -8,7 +8,7 @@ import { traitsOf } from '../../common/report/propertyKinds.js'
 import type { CheckReport, LimitReport, PropertyReport } from '../../common/report/report.js'
 import { printable } from '../../common/text/index.js'
 import { foundAssumptions } from '../../common/wording/assumptions.js'
-import { boundsChildren } from '../../engine/checker/bounds.js'
+import { hitsChildLimit } from '../../engine/checker/bounds.js'
 import { checkWith, thresholdsOfTools } from '../../engine/checker/index.js'
 import { withWarnings } from '../../engine/checker/report.js'
 import { now } from '../../engine/confinement/index.js'
@@ -137,7 +137,7 @@ class Exploration {
     })
     this.#checks++
     this.#distinct += report.statistics.distinct
-    this.#isBounded ||= boundsChildren(report)
+    this.#isBounded ||= hitsChildLimit(report)
     this.#assumed.push(...foundAssumptions(report))
     // A frontier varies the budgets of timers itself.
     const names = (report.bounds ?? []).flatMap(({ kind, text }) => (kind === 'timer' ? [] : text))

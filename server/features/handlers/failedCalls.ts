@@ -9,7 +9,7 @@ import type { CheckReport } from '../../common/report/report.js'
 import type { Untested } from '../../common/report/untested.js'
 import { type Attempt, withOnlyProperties } from '../../engine/checker/attempts/attempt.js'
 import { checkVariant } from '../../engine/checker/attempts/extraSearches.js'
-import { exhaustivelyDecided, noteUntested } from '../../engine/checker/attempts/merge.js'
+import { namesDecidedWithoutTrace, noteUntested } from '../../engine/checker/attempts/merge.js'
 import type { Audit } from '../../engine/checker/audit.js'
 import { codeReachedBy } from '../../engine/confinement/outside/realClients.js'
 import { baselineOf, type KnownProperty, propertyOf } from '../../engine/properties/index.js'
@@ -32,7 +32,7 @@ export async function judgeFailedCalls(
   coverage: (role: string) => Audit,
 ): Promise<CheckReport> {
   const protocol = unprepared(attempt.protocol)
-  const holding = exhaustivelyDecided(report).filter((name) => report.properties[name].verdict === 'holds')
+  const holding = namesDecidedWithoutTrace(report).filter((name) => report.properties[name].verdict === 'holds')
   const states = Math.max(minStates, growth * report.statistics.distinct)
   const found: [string, Untested[]][] = []
   for (const role of Object.keys(protocol.nodes)) {

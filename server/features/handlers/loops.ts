@@ -6,8 +6,8 @@ import type { CheckReport, LimitReport } from '../../common/report/report.js'
 import { withHints } from '../../common/report/withHints.js'
 import { shortened } from '../../common/util/amounts.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
-import { trialOf, triedHint } from '../../engine/checker/attempts/trialRuns.js'
-import { isLimitOfSize } from '../../engine/checker/limits.js'
+import { trialHint, trialOf } from '../../engine/checker/attempts/trialRuns.js'
+import { isResourceLimit } from '../../engine/checker/limits.js'
 import { baselineOf, declaredNames } from '../../engine/properties/index.js'
 import { graceAfter } from '../../engine/search/index.js'
 import type { Model } from '../../engine/semantics/index.js'
@@ -31,11 +31,11 @@ export async function tryWithoutSleeps(report: CheckReport, attempt: Attempt): P
   while (!turns.hasEnded && turns.work < maxPortions * thresholds.portion) await turns.runTurn()
   const trial = turns.report
   await turns.stop()
-  return trial ? withHints(report, (name) => [triedHint(trial, name, noSleeps.code) ?? []].flat()) : report
+  return trial ? withHints(report, (name) => [trialHint(trial, name, noSleeps.code) ?? []].flat()) : report
 }
 
 export function withLoopHint(limits: readonly LimitReport[], model: Model): readonly LimitReport[] {
-  const ended = limits.find(isLimitOfSize) ?? limits.at(-1)
+  const ended = limits.find(isResourceLimit) ?? limits.at(-1)
   const hint = ended && loopIn(model)
   return limits.map((limit) => (hint && limit === ended ? { ...limit, hints: [hint] } : limit))
 }

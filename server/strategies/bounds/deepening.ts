@@ -16,7 +16,7 @@ import {
   Strategy,
 } from '../../engine/checker/attempts/portfolio/strategy.js'
 import { portionsOf } from '../../engine/checker/attempts/thresholds.js'
-import { acceptsRuns, trialOf, triedHint, withRunsOf } from '../../engine/checker/attempts/trialRuns.js'
+import { acceptsTrialTraces, trialHint, trialOf, withRunsOf } from '../../engine/checker/attempts/trialRuns.js'
 import type { Turns } from '../../engine/checker/attempts/turns.js'
 import { inTask } from '../../engine/confinement/index.js'
 import { baselineOf, declaredNames } from '../../engine/properties/index.js'
@@ -95,7 +95,7 @@ export abstract class BoundDeepening extends Strategy {
     const trial = this.#widestTrials.get(name)
     if (!trial || this.#violationReports.has(name) || this.#excludesFoundRun(trial)) return []
     const { bound, turns } = trial
-    const hint = triedHint(turns.report!, name, bound.code)!
+    const hint = trialHint(turns.report!, name, bound.code)!
     const { anyMessages } = turns.report!.properties[name]
     const { earlier } = this.attempt
     const checksFix = earlier?.isNamed || earlier?.versionOf(name)
@@ -159,7 +159,7 @@ export abstract class BoundDeepening extends Strategy {
   get #violationReports(): Map<string, CheckReport> {
     const reports = [...this.#widestTrials].map(([name, { turns }]) => [name, turns.report!] as const)
     const isViolated = ([name, { properties }]: (typeof reports)[number]) => properties[name].verdict === 'violated'
-    return new Map(acceptsRuns(this.attempt) ? reports.filter(isViolated) : [])
+    return new Map(acceptsTrialTraces(this.attempt) ? reports.filter(isViolated) : [])
   }
 
   /** Whether the bound excludes a violation or witness that the main check has found. */
@@ -244,7 +244,7 @@ export abstract class BoundDeepening extends Strategy {
     const hasAnswer = (name: string) => {
       const { verdict, trace } = report.properties[name]
       // A goal that is unreachable within the bound may still be reachable outside it.
-      return (verdict !== 'violated' || trace) && triedHint(report, name, bound.code)
+      return (verdict !== 'violated' || trace) && trialHint(report, name, bound.code)
     }
     for (const name of names.filter(hasAnswer)) this.#widestTrials.set(name, trial)
     this.#wasLastTrialCostly = turns.work > portions.lastBound * this.attempt.thresholds.portion

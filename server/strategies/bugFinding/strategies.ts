@@ -18,7 +18,7 @@ import {
   Strategy,
   type StrategyCoverage,
 } from '../../engine/checker/attempts/portfolio/strategy.js'
-import { currentOrNew } from '../../engine/checker/attempts/turns.js'
+import { unfinishedOrNewTurns } from '../../engine/checker/attempts/turns.js'
 import { type Incident, restartFor } from '../../engine/confinement/index.js'
 import { awaitedNames, propertiesOf } from '../../engine/properties/index.js'
 import { mayHaveLimit } from '../../engine/search/growth/limits.js'
@@ -108,7 +108,7 @@ abstract class BugSearch extends Strategy {
       last.hasUsedBudget = true
     }
     const begin = () => this.#startBatch({ ...this.#nextBatchPlan(isOpen), ...(firstRuns.length > 0 && { firstRuns }) })
-    const batch = currentOrNew(this.turns, begin)
+    const batch = unfinishedOrNewTurns(this.turns, begin)
     await batch.takeTurn()
     // A batch that ended at a finding or an error may not have replayed all old counterexamples, so requeue them.
     if (batch.hasEnded && !batch.hasUsedBudget)

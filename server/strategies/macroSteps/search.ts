@@ -1,18 +1,18 @@
 import { getOrMake } from '../../common/util/collections.js'
 import {
-  additionsTo,
   type CoreSearch,
   type DirectSearch,
-  ifCoreFits,
+  extensionPartsFor,
   type LoadedPlan,
   type SearchExtension,
+  tryWasmCoreSearch,
 } from '../../engine/search/assemble.js'
 import { shorterRun } from '../../engine/search/contentRuns/shorterRun.js'
 import { CoreExpander } from '../../engine/search/core/coreExpander.js'
 import { CoreJudging } from '../../engine/search/core/coreJudging.js'
 import { CoreStore } from '../../engine/search/core/coreStore.js'
 import { DirectExpander } from '../../engine/search/directExpander.js'
-import { livenessIn, type SearchOptions, type SearchPlan } from '../../engine/search/plan.js'
+import { firstLivenessPropertyIn, type SearchOptions, type SearchPlan } from '../../engine/search/plan.js'
 import { Levels } from '../../engine/search/schedules/levels.js'
 import { Search } from '../../engine/search/search.js'
 import { TableStore } from '../../engine/search/storage/tableStore.js'
@@ -30,9 +30,9 @@ import { MacroStepsRefused, type MacroTask } from './task.js'
 export const macroSteps: SearchExtension = {
   replace(model, options, plan) {
     const task = options.task as MacroTask
-    if (livenessIn(model) !== undefined || dropsOnlyDeadLetters(model.protocol))
+    if (firstLivenessPropertyIn(model) !== undefined || dropsOnlyDeadLetters(model.protocol))
       return singleStepSearch(model, options, plan, task)
-    const search = ifCoreFits(plan, () => macroSearch(model, options, plan, task))
+    const search = tryWasmCoreSearch(plan, () => macroSearch(model, options, plan, task))
     if (!search) throw new MacroStepsRefused('they need the WebAssembly core, which cannot hold this protocol')
     return search
   },
@@ -77,7 +77,7 @@ function singleStepSearch(
   const views = new MessageRefusingViews(model, task)
   const successors = new Successors(model, views)
   // Machines that read clocks have finitely many states only up to a shift of all times.
-  const { relative, reductions } = additionsTo(successors, plan, options)
+  const { relative, reductions } = extensionPartsFor(successors, plan, options)
   const store = new TableStore(successors, relative)
   return new Search(successors, options, options.complete ?? false, {
     store,

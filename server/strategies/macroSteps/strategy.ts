@@ -8,7 +8,7 @@ import {
   executionOptions,
   withOnlyProperties,
 } from '../../engine/checker/attempts/attempt.js'
-import { emptyEvidence, unfinished } from '../../engine/checker/attempts/evidence.js'
+import { emptyObservations, unfinished } from '../../engine/checker/attempts/evidence.js'
 import { lookBeyondBound } from '../../engine/checker/attempts/followUps/beyondBound.js'
 import { isStrategyLocalError } from '../../engine/checker/attempts/ignorableErrors.js'
 import { mergeVerdicts, noteReductions, verdictsWithTrace } from '../../engine/checker/attempts/merge.js'
@@ -20,18 +20,18 @@ import {
   type ModelProfile,
 } from '../../engine/checker/attempts/portfolio/profile.js'
 import { type CheckStatus, type KnownResults, Strategy } from '../../engine/checker/attempts/portfolio/strategy.js'
-import { currentOrNew, Turns } from '../../engine/checker/attempts/turns.js'
+import { Turns, unfinishedOrNewTurns } from '../../engine/checker/attempts/turns.js'
 import { inTask } from '../../engine/confinement/index.js'
 import { isImplied, type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
 import {
   defaultMemory,
   doValuesRise,
-  isOfPathsIn,
+  isLivenessIn,
   multiNodeRoles,
   obstacleInOptions,
   ReductionRefused,
 } from '../../engine/search/index.js'
-import { obstacleToPaths } from '../../engine/search/reductions/dropping.js'
+import { livenessObstacle } from '../../engine/search/reductions/dropping.js'
 import { renamingsOf, symmetryCandidates } from '../../engine/search/symmetry/candidates.js'
 import { inputsOf, type Model } from '../../engine/semantics/index.js'
 import {
@@ -68,7 +68,7 @@ function withImpossibleFaults(report: CheckReport, { impossibleFaults, assumed =
 const obstacles = {
   safety: (_: Protocol, property: KnownProperty) =>
     fitsMacroSteps(property) ? undefined : 'they judge no deadlocks, refinements or pairs of observations',
-  liveness: obstacleToPaths,
+  liveness: livenessObstacle,
   deadLetters: obstacleToDeadLetters,
 }
 
@@ -85,7 +85,7 @@ async function searchInMacroSteps(attempt: Attempt): Promise<CheckReport> {
   const sought = Object.keys(verdictsWithTrace(report))
   if (sought.length === 0 || options.threads === 1 || clock.secondsLeft === 0) return report
   const again = { options: { task: new MacroTask(false, sought), threads: 1 }, turns: undefined }
-  const repeated = deriveAttempt(attempt, { ...again, evidence: emptyEvidence(protocol), shownAs: 'macroSteps' })
+  const repeated = deriveAttempt(attempt, { ...again, evidence: emptyObservations(protocol), shownAs: 'macroSteps' })
   return mergeVerdicts(report, verdictsWithTrace(await searchInMacroSteps(repeated)))
 }
 
@@ -124,7 +124,7 @@ export class MacroSteps extends Strategy {
       this.#canCheckProperty(model, name, property) ? name : [],
     )
     if (this.#reducedReport || !awaits(this.#checkableProperties)) return false
-    const hasPaths = this.concern === 'liveness' && this.#checkableProperties.some((name) => isOfPathsIn(model, name))
+    const hasPaths = this.concern === 'liveness' && this.#checkableProperties.some((name) => isLivenessIn(model, name))
     this.#isFullSearchInfinite ||= hasPaths && profile.hasDeadLetters
     return this.isNeededFor(profile)
   }
@@ -143,7 +143,9 @@ export class MacroSteps extends Strategy {
   }
 
   async step({ isOpen }: KnownResults): Promise<void> {
-    await currentOrNew(this.turns, () => this.#startReducedSearch(this.#checkableProperties!.filter(isOpen))).runTurn()
+    await unfinishedOrNewTurns(this.turns, () =>
+      this.#startReducedSearch(this.#checkableProperties!.filter(isOpen)),
+    ).runTurn()
   }
 
   override merge(full: CheckReport, isReplaced: boolean): CheckReport {
@@ -178,7 +180,7 @@ export class MacroSteps extends Strategy {
   #canCheckProperty(model: Model, name: string, property: KnownProperty): boolean {
     // Always include implied properties: any search that gives verdicts must also check whether a node can fail.
     if (isImplied(property)) return true
-    const concern = isOfPathsIn(model, name) ? 'liveness' : 'safety'
+    const concern = isLivenessIn(model, name) ? 'liveness' : 'safety'
     if (this.concern !== concern && this.concern !== 'deadLetters') return false
     const obstacle = obstacles[this.concern](model.protocol, property)
     if (obstacle) this.#noteObstacle(obstacle, [name])
@@ -194,7 +196,7 @@ export class MacroSteps extends Strategy {
       ...(this.concern !== 'safety' && { threads: 1 }),
     }
     const protocol = withOnlyProperties(this.attempt.protocol, names)
-    const evidence = { ...emptyEvidence(protocol), grain: this.attempt.evidence.grain }
+    const evidence = { ...emptyObservations(protocol), grain: this.attempt.evidence.grain }
     const own = deriveAttempt(
       this.attempt,
       { protocol, options, evidence, isSpeculative: true, shownAs: 'macroSteps' },

@@ -30,7 +30,7 @@ export class CoveringAttempt {
     this.#liftedBound = bound
     const protocol: Protocol = {
       ...withOnlyProperties(attempt.protocol, names),
-      ...(bound && { within: (state) => bound.admitsAnyNumber(state) }),
+      ...(bound && { within: (state) => bound.admitsAnyMessageCount(state) }),
     }
     const inherited = ['states', 'signal', 'progress', 'expect', 'untilViolation'] as const
     this.turns = new Turns(

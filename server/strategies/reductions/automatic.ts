@@ -7,7 +7,7 @@ import { unfinished } from '../../engine/checker/attempts/evidence.js'
 import { mergeVerdicts, noteReductions, verdictsWithTrace } from '../../engine/checker/attempts/merge.js'
 import { doMessagesGrow } from '../../engine/checker/attempts/portfolio/profile.js'
 import { type CheckStatus, type LastTurns, Strategy } from '../../engine/checker/attempts/portfolio/strategy.js'
-import { currentOrNew, Turns } from '../../engine/checker/attempts/turns.js'
+import { Turns, unfinishedOrNewTurns } from '../../engine/checker/attempts/turns.js'
 import { restartFor } from '../../engine/confinement/index.js'
 import { defaultMemory, doValuesRise, ReductionRefused, type Reductions, workOf } from '../../engine/search/index.js'
 import { renamingsOf, symmetryCandidates } from '../../engine/search/symmetry/candidates.js'
@@ -50,7 +50,7 @@ abstract class ReducedSearch extends Strategy {
   }
 
   async step(): Promise<void> {
-    await currentOrNew(this.turns, () => this.#startReducedSearch()).runTurn()
+    await unfinishedOrNewTurns(this.turns, () => this.#startReducedSearch()).runTurn()
   }
 
   override lastTurns({ statistics, limits, estimate }: CheckReport): LastTurns | undefined {

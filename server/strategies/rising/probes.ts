@@ -15,7 +15,7 @@ interface ProbeRunner {
   ): Promise<unknown>
 }
 
-/** Probes how the code uses counters and clocks, after a search. @returns the `SearchEvidence` about clocks */
+/** Probes how the code uses counters and clocks, after a search. @returns the `ModelObservations` about clocks */
 export async function probeNumbers(
   runner: ProbeRunner,
   open: readonly string[],

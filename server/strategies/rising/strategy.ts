@@ -23,7 +23,7 @@ import {
   type LastTurns,
   Strategy,
 } from '../../engine/checker/attempts/portfolio/strategy.js'
-import { currentOrNew, Turns } from '../../engine/checker/attempts/turns.js'
+import { Turns, unfinishedOrNewTurns } from '../../engine/checker/attempts/turns.js'
 import { probedText, violatedWithoutBoundText, withoutBoundText } from '../../engine/checker/sentences.js'
 import { pure } from '../../engine/confinement/index.js'
 import { awaitedNames, propertiesOf } from '../../engine/properties/index.js'
@@ -32,7 +32,7 @@ import { hasCounters } from '../../engine/search/growth/numbersByKey.js'
 import {
   defaultMemory,
   incidentsOf,
-  isOfPathsIn,
+  isLivenessIn,
   nodeWithDeadLetters,
   obstacleInOptions,
   pairOf,
@@ -98,7 +98,7 @@ export class RelativeCounters extends Strategy {
   }
 
   appliesTo({ search, awaits }: CheckStatus): boolean {
-    const awaitsPaths = (name: string) => isOfPathsIn(search.model, name) && !isFound(search, name)
+    const awaitsPaths = (name: string) => isLivenessIn(search.model, name) && !isFound(search, name)
     const names = this.#propertyNames
     if (!names.some(awaitsPaths)) return false
     this.#hasSeenRisingCounters ||= search.store.isIndexed && pure(() => showsRisingCounters(search))
@@ -109,7 +109,7 @@ export class RelativeCounters extends Strategy {
     const counters = this.#counters
     if (!counters) return await this.#probe.step(this.attempt.clock, this.attempt.thresholds.portion)
     this.#guesses ??= new CounterGuesses(this.attempt.protocol, counters)
-    const turns = currentOrNew(this.turns, () => this.#startSearch(this.#propertyNames.filter(isOpen)))
+    const turns = unfinishedOrNewTurns(this.turns, () => this.#startSearch(this.#propertyNames.filter(isOpen)))
     await turns.runTurn()
     if (!turns.report) return
     this.#keepVerdicts(turns)
@@ -122,7 +122,7 @@ export class RelativeCounters extends Strategy {
     const { model } = evidence.borders
     const { statistics, limits, bounds = [] } = report
     const isOpen = (name: string) => isUnknownIn(report, name) && !this.verdicts[name]
-    const isWanted = () => this.#propertyNames.some((name) => isOpen(name) && isOfPathsIn(model!, name))
+    const isWanted = () => this.#propertyNames.some((name) => isOpen(name) && isLivenessIn(model!, name))
     if (!model || limits.some(({ limit }) => limit === 'seconds' || limit === 'cancelled')) return undefined
     if (statistics.complete) {
       const isCutBy = (kind: string) => bounds.some((bound) => bound.kind === kind)

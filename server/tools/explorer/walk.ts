@@ -191,7 +191,7 @@ export class Walk {
     return pure(() => {
       const before = vectorsOf(this.#states, this.#present.state)
       const agenda = new Agenda(this.#states.model, () => 0)
-      const dues = agenda.duesIn(pairOf(this.#states, this.#present.state))
+      const dues = agenda.remainingTimesIn(pairOf(this.#states, this.#present.state))
       return this.#possible().map(({ coded, action, actor, to, after, inside }) => {
         const node = this.#states.model.nodes[actor]
         const moment = this.#placeAfter(coded)

@@ -5,7 +5,7 @@ import type { CheckReport, PropertyReport } from '../../common/report/report.js'
 import { plural } from '../../common/util/amounts.js'
 import { check, overallVerdict } from '../../engine/checker/index.js'
 import { withImpliedProperty } from '../../engine/properties/index.js'
-import { isOfPathsIn } from '../../engine/search/index.js'
+import { isLivenessIn } from '../../engine/search/index.js'
 import { Model, withNumbersOf, withTick } from '../../engine/semantics/index.js'
 import { isGone, taken } from './claims.js'
 import { equivalentSteps } from './equivalentSteps.js'
@@ -148,7 +148,7 @@ async function afterSteps(
 ): Promise<CheckReport | undefined> {
   const { property, tick } = regression
   const isTaken = report.properties[taken].verdict === 'holds'
-  if (!isTaken || !mayBeLiveness(regression) || !isOfPathsIn(new Model(protocol), property)) return undefined
+  if (!isTaken || !mayBeLiveness(regression) || !isLivenessIn(new Model(protocol), property)) return undefined
   const options = { from: steps, only: [property], ...(tick && { tick }) }
   const isOpen = ({ properties }: CheckReport) => properties[property].verdict === 'unknown'
   // A limit on messages rules out the searches that close a backlog, so these have the first try.

@@ -16,7 +16,7 @@ import { isOverdrawn, isProgress, successors } from './actions.js'
 import { type GlobalState, keyOfState } from './globalState.js'
 import { initialStates } from './initialStates.js'
 import { isCutInDebt } from './judging/debts.js'
-import { violatedOnPaths } from './judging/fairFixpoint.js'
+import { livenessViolations } from './judging/fairFixpoint.js'
 import { fairnessFor, violatingPaths } from './judging/fairPaths.js'
 import { isUnexplained } from './judging/histories.js'
 import { isViolating, mayPend } from './judging/monitors.js'
@@ -202,7 +202,7 @@ function findingsOf(
   const complete = !cut.depth && !cut.inFlight && !cut.states
   // If the limit on states cuts, no path is judged, because the explored states depend on the order of the search.
   const paths = cut.states ? new Map<string, number>() : violatingPaths(protocol, explored, after)
-  const again = cut.states ? [] : (violatedOnPaths(protocol, explored, after) ?? paths.keys())
+  const again = cut.states ? [] : (livenessViolations(protocol, explored, after) ?? paths.keys())
   // The second way knows nothing of chance.
   const shown = [...again].filter((name) => paths.has(name) || fairnessFor(protocol, name).chance !== 'fair')
   assert.deepEqual(new Set(paths.keys()), new Set(shown), 'two ways to find fair paths')

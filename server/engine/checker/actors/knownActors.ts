@@ -16,7 +16,7 @@ export interface RoleActors {
 export function knownActors(protocol: Protocol, nodes: Model['nodes'] = []): RoleActors[] {
   return rolesWithNodes(protocol).map(([role, { machine, actors = {} }]) => {
     const named = new Logics(actors, undefined, (child) => child)
-    addNamed(named, machine, [])
+    addDeclaredActors(named, machine, [])
     const started = nodes.find((node) => node.role === role)?.stepper.logics?.all ?? []
     const others = named.all.filter(({ name, source }) =>
       started.every((logic) => logic.name !== name && (logic.source !== source || Object.hasOwn(actors, name))),
@@ -26,19 +26,19 @@ export function knownActors(protocol: Protocol, nodes: Model['nodes'] = []): Rol
 }
 
 /** @param above the logics of the machine and its ancestors, nearest first */
-function addNamed(logics: Logics, machine: AnyStateMachine, above: readonly Logic[]): void {
-  for (const origin of originsIn(machine)) {
+function addDeclaredActors(logics: Logics, machine: AnyStateMachine, above: readonly Logic[]): void {
+  for (const origin of actorOriginsIn(machine)) {
     // A machine may spawn itself, so stop at a cycle.
     if (above.some(({ source }) => source === origin.logic)) continue
     // An actor that cannot be checked is refused when a step starts it.
     unlessThrown(() => {
       const logic = logics.of(origin, above[0])
-      if (logic.kind === 'machine') addNamed(logics, logic.source as AnyStateMachine, [logic, ...above])
+      if (logic.kind === 'machine') addDeclaredActors(logics, logic.source as AnyStateMachine, [logic, ...above])
     }, ProtocolError)
   }
 }
 
-function originsIn(machine: AnyStateMachine): Origin[] {
+function actorOriginsIn(machine: AnyStateMachine): Origin[] {
   const byName = { ...machine.implementations.actors, ...missingActors(machine) } as Record<string, AnyActorLogic>
   const invoked = stateNodes(machine.root).flatMap((node) =>
     [node.config.invoke ?? []].flat().map(({ src, id }): Origin => {

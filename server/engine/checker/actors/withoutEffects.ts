@@ -11,13 +11,13 @@ export function withoutEffects<T>(create: () => T): T {
     throw new TypeError('withoutEffects takes a function, as in withoutEffects(() => createJobMachine()).')
   try {
     const result = guardedSetUp(create)
-    return result instanceof Promise ? (result.catch(refuseCreation) as T) : result
+    return result instanceof Promise ? (result.catch(rethrowWithCreationAdvice) as T) : result
   } catch (error) {
-    return refuseCreation(error)
+    return rethrowWithCreationAdvice(error)
   }
 }
 
-function refuseCreation(error: unknown): never {
+function rethrowWithCreationAdvice(error: unknown): never {
   if (error instanceof BlockedEffect) {
     error.message =
       `${error.what} is not allowed while a machine is created for a check: move it into an action of the machine, ` +

@@ -7,7 +7,7 @@ import type { Search, SearchOptions } from '../../search/index.js'
 import type { Audit } from '../audit.js'
 import { AttemptClock } from './clock.js'
 import type { EarlierBugs } from './earlierBugs.js'
-import { emptyEvidence, type SearchEvidence } from './evidence.js'
+import { emptyObservations, type ModelObservations } from './evidence.js'
 import type { IgnoredOrders } from './orders.js'
 import type { Thresholds } from './thresholds.js'
 
@@ -18,7 +18,7 @@ export interface Attempt {
   readonly options: SearchOptions
   readonly premises: Premises
   /** Facts about the model that the searches accumulate as they run. */
-  readonly evidence: SearchEvidence
+  readonly evidence: ModelObservations
   readonly thresholds: Thresholds
   readonly clock: AttemptClock
   readonly checker: Checker
@@ -103,7 +103,7 @@ export function deriveAttempt(
 /** The attempt fields to override when switching to another protocol variant: the variant, and empty evidence. */
 export const forProtocol = (protocol: Protocol): Pick<Attempt, 'protocol' | 'evidence'> => ({
   protocol,
-  evidence: emptyEvidence(protocol),
+  evidence: emptyObservations(protocol),
 })
 
 /** Restarts the check with another variant of the protocol. */
@@ -124,7 +124,6 @@ export const catchProtocolError = <Result>(work: Promise<Result>): Promise<Resul
 export const unlessTimedOut = <Result>(work: Promise<Result>): Promise<Result | undefined> =>
   work.catch((error) => (error instanceof TimedOut ? undefined : Promise.reject(error)))
 
-/** The protocol with only the named properties. */
 export const withOnlyProperties = (protocol: Protocol, names: readonly string[] | undefined): Protocol =>
   names
     ? { ...protocol, properties: Object.fromEntries(names.map((name) => [name, protocol.properties[name]])) }

@@ -17,7 +17,7 @@ export class AttemptClock {
   /** Tests whether the time limit for seemingly infinite models has expired. Set while the main search runs. */
   isEndless: (() => boolean) | undefined
   /** Detects user code that hangs in possibly unreachable states. The whole check shares one detector. */
-  readonly #speculation: Speculation
+  readonly #hangDetector: Speculation
 
   /** @param timeoutMs the timeout of speculative work, if no ordinary search runs first to calibrate it */
   constructor(
@@ -26,7 +26,7 @@ export class AttemptClock {
     readonly isMain = !parent,
     timeoutMs?: number,
   ) {
-    this.#speculation = parent ? parent.#speculation : new Speculation(() => this.secondsLeft, timeoutMs)
+    this.#hangDetector = parent ? parent.#hangDetector : new Speculation(() => this.secondsLeft, timeoutMs)
   }
 
   get ownSeconds(): number {
@@ -58,7 +58,7 @@ export class AttemptClock {
 
   /** Returns a runner for time slices. Speculative slices get a timeout, which ordinary slices calibrate. */
   runnerFor(isSpeculative = false): SliceRunner {
-    return (work) => (isSpeculative ? this.#speculation.run(work) : this.#speculation.calibrate(work))
+    return (work) => (isSpeculative ? this.#hangDetector.run(work) : this.#hangDetector.calibrate(work))
   }
 
   /** Runs a probe until it finishes or hits a limit. @param hasGrace true if it may overrun `seconds` slightly */

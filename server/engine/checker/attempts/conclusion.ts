@@ -9,14 +9,14 @@ import { clockOf, isLoosened } from '../../semantics/index.js'
 import { loadTraceWriter, placeOf } from '../../traces/index.js'
 import { examineWith } from '../audit.js'
 import { hasSeenAllBounds, withBounds } from '../bounds.js'
-import { limitsMet } from '../limits.js'
+import { limitsReached } from '../limits.js'
 import { reportOf } from '../report.js'
 import { shownRuns } from '../shownRuns.js'
 import { withStalls } from '../stalls.js'
 import type { Attempt } from './attempt.js'
-import { gatherEvidence } from './evidence.js'
+import { recordObservations } from './evidence.js'
 import type { LivenessPasses } from './livenessPasses.js'
-import { exhaustivelyDecided, mergeVerdicts, noteUntested } from './merge.js'
+import { mergeVerdicts, namesDecidedWithoutTrace, noteUntested } from './merge.js'
 import { shortHorizonText, withHorizonAdvice } from './shortHorizon.js'
 
 /**
@@ -33,7 +33,7 @@ export async function concludeSearch(
   const { search, options } = runner
   if (!ended) await inTask(() => pure(() => auditSearch(search)))
   const isUnseen = options.untilViolation
-  const advice = isUnseen || runner.isSuperseded || attempt.turns ? undefined : await adviceOn(runner)
+  const advice = isUnseen || runner.isSuperseded || attempt.turns ? undefined : await sizeAdviceOn(runner)
   const liveness = new Liveness(search)
   // Save the checkpoint first: the liveness check and the searches with finer ticks are long, and may be interrupted.
   const hasPaths = liveness.isNeeded && search.store.isIndexed
@@ -53,7 +53,7 @@ export async function concludeSearch(
   const found = paths.addEarlyVerdicts(
     await hurriedBy(options.signal, reportOf(finished, liveness, runs, attempt.audits)),
   )
-  await gatherEvidence(attempt.evidence, runner, found, speculate)
+  await recordObservations(attempt.evidence, runner, found, speculate)
   if (!isUnseen && !options.task?.overapproximates && !isLoosened(attempt.protocol))
     await unlessInterrupted(options.signal, examineWith(attempt.audits, search, found))
   const bounded = hasSeenAllBounds(search)
@@ -65,7 +65,7 @@ export async function concludeSearch(
 }
 
 /** Explains why a search is large. The advisor is loaded only for a truncated search, or one with a checkpoint. */
-async function adviceOn(runner: SearchRunner): Promise<Advisor['latest'] | undefined> {
+async function sizeAdviceOn(runner: SearchRunner): Promise<Advisor['latest'] | undefined> {
   const { search, progress } = runner
   const isCut = !search.done || search.cutByDepth > 0 || search.cutByInFlight > 0
   if (isCut || runner.checkpoint) progress.advisor ??= await runner.loadAdvisor?.()
@@ -78,11 +78,11 @@ async function withScannedBounds(report: CheckReport, { search, options }: Searc
   const facts = await unlessInterrupted(options.signal, search.border.scanCuts(search, mayCut))
   if (facts || !mayCut) return withBounds(report, search, options, [search.border.cutFacts])
   const text = 'The check ended before it knew whether the bound cuts some transition every time.'
-  const open = exhaustivelyDecided(report).map((name) => [
+  const open = namesDecidedWithoutTrace(report).map((name) => [
     name,
     { kind: report.properties[name].kind, verdict: 'unknown', text },
   ])
-  const limits = limitsMet(search, options, 'cancelled')
+  const limits = limitsReached(search, options, 'cancelled')
   return mergeVerdicts({ ...report, limits }, Object.fromEntries(open))
 }
 

@@ -57,9 +57,9 @@ export async function earlierBugsOf(
 export class EarlierBugs {
   /** Runs in which the edited protocol may still violate a property. The random search tries them first. */
   readonly suspectRuns: Trace[] = []
-  readonly #runs = new Map<string, EditedRun & { readonly before: Trace }>()
+  readonly #replaysByProperty = new Map<string, EditedRun & { readonly before: Trace }>()
   readonly #fixes: Fix[] = []
-  readonly #areAlike = new Map<string, boolean>()
+  readonly #isComparableByProperty = new Map<string, boolean>()
 
   /**
    * @param bugs keyed by property name
@@ -75,13 +75,14 @@ export class EarlierBugs {
   /** The faulty version for a property, provided that it differs only in code, so that runs are comparable. */
   versionOf(name: string): Protocol | undefined {
     const protocol = this.bugs.get(name)?.protocol
-    const isAlike = protocol && getOrMake(this.#areAlike, name, () => !differenceBetween(protocol, this.declared, name))
+    const isAlike =
+      protocol && getOrMake(this.#isComparableByProperty, name, () => !differenceBetween(protocol, this.declared, name))
     return isAlike ? protocol : undefined
   }
 
   /** A property's old counterexample and its replay in the edited protocol. Empty if the two are not comparable. */
   runsOf(name: string): Trace[] {
-    const run = this.#runs.get(name)
+    const run = this.#replaysByProperty.get(name)
     return run && this.versionOf(name) ? [run.before, run.after] : []
   }
 
@@ -95,7 +96,7 @@ export class EarlierBugs {
       unlessThrown(() => withTimeout(3 * briefTimeoutMs, () => pure(() => follow(edited, before))))
     const run = tried(this.following.followInEdited)
     if (!run) return
-    this.#runs.set(property, { ...run, before })
+    this.#replaysByProperty.set(property, { ...run, before })
     const { after, same, isViolation } = run
     const kind = this.declared.properties[property]?.kind
     const isOfPaths = loop !== undefined || trap || traitsOf(kind).decidedBy === 'path'

@@ -11,7 +11,7 @@ import { now } from '../../confinement/index.js'
 import { awaitedNames, declaredNames } from '../../properties/index.js'
 import { defaultMemory, type Search, type SearchRunner, unprepared, workOf } from '../../search/index.js'
 import { type Attempt, forProtocol, withOnlyProperties } from './attempt.js'
-import { areRunsFinal, isAbsenceFinal } from './finality.js'
+import { areTracesFinal, isAbsenceFinal } from './finality.js'
 import { isIgnorableError } from './ignorableErrors.js'
 import type { LivenessPasses } from './livenessPasses.js'
 import { isUnknownIn, mergeVerdicts } from './merge.js'
@@ -21,9 +21,9 @@ import { isFound } from './portfolio/profile.js'
 /** A search is repeated only once the check has done this multiple of its work, which keeps the overhead small. */
 const workFactorBeforeRepeat = 3
 /** Minimum work, in multiples of `thresholds.portion`, before verdicts are published. Shorter checks are quick. */
-const minPortions = 5
+const minTurnsBeforePublishing = 5
 /** Traces with more steps appear only in the final report, because resending them with each update takes seconds. */
-const maxEarlySteps = 2000
+const maxEarlyTraceSteps = 2000
 
 /** The search that the user asked for, or its replacement after a restart. */
 export interface MainSearch {
@@ -34,21 +34,21 @@ export interface MainSearch {
 }
 
 /** The work and depth of the main search at the time it found a counterexample or witness. */
-interface SearchPosition {
+interface ProgressAtFinding {
   readonly work: number
   readonly levels: number
   isRepeated?: true
 }
 
 export class EarlyVerdicts {
-  readonly #started = now()
+  readonly #startedAtMs = now()
   readonly #verdicts: Record<string, PropertyReport> = {}
-  #suspicions: Portfolio['suspicions'] = []
-  #foundAt = new Map<string, SearchPosition>()
-  #main: MainSearch | undefined
-  #hasWorked = false
+  #suspectedStalls: Portfolio['suspicions'] = []
+  #progressAtFinding = new Map<string, ProgressAtFinding>()
+  #mainSearch: MainSearch | undefined
+  #hasDoneMinimumWork = false
   /** The properties to which a main search has given a verdict, which may still be provisional. */
-  readonly #decided = new Set<string>()
+  readonly #namesWithVerdict = new Set<string>()
   #portfolio: Portfolio | undefined
 
   /** @param repeat runs an attempt in isolation from the check's other searches */
@@ -59,18 +59,18 @@ export class EarlyVerdicts {
 
   /** The verdicts for a progress report. A young check has none, unless a counterexample is ready to be shown. */
   get progress(): Pick<CheckProgress, 'verdicts' | 'suspicions'> {
-    const suspicions = this.#suspicions.filter(({ property }) => !this.#verdicts[property!])
+    const suspicions = this.#suspectedStalls.filter(({ property }) => !this.#verdicts[property!])
     const hasCounterexample = Object.values(this.#verdicts).some(
       ({ verdict, trace }) => verdict === 'violated' && trace,
     )
     const isDue =
-      this.#isLong ||
+      this.#isLongRunning ||
       (hasCounterexample &&
-        this.#hasWorked &&
+        this.#hasDoneMinimumWork &&
         this.open.size > 0 &&
         Number.isFinite(this.first.thresholds.earlySeconds))
     if (!isDue || Object.keys(this.#verdicts).length + suspicions.length === 0) return {}
-    const isShort = ({ trace }: PropertyReport) => !trace || trace.steps.length <= maxEarlySteps
+    const isShort = ({ trace }: PropertyReport) => !trace || trace.steps.length <= maxEarlyTraceSteps
     return {
       verdicts: mapValues(this.#verdicts, (found) => (isShort(found) ? found : omit(found, ['trace']))),
       ...(suspicions.length > 0 && { suspicions }),
@@ -80,17 +80,19 @@ export class EarlyVerdicts {
   /** The properties that have no verdict yet, each with hints on what has been checked so far. */
   get open(): Map<string, Hint[]> {
     const { protocol, options } = this.first
-    const search = this.#main?.runner.search
+    const search = this.#mainSearch?.runner.search
     const isSample = options.order !== undefined && !options.order.endsWith('-first')
     const isOpen = (name: string) =>
       !this.#verdicts[name] &&
-      !this.#decided.has(name) &&
+      !this.#namesWithVerdict.has(name) &&
       !this.#portfolio?.hasVerdictOn(name) &&
       !(search && isFound(search, name))
     const hintsOn = (name: string): Hint[] => {
       if (isSample) return [{ kind: 'walks' }]
       const isOfPaths = traitsOf(protocol.properties[name].kind).decidedBy === 'path'
-      const judged: Hint[] = isOfPaths ? [{ kind: 'partlyJudged', states: this.#main?.paths.judgedStates ?? 0 }] : []
+      const judged: Hint[] = isOfPaths
+        ? [{ kind: 'partlyJudged', states: this.#mainSearch?.paths.judgedStates ?? 0 }]
+        : []
       return [...judged, ...(this.#portfolio?.hintsOn(name) ?? [])]
     }
     return new Map(
@@ -100,46 +102,49 @@ export class EarlyVerdicts {
     )
   }
 
-  get #isLong(): boolean {
-    return this.#hasWorked && now() - this.#started >= 1000 * this.first.thresholds.earlySeconds
+  get #isLongRunning(): boolean {
+    return this.#hasDoneMinimumWork && now() - this.#startedAtMs >= 1000 * this.first.thresholds.earlySeconds
   }
 
   /** Tracks the main search. @param main `undefined` once it has ended, to release its states */
   track(main: MainSearch | undefined): void {
     // A search without the declared `within` may find runs that lie outside the bound.
     const isDeclared = main && unprepared(main.attempt.protocol).within === unprepared(this.first.protocol).within
-    this.#main = isDeclared ? main : undefined
+    this.#mainSearch = isDeclared ? main : undefined
     this.#portfolio = main?.portfolio ?? this.#portfolio
-    this.#foundAt = new Map()
-    if (main) this.#decided.clear()
+    this.#progressAtFinding = new Map()
+    if (main) this.#namesWithVerdict.clear()
   }
 
   /** Collects the verdicts that have become final. Call this only between time slices, while no search runs. */
   async update(): Promise<void> {
-    const main = this.#main
+    const main = this.#mainSearch
     if (!main) return
     const { attempt, runner, paths, portfolio } = main
     const { search } = runner
     const work = workOf(search.countsNow())
-    this.#hasWorked ||= work + portfolio.work >= minPortions * attempt.thresholds.portion
-    if (!areRunsFinal(attempt, search)) return
-    this.#suspicions = portfolio.suspicions.filter(({ steps }) => steps.length <= maxEarlySteps)
-    this.#add({ ...portfolio.finalVerdicts, ...paths.violations })
+    this.#hasDoneMinimumWork ||= work + portfolio.work >= minTurnsBeforePublishing * attempt.thresholds.portion
+    if (!areTracesFinal(attempt, search)) return
+    this.#suspectedStalls = portfolio.suspicions.filter(({ steps }) => steps.length <= maxEarlyTraceSteps)
+    this.#recordVerdicts({ ...portfolio.finalVerdicts, ...paths.violations })
     for (const { property } of search.findings) {
-      const position = this.#foundAt.get(property) ?? { work, levels: search.levelEnds.length }
-      this.#foundAt.set(property, position)
-      if (this.#isLong) await this.#addFinding(main, property, position, work + portfolio.work)
+      const position = this.#progressAtFinding.get(property) ?? { work, levels: search.levelEnds.length }
+      this.#progressAtFinding.set(property, position)
+      if (this.#isLongRunning) await this.#addFinding(main, property, position, work + portfolio.work)
     }
   }
 
   /** Records the final verdicts of the main search, because the post-processing that follows may be slow. */
   conclude({ properties }: CheckReport): void {
-    for (const [name, { verdict }] of Object.entries(properties)) if (verdict !== 'unknown') this.#decided.add(name)
-    if (!this.#main) return
-    const { attempt, runner } = this.#main
+    for (const [name, { verdict }] of Object.entries(properties))
+      if (verdict !== 'unknown') this.#namesWithVerdict.add(name)
+    if (!this.#mainSearch) return
+    const { attempt, runner } = this.#mainSearch
     const isFinal = ([, found]: [string, PropertyReport]) =>
-      found.trace ? areRunsFinal(attempt, runner.search) : found.verdict !== 'unknown' && isAbsenceFinal(attempt, found)
-    this.#add(Object.fromEntries(Object.entries(properties).filter(isFinal)))
+      found.trace
+        ? areTracesFinal(attempt, runner.search)
+        : found.verdict !== 'unknown' && isAbsenceFinal(attempt, found)
+    this.#recordVerdicts(Object.fromEntries(Object.entries(properties).filter(isFinal)))
   }
 
   /** Copies the traces published so far into the report of an interrupted check, which could not rebuild them. */
@@ -157,7 +162,7 @@ export class EarlyVerdicts {
   async #addFinding(
     { attempt, runner }: MainSearch,
     name: string,
-    position: SearchPosition,
+    position: ProgressAtFinding,
     work: number,
   ): Promise<void> {
     const { search } = runner
@@ -169,15 +174,15 @@ export class EarlyVerdicts {
     // A run through merged states may be spurious until a replay confirms it.
     const isReal = !search.reductions && !search.isRelative
     const isDue = !position.isRepeated && work >= workFactorBeforeRepeat * position.work && !search.sampled
-    if (isDue && !(isReal && (isGoal || position.levels > maxEarlySteps))) {
+    if (isDue && !(isReal && (isGoal || position.levels > maxEarlyTraceSteps))) {
       position.isRepeated = true
-      this.#add(await this.#findAgain(attempt, search, name))
+      this.#recordVerdicts(await this.#searchAgainForTrace(attempt, search, name))
     }
-    if (isReal) this.#add({ [name]: { kind, verdict: isGoal ? 'holds' : 'violated', text: '' } })
+    if (isReal) this.#recordVerdicts({ [name]: { kind, verdict: isGoal ? 'holds' : 'violated', text: '' } })
   }
 
   /** Repeats the search to build a property's trace. If the repeat fails, the result is empty, not an error. */
-  async #findAgain(attempt: Attempt, search: Search, name: string): Promise<CheckReport['properties']> {
+  async #searchAgainForTrace(attempt: Attempt, search: Search, name: string): Promise<CheckReport['properties']> {
     const { signal, threads, order, depth, inFlight, reductions, isDirect, memory = defaultMemory } = attempt.options
     const protocol = withOnlyProperties(attempt.protocol, [name])
     const options = { signal, threads, order, depth, inFlight, isDirect, memory: memory / 2, storage: 'exact' } as const
@@ -199,7 +204,7 @@ export class EarlyVerdicts {
   }
 
   /** Records verdicts. A published verdict never changes, except to gain its trace. */
-  #add(verdicts: Readonly<Record<string, Omit<PropertyReport, 'asExpected'>>>): void {
+  #recordVerdicts(verdicts: Readonly<Record<string, Omit<PropertyReport, 'asExpected'>>>): void {
     for (const [name, { kind, verdict, text, trace }] of Object.entries(verdicts)) {
       const known = this.#verdicts[name]
       const isImplied = !(name in this.first.declared.properties)
@@ -207,7 +212,14 @@ export class EarlyVerdicts {
       const expected = this.first.options.expect?.[name]
       // A `holds` may yet turn out to be vacuous or unknown.
       const asExpected = (verdict === 'violated') === (expected === 'violated')
-      this.#verdicts[name] = { kind, verdict, text, ...(expected && { expected }), asExpected, ...(trace && { trace }) }
+      this.#verdicts[name] = {
+        kind,
+        verdict,
+        text,
+        ...(expected && { expected }),
+        asExpected,
+        ...(trace && { trace }),
+      }
     }
   }
 }

@@ -8,9 +8,9 @@ import { invariant } from '../../../common/util/invariant.js'
 const holdsWithoutWitness = ({ properties }: CheckReport) =>
   Object.entries(properties).filter(([, { verdict, trace }]) => verdict === 'holds' && !trace)
 
-export class EarnedVerdicts {
+export class HoldsVerdictLedger {
   /** The properties shown to hold, by protocol, because a trial of a smaller model has the same property names. */
-  readonly #names = new Map<Protocol, Set<string>>()
+  readonly #provedNames = new Map<Protocol, Set<string>>()
 
   /** Asserts that each `holds` of one search rests on a complete search or a proof, and records the property. */
   add(report: CheckReport, declared: Protocol): void {
@@ -20,13 +20,13 @@ export class EarnedVerdicts {
     for (const [name, { proof }] of holdsWithoutWitness(report)) {
       // A random search reports the verdicts of all its threads, and each thread has already asserted its own.
       invariant(proof || isWhole || statistics.hunt, `"${name}" holds only after a complete search or a proof`)
-      getOrMake(this.#names, declared, () => new Set()).add(name)
+      getOrMake(this.#provedNames, declared, () => new Set()).add(name)
     }
   }
 
   assertCovers(report: CheckReport, declared: Protocol): void {
     for (const [name] of holdsWithoutWitness(report))
-      invariant(this.#names.get(declared)?.has(name), `some search of this check has shown that "${name}" holds`)
+      invariant(this.#provedNames.get(declared)?.has(name), `some search of this check has shown that "${name}" holds`)
     const verdicts = Object.values(report.properties).map(({ verdict }) => verdict)
     invariant(
       report.verdict !== 'holds' || verdicts.every((verdict) => verdict === 'holds'),

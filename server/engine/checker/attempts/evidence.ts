@@ -5,11 +5,11 @@ import { unlimited } from '../../confinement/index.js'
 import type { BorderFacts, SearchRunner } from '../../search/index.js'
 import type { Model } from '../../semantics/index.js'
 import { GrowthProbe } from './growthProbe.js'
-import { exhaustivelyDecided } from './merge.js'
+import { namesDecidedWithoutTrace } from './merge.js'
 
 /** Facts about one protocol variant that its searches have discovered, beyond what their reports say. */
-export interface SearchEvidence {
-  readonly borders: BorderHistory
+export interface ModelObservations {
+  readonly borders: OutsideBoundFindings
   readonly obstacles: Obstacles
   readonly probe: GrowthProbe
   /** True if a search merged states that differ only in absolute time, or in the size of growing numbers. */
@@ -35,14 +35,14 @@ export interface SearchEvidence {
   checkedBeyondBound?: readonly string[]
 }
 
-export const emptyEvidence = (protocol: Protocol): SearchEvidence => ({
-  borders: new BorderHistory(protocol),
+export const emptyObservations = (protocol: Protocol): ModelObservations => ({
+  borders: new OutsideBoundFindings(protocol),
   obstacles: new Obstacles(),
   probe: new GrowthProbe(protocol),
 })
 
 /** Accumulates what all searches of one protocol observed in the states just outside its bound. */
-export class BorderHistory {
+export class OutsideBoundFindings {
   readonly facts: BorderFacts[] = []
   /** The `Model` of the latest search, kept so that later searches can reuse its cache of steps. */
   model: Model | undefined
@@ -71,8 +71,8 @@ export const hasTies = (model: Model): boolean =>
   model.localStates.table.timerLists.ties.found && hasStepsBetweenTicks(model)
 
 /** Records what a finished search discovered, mainly the assumptions about time on which its verdicts depend. */
-export async function gatherEvidence(
-  evidence: SearchEvidence,
+export async function recordObservations(
+  evidence: ModelObservations,
   runner: SearchRunner,
   report: Pick<CheckReport, 'properties'>,
   speculate = unlimited,
@@ -81,7 +81,7 @@ export async function gatherEvidence(
   const { model } = search
   evidence.borders.learn(model, [search.border.facts], search.isRelative)
   evidence.isRounded ||= search.stepFacts.rounding !== undefined
-  const open = exhaustivelyDecided(report)
+  const open = namesDecidedWithoutTrace(report)
   if (open.length === 0) return
   evidence.isRelative ||= search.isRelative
   evidence.hasTies ||= hasTies(model)
@@ -114,7 +114,7 @@ export { unfinished } from '../../../common/report/obstacles.js'
 
 /** Records why each reduction or proof technique was not applicable, to explain an `unknown` verdict. */
 export class Obstacles {
-  readonly #notes: { search: StrongerSearch; reason: string; names: readonly string[] | undefined }[] = []
+  readonly #reasons: { search: StrongerSearch; reason: string; names: readonly string[] | undefined }[] = []
 
   /**
    * Records why a search does not apply. Only the first reason per search and property is reported.
@@ -123,13 +123,13 @@ export class Obstacles {
    * @param names the properties that the reason applies to. Default: all.
    */
   note(search: StrongerSearch, reason: string, names?: readonly string[]): void {
-    this.#notes.push({ search, reason: reason.replace(/\.$/, ''), names })
+    this.#reasons.push({ search, reason: reason.replace(/\.$/, ''), names })
   }
 
   /** The reasons why one technique did not apply. @param open the names of the properties without a verdict */
   forSearch(search: StrongerSearch, open: readonly string[]): Obstacle[] {
     const reasonFor = (name: string | undefined) =>
-      this.#notes.find((note) => note.search === search && (note.names?.includes(name!) ?? true))?.reason
+      this.#reasons.find((note) => note.search === search && (note.names?.includes(name!) ?? true))?.reason
     const reasons = new Set(open.length > 0 ? open.map(reasonFor) : [reasonFor(undefined)])
     return [...reasons].flatMap((reason) => {
       const properties = open.filter((name) => reasonFor(name) === reason)

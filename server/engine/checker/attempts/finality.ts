@@ -7,7 +7,7 @@ import { clockOf, prefixOf } from '../../semantics/index.js'
 import type { Attempt } from './attempt.js'
 
 /** True if the traces found are certainly real. A trace with rounded times or reused ids may be spurious. */
-export const areRunsFinal = ({ protocol, evidence }: Attempt, search: Search): boolean =>
+export const areTracesFinal = ({ protocol, evidence }: Attempt, search: Search): boolean =>
   !evidence.isRounded && search.stepFacts.rounding === undefined && !incidentsOf(protocol).includes('manyIds')
 
 /**

@@ -43,14 +43,14 @@ export function checkFirst(asked: FirstAttempt, helpers: CheckHelpers): Promise<
   const searches = new Searches(helpers, checkInPhases)
   const search = async (changes?: SearchOptions) => {
     const first = { ...asked, options: { ...asked.options, ...changes } }
-    return searches.begin(asked.options.from ? await withFrom(first) : first, helpers.workerTask ?? checkTopLevel)
+    return searches.begin(asked.options.from ? await withFromPrefix(first) : first, helpers.workerTask ?? checkTopLevel)
   }
   const baseline = baselineOf(asked.protocol.properties)
   return baseline ? baseline.check(asked.protocol, asked.options, search) : search()
 }
 
 /** Replays the `from` steps. Replaying runs the machines, so their side effects must already be intercepted. */
-async function withFrom(attempt: FirstAttempt): Promise<FirstAttempt> {
+async function withFromPrefix(attempt: FirstAttempt): Promise<FirstAttempt> {
   const { protocol, declared, options } = attempt
   const { startingFrom } = await import('../../following/index.js')
   return inTask(() => {

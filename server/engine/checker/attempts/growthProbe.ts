@@ -9,7 +9,7 @@ import { isIgnorableError } from './ignorableErrors.js'
 const catchUpLimits = { records: 100, climbing: 100 }
 
 /** Work limit of the growth probe, in multiples of `thresholds.portion`. More runs rarely show anything new. */
-export const maxProbePortions = 250
+export const maxGrowthProbeTurns = 250
 
 export class GrowthProbe {
   rises: GrowthFindings = unknownGrowth
@@ -58,14 +58,14 @@ export class GrowthProbe {
   async run(clock: AttemptClock, work: (finder: GrowthFinder) => Iterable<void>): Promise<void> {
     if (this.#hasFailed) return
     const loaded = await loadGrowthFinder()
-    const run = () => this.#run((this.finder ??= new loaded.GrowthFinder(this.protocol)), work)
+    const run = () => this.#runAndKeepFindings((this.finder ??= new loaded.GrowthFinder(this.protocol)), work)
     await clock.runProbe({ bytes: 0, isSpeculative: true, run }, true).catch((error) => {
       if (!isIgnorableError(error)) throw error
       this.#hasFailed = true
     })
   }
 
-  *#run(finder: GrowthFinder, work: (finder: GrowthFinder) => Iterable<void>): Iterable<void> {
+  *#runAndKeepFindings(finder: GrowthFinder, work: (finder: GrowthFinder) => Iterable<void>): Iterable<void> {
     yield* work(finder)
     this.rises = finder.rises
   }

@@ -20,22 +20,20 @@ import { loadTraceWriter } from '../../traces/index.js'
 import { violationsIn } from '../report.js'
 import type { Attempt } from './attempt.js'
 import { mergeVerdicts } from './merge.js'
-import { pauseFactor } from './turns.js'
+import { stateGrowthBetweenPauses } from './turns.js'
 
 /** All early liveness passes together cover at most this fraction of the search's expected number of states. */
-const earlyPassShare = 1 / 3
+const maxStateShareOfEarlyPasses = 1 / 3
 /** Each liveness pass starts from scratch, so it must cover this many times the states of the previous pass. */
 const minGrowthBetweenPasses = 1.5
 /** Turns of work before the first liveness pass. A search that completes sooner gives shorter counterexamples. */
-const shortSearchPortions = 50
+const minTurnsBeforeEarlyPass = 50
 
 export class LivenessPasses {
-  /** The next early pass is due once the search has more states than this. */
-  #dueAbove: number
+  #nextPassStateCount: number
   /** Number of states, from the start of the search, that the latest early pass covered. */
   judgedStates = 0
-  /** Total number of states that all early passes have covered. */
-  #spentStates = 0
+  #statesInAllPasses = 0
   /** The violations found early. Traces are built at once, since that is impossible after states move to disk. */
   readonly violations: Record<string, Omit<PropertyReport, 'asExpected'>> = {}
 
@@ -43,16 +41,16 @@ export class LivenessPasses {
     readonly runner: SearchRunner,
     readonly attempt: Pick<Attempt, 'thresholds' | 'evidence'>,
   ) {
-    this.#dueAbove = this.#mayJudgeEarly ? attempt.thresholds.first : Number.POSITIVE_INFINITY
+    this.#nextPassStateCount = this.#mayRunEarlyPass ? attempt.thresholds.first : Number.POSITIVE_INFINITY
   }
 
   /** See {@link Search.pauseAbove}. Infinite if the search pauses by work done, which is frequent enough. */
   get pauseAbove(): number {
-    return this.runner.search.schedule.work === undefined ? this.#dueAbove : Number.POSITIVE_INFINITY
+    return this.runner.search.schedule.work === undefined ? this.#nextPassStateCount : Number.POSITIVE_INFINITY
   }
 
   /** False with a checkpoint, because a liveness pass may intern values, which resuming would have to replay. */
-  get #mayJudgeEarly(): boolean {
+  get #mayRunEarlyPass(): boolean {
     const { search, options, checkpoint } = this.runner
     const hasRoom = search.store.isIndexed && search.bytes < (options.memory ?? defaultMemory) / 2
     const hasPaths = search.shortest || guaranteesOf(search).keepsPaths
@@ -60,26 +58,26 @@ export class LivenessPasses {
   }
 
   /** Runs an early pass if one is due. The search must be paused. @returns the limit that stopped the pass */
-  async judgeFirstLevels(): Promise<Ended | undefined> {
+  async runEarlyPassIfDue(): Promise<Ended | undefined> {
     const { search } = this.runner
-    if (search.states.size <= this.#dueAbove) return undefined
-    const mayJudge = this.#mayJudgeEarly
-    this.#dueAbove = mayJudge ? search.states.size * pauseFactor : Number.POSITIVE_INFINITY
+    if (search.states.size <= this.#nextPassStateCount) return undefined
+    const mayJudge = this.#mayRunEarlyPass
+    this.#nextPassStateCount = mayJudge ? search.states.size * stateGrowthBetweenPauses : Number.POSITIVE_INFINITY
     const { thresholds, evidence } = this.attempt
-    const isShort = workOf(search.countsNow()) < shortSearchPortions * thresholds.portion
+    const isShort = workOf(search.countsNow()) < minTurnsBeforeEarlyPass * thresholds.portion
     if (!mayJudge || (isShort && !evidence.hasSuspectedViolation)) return undefined
     // Only complete BFS levels are independent of the number of threads. The last level is not expanded yet.
-    const affordable = earlyPassShare * expectedStates(search) - this.#spentStates
+    const affordable = maxStateShareOfEarlyPasses * expectedStateCount(search) - this.#statesInAllPasses
     const size = search.levelEnds.slice(0, -1).findLast((end) => end <= affordable)
     if (size === undefined || size < minGrowthBetweenPasses * this.judgedStates) return undefined
     const liveness = new Liveness(search, size)
     const cut = await this.judge(liveness)
     if (cut) return cut
     this.judgedStates = size
-    this.#spentStates += size
+    this.#statesInAllPasses += size
     const found = await hurriedBy(this.runner.options.signal, violationsIn(liveness))
     Object.assign(this.violations, found)
-    for (const name of Object.keys(found)) search.decideOnPaths(name)
+    for (const name of Object.keys(found)) search.recordLivenessViolation(name)
     return undefined
   }
 
@@ -113,7 +111,7 @@ export class LivenessPasses {
 }
 
 /** Estimates the final state count. Level sizes follow a bell curve, so while they grow, half the states remain. */
-function expectedStates({ levelEnds, states }: Search): number {
+function expectedStateCount({ levelEnds, states }: Search): number {
   const [first, second, third] = levelEnds.slice(-3)
   return third - second > second - first ? 2 * states.size : states.size
 }

@@ -41,7 +41,7 @@ export const verdictsWithTrace = ({ properties }: CheckReport): CheckReport['pro
   Object.fromEntries(Object.entries(properties).filter(([, { trace }]) => trace))
 
 /** The properties whose verdict rests on the absence of any counterexample or witness, and so has no trace. */
-export const exhaustivelyDecided = ({ properties }: Pick<CheckReport, 'properties'>): string[] =>
+export const namesDecidedWithoutTrace = ({ properties }: Pick<CheckReport, 'properties'>): string[] =>
   Object.keys(properties).filter((name) => properties[name].verdict !== 'unknown' && !properties[name].trace)
 
 export const noteReductions = (report: CheckReport, notes: ReductionReport): CheckReport => ({
@@ -66,7 +66,7 @@ export function noteUntested(
 export function noteInterruption(report: CheckReport): CheckReport {
   const isNew = ({ verdict, untested = [] }: PropertyReport) =>
     verdict === 'holds' && !untested.some(({ kind }) => kind === 'interrupted')
-  const names = exhaustivelyDecided(report).filter((name) => isNew(report.properties[name]))
+  const names = namesDecidedWithoutTrace(report).filter((name) => isNew(report.properties[name]))
   return noteUntested(
     report,
     names.map((name) => [name, [{ kind: 'interrupted' }]]),

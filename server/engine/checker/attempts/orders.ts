@@ -8,7 +8,7 @@ export type IgnoredOrders = { readonly collections: boolean; readonly keys: read
 export const ordersOf = (forgotten: ForgottenOrders | undefined): IgnoredOrders =>
   forgotten && { collections: forgotten.areCollectionsMoving, keys: [...forgotten.moving].sort() }
 
-export function forgottenOf(protocol: Protocol, orders: IgnoredOrders): ForgottenOrders | undefined {
+export function forgottenOrdersOf(protocol: Protocol, orders: IgnoredOrders): ForgottenOrders | undefined {
   if (!orders) return undefined
   const forgotten = new ForgottenOrders(nodesOf(protocol).map(({ id }) => id))
   adoptOrders(orders, forgotten)

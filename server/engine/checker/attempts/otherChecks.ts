@@ -50,7 +50,7 @@ export function withVerdictsOf(
     const names = verdicts.map(([name]) => name)
     taken.push(...names)
     if (names.length === 0) return merged
-    const noted = withAssumptions(withWarningsOf(merged, checked), assumedBy(checked, names, merged))
+    const noted = withAssumptions(withWarningsOf(merged, checked), assumptionsOfVariant(checked, names, merged))
     return mergeVerdicts(noted, Object.fromEntries(verdicts))
   }, report)
 }
@@ -72,7 +72,7 @@ function withWarningsOf(report: CheckReport, { without, report: { warnings = [] 
   return withWarnings(report, new Set(added))
 }
 
-function assumedBy(
+function assumptionsOfVariant(
   { report: own }: CheckedVariant,
   names: readonly string[],
   { assumed = [] }: CheckReport,

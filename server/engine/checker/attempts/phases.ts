@@ -8,13 +8,13 @@ import { sayWhy } from '../../../strategies/sayWhy.js'
 import { inTask } from '../../confinement/index.js'
 import { type Attempt, type FollowUp, unlessReportUnread } from './attempt.js'
 import { lookBeyondBound } from './followUps/beyondBound.js'
-import { seekErrorsBeyondGoals } from './followUps/beyondGoals.js'
+import { searchForErrorsAfterGoals } from './followUps/beyondGoals.js'
 import { attachRunToError, showEveryFailure } from './followUps/failureRuns.js'
 import { refineTick } from './followUps/finerTicks.js'
 import { recheckRandomDelays, recheckRounding } from './followUps/lessRounding.js'
 import { reuseIds } from './followUps/reuseIds.js'
 import { Portfolio } from './portfolio/portfolio.js'
-import { hideImplied, restartCheck, restartWithSampledStarts } from './restarts.js'
+import { hideImpliedErrorProperty, restartCheck, restartWithSampledStarts } from './restarts.js'
 import type { Searches } from './searches.js'
 
 /**
@@ -39,7 +39,7 @@ export async function checkInPhases(searches: Searches, attempt: Attempt, before
     unlessReportUnread(sayWhy), // Say what has ruled out each stronger search.
     unlessReportUnread(showEveryFailure), // `everyFailure`: look for the other places that throw, hang or break an invariant.
     reuseIds, // A node makes ids without end: search with ids that come again.
-    hideImplied,
+    hideImpliedErrorProperty,
   ]
   try {
     const fullSearch = (own: Attempt) => searches.run(own, portfolio)
@@ -49,7 +49,7 @@ export async function checkInPhases(searches: Searches, attempt: Attempt, before
   } catch (error) {
     await portfolio.stop()
     if (before) throw error
-    return followUp(await restartCheck(error, attempt), attempt, [hideImplied])
+    return followUp(await restartCheck(error, attempt), attempt, [hideImpliedErrorProperty])
   }
 }
 
@@ -57,7 +57,7 @@ export async function checkInPhases(searches: Searches, attempt: Attempt, before
 export async function checkTopLevel(attempt: Attempt): Promise<CheckReport> {
   const followUps: FollowUp[] = [
     ignoreMessageBound, // A bound on the number of messages cuts a transition every time: restart without it.
-    seekErrorsBeyondGoals(ignoreMessageBound), // The check has ended at its last goal: look further for errors.
+    searchForErrorsAfterGoals(ignoreMessageBound), // The check has ended at its last goal: look further for errors.
     ...attempt.audits.flatMap((audit) => audit.followUp ?? []), // Settle what a `holds` has tested.
   ]
   return attempt.checker

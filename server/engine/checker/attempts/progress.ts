@@ -32,103 +32,105 @@ export class CombinedProgress {
   partialResults: Pick<CheckProgress, 'established' | 'growing'> = {}
   early: Pick<EarlyVerdicts, 'progress' | 'open'> | undefined
   /** The searches that are running or waiting for their turn, each with its latest progress report. */
-  readonly #open = new Map<Attempt, CheckProgress | undefined>()
+  readonly #activeSearches = new Map<Attempt, CheckProgress | undefined>()
   /** The counts of the largest search, kept even after all searches have ended. */
-  #largest: CheckProgress | undefined
-  #first: Attempt | undefined
-  #startedAt = 0
-  #isSilent = true
-  #failure: { readonly error: unknown } | undefined
+  #largestSearch: CheckProgress | undefined
+  #firstAttempt: Attempt | undefined
+  #startedAtMs = 0
+  #isSilentSinceHeartbeat = true
+  #callbackError: { readonly error: unknown } | undefined
 
   /** Runs `work` with a heartbeat that reports progress for silent phases, such as random searches and proofs. */
   async withHeartbeat<T>(first: Attempt, work: () => Promise<T>): Promise<T> {
     const { progress } = first.options
-    this.#first = first
-    this.#startedAt = now()
+    this.#firstAttempt = first
+    this.#startedAtMs = now()
     if (!progress) return work()
     const heartbeat = realTimers.setInterval(() => {
       try {
         // A strategy's search may never get a turn in which to report its current activity (`stage`).
-        const [stage] = [...this.#open.keys()].flatMap(({ options }) => options.task?.stage ?? [])
-        if (this.#isSilent && this.#largest)
-          progress({ ...this.#combined(), statesPerSecond: 0, ...(stage && { stage }) })
+        const [stage] = [...this.#activeSearches.keys()].flatMap(({ options }) => options.task?.stage ?? [])
+        if (this.#isSilentSinceHeartbeat && this.#largestSearch)
+          progress({ ...this.#combinedProgress(), statesPerSecond: 0, ...(stage && { stage }) })
       } catch (error) {
-        this.#failure ??= { error }
+        this.#callbackError ??= { error }
       }
-      this.#isSilent = true
+      this.#isSilentSinceHeartbeat = true
     }, heartbeatMs)
     const result = await work().finally(() => realTimers.clearInterval(heartbeat))
-    this.#rethrow()
+    this.#rethrowCallbackError()
     return result
   }
 
   /** Registers a search. @returns its progress callback; `undefined` if nobody is listening */
   begin(attempt: Attempt): ((latest: CheckProgress) => void) | undefined {
     const { progress } = attempt.options
-    this.#open.set(attempt, undefined)
+    this.#activeSearches.set(attempt, undefined)
     if (!progress) return undefined
     return ({ stage, ...latest }) => {
-      this.#note(attempt, latest)
-      this.#isSilent = false
-      progress({ ...this.#combined(), ...(stage && { stage }) })
+      this.#recordProgress(attempt, latest)
+      this.#isSilentSinceHeartbeat = false
+      progress({ ...this.#combinedProgress(), ...(stage && { stage }) })
     }
   }
 
   /** Records the counts of a paused or finished search, which may not have reported any progress yet. */
   noteIdle(attempt: Attempt, search: Search): void {
-    this.#rethrow()
-    if (attempt.options.progress) this.#note(attempt, { ...this.#open.get(attempt), ...progressOf(search) })
+    this.#rethrowCallbackError()
+    if (attempt.options.progress)
+      this.#recordProgress(attempt, { ...this.#activeSearches.get(attempt), ...progressOf(search) })
   }
 
   end(attempt: Attempt): void {
-    this.#open.delete(attempt)
+    this.#activeSearches.delete(attempt)
   }
 
-  #note(attempt: Attempt, latest: CheckProgress): void {
-    this.#open.set(attempt, latest)
+  #recordProgress(attempt: Attempt, latest: CheckProgress): void {
+    this.#activeSearches.set(attempt, latest)
     // Show the counts of the largest search. Those of the running search would jump with each turn.
-    this.#largest = [...this.#open.values()].reduce<CheckProgress>(
+    this.#largestSearch = [...this.#activeSearches.values()].reduce<CheckProgress>(
       (most, each) => (each && each.distinct > most.distinct ? each : most),
       latest,
     )
   }
 
-  #combined(): CheckProgress {
+  #combinedProgress(): CheckProgress {
     const { established, growing } = this.partialResults
-    const open = [...this.#open.keys()].map((attempt) => attempt.shownAs ?? kindOf(attempt))
+    const open = [...this.#activeSearches.keys()].map((attempt) => attempt.shownAs ?? searchKindOf(attempt))
     const searches = searchKindsByStrength.filter((kind) => open.includes(kind))
     const isPlain = searches.every((kind) => kind === 'allStates')
-    const endsBy = this.#first && this.#endsBy(this.#first, Boolean(this.#largest!.growing ?? growing))
+    const endsBy =
+      this.#firstAttempt && this.#remainingLimits(this.#firstAttempt, Boolean(this.#largestSearch!.growing ?? growing))
     const joint = {
       ...(growing && { growing }),
-      ...this.#largest!,
+      ...this.#largestSearch!,
       // The largest search may be a trial of a smaller model, which has another name.
-      ...(this.#first && { protocol: this.#first.declared.name }),
+      ...(this.#firstAttempt && { protocol: this.#firstAttempt.declared.name }),
       ...this.early?.progress,
       ...(established && { established }),
       ...(!isPlain && { searches }),
       ...(endsBy && { endsBy }),
     }
-    const report = this.#reportOf(joint)
+    const report = this.#provisionalReportOf(joint)
     return report ? { ...joint, report } : joint
   }
 
   /** A provisional report on the properties without a verdict, once the check is long or has confirmed a fix. */
-  #reportOf(progress: CheckProgress): CheckReport | undefined {
-    const [first, open] = [this.#first, this.early?.open]
+  #provisionalReportOf(progress: CheckProgress): CheckReport | undefined {
+    const [first, open] = [this.#firstAttempt, this.early?.open]
     if (!first || !open?.size) return undefined
-    const seconds = (now() - this.#startedAt) / 1000
+    const seconds = (now() - this.#startedAtMs) / 1000
     const isLong = seconds >= first.thresholds.earlySeconds
     if (!isLong && !first.earlier) return undefined
     const report = runningReport(first, open, progress, seconds)
     return isLong || report.fixes ? report : undefined
   }
 
-  #endsBy(first: Attempt, isGrowing: boolean): CheckProgress['endsBy'] {
+  #remainingLimits(first: Attempt, isGrowing: boolean): CheckProgress['endsBy'] {
     const { protocol, options, thresholds } = first
-    const spent = (now() - this.#startedAt) / 1000
+    const spent = (now() - this.#startedAtMs) / 1000
     if (spent < thresholds.earlySeconds) return undefined
-    const sampled = ['hunt', 'walks'].includes(kindOf(first))
+    const sampled = ['hunt', 'walks'].includes(searchKindOf(first))
     const seconds = secondsOf({ sampled }, options)
     const isLimited = sampled || protocol.within || optionNamesFor('limit').some((name) => options[name] !== undefined)
     const givingUp = thresholds.endlessSeconds - spent
@@ -140,12 +142,12 @@ export class CombinedProgress {
   }
 
   /** Rethrows an error of the progress callback, which would have crashed the process if thrown inside the timer. */
-  #rethrow(): void {
-    if (this.#failure) throw this.#failure.error
+  #rethrowCallbackError(): void {
+    if (this.#callbackError) throw this.#callbackError.error
   }
 }
 
-function kindOf({ protocol, declared, options: { order, reductions } }: Attempt): SearchKind {
+function searchKindOf({ protocol, declared, options: { order, reductions } }: Attempt): SearchKind {
   if (order === 'hunt') return 'hunt'
   if (order === 'random' || order === 'priority') return 'walks'
   if (protocol.growing !== declared.growing) return 'growing'

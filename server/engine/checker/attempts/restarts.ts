@@ -7,7 +7,7 @@ import { TickTooLong, TooManyStarts } from '../../semantics/index.js'
 import { type Attempt, type FollowUp, restartWith } from './attempt.js'
 import { decideWithReusedIds } from './followUps/reuseIds.js'
 import { mergeVerdicts } from './merge.js'
-import { forgottenOf, ordersOf } from './orders.js'
+import { forgottenOrdersOf, ordersOf } from './orders.js'
 
 /** Restarts the check if a search needs a feature that was switched off (an `Incident`). Rethrows other errors. */
 export function restartCheck(error: unknown, attempt: Attempt): Promise<CheckReport> {
@@ -22,7 +22,7 @@ export function restartCheck(error: unknown, attempt: Attempt): Promise<CheckRep
 }
 
 /** Hides the implicit `noUnhandledError` property unless it is violated, since the error may be unreachable. */
-export const hideImplied: FollowUp = (report, { declared }) => {
+export const hideImpliedErrorProperty: FollowUp = (report, { declared }) => {
   const name = impliedName(declared)
   const isShown = name === undefined || report.properties[name]?.verdict === 'violated'
   return isShown ? report : mergeVerdicts(report, { [name]: undefined })
@@ -33,14 +33,14 @@ export const hideImplied: FollowUp = (report, { declared }) => {
  *
  * @returns the attempt to restart with, if the error shows that one of these matters
  */
-export function withoutPremise(error: unknown, searched: Attempt): Attempt | undefined {
+export function withoutFailedPremise(error: unknown, searched: Attempt): Attempt | undefined {
   const { protocol, premises } = searched
   const reason = restartFor(error, 'copies', 'dates', 'order')
   if (!reason) return undefined
   if (reason.kind === 'copies') return searched
   if (reason.kind === 'dates')
     return { ...searched, premises: { ...premises, datesMatter: true, shortHorizon: reason.shortHorizon } }
-  const forgotten = reason.moved && forgottenOf(protocol, premises.ignoredOrders)
+  const forgotten = reason.moved && forgottenOrdersOf(protocol, premises.ignoredOrders)
   if (reason.moved) forgotten?.learn(reason.moved)
   return { ...searched, premises: { ...premises, ignoredOrders: ordersOf(forgotten), orderRead: reason.read } }
 }

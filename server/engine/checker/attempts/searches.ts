@@ -9,13 +9,13 @@ import type { Attempt, Checker, FollowUp } from './attempt.js'
 import { AttemptClock } from './clock.js'
 import { concludeSearch, withPremises } from './conclusion.js'
 import { EarlyVerdicts } from './earlyVerdicts.js'
-import { EarnedVerdicts } from './earned.js'
+import { HoldsVerdictLedger } from './earned.js'
 import { LivenessPasses } from './livenessPasses.js'
-import { forgottenOf } from './orders.js'
+import { forgottenOrdersOf } from './orders.js'
 import type { Portfolio } from './portfolio/portfolio.js'
 import { CombinedProgress } from './progress.js'
-import { isSpuriousTimeout, withoutPremise } from './restarts.js'
-import { growthOfTime } from './shortHorizon.js'
+import { isSpuriousTimeout, withoutFailedPremise } from './restarts.js'
+import { unboundedTimeReport } from './shortHorizon.js'
 import { type PauseHandler, pauseHandlerFor } from './turns.js'
 
 /** Runs a search on a cluster of other hosts. */
@@ -53,15 +53,15 @@ const resumableLimits: readonly LimitReport['limit'][] = ['seconds', 'cancelled'
 const uncalibratedTimeoutMs = 5000
 
 /** Maximum number of retries after a spurious timeout. Each retry quadruples the timeout. */
-const maxTimeouts = 4
+const maxRetries = 4
 
 export class Searches {
   /** The checkpoint of a finished search, which is kept until the searches with finer ticks have ended. */
   #keptCheckpoint: SearchRunner['checkpoint']
-  readonly #earned = new EarnedVerdicts()
+  readonly #holdsLedger = new HoldsVerdictLedger()
   readonly #progress = new CombinedProgress()
   /** Set only if the check has a `progress` callback. */
-  #early: EarlyVerdicts | undefined
+  #earlyVerdicts: EarlyVerdicts | undefined
 
   constructor(
     readonly helpers: CheckHelpers,
@@ -75,15 +75,15 @@ export class Searches {
     const clock = new AttemptClock(options, undefined, true, needsTimeout(given) ? uncalibratedTimeoutMs : undefined)
     const first = { ...given, checker, clock, isMain: true }
     if (work && options.progress && !options.untilViolation)
-      this.#early ??= new EarlyVerdicts(first, (again) =>
+      this.#earlyVerdicts ??= new EarlyVerdicts(first, (again) =>
         new Searches({ warnings: new Set() }, this.check).begin(again),
       )
-    this.#progress.early = this.#early
+    this.#progress.early = this.#earlyVerdicts
     const report = await this.#progress.withHeartbeat(first, () => (work ?? checker.search)(first))
-    this.#earned.assertCovers(report, declared)
+    this.#holdsLedger.assertCovers(report, declared)
     if (!report.limits.some(({ limit }) => resumableLimits.includes(limit))) await this.#keptCheckpoint?.remove()
-    this.#warn(this.#keptCheckpoint?.warnings ?? [])
-    return this.#early?.restore(report) ?? report
+    this.#addWarnings(this.#keptCheckpoint?.warnings ?? [])
+    return this.#earlyVerdicts?.restore(report) ?? report
   }
 
   /** Runs a search, restarting it whenever an assumption fails. @param portfolio runs while the search pauses */
@@ -94,10 +94,11 @@ export class Searches {
       const begun = searched
       try {
         const report = await this.#searchOnce(searched, options, portfolio)
-        this.#earned.add(report, searched.declared)
+        this.#holdsLedger.add(report, searched.declared)
         return report
       } catch (error) {
-        const again = isSpuriousTimeout(error) && timeouts++ < maxTimeouts ? searched : withoutPremise(error, searched)
+        const again =
+          isSpuriousTimeout(error) && timeouts++ < maxRetries ? searched : withoutFailedPremise(error, searched)
         if (!again) throw error
         searched = again
       } finally {
@@ -114,10 +115,10 @@ export class Searches {
     if (options.cluster) pure(() => planOf(new Model(protocol), attempt.options))
     const cluster = options.cluster && (await this.helpers.cluster?.())
     // Bug-finding searches merge few states, so ignoring orders would cost more than it saves.
-    const forgotten = options.takesTurns ? undefined : forgottenOf(protocol, premises.ignoredOrders)
+    const forgotten = options.takesTurns ? undefined : forgottenOrdersOf(protocol, premises.ignoredOrders)
     if (cluster)
       return withPremises(await cluster.run({ ...attempt, options }, forgotten, clock.started, warnings), attempt)
-    const growing = premises.shortHorizon && growthOfTime(protocol, premises.shortHorizon)
+    const growing = premises.shortHorizon && unboundedTimeReport(protocol, premises.shortHorizon)
     const runner = await SearchRunner.begin(
       extensions,
       protocol,
@@ -128,10 +129,10 @@ export class Searches {
       () => loadAdvisor(options.checkpoint === undefined && !attempt.turns, growing, portfolio),
       clock.runnerFor(needsTimeout(attempt)),
     )
-    const early = attempt.isMain ? this.#early : undefined
+    const early = attempt.isMain ? this.#earlyVerdicts : undefined
     try {
       runner.isOverdue = () => clock.isOverdue
-      runner.onIdle = this.#early && (() => this.#early!.update())
+      runner.onIdle = this.#earlyVerdicts && (() => this.#earlyVerdicts!.update())
       if (runner.checkpoint) {
         runner.checkpoint.orderRead = premises.orderRead
         runner.checkpoint.shortHorizon = premises.shortHorizon
@@ -153,7 +154,7 @@ export class Searches {
     } finally {
       clock.isEndless = undefined
       early?.track(undefined)
-      this.#warn(runner.close())
+      this.#addWarnings(runner.close())
     }
   }
 
@@ -168,14 +169,14 @@ export class Searches {
       )
       if (ended !== 'paused') return ended
       this.#progress.noteIdle(attempt, runner.search)
-      if ((await paths.judgeFirstLevels()) === 'memory') return 'memory'
+      if ((await paths.runEarlyPassIfDue()) === 'memory') return 'memory'
       for (const each of runner.search.stopped ? [] : pauses)
         if (await each.onPause(runner.search, attempt))
           return runner.supersede(portfolio?.hasGivenUp ? 'violation' : undefined)
     }
   }
 
-  #warn(warnings: Iterable<string>): void {
+  #addWarnings(warnings: Iterable<string>): void {
     for (const warning of warnings) this.helpers.warnings.add(warning)
   }
 }

@@ -21,7 +21,7 @@ export function shortHorizonText(protocol: Protocol, { subject, age, isCompared,
 }
 
 /** Reports absolute time as an unbounded value, which keeps the search from finishing unless `within` bounds it. */
-export function growthOfTime(protocol: Protocol, short: ShortHorizon): Growing | undefined {
+export function unboundedTimeReport(protocol: Protocol, short: ShortHorizon): Growing | undefined {
   if (protocol.within) return undefined
   const reason = shortHorizonText(protocol, short)
   return { of: 'time', site: { role: '', path: '' }, unit: 'age', largest: short.age, reason }

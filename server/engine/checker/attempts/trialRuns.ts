@@ -30,7 +30,7 @@ export function trialOf(
 }
 
 /** A hint with a trial's verdict, if conclusive. @param code the source of the change that shrinks the model */
-export function triedHint(trial: CheckReport, name: string, code: string): (Hint & { kind: 'tried' }) | undefined {
+export function trialHint(trial: CheckReport, name: string, code: string): (Hint & { kind: 'tried' }) | undefined {
   const { verdict, kind, mayBeVacuous } = trial.properties[name]
   // A goal that is unreachable in the smaller model may still be reachable in the real one.
   if (verdict === 'unknown' || mayBeVacuous || (verdict === 'violated' && traitsOf(kind).isGoal)) return undefined
@@ -41,7 +41,7 @@ export function triedHint(trial: CheckReport, name: string, code: string): (Hint
 }
 
 /** True if counterexamples from smaller models may be reported: the options demand no specific or short search. */
-export function acceptsRuns({ options, thresholds }: Attempt): boolean {
+export function acceptsTrialTraces({ options, thresholds }: Attempt): boolean {
   const { depth, inFlight, states = Number.POSITIVE_INFINITY } = options
   return depth === undefined && inFlight === undefined && states >= thresholds.few && !optionForAllStates(options)
 }
@@ -54,7 +54,7 @@ export function acceptsRuns({ options, thresholds }: Attempt): boolean {
  */
 export function withRunsOf(report: CheckReport, trials: ReadonlyMap<string, CheckReport>): CheckReport {
   const open = [...trials].filter(([name]) => report.properties[name]?.verdict === 'unknown')
-  const merged = open.reduce((all, [name, trial]) => withRunOf(all, trial, name), report)
+  const merged = open.reduce((all, [name, trial]) => withTrialCounterexample(all, trial, name), report)
   const isOpen = Object.values(merged.properties).some(({ verdict }) => verdict === 'unknown')
   // Advice about a search's limits is useless once all its properties have a verdict.
   return open.length === 0 || isOpen
@@ -62,7 +62,7 @@ export function withRunsOf(report: CheckReport, trials: ReadonlyMap<string, Chec
     : { ...merged, limits: [], estimate: undefined, large: undefined, growing: undefined }
 }
 
-function withRunOf(report: CheckReport, trial: CheckReport, name: string): CheckReport {
+function withTrialCounterexample(report: CheckReport, trial: CheckReport, name: string): CheckReport {
   const found = trial.properties[name]
   // The trace need not be the shortest: a shorter one may lie outside the trial's bound.
   const { least: _, ...trace } = { ...found.trace!, shortest: false }

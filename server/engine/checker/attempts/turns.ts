@@ -4,7 +4,7 @@ import { type Search, workOf } from '../../search/index.js'
 import type { Attempt, WorkAllowance } from './attempt.js'
 
 /** A search that pauses by state count pauses again once that count has grown by this factor. */
-export const pauseFactor = 1.25
+export const stateGrowthBetweenPauses = 1.25
 
 /** Decides when a search pauses, and does other work during the pause. */
 export interface PauseHandler {
@@ -25,11 +25,11 @@ export class Turns implements WorkAllowance {
   mayFinish = true
   readonly attempt: Attempt
   /** The budget of the enclosing attempt, which is charged for this work too. */
-  readonly #outer: WorkAllowance | undefined
+  readonly #parentBudget: WorkAllowance | undefined
   #allowedWork = 0
   #isStopped = false
-  #resume: (() => void) | undefined
-  #caller!: { resolve(): void; reject(error: unknown): void }
+  #resumeAttempt: (() => void) | undefined
+  #currentTurnPromise!: { resolve(): void; reject(error: unknown): void }
 
   /**
    * @param isHarmless selects the errors that end only this attempt, rather than the check
@@ -40,28 +40,28 @@ export class Turns implements WorkAllowance {
     readonly isHarmless: (error: unknown) => boolean,
     readonly run = attempt.checker.search,
   ) {
-    this.#outer = attempt.turns
+    this.#parentBudget = attempt.turns
     this.attempt = { ...attempt, turns: this }
   }
 
   get isStopped(): boolean {
-    return this.#isStopped || this.#outer?.isStopped === true
+    return this.#isStopped || this.#parentBudget?.isStopped === true
   }
 
   get workLeft(): number {
-    return Math.min(this.#allowedWork - this.work, this.#outer?.workLeft ?? Number.POSITIVE_INFINITY)
+    return Math.min(this.#allowedWork - this.work, this.#parentBudget?.workLeft ?? Number.POSITIVE_INFINITY)
   }
 
   /** Starts or resumes the attempt, and resolves after about `thresholds.portion` units of work. */
   runTurn(): Promise<void> {
     this.#allowedWork = this.work + this.attempt.thresholds.portion
     return new Promise((resolve, reject) => {
-      this.#caller = { resolve, reject }
-      if (this.#resume) this.#resume()
+      this.#currentTurnPromise = { resolve, reject }
+      if (this.#resumeAttempt) this.#resumeAttempt()
       else
         this.#runToEnd().then(
-          () => this.#caller.resolve(),
-          (error) => this.#caller.reject(error),
+          () => this.#currentTurnPromise.resolve(),
+          (error) => this.#currentTurnPromise.reject(error),
         )
     })
   }
@@ -76,11 +76,11 @@ export class Turns implements WorkAllowance {
   async spend(work: number, search = this.search): Promise<void> {
     this.work += work
     this.search = search
-    await this.#outer?.spend(work)
+    await this.#parentBudget?.spend(work)
     if (this.isStopped || this.work < this.#allowedWork) return
     await new Promise<void>((resume) => {
-      this.#resume = resume
-      this.#caller.resolve()
+      this.#resumeAttempt = resume
+      this.#currentTurnPromise.resolve()
     })
   }
 
@@ -97,7 +97,7 @@ export class Turns implements WorkAllowance {
 }
 
 /** Returns the unfinished coroutine in `all`, or starts a new coroutine and appends it. */
-export function currentOrNew<T extends Turns>(all: T[], begin: () => T): T {
+export function unfinishedOrNewTurns<T extends Turns>(all: T[], begin: () => T): T {
   if (all.every(({ hasEnded }) => hasEnded)) all.push(begin())
   return all.at(-1)!
 }
@@ -111,7 +111,7 @@ export function pauseHandlerFor(turns: WorkAllowance, { options, thresholds }: A
   return {
     pauseAbove: () => (turns.isStopped ? 0 : countsWork ? counted + turns.workLeft : nextSize),
     async onPause(search) {
-      nextSize = search.states.size * pauseFactor
+      nextSize = search.states.size * stateGrowthBetweenPauses
       const [before, now] = [counted, search.schedule.work ?? workOf(search.countsNow())]
       counted = now
       // The count starts at 0 again if the search has restarted.

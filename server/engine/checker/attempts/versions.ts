@@ -8,7 +8,7 @@ import { digestOf } from '../../code/digest.js'
 import { isObject, isPlainObject } from '../../code/objects.js'
 
 /** The protocol fields that the comparison ignores. All others are compared, so a new field cannot be forgotten. */
-const notCompared = ['declaredAt', 'name', 'identity', 'growing', 'picture', 'with'] as const
+const ignoredProtocolFields = ['declaredAt', 'name', 'identity', 'growing', 'picture', 'with'] as const
 
 /** The name of a protocol field that differs, if any. @param name the property being compared */
 export function differenceBetween(faulty: Protocol, fixed: Protocol, name: string): string | undefined {
@@ -17,7 +17,7 @@ export function differenceBetween(faulty: Protocol, fixed: Protocol, name: strin
     timer in faulty.delays ||
     Object.values(faulty.nodes).some(({ machine }) => timersOf(machine)?.includes(timer) ?? true)
   const partsOf = (protocol: Protocol): Record<string, unknown> => ({
-    ...omit(protocol, notCompared),
+    ...omit(protocol, ignoredProtocolFields),
     nodes: mapValues(protocol.nodes, environmentOf),
     delays: pickBy(protocol.delays, (_, timer) => isOldTimer(String(timer))),
     properties: { ...protocol.properties[name], declaredAt: undefined },

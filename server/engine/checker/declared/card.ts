@@ -19,7 +19,7 @@ export function protocolCard(protocol: Protocol): ProtocolCard {
     type: 'protocol',
     version: 1,
     name: protocol.name,
-    ...assuming([...assumptionsOf(protocol), ...declaredSources(protocol)]),
+    ...assuming([...assumptionsOf(protocol), ...dateAndRandomAssumptions(protocol)]),
     roles: rolesWithNodes(protocol).map(([role, { machine, durable = [], input }]) => {
       const nodes = byRole[role]
       const own = { id: nodes[0], peers: nodes.slice(1), nodes: byRole }
@@ -34,7 +34,7 @@ export function protocolCard(protocol: Protocol): ProtocolCard {
 }
 
 /** The assumptions for the roles' `now` and `random` options. Unlike a check, a card lists them even if unused. */
-function* declaredSources({ nodes }: Protocol): Iterable<Assumption> {
+function* dateAndRandomAssumptions({ nodes }: Protocol): Iterable<Assumption> {
   for (const [role, { now, random }] of Object.entries(nodes)) {
     if (now !== undefined) yield { kind: 'fixedDate', role, now }
     if (random !== undefined) yield { kind: 'random', role, values: random }

@@ -24,7 +24,7 @@ export type ImpossibilityReasons = { readonly [F in Exclude<Fault, 'partition'>]
  */
 export function impossibleFaults(protocol: Protocol, searched: ImpossibilityReasons = {}): ImpossibleFault[] {
   const declared = declaredFaults(protocol)
-  const reasons = reasonsIn(protocol)
+  const reasons = impossibilityReasonsIn(protocol)
   return (Object.keys(declared) as Fault[]).flatMap((fault): ImpossibleFault[] => {
     if (!declared[fault]) return []
     if (fault === 'partition') return impossiblePartitions(protocol)
@@ -60,7 +60,7 @@ function capacityOf({ capacity }: Protocol, { id, role }: NodeOfRole): number {
   return concurrency + queue
 }
 
-function reasonsIn(protocol: Protocol): ImpossibilityReasons {
+function impossibilityReasonsIn(protocol: Protocol): ImpossibilityReasons {
   const { faults, membership, timing } = protocol
   const { crash, storage, byzantine, clockSkew } = faults
   const all = nodesOf(protocol)
@@ -74,7 +74,7 @@ function reasonsIn(protocol: Protocol): ImpossibilityReasons {
       : targets?.length
         ? 'its roles have `count: 0`'
         : '`nodes` is empty')
-  const isLinked = linksOf(protocol)
+  const isLinked = linkPredicateOf(protocol)
   // With `membership`, a node can send a message without any link: it retires by sending itself the request.
   const noLink = !membership && !isLinked(all, correct) && 'no link leads from one node to another that listens'
   const crashing = allows(crash) ? among(crash?.nodes) : []
@@ -121,7 +121,7 @@ function impossiblePartitions(protocol: Protocol): ImpossibleFault[] {
   const { nodes, shape: shapes = 'halves' } = protocol.faults.partition ?? {}
   const all = nodesOf(protocol)
   const targets = all.filter((node) => mayHit(nodes, node))
-  const isLinked = linksOf(protocol)
+  const isLinked = linkPredicateOf(protocol)
   const reasonOf = (shape: PartitionShape) => {
     const others = shape === 'isolate' && targets.length === 1 ? all : targets
     const least = shape === 'bridge' ? 3 : 2
@@ -136,7 +136,7 @@ function impossiblePartitions(protocol: Protocol): ImpossibleFault[] {
 }
 
 /** Returns a predicate that is true if a link leads from a node in `from` to a different node in `to`. */
-function linksOf(protocol: Protocol): (from: readonly NodeOfRole[], to: readonly NodeOfRole[]) => boolean {
+function linkPredicateOf(protocol: Protocol): (from: readonly NodeOfRole[], to: readonly NodeOfRole[]) => boolean {
   const topology = new Topology(protocol)
   const numbers = new Map(nodesOf(protocol).map(({ id }, number) => [id, number]))
   return (from, to) =>

@@ -4,7 +4,7 @@ import { type CheckRow, type CheckTable, checkTableOf, hasEnded } from '../../..
 import type { CheckProgress, CheckReport } from '../../../common/report/report.js'
 import { earlyKey } from '../../../common/wording/blocks/early.js'
 import { realTimers } from '../../confinement/index.js'
-import { nameDifferingRules } from './differingRule.js'
+import { blameDifferingRules } from './differingRule.js'
 import type { RowCheck, RowReports } from './rows.js'
 
 /**
@@ -16,7 +16,7 @@ const headStartMs = 1000
 const tables = new WeakMap<object, CheckTable>()
 
 /** The table to display for a value, if the value is the result of `check([...])`. */
-export const tableBehind = (value: unknown): CheckTable | undefined => tables.get(value as object)
+export const checkTableOfResult = (value: unknown): CheckTable | undefined => tables.get(value as object)
 
 /**
  * @param checkRow checks one row
@@ -55,10 +55,10 @@ export async function checkRows(
   const running: Promise<void>[] = []
   for (const [index, row] of rows.entries()) {
     running.push(run(row, index))
-    await endOrHeadStart(running[index])
+    await waitForRowOrHeadStart(running[index])
   }
   await Promise.all(running)
-  nameDifferingRules(rows.map(({ protocol }, index) => ({ protocol, report: table.rows[index].report })))
+  blameDifferingRules(rows.map(({ protocol }, index) => ({ protocol, report: table.rows[index].report })))
   onChange?.(table)
   if (errors.size > 0) throw errors.get(Math.min(...errors.keys()))
   const reports = Object.fromEntries(table.rows.map(({ protocol, report }) => [protocol, report!]))
@@ -77,7 +77,7 @@ const verdictsKey = ({ protocol, verdicts = {} }: Pick<CheckRow, 'protocol' | 'v
     .map(([name, found]) => earlyKey(protocol, name, found))
     .join()
 
-function endOrHeadStart(work: Promise<void>): Promise<void> {
+function waitForRowOrHeadStart(work: Promise<void>): Promise<void> {
   return new Promise((resolve) => {
     const timer = realTimers.setTimeout(resolve, headStartMs)
     void work.finally(() => clearTimeout(timer)).then(resolve)

@@ -13,7 +13,7 @@ interface CheckedRow {
 }
 
 /** Annotates the traces in place, because a report must keep its identity and its custom printing. */
-export function nameDifferingRules(rows: readonly CheckedRow[]): void {
+export function blameDifferingRules(rows: readonly CheckedRow[]): void {
   for (const { protocol, report } of rows)
     for (const [property, { trace }] of Object.entries(report?.properties ?? {})) {
       if (trace?.purpose !== 'violation' || trace.steps.length === 0) continue
@@ -24,7 +24,7 @@ export function nameDifferingRules(rows: readonly CheckedRow[]): void {
       )
       if (!right) continue
       const [[name, code]] = differences(protocol, right.protocol)!
-      Object.assign(trace, { rules: [ruleOf(trace, right.protocol.name, name, code)] })
+      Object.assign(trace, { rules: [differingRuleNote(trace, right.protocol.name, name, code)] })
     }
 }
 
@@ -43,7 +43,7 @@ function differences(own: Protocol, other: Protocol): [name: string, code: unkno
   return [...new Map(all)]
 }
 
-function ruleOf({ steps, conditions = [] }: Trace, right: string, name: string, code: unknown): TraceRule {
+function differingRuleNote({ steps, conditions = [] }: Trace, right: string, name: string, code: unknown): TraceRule {
   const tested = conditions.findLast((each) => each.name === name)
   const text = `Of the machines' rules, only \`${name}\` differs from “${right}”, where the property holds.`
   if (tested)

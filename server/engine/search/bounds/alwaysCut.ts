@@ -1,8 +1,7 @@
 /**
  * Finds the transitions that always lead outside a bound, and the timers whose budgets truncate a run. The WebAssembly
- * core does not report the steps that it dropped, so this module scans the stored states afterwards. For each
- * transition, the scan looks for one step that stays inside the bound, expanding only the nodes that might take such a
- * step.
+ * core does not report the steps that it dropped, so the stored states are scanned afterwards. For each transition, the
+ * scan looks for one step that stays inside the bound, and expands only the nodes that might take such a step.
  */
 import type { BoundReport } from '../../../common/report/bounds.js'
 import { guaranteesOf } from '../../../common/report/guarantees.js'
@@ -54,12 +53,12 @@ const noEnvelope = -1
 
 export class CutScan {
   readonly facts: CutScanFacts = { passed: [], cut: [], timers: [] }
-  readonly #passed = new Set<string>()
-  readonly #cut = new Set<string>()
-  readonly #names = new Map<string, Map<Step['effects'], StepNames>>()
+  readonly #namesSeenInside = new Set<string>()
+  readonly #recordedCutKeys = new Set<string>()
+  readonly #stepNamesByRole = new Map<string, Map<Step['effects'], StepNames>>()
   /** The steps whose transition or send has not been seen inside the bound, by local state id and envelope id. */
-  readonly #open = new Map<number, Map<number, Step[]>>()
-  #next = 0
+  readonly #unconfirmedSteps = new Map<number, Map<number, Step[]>>()
+  #nextStateToScan = 0
 
   constructor(
     readonly search: ScannedSearch,
@@ -69,16 +68,16 @@ export class CutScan {
   /** Scans the states added since the last call, which must all be expanded. The generator yields often. */
   *run(mayCut: boolean): Generator<void, void> {
     const { states, model, successors } = this.search
-    const [from, to] = [this.#next, states.size]
-    this.#next = to
-    if (mayCut) yield* this.#findOpenSteps()
-    let timers = this.#openTimers()
+    const [from, to] = [this.#nextStateToScan, states.size]
+    this.#nextStateToScan = to
+    if (mayCut) yield* this.#findUnconfirmedSteps()
+    let timers = this.#unreportedTimerBudgets()
     // If the search does not store all states, assume that every timer budget truncated a run.
     if (['none', 'sparse'].includes(guaranteesOf(this.search).states))
       this.facts.timers.push(...timers.splice(0).map(({ bound }) => bound))
     let count = 0
-    for (const state of interleavedStates(from, to)) {
-      if (this.#open.size === 0 && timers.length === 0) return
+    for (const state of stateIdsInScanOrder(from, to)) {
+      if (this.#unconfirmedSteps.size === 0 && timers.length === 0) return
       this.search.load(state)
       for (const { timer } of timers.length > 0 ? model.timerBudgets.overdrawn(successors.configuration) : []) {
         const key = model.timerBudgets.keyOf(timer.name)
@@ -86,12 +85,12 @@ export class CutScan {
         timers = timers.filter(({ name }) => name !== key)
       }
       for (let node = 0; node < model.nodes.length; node++)
-        if (this.#hasOpenStep(successors, node)) this.#expand(state, node)
+        if (this.#hasUnconfirmedStep(successors, node)) this.#expandNode(state, node)
       if (++count % 256 === 0) yield
     }
   }
 
-  #openTimers(): { name: string; bound: BoundReport }[] {
+  #unreportedTimerBudgets(): { name: string; bound: BoundReport }[] {
     const { protocol, localStates, timerBudgets } = this.search.model
     return budgetedTimers(protocol)
       .filter(({ name }) =>
@@ -101,7 +100,7 @@ export class CutScan {
       .filter(({ bound }) => !this.facts.timers.some(({ text }) => text === bound.text))
   }
 
-  *#findOpenSteps(): Generator<void, void> {
+  *#findUnconfirmedSteps(): Generator<void, void> {
     const { model, states } = this.search
     const stored = guaranteesOf(this.search).states
     const hasRealStates = stored === 'real'
@@ -117,23 +116,23 @@ export class CutScan {
       return bound?.kind === 'apart' ? undefined : bound
     }
     const usesOwnBounds = !hasRealStates || states.size > maxStatesForFullScan
-    this.#open.clear()
+    this.#unconfirmedSteps.clear()
     for (const [count, { local, envelope = noEnvelope, step }] of cached.entries()) {
       if (count % 256 === 255) yield
       if (!step.taken) continue
       const mayBeOutside = usesOwnBounds && !expanded.has(step.next)
       const bound = mayBeOutside ? getOrMake(ownBounds, step.next, () => ownBoundOf(step.next)) : undefined
-      if (bound || !hasRealStates) this.#note(step, bound)
-      else if (this.#isOpen(step)) {
-        const byEnvelope = getOrMake(this.#open, local, () => new Map<number, Step[]>())
+      if (bound || !hasRealStates) this.#recordStep(step, bound)
+      else if (this.#isUnconfirmed(step)) {
+        const byEnvelope = getOrMake(this.#unconfirmedSteps, local, () => new Map<number, Step[]>())
         // A Byzantine message is in no mailbox.
         getOrMake(byEnvelope, model.lies.length > 0 ? noEnvelope : envelope, () => []).push(step)
       }
     }
   }
 
-  #hasOpenStep({ configuration, network }: Successors, node: number): boolean {
-    const byEnvelope = this.#open.get(configuration[node])
+  #hasUnconfirmedStep({ configuration, network }: Successors, node: number): boolean {
+    const byEnvelope = this.#unconfirmedSteps.get(configuration[node])
     if (!byEnvelope) return false
     if (byEnvelope.has(noEnvelope)) return true
     const { mailboxes } = this.search.model
@@ -142,43 +141,44 @@ export class CutScan {
     return false
   }
 
-  #expand(state: number, node: number): void {
+  #expandNode(state: number, node: number): void {
     const { successors } = this.search
     const found: { step: Step; after: VectorPair }[] = []
     const successor = (_kind: number, _a: number, _b: number, step: Step | undefined) => {
-      if (step && this.#isOpen(step)) found.push({ step, after: copyOf(successors) })
+      if (step && this.#isUnconfirmed(step)) found.push({ step, after: copyOf(successors) })
       return true
     }
     // Ignore errors: partial-order reduction may have skipped this step, so the search never saw it fail.
     if (!unlessFailing(() => successors.expandNode(node, { successor }))) this.search.load(state)
-    const known = this.#passed.size
-    for (const { step, after } of found) if (this.#isOpen(step)) this.#note(step, this.cuts().excluding(after))
-    if (this.#passed.size > known) this.#pruneOpenSteps()
+    const known = this.#namesSeenInside.size
+    for (const { step, after } of found)
+      if (this.#isUnconfirmed(step)) this.#recordStep(step, this.cuts().excluding(after))
+    if (this.#namesSeenInside.size > known) this.#dropConfirmedSteps()
   }
 
-  #pruneOpenSteps(): void {
-    for (const [local, byEnvelope] of this.#open) {
+  #dropConfirmedSteps(): void {
+    for (const [local, byEnvelope] of this.#unconfirmedSteps) {
       for (const [envelope, steps] of byEnvelope)
-        if (!steps.some((step) => this.#isOpen(step))) byEnvelope.delete(envelope)
-      if (byEnvelope.size === 0) this.#open.delete(local)
+        if (!steps.some((step) => this.#isUnconfirmed(step))) byEnvelope.delete(envelope)
+      if (byEnvelope.size === 0) this.#unconfirmedSteps.delete(local)
     }
   }
 
-  #isOpen(step: Step): boolean {
-    return this.#namesOf(step).all.some((name) => !this.#passed.has(name))
+  #isUnconfirmed(step: Step): boolean {
+    return this.#namesOf(step).all.some((name) => !this.#namesSeenInside.has(name))
   }
 
   /** Records a step's transitions and sends. @param bound the bound that the step leaves, if any */
-  #note(step: Step, bound: BoundReport | undefined): void {
+  #recordStep(step: Step, bound: BoundReport | undefined): void {
     const { all, transitions } = this.#namesOf(step)
     for (const name of all) {
-      if (this.#passed.has(name)) continue
+      if (this.#namesSeenInside.has(name)) continue
       const key = bound && `${name}\n${bound.kind} ${bound.text}\n${transitions}`
       if (!key) {
-        this.#passed.add(name)
+        this.#namesSeenInside.add(name)
         this.facts.passed.push(name)
-      } else if (!this.#cut.has(key)) {
-        this.#cut.add(key)
+      } else if (!this.#recordedCutKeys.has(key)) {
+        this.#recordedCutKeys.add(key)
         this.facts.cut.push({ name, bound, transitions: transitions.includes(name) ? [] : transitions })
       }
     }
@@ -187,7 +187,7 @@ export class CutScan {
   #namesOf(step: Step): StepNames {
     const { nodes, localStates, envelopes } = this.search.model
     const { role, kind } = nodes[localStates.all[step.next].node]
-    const known = getOrMake(this.#names, role, () => new Map<Step['effects'], StepNames>())
+    const known = getOrMake(this.#stepNamesByRole, role, () => new Map<Step['effects'], StepNames>())
     return getOrMake(known, step.effects, () => {
       // An async function's transitions are generated, so name its steps by the calls that they make instead.
       const transitions = (kind.hidden ? [] : step.transitions).map(
@@ -201,7 +201,7 @@ export class CutScan {
   }
 }
 
-function* interleavedStates(from: number, to: number): Iterable<number> {
+function* stateIdsInScanOrder(from: number, to: number): Iterable<number> {
   const first = Math.min(to, from + scanOrder.first)
   for (let state = from; state < first; state++) yield state
   for (let offset = 0; offset < scanOrder.stride; offset++)
@@ -209,7 +209,7 @@ function* interleavedStates(from: number, to: number): Iterable<number> {
 }
 
 /** The bounds that some transition always leaves. @param scans one per partition of a complete search */
-export function alwaysCutting(scans: readonly CutScanFacts[]): BoundReport[] {
+export function boundsAlwaysExceeded(scans: readonly CutScanFacts[]): BoundReport[] {
   const passed = new Set(scans.flatMap((each) => each.passed))
   return scans
     .flatMap((each) => each.cut)

@@ -54,16 +54,16 @@ export class BeyondSearch {
   readonly isSpeculative = true
   /** True if the properties were evaluated on every step that leaves the bound. */
   isComplete = false
-  readonly #runs = new Map<string, RunBeyond & { readonly leavesEarly: boolean }>()
+  readonly #runsByProperty = new Map<string, RunBeyond & { readonly leavesEarly: boolean }>()
   readonly #store: TableStore
   readonly #judge: Judge
-  readonly #order: ContentOrder
-  readonly #tests: readonly PropertyTest[]
-  readonly #bound: MessageBound
+  readonly #contentOrder: ContentOrder
+  readonly #propertyTests: readonly PropertyTest[]
+  readonly #messageBound: MessageBound
   /** The declared `within`, and a version without its limit on the number of messages. */
   readonly #within: { readonly declared: StatePredicate; readonly lifted: StatePredicate }
   /** The ids of the states inside the bound that have a step past the default child limit or the message count. */
-  readonly #exits = new Set<number>()
+  readonly #exitStateIds = new Set<number>()
   #isBeyondBound = false
 
   constructor(
@@ -84,20 +84,20 @@ export class BeyondSearch {
       initialCount = Math.max(initialCount, messages.length)
     }
     const lifted = task.countsMessages
-      ? judge.predicate('within', (state) => bound.admitsAnyNumber(state, initialCount))
+      ? judge.predicate('within', (state) => bound.admitsAnyMessageCount(state, initialCount))
       : declared
     this.#store = new TableStore(successors, task.isRelative ? model.relative : undefined)
     this.#judge = judge
-    this.#order = new ContentOrder(model)
-    this.#tests = task.names.map((name) => new PropertyTest(name, judge, views))
-    this.#bound = bound
+    this.#contentOrder = new ContentOrder(model)
+    this.#propertyTests = task.names.map((name) => new PropertyTest(name, judge, views))
+    this.#messageBound = bound
     this.#within = { declared, lifted }
   }
 
   get runs(): RunBeyond[] {
     // If `within` has since read a message's contents, no counterexample may continue past it.
-    return [...this.#runs.values()].flatMap((run): RunBeyond | [] => {
-      if (run.exceeds !== 'messages' || !this.#bound.hasReadContents) return run
+    return [...this.#runsByProperty.values()].flatMap((run): RunBeyond | [] => {
+      if (run.exceeds !== 'messages' || !this.#messageBound.hasReadContents) return run
       return run.leavesEarly ? [] : { ...run, exceeds: 'declared' }
     })
   }
@@ -110,25 +110,26 @@ export class BeyondSearch {
   *run(): Generator<void, void> {
     const store = this.#store
     const { sought, maxInsideStates, maxStatesBeyond } = this.task
-    const isNeeded = () => this.#exits.size < maxStatesBeyond || sought.some((name) => !this.#runs.has(name))
-    this.#start()
+    const isNeeded = () =>
+      this.#exitStateIds.size < maxStatesBeyond || sought.some((name) => !this.#runsByProperty.has(name))
+    this.#visitInitialStates()
     let state = 0
     for (; state < Math.min(store.size, maxInsideStates) && isNeeded(); state++) yield this.#expand(state)
     this.isComplete = state === store.size
 
     this.#isBeyondBound = true
     const first = store.size
-    this.#start()
-    for (const exit of this.#exits) yield this.#expand(exit)
+    this.#visitInitialStates()
+    for (const exit of this.#exitStateIds) yield this.#expand(exit)
     let [steps, levelEnd] = [1, store.size]
     for (state = first; state < Math.min(store.size, first + maxStatesBeyond); state++) {
       if (state === levelEnd) [steps, levelEnd] = [steps + 1, store.size]
-      if (steps === maxStepsBeyondBound || this.task.names.every((name) => this.#runs.has(name))) return
+      if (steps === maxStepsBeyondBound || this.task.names.every((name) => this.#runsByProperty.has(name))) return
       yield this.#expand(state)
     }
   }
 
-  #start(): void {
+  #visitInitialStates(): void {
     const { successors } = this.#store
     for (const start of successors.starts) {
       successors.initialise(start)
@@ -148,9 +149,9 @@ export class BeyondSearch {
     if (!steps) return
     if (this.#isBeyondBound && !successors.progress && timerBudgets.overdrawn(before.locals).length === 0) {
       const from = this.#store.predecessor(state)
-      this.#record(from, before, false, (test) => test.isAboutDeadlocks && test.isDecidedByDeadlock(before))
+      this.#recordViolations(from, before, false, (test) => test.isAboutDeadlocks && test.isDecidedByDeadlock(before))
     }
-    for (const step of this.#order.sorted(steps)) {
+    for (const step of this.#contentOrder.sorted(steps)) {
       const after = this.#store.numbered(step)
       this.#visit(state, after, (test) => test.isDecidedBy(before, step.action, after), step.action)
     }
@@ -160,28 +161,28 @@ export class BeyondSearch {
   #visit(from: number, state: StateVectors, violates: (test: PropertyTest) => boolean, action?: CodedAction): void {
     const { configuration, locals, network } = state
     if (!this.#isBeyondBound && this.#unlessFailing(() => this.#judge.inside(configuration, locals, network))) {
-      this.#add(from, state)
+      this.#storeState(from, state)
       return
     }
     // A run ends as soon as it exceeds a hard bound: anything but the message count or the default child limit.
-    const isLast = this.#hasDeclaredExcess(locals) || !this.#admits('lifted', state)
-    this.#record(from, state, isLast, violates, action)
+    const isLast = this.#exceedsDeclaredChildLimit(locals) || !this.#satisfiesWithin('lifted', state)
+    this.#recordViolations(from, state, isLast, violates, action)
     if (isLast) return
-    if (this.#isBeyondBound) this.#add(from, state)
-    else if (from >= 0 && this.#exits.size < this.task.maxStatesBeyond) this.#exits.add(from)
+    if (this.#isBeyondBound) this.#storeState(from, state)
+    else if (from >= 0 && this.#exitStateIds.size < this.task.maxStatesBeyond) this.#exitStateIds.add(from)
   }
 
   /** Records the run to `state` as the counterexample of each property that it violates and that has none yet. */
-  #record(
+  #recordViolations(
     from: number,
     state: StateVectors,
     isLast: boolean,
     violates: (test: PropertyTest) => boolean,
     action?: CodedAction,
   ): void {
-    for (const test of this.#tests) {
+    for (const test of this.#propertyTests) {
       const { name: property } = test
-      if (this.#runs.has(property)) continue
+      if (this.#runsByProperty.has(property)) continue
       if (!this.#unlessFailing(() => violates(test))) continue
       const earlier = pathTo(this.#store, from).map((each) => pairOf(this.#store, each))
       const path = [...earlier, { configuration: state.locals, network: state.network }]
@@ -190,18 +191,18 @@ export class BeyondSearch {
         test.property.decidedBy === 'step'
           ? runOf(searched, earlier, { property, last: action })
           : runOf(searched, path, { property })
-      const isWithin = (each: VectorPair) => this.#admits('declared', this.#store.numbered(each))
+      const isWithin = (each: VectorPair) => this.#satisfiesWithin('declared', this.#store.numbered(each))
       const leavesEarly = !earlier.every(isWithin)
       const exceeds = isLast && !leavesEarly ? 'declared' : path.every(isWithin) ? 'children' : 'messages'
-      this.#runs.set(property, { shown, exceeds, leavesEarly })
+      this.#runsByProperty.set(property, { shown, exceeds, leavesEarly })
     }
   }
 
-  #admits(how: 'declared' | 'lifted', { configuration, locals, network }: StateVectors): boolean {
+  #satisfiesWithin(how: 'declared' | 'lifted', { configuration, locals, network }: StateVectors): boolean {
     return this.#unlessFailing(() => this.#within[how].at(configuration, locals, network)) ?? false
   }
 
-  #hasDeclaredExcess(locals: Int32Array): boolean {
+  #exceedsDeclaredChildLimit(locals: Int32Array): boolean {
     const { nodes, localStates, coverage } = this.model
     return (
       coverage.excesses.size > 0 &&
@@ -209,7 +210,7 @@ export class BeyondSearch {
     )
   }
 
-  #add(from: number, { locals, network }: StateVectors): void {
+  #storeState(from: number, { locals, network }: StateVectors): void {
     this.#store.add({ configuration: locals, network }, from)
   }
 

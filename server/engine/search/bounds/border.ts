@@ -116,11 +116,11 @@ function addOnce(names: string[], name: string): void {
 export class Border {
   readonly #facts: BorderFacts = { violated: [], unjudged: [] }
   /** The property tests for states, and below for steps. Created lazily, because most searches never hit a bound. */
-  #ofStates: BatchedTests<OutsideState> | undefined
-  #ofSteps: BatchedTests<ExitingStep> | undefined
+  #cachedStateTests: BatchedTests<OutsideState> | undefined
+  #stepTests: BatchedTests<ExitingStep> | undefined
   #views: Views | undefined
 
-  #knownCuts: CuttingBounds | undefined
+  #cachedCuttingBounds: CuttingBounds | undefined
   #cutScan: CutScan | undefined
   /** True if the `growing.apart` limit on the difference between counters has excluded a state. */
   isCutByApart = false
@@ -128,34 +128,34 @@ export class Border {
   constructor(readonly model: Model) {}
 
   get facts(): BorderFacts {
-    this.#ofStates?.judge()
-    this.#ofSteps?.judge()
+    this.#cachedStateTests?.judge()
+    this.#stepTests?.judge()
     return this.#facts
   }
 
   /** True if a property reads messages, so that testing one excluded state per configuration is not enough. */
   get needsEveryState(): boolean {
-    return this.#states.readsMessages
+    return this.#stateTests.readsMessages
   }
 
-  get #states(): BatchedTests<OutsideState> {
-    return (this.#ofStates ??= new BatchedTests(invariantsOf(this.model), this.model, this.#facts))
+  get #stateTests(): BatchedTests<OutsideState> {
+    return (this.#cachedStateTests ??= new BatchedTests(invariantTestsOf(this.model), this.model, this.#facts))
   }
 
-  get #cuts(): CuttingBounds {
-    this.#knownCuts ??= new CuttingBounds(this.model)
-    return this.#knownCuts
+  get #cuttingBounds(): CuttingBounds {
+    this.#cachedCuttingBounds ??= new CuttingBounds(this.model)
+    return this.#cachedCuttingBounds
   }
 
   get cutFacts(): CutFacts {
     const ofApart = this.isCutByApart ? [apartBound(this.model.protocol)] : []
     const scan = this.#cutScan?.facts ?? { passed: [], cut: [], timers: [] }
-    return { met: [...(this.#knownCuts?.parts ?? []), ...ofApart], survey: scan }
+    return { met: [...(this.#cachedCuttingBounds?.parts ?? []), ...ofApart], survey: scan }
   }
 
   /** Runs a {@link CutScan}. @param mayCut true if some step may have left a bound, in any partition of the search */
   *scanCuts(search: ScannedSearch, mayCut: boolean): Generator<void, CutScanFacts> {
-    this.#cutScan ??= new CutScan(search, () => this.#cuts)
+    this.#cutScan ??= new CutScan(search, () => this.#cuttingBounds)
     yield* this.#cutScan.run(mayCut)
     return this.#cutScan.facts
   }
@@ -180,8 +180,8 @@ export class Border {
    */
   judge(state: VectorPair, number: number, isEvery = false): void {
     const { model } = this
-    this.#cuts.note(state)
-    const states = this.#states
+    this.#cuttingBounds.note(state)
+    const states = this.#stateTests
     if (states.tests.some((test) => !test.knows?.(number))) states.add({ state: copyOf(state), number }, isEvery)
     model.observers.all.forEach(({ property }, observer) => {
       if (model.observers.violated(observer, state.configuration)) addOnce(this.#facts.violated, property)
@@ -195,7 +195,7 @@ export class Border {
    * @returns `true` if the result holds for every step with the same action and configuration
    */
   judgeStep(before: VectorPair, action: CodedAction, after: VectorPair, hasNetworks = true): boolean {
-    const steps = (this.#ofSteps ??= new BatchedTests(stepRulesOf(this.model), this.model, this.#facts))
+    const steps = (this.#stepTests ??= new BatchedTests(stepPropertyTestsOf(this.model), this.model, this.#facts))
     if (steps.tests.length === 0) return true
     steps.add({ before: copyOf(before), action, after: copyOf(after) }, hasNetworks && steps.readsMessages)
     return !steps.readsMessages
@@ -203,12 +203,12 @@ export class Border {
 
   /** Clears the caches that are keyed by configuration id. Called when those ids change. */
   forget(): void {
-    this.#ofStates?.judge()
-    for (const test of this.#ofStates?.tests ?? []) test.forget?.()
+    this.#cachedStateTests?.judge()
+    for (const test of this.#cachedStateTests?.tests ?? []) test.forget?.()
   }
 }
 
-function invariantsOf(model: Model): BorderTest<OutsideState>[] {
+function invariantTestsOf(model: Model): BorderTest<OutsideState>[] {
   const views = new RoleViews(model)
   return propertiesOf(model.protocol).flatMap(([name, property]): BorderTest<OutsideState> | [] => {
     if (property.decidedBy !== 'state' || property.isGoal) return []
@@ -225,7 +225,7 @@ function invariantsOf(model: Model): BorderTest<OutsideState>[] {
   })
 }
 
-function stepRulesOf(model: Model): BorderTest<ExitingStep>[] {
+function stepPropertyTestsOf(model: Model): BorderTest<ExitingStep>[] {
   const views = new Views(model)
   const judge = new Judge(model, views)
   return propertiesOf(model.protocol).flatMap(([name, { decidedBy }]): BorderTest<ExitingStep> | [] => {

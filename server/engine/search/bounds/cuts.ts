@@ -18,69 +18,71 @@ import { declaredWithin, MessageBound } from './messageBound.js'
 import { WithinParts } from './withinParts.js'
 
 /** With more distinct failing conditions than this, the report shows the whole source of `within` instead. */
-const maxParts = 12
+const maxListedConditions = 12
 
 export class CuttingBounds {
   readonly #views: Views
   readonly #emptyNetwork: Int32Array
   readonly #within: Protocol['within']
-  readonly #parts: WithinParts | undefined
-  readonly #seen = new Set<BoundReport>()
-  #hasWhole = false
+  readonly #withinConditions: WithinParts | undefined
+  readonly #excludingConditions = new Set<BoundReport>()
+  #showsWholeSource = false
 
   constructor(readonly model: Model) {
     this.#views = new Views(model)
     this.#emptyNetwork = new Int32Array(model.nodes.length).fill(emptyMailbox)
     this.#within = unprepared(model.protocol).within
     const declared = declaredWithin(model.protocol)
-    this.#parts = declared && new WithinParts(declared, Object.keys(model.protocol.nodes))
+    this.#withinConditions = declared && new WithinParts(declared, Object.keys(model.protocol.nodes))
   }
 
   /** The conditions of `within` that have excluded some state so far. */
   get parts(): BoundReport[] {
-    return this.#hasWhole ? [this.#parts!.whole] : [...this.#seen]
+    return this.#showsWholeSource ? [this.#withinConditions!.whole] : [...this.#excludingConditions]
   }
 
   /** Records which condition of `within` excludes a state, if any. Costs nothing once all conditions are known. */
   note(state: VectorPair): void {
-    const parts = this.#parts
-    if (!parts || this.#hasWhole || (this.#seen.size > 0 && parts.isExhausted)) return
+    const parts = this.#withinConditions
+    if (!parts || this.#showsWholeSource || (this.#excludingConditions.size > 0 && parts.isExhausted)) return
     // If `within` admits the state, only the limit on child actors can have excluded it.
-    if (this.#childBound(state) && this.#admits(state)) return
-    this.#seen.add(this.#partExcluding(state))
-    this.#hasWhole = this.#seen.size > maxParts
+    if (this.#exceededChildBound(state) && this.#satisfiesWithin(state)) return
+    this.#excludingConditions.add(this.#conditionExcluding(state))
+    this.#showsWholeSource = this.#excludingConditions.size > maxListedConditions
   }
 
   /** The bound that excludes a state, if any. The bound has kind `messages` only if fewer messages would help. */
   excluding(state: VectorPair): BoundReport | undefined {
     const { relative, protocol } = this.model
     if (protocol.growing && relative && !relative.isInside(state)) return apartBound(protocol)
-    const ofChildren = this.#childBound(state)
-    if (ofChildren || this.#admits(state)) return ofChildren
-    const part = this.#partExcluding(state)
+    const ofChildren = this.#exceededChildBound(state)
+    if (ofChildren || this.#satisfiesWithin(state)) return ofChildren
+    const part = this.#conditionExcluding(state)
     const bound = new MessageBound(this.#within!)
-    if (isTrue(() => bound.admitsAnyNumber(this.#viewOf(state)))) return { ...part, kind: 'messages' }
+    if (isTrueWithoutError(() => bound.admitsAnyMessageCount(this.#viewOf(state)))) return { ...part, kind: 'messages' }
     if (part.kind !== 'messages') return part
     // Fewer messages would not help if another condition also excludes the state.
-    const uncounted = withoutLength(this.#viewOf(state))
-    return isTrue(() => truthOf(this.#within!(uncounted))) ? part : this.#parts!.excluding(uncounted)
+    const uncounted = withZeroMessageCount(this.#viewOf(state))
+    return isTrueWithoutError(() => truthOf(this.#within!(uncounted)))
+      ? part
+      : this.#withinConditions!.excluding(uncounted)
   }
 
   withoutMessages(configuration: Int32Array): VectorPair {
     return { configuration, network: this.#emptyNetwork }
   }
 
-  #partExcluding(state: VectorPair): BoundReport {
-    const isLifted = this.#parts!.within !== this.#within
-    return this.#parts!.excluding(this.#viewOf(isLifted ? this.withoutMessages(state.configuration) : state))
+  #conditionExcluding(state: VectorPair): BoundReport {
+    const isLifted = this.#withinConditions!.within !== this.#within
+    return this.#withinConditions!.excluding(this.#viewOf(isLifted ? this.withoutMessages(state.configuration) : state))
   }
 
-  #admits(state: VectorPair): boolean {
+  #satisfiesWithin(state: VectorPair): boolean {
     const within = this.#within
-    return !within || isTrue(() => truthOf(within(this.#viewOf(state))))
+    return !within || isTrueWithoutError(() => truthOf(within(this.#viewOf(state))))
   }
 
-  #childBound({ configuration }: VectorPair): BoundReport | undefined {
+  #exceededChildBound({ configuration }: VectorPair): BoundReport | undefined {
     const { coverage, nodes, localStates } = this.model
     if (coverage.excesses.size === 0) return undefined
     for (const [node, { role }] of nodes.entries()) {
@@ -96,7 +98,7 @@ export class CuttingBounds {
 }
 
 /** A view of the state in which `messages.length` is 0 until a message itself is read. */
-const withoutLength = (state: { messages: EnvelopeView[] }): never =>
+const withZeroMessageCount = (state: { messages: EnvelopeView[] }): never =>
   withMessages(state, () =>
     messagesView(
       () => 0,
@@ -105,7 +107,7 @@ const withoutLength = (state: { messages: EnvelopeView[] }): never =>
     ),
   ) as never
 
-const isTrue = (test: () => boolean): boolean => unlessFailing(() => evaluate('within', test)) ?? false
+const isTrueWithoutError = (test: () => boolean): boolean => unlessFailing(() => evaluate('within', test)) ?? false
 
 export const childBound = ({ role, name, max }: { role: string; name: string; max: number }): BoundReport => ({
   kind: 'children',

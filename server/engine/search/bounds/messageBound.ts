@@ -14,12 +14,12 @@ type State = Parameters<Within>[0]
 export class MessageBound {
   /** True once `within` has read a message's contents. No counterexample may then continue outside `within`. */
   hasReadContents = false
-  #isCertainCut: ((state: object) => boolean) | undefined
+  #excludesWithAnyMessages: ((state: object) => boolean) | undefined
 
   constructor(readonly within: Within) {}
 
   admits(state: State): boolean {
-    return this.#evaluate(state).isInside
+    return this.#evaluateWithin(state).isInside
   }
 
   /**
@@ -27,28 +27,28 @@ export class MessageBound {
    *
    * @param initialCount the initial number of messages. Counts up to this are tried, in case `within` has a minimum.
    */
-  admitsAnyNumber(state: State, initialCount = 0): boolean {
-    const declared = this.#evaluate(state)
+  admitsAnyMessageCount(state: State, initialCount = 0): boolean {
+    const declared = this.#evaluateWithin(state)
     if (declared.read !== 'count') return declared.isInside
     for (let count = Math.min(initialCount, state.messages.length); count >= 0; count--) {
-      const { read, isInside } = this.#evaluate(state, count)
+      const { read, isInside } = this.#evaluateWithin(state, count)
       if (read === 'contents') return declared.isInside
       if (isInside) return true
     }
     return false
   }
 
-  /** Like {@link admitsAnyNumber}, but avoids reading the state's messages whenever the result allows that. */
-  admitsUncounted(state: State): boolean {
+  /** Like {@link admitsAnyMessageCount}, but avoids reading the state's messages whenever the result allows that. */
+  admitsIgnoringCount(state: State): boolean {
     const quiet = withMessages(state, () => [])
-    const { read, isInside } = this.#evaluate(quiet)
+    const { read, isInside } = this.#evaluateWithin(quiet)
     if (!read || (isInside && read === 'count')) return isInside
-    this.#isCertainCut ??= excludesWithAnyMessages(this.within)
-    return !(read === 'count' && this.#isCertainCut(quiet)) && this.admits(state)
+    this.#excludesWithAnyMessages ??= excludesWithAnyMessages(this.within)
+    return !(read === 'count' && this.#excludesWithAnyMessages(quiet)) && this.admits(state)
   }
 
   /** @param count a value to report as `messages.length` instead of the real one */
-  #evaluate(state: State, count?: number): { isInside: boolean; read?: 'count' | 'contents' } {
+  #evaluateWithin(state: State, count?: number): { isInside: boolean; read?: 'count' | 'contents' } {
     let read: 'count' | 'contents' | undefined
     const messages = messagesView(
       () => count ?? state.messages.length,
@@ -71,7 +71,7 @@ interface UncountedProtocol extends Protocol {
 /** The protocol without its bound on the number of messages. */
 export const withoutCount = (protocol: Protocol, bound: MessageBound): UncountedProtocol => ({
   ...protocol,
-  within: (state) => bound.admitsUncounted(state),
+  within: (state) => bound.admitsIgnoringCount(state),
   declaredWithin: bound.within,
 })
 

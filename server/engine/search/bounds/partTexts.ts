@@ -3,7 +3,7 @@ import type { BoundReport } from '../../../common/report/bounds.js'
 import { plural, shortened } from '../../../common/util/amounts.js'
 import { type AnyNode, rewritten, writtenText } from '../../code/syntax.js'
 
-const maxChars = 60
+const maxConditionChars = 60
 
 /** For each comparison operator: its printed sign, its negation, and its equivalent with the operands swapped. */
 const comparisons: Readonly<Record<string, { sign: string; negated: string; swapped: string }>> = {
@@ -63,13 +63,13 @@ export function boundOf(
   if (subject === count && '≤<'.includes(sign))
     return { kind: 'messages', text: `${sign} ${plural(value, 'message')}`, value }
   const name = textOf(subject).replace(/^[\w$.[\]]+\.context\.(?=[\w$.]+$)/, '')
-  return { kind: 'within', text: `${shortened(name, maxChars)} ${sign} ${value}`, value }
+  return { kind: 'within', text: `${shortened(name, maxConditionChars)} ${sign} ${value}`, value }
 }
 
 /** The report of a bound that is no simple comparison, and so is shown as source text. */
 export const sourceBound = (text: string): BoundReport => ({
   kind: 'within',
-  text: shortened(tidiedSource(text), maxChars),
+  text: shortened(tidiedSource(text), maxConditionChars),
 })
 
 const tidiedSource = (text: string): string =>

@@ -16,7 +16,7 @@ export function excludesWithAnyMessages(within: (state: never) => unknown): (sta
     if (uses.isUpperBound(syntax.body)) return () => true
     // In `state.messages.length <= 5 && helper(state)`, only running `within` shows that `helper` reads no messages.
     const beginsWithBound = uses.beginsWithBound(syntax.body)
-    return (state) => beginsWithBound && countReads(within, state) === 1
+    return (state) => beginsWithBound && countMessageReads(within, state) === 1
   }
   const uses = new MessageUses('arguments')
   const isPlain = (part: AnyNode) =>
@@ -29,7 +29,7 @@ export function excludesWithAnyMessages(within: (state: never) => unknown): (sta
   return () => isUpperBound
 }
 
-function countReads(within: (state: never) => unknown, state: object): number {
+function countMessageReads(within: (state: never) => unknown, state: object): number {
   let reads = 0
   within(watchMessages(state, () => reads++) as never)
   return reads
@@ -56,13 +56,13 @@ class MessageUses {
       case 'BinaryExpression':
         return (
           (node.operator === '<' || node.operator === '<=') &&
-          this.#areMessages(ownerOf(node.left, 'length')) &&
+          this.#isMessageList(objectOfMember(node.left, 'length')) &&
           !this.mayRead(node.right)
         )
       case 'UnaryExpression':
         return node.operator === '!' && this.#isCallOnMessages(node.argument, 'some')
       case 'CallExpression': {
-        const items = ownerOf(node.callee, 'every') ?? ownerOf(node.callee, 'some')
+        const items = objectOfMember(node.callee, 'every') ?? objectOfMember(node.callee, 'some')
         if (!items || this.mayRead(items)) return this.#isCallOnMessages(node, 'every')
         return node.arguments.every(
           (each) =>
@@ -81,23 +81,23 @@ class MessageUses {
     return node.type === 'BinaryExpression' && this.mayRead(node) && this.isUpperBound(node)
   }
 
-  #areMessages(node: AnyNode | undefined): boolean {
+  #isMessageList(node: AnyNode | undefined): boolean {
     if (!node) return false
     return (
       isName(node, 'messages') ||
-      isName(ownerOf(node, 'messages'), this.state) ||
+      isName(objectOfMember(node, 'messages'), this.state) ||
       this.#isCallOnMessages(node, 'filter')
     )
   }
 
   /** True for `messages.method(...)`. The callback is ignored, because it never runs while no message is in flight. */
   #isCallOnMessages(node: AnyNode, method: string): boolean {
-    return node.type === 'CallExpression' && this.#areMessages(ownerOf(node.callee, method))
+    return node.type === 'CallExpression' && this.#isMessageList(objectOfMember(node.callee, method))
   }
 }
 
 const isName = (node: AnyNode | undefined, name: string): boolean => node?.type === 'Identifier' && node.name === name
 
 /** Returns the `x` of the expression `x.key`; `undefined` for any other expression. */
-const ownerOf = (node: AnyNode, key: string): AnyNode | undefined =>
+const objectOfMember = (node: AnyNode, key: string): AnyNode | undefined =>
   node.type === 'MemberExpression' && !node.computed && isName(node.property, key) ? node.object : undefined

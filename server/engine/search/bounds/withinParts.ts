@@ -27,22 +27,22 @@ interface WithinPart extends Condition {
 }
 
 export class WithinParts {
-  readonly #parts: WithinPart[] = []
-  readonly #copies = new Map<unknown, unknown>()
-  readonly #copy: Predicate | undefined
+  readonly #conditions: WithinPart[] = []
+  readonly #helperCopies = new Map<unknown, unknown>()
+  readonly #instrumentedWithin: Predicate | undefined
   /** The innermost condition that failed most recently. */
-  #failed: BoundReport | undefined
+  #lastFailedCondition: BoundReport | undefined
 
   constructor(
     readonly within: AnyFunction,
     readonly roles: readonly string[],
   ) {
-    this.#copy = this.#compile(within, false)
+    this.#instrumentedWithin = this.#compile(within, false)
   }
 
   /** True once every condition has excluded some state, so that further states can reveal no new bound. */
   get isExhausted(): boolean {
-    return this.#parts.every(({ isFixed, bounds }) => isFixed && bounds.size > 0)
+    return this.#conditions.every(({ isFixed, bounds }) => isFixed && bounds.size > 0)
   }
 
   /** A bound that shows the whole source of `within`. */
@@ -59,24 +59,24 @@ export class WithinParts {
 
   /** The condition that excludes a state. @param state a state that `within` excludes */
   excluding(state: object): BoundReport {
-    this.#failed = undefined
+    this.#lastFailedCondition = undefined
     // The original `within` has not thrown, so if the copy throws, it lacks something such as its `this`.
-    return unlessThrown(() => !this.#copy?.(state) && this.#failed) || this.whole
+    return unlessThrown(() => !this.#instrumentedWithin?.(state) && this.#lastFailedCondition) || this.whole
   }
 
-  #evaluate = (index: number, evaluate: () => unknown, constants: () => unknown[]): unknown => {
-    const part = this.#parts[index]
-    this.#failed = undefined
+  #evaluateCondition = (index: number, evaluate: () => unknown, constants: () => unknown[]): unknown => {
+    const part = this.#conditions[index]
+    this.#lastFailedCondition = undefined
     const value = evaluate()
-    if (Boolean(value) === part.wanted) this.#failed = undefined
-    else this.#failed ??= wordingOf(part, constants())
+    if (Boolean(value) === part.wanted) this.#lastFailedCondition = undefined
+    else this.#lastFailedCondition ??= boundReportOf(part, constants())
     return value
   }
 
   /** Returns the instrumented copy of a helper predicate, or the helper itself if it is not user code. */
-  #helper = (value: unknown): unknown => {
-    if (!isFunction(value) || (!this.#copies.has(value) && this.#copies.size >= maxCopies)) return value
-    return getOrMake(this.#copies, value, () => this.#compile(value, true) ?? value)
+  #instrumentHelper = (value: unknown): unknown => {
+    if (!isFunction(value) || (!this.#helperCopies.has(value) && this.#helperCopies.size >= maxCopies)) return value
+    return getOrMake(this.#helperCopies, value, () => this.#compile(value, true) ?? value)
   }
 
   #compile(value: AnyFunction, isHelper: boolean): Predicate | undefined {
@@ -92,7 +92,7 @@ export class WithinParts {
       const helper = helperOf(condition, conditions)
       if (helper) helpers.add(helper)
       const isFixed = !helper && !isHelper
-      indexes.set(condition.node, this.#parts.push({ ...condition, source, bounds: new Map(), isFixed }) - 1)
+      indexes.set(condition.node, this.#conditions.push({ ...condition, source, bounds: new Map(), isFixed }) - 1)
     }
     const plain = ({ start, end }: AnyNode) => source.slice(start, end)
     const print = (node: AnyNode): string => rewritten(source, node, replacement)
@@ -102,11 +102,12 @@ export class WithinParts {
       const index = indexes.get(node)
       if (index === undefined) return undefined
       const own = rewritten(source, node, (each) => (helpers.has(each) ? `__helper((${plain(each)}))` : undefined))
-      return `__evaluate(${index}, () => (${own}), () => [${this.#parts[index].constants.map((each) => `(${plain(each)})`)}])`
+      return `__evaluate(${index}, () => (${own}), () => [${this.#conditions[index].constants.map((each) => `(${plain(each)})`)}])`
     }
-    return recompile(value, closure, print, { __evaluate: this.#evaluate, __helper: this.#helper }) as
-      | Predicate
-      | undefined
+    return recompile(value, closure, print, {
+      __evaluate: this.#evaluateCondition,
+      __helper: this.#instrumentHelper,
+    }) as Predicate | undefined
   }
 }
 
@@ -117,7 +118,7 @@ function helperOf({ node, wanted }: Condition, conditions: WithinConditions): An
   return called.type === 'Identifier' || conditions.isCaptured(called) ? called : undefined
 }
 
-function wordingOf(part: WithinPart, values: readonly unknown[]): BoundReport {
+function boundReportOf(part: WithinPart, values: readonly unknown[]): BoundReport {
   const key = values.filter((value) => typeof value === 'number').join()
   return getOrMake(part.bounds, key, () => boundOf(part.source, part, values))
 }

@@ -68,7 +68,7 @@ export class RunChooser {
   *runTo(finding: Finding): Generator<void, ShownRun | undefined> {
     const { search } = this
     const { levelEnds, states } = search
-    const last = search.lastLevelOf(finding)
+    const last = search.levelOfFinding(finding)
     const found = finding.state < levelEnds[last] ? finding.state : states.predecessor(finding.state)
     const chain: (readonly VectorPair[])[] = []
     for (let level = last; level >= 0; level--) {

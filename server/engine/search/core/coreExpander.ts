@@ -277,7 +277,7 @@ export class CoreExpander implements Expander {
         successor: (kind, a, b) => {
           const configuration = search.configurations.intern(locals)
           if (!search.judge.inside(configuration, locals, network))
-            search.judgeStepOut(state, { kind, a, b }, search.successors)
+            search.judgeStepLeavingBound(state, { kind, a, b }, search.successors)
           else if (!exceedsInFlight(search, network))
             search.judgeStepTo(state, { kind, a, b }, { configuration, locals, network })
           return !search.stopped

@@ -237,7 +237,7 @@ export class CoreJudging {
     const { locals, network } = after
     const isSettled = this.judge.inside(after.configuration, locals, network)
       ? search.judgeStepTo(state, action, after)
-      : search.judgeStepOut(state, action, { configuration: locals, network })
+      : search.judgeStepLeavingBound(state, action, { configuration: locals, network })
     this.updateFlags()
     return isSettled
   }

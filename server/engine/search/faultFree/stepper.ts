@@ -114,7 +114,7 @@ export function schedulerStateAfter(
   }
   if (step) {
     queue = agenda.queueAfter(queue, step, successors)
-    dues = agenda.duesAfter(dues, node, step)
+    dues = agenda.remainingTimesAfter(dues, node, step)
   }
   if (node >= 0 && !model.localStates.all[successors.configuration[node]].up) dues = dues.with(node, 0)
   if (!isPlain) queue = agenda.reconciled(queue, successors)

@@ -86,12 +86,12 @@ export class Liveness {
 
   /** Names of the properties still to check. A complete search rechecks violated properties for a shorter lasso. */
   get undecided(): string[] {
-    const { model, findings, violatedOnPaths, done, schedule } = this.search
+    const { model, findings, livenessViolations, done, schedule } = this.search
     // A bug-finding search that takes turns with other searches checks liveness only on its own runs.
     if (schedule.takesTurns || schedule.debts) return []
     return propertiesOf(model.protocol).flatMap(([name, { kind, decidedBy }]) => {
       const isOfPaths = decidedBy === 'path' ? kind !== 'noUnreachableState' : mayPend(model, name)
-      const isDecided = findings.some(({ property }) => property === name) || (violatedOnPaths.has(name) && !done)
+      const isDecided = findings.some(({ property }) => property === name) || (livenessViolations.has(name) && !done)
       return isOfPaths && !isDecided ? name : []
     })
   }
@@ -164,7 +164,7 @@ export class Liveness {
     const truncated = yield* pendingAtBounds(graph, forbidden)
     // A bound on the message count always counts as truncating: past the bound, the `leadsTo` trigger may recur.
     if (propertyOf(model.protocol, name)!.demand === 'each') truncated.isOutside ||= yield* isCutByMessageCount(graph)
-    if (search.hasStartOutside && awaitsAtStart(model, name)) truncated.isOutside = true
+    if (search.hasInitialStateOutside && awaitsAtStart(model, name)) truncated.isOutside = true
     // A `forEach` is truncated with a pending goal if any of its instances is.
     const { isOutside = false, timers = [] } = this.pendingAtBounds.get(name) ?? {}
     this.pendingAtBounds.set(name, {

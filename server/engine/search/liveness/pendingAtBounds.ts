@@ -56,10 +56,10 @@ export function* isCutByMessageCount({ search, size }: StateGraph): Generator<vo
   let isCut = false
   const successor = (): boolean => {
     const view = views.of(successors.configuration, successors.network) as never
-    isCut ||= unlessThrown(() => !bound.admits(view) && bound.admitsAnyNumber(view)) ?? false
+    isCut ||= unlessThrown(() => !bound.admits(view) && bound.admitsAnyMessageCount(view)) ?? false
     return !isCut
   }
-  for (const start of search.hasStartOutside ? successors.starts : []) {
+  for (const start of search.hasInitialStateOutside ? successors.starts : []) {
     successors.initialise(start)
     successor()
   }

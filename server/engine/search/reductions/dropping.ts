@@ -10,7 +10,7 @@ export const areCrashesFinal = (protocol: Protocol): boolean =>
 export const mayIgnoreDeadLetters = (protocol: Protocol): boolean =>
   areCrashesFinal(protocol) &&
   obstacleToDropping({ ...protocol, growing: undefined }) === undefined &&
-  propertiesOf(protocol).every(([, property]) => property.decidedBy !== 'step' && !obstacleToPaths(protocol, property))
+  propertiesOf(protocol).every(([, property]) => property.decidedBy !== 'step' && !livenessObstacle(protocol, property))
 
 /** Why undeliverable messages must be kept, if so. `capacity` is no reason, as a crashed node rejects nothing. */
 export function obstacleToDropping(protocol: Protocol): string | undefined {
@@ -23,10 +23,10 @@ export function obstacleToDropping(protocol: Protocol): string | undefined {
 }
 
 /** Why a liveness property needs even the messages that have no effect, as a clause; `undefined` if it does not. */
-export function obstacleToPaths(protocol: Protocol, property: KnownProperty): string | undefined {
+export function livenessObstacle(protocol: Protocol, property: KnownProperty): string | undefined {
   const { kind, demand } = property
   if (demand === 'possible') return kind === 'alwaysPossible' ? undefined : `\`${kind}\` asks for all states`
-  const levels = levelsOf(fairnessFor(protocol, property).deliveries)
+  const levels = fairnessLevelsOf(fairnessFor(protocol, property).deliveries)
   if (protocol.network.order === 'fifo' && levels.some((level) => level !== 'weak'))
     return 'under `fifo`, an ignored message may hold up others for ever, unless all deliveries are weakly fair'
   if (levels.includes('strong') && maySplitSteps(protocol))
@@ -34,5 +34,5 @@ export function obstacleToPaths(protocol: Protocol, property: KnownProperty): st
   return undefined
 }
 
-const levelsOf = (deliveries: Fairness['deliveries'] = 'weak') =>
+const fairnessLevelsOf = (deliveries: Fairness['deliveries'] = 'weak') =>
   typeof deliveries === 'object' ? Object.values(deliveries).map((level) => level ?? 'weak') : [deliveries]

@@ -6,18 +6,18 @@ import { PairMemo } from '../../interning/index.js'
  * prefix with the next integer.
  */
 export class NumberedPairs {
-  readonly #memo = new PairMemo()
-  #size = 0
+  readonly #idsByPair = new PairMemo()
+  #nextId = 0
 
   get bytes(): number {
-    return this.#memo.bytes
+    return this.#idsByPair.bytes
   }
 
   of(a: number, b: number): number {
-    let number = this.#memo.get(a, b)
+    let number = this.#idsByPair.get(a, b)
     if (number < 0) {
-      number = this.#size++
-      this.#memo.add(a, b, number)
+      number = this.#nextId++
+      this.#idsByPair.add(a, b, number)
     }
     return number
   }
@@ -25,11 +25,11 @@ export class NumberedPairs {
 
 /** Assigns consecutive ids, from 1, to distinct strings. */
 export class NumberedTexts {
-  readonly #numbers = new Map<string, number>()
+  readonly #idsByText = new Map<string, number>()
   readonly #texts = ['']
 
   of(text: string): number {
-    return getOrMake(this.#numbers, text, () => this.#texts.push(text) - 1)
+    return getOrMake(this.#idsByText, text, () => this.#texts.push(text) - 1)
   }
 
   /** The string with this id; empty for 0. */

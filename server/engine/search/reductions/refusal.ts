@@ -33,7 +33,6 @@ export const mayReorderSends = ({ timing }: Protocol, { checkpoint, order }: Che
 /** Most nodes that a reduction supports, because sets of nodes are stored as the bits of an integer. */
 export const maxNodes = 31
 
-/** The names of the roles that have more than one node. */
 export const multiNodeRoles = ({ nodes }: Protocol): string[] =>
   Object.entries(nodes).flatMap(([role, { count = 1 }]) => (count > 1 ? [role] : []))
 
@@ -52,11 +51,11 @@ export function symmetricRoles({ nodes, protocol }: Model, wanted: true | readon
   const roles = all.filter((role) => (wanted === true ? idsOf(role).length > 1 : wanted.includes(role)))
   if (roles.length === 0) refuseSymmetry('no role has more than one node.')
   if (nodes.length > maxNodes) refuseSymmetry(`it works with at most ${maxNodes} nodes.`)
-  refuseNamedNodes(protocol, roles.flatMap(idsOf))
+  refuseIfOptionsNameNodes(protocol, roles.flatMap(idsOf))
   return roles
 }
 
-function refuseNamedNodes({ faults, network, membership }: Protocol, ids: readonly string[]): void {
+function refuseIfOptionsNameNodes({ faults, network, membership }: Protocol, ids: readonly string[]): void {
   const refuseNamed = (option: string, names: readonly unknown[] = []) => {
     const named = names.find((name) => ids.includes(name as never))
     if (named) refuseSymmetry(`${option} names ${named}, so it differs from the others of its role.`)

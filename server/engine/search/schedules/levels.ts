@@ -5,11 +5,11 @@ import type { Search } from '../search.js'
 import { workPerSlice } from './slices.js'
 
 /** Default number of states to expand between two readings of the clock. */
-const usualStride = 256
+const defaultBatchSize = 256
 /** With more node permutations, the clock is read more often, since a predicate may run once per permutation. */
-const maxRenamingsAtFullStride = 120
+const maxFullBatchRenamings = 120
 /** If the states between two readings of the clock take longer than this, the next batch is made smaller. */
-const maxStrideMs = 250
+const maxBatchMs = 250
 
 /** Breadth-first order: level by level, so that counterexamples are the shortest. */
 export class Levels implements Schedule {
@@ -19,22 +19,22 @@ export class Levels implements Schedule {
   levelEnds: number[] = []
   levelCounts: SearchCounts | undefined
   deferredError: ProtocolError | undefined
-  readonly #maxStride: number
-  #stride: number
+  readonly #maxBatchSize: number
+  #batchSize: number
 
   constructor(readonly search: Search) {
-    const renamings = Math.max(maxRenamingsAtFullStride, search.reductions?.symmetry?.renamings ?? 0)
-    this.#maxStride = workPerSlice(search, Math.ceil((usualStride * maxRenamingsAtFullStride) / renamings))
-    this.#stride = this.#maxStride
+    const renamings = Math.max(maxFullBatchRenamings, search.reductions?.symmetry?.renamings ?? 0)
+    this.#maxBatchSize = workPerSlice(search, Math.ceil((defaultBatchSize * maxFullBatchRenamings) / renamings))
+    this.#batchSize = this.#maxBatchSize
   }
 
-  #adaptStride(states: number, milliseconds: number): void {
-    if (milliseconds > maxStrideMs) this.#stride = Math.ceil((states * maxStrideMs) / milliseconds / 2) || 1
-    else if (milliseconds < maxStrideMs / 2) this.#stride = Math.min(this.#maxStride, 2 * this.#stride)
+  #adaptBatchSize(states: number, milliseconds: number): void {
+    if (milliseconds > maxBatchMs) this.#batchSize = Math.ceil((states * maxBatchMs) / milliseconds / 2) || 1
+    else if (milliseconds < maxBatchMs / 2) this.#batchSize = Math.min(this.#maxBatchSize, 2 * this.#batchSize)
   }
 
   get depth(): number {
-    return this.level + (this.search.states.size > this.#end ? 1 : 0)
+    return this.level + (this.search.states.size > this.#levelEndId ? 1 : 0)
   }
 
   get queue(): number {
@@ -49,14 +49,14 @@ export class Levels implements Schedule {
     return this.level >= (this.search.limits.depth ?? Number.POSITIVE_INFINITY)
   }
 
-  get #end(): number {
+  get #levelEndId(): number {
     return this.levelEnds.at(-1) ?? 0
   }
 
   advance(): void {
     const { search, deferredError } = this
     const { expander, reducers } = search
-    if (expander.cursor === this.#end) {
+    if (expander.cursor === this.#levelEndId) {
       if (deferredError) throw deferredError
       this.level++
       this.levelEnds.push(search.states.size)
@@ -64,15 +64,15 @@ export class Levels implements Schedule {
       if (search.isPaused) return
     }
     const [from, started] = [expander.cursor, now()]
-    const to = Math.min(from + (deferredError ? 1 : this.#stride), this.#end)
+    const to = Math.min(from + (deferredError ? 1 : this.#batchSize), this.#levelEndId)
     try {
-      if (this.isAtDepthLimit) this.#visitDepthLimit(to)
-      else if (!reducers.some((each) => each.advance?.(to))) expander.advance(to, deferredError ? to : this.#end)
+      if (this.isAtDepthLimit) this.#visitStatesAtDepthLimit(to)
+      else if (!reducers.some((each) => each.advance?.(to))) expander.advance(to, deferredError ? to : this.#levelEndId)
     } catch (error) {
-      this.#defer(error)
+      this.#deferError(error)
     }
-    this.#adaptStride(to - from, now() - started)
-    if (expander.cursor !== this.#end || search.stopped) return
+    this.#adaptBatchSize(to - from, now() - started)
+    if (expander.cursor !== this.#levelEndId || search.stopped) return
     search.stopIfDecided()
     for (const each of reducers) each.afterLevel?.()
   }
@@ -81,7 +81,7 @@ export class Levels implements Schedule {
    * Defers an error in user code to the end of the BFS level. Another state of the level may end the search without an
    * error, and which state comes first depends on the threads. The rest of the level is expanded one state at a time.
    */
-  #defer(error: unknown): void {
+  #deferError(error: unknown): void {
     if (!(error instanceof ProtocolError) || error instanceof TimedOut || this.search.complete) throw error
     // The first error comes from a batch of states, which is expanded again. A later error skips its single state.
     if (this.deferredError) this.search.expander.cursor++
@@ -89,7 +89,7 @@ export class Levels implements Schedule {
   }
 
   /** Counts the states at the depth limit that have successors, and checks the others for deadlock. */
-  #visitDepthLimit(to: number): void {
+  #visitStatesAtDepthLimit(to: number): void {
     const { search } = this
     const { expander, successors } = search
     search.factsAtDepthLimit ??= search.stepFacts

@@ -17,11 +17,11 @@ export class Walks implements Schedule {
   readonly kind = 'sample'
   readonly queue = 0
   depth = 1
-  #choose: ActionChooser = (candidates) => uniformly(this.random, candidates)
-  readonly #initialStates: number
-  #state = -1
-  #steps = 0
-  #stepsWithoutNew = 0
+  #chooseAction: ActionChooser = (candidates) => uniformly(this.random, candidates)
+  readonly #initialStateCount: number
+  #currentStateId = -1
+  #stepsInWalk = 0
+  #stepsWithoutNewState = 0
 
   constructor(
     readonly search: Search,
@@ -29,49 +29,51 @@ export class Walks implements Schedule {
     readonly random: Random,
     readonly order: 'random' | 'priority',
   ) {
-    this.#initialStates = search.states.size
+    this.#initialStateCount = search.states.size
   }
 
   advance(isDue: () => boolean): void {
     const { search } = this
     for (let end = search.generated + workPerSlice(search); search.generated < end && !search.stopped; end--) {
-      this.#step()
+      this.#takeStep()
       if (isDue()) return
     }
   }
 
-  #step(): void {
+  #takeStep(): void {
     const { search, expander } = this
-    if (this.#state < 0 || this.#steps === walkLength(search.limits)) {
-      this.#state = this.#initialStates > 1 ? this.random.below(this.#initialStates) : 0
-      this.#steps = 0
-      if (this.order === 'priority') this.#choose = byPriority(this.random, search.model, walkLength(search.limits))
+    if (this.#currentStateId < 0 || this.#stepsInWalk === walkLength(search.limits)) {
+      this.#currentStateId = this.#initialStateCount > 1 ? this.random.below(this.#initialStateCount) : 0
+      this.#stepsInWalk = 0
+      if (this.order === 'priority')
+        this.#chooseAction = priorityActionChooser(this.random, search.model, walkLength(search.limits))
     }
-    const from = this.#state
+    const from = this.#currentStateId
     const { size } = search.states
     const candidates: Candidate[] = []
     expander.expand(from, {
       successor: (kind, a, b) => candidates.push({ kind, a, b, node: actorOf(search.model, kind, a) }) > 0,
     })
     search.generated += candidates.length
-    this.#state = -1
-    const chosen = this.#choose(candidates)
+    this.#currentStateId = -1
+    const chosen = this.#chooseAction(candidates)
     // Count an empty walk as a step, so that the search ends even if no initial state has a successor.
-    if (!chosen && this.#steps === 0) this.#countStep(size)
+    if (!chosen && this.#stepsInWalk === 0) this.#countStep(size)
     if (!chosen || search.stopped) return
     search.load(from)
     findStep(search.successors, chosen, () => {
-      if (expander.admit(chosen.kind, chosen.a, chosen.b)) this.#state = expander.store.selectedNumber
+      if (expander.admit(chosen.kind, chosen.a, chosen.b)) this.#currentStateId = expander.store.selectedNumber
     })
-    this.depth = Math.max(this.depth, ++this.#steps + 1)
+    this.depth = Math.max(this.depth, ++this.#stepsInWalk + 1)
     this.#countStep(size)
   }
 
   /** Stops the search if walks no longer find new states. @param size the state count before the step */
   #countStep(size: number): void {
     const { search } = this
-    this.#stepsWithoutNew = search.states.size > size ? 0 : this.#stepsWithoutNew + 1
-    if (search.limits.states !== undefined && this.#stepsWithoutNew >= maxStepsWithoutNew(size)) search.stopped = true
+    this.#stepsWithoutNewState = search.states.size > size ? 0 : this.#stepsWithoutNewState + 1
+    if (search.limits.states !== undefined && this.#stepsWithoutNewState >= maxStepsWithoutNew(size))
+      search.stopped = true
   }
 }
 
@@ -101,7 +103,7 @@ const priorityChangePoints = 3
  * gets the lowest priority (Burckhardt, Kothari, Musuvathi, Nagarakatte, "A Randomized Scheduler with Probabilistic
  * Guarantees of Finding Bugs", ASPLOS 2010). The network has a priority like a node.
  */
-function byPriority(random: Random, model: Model, length: number): ActionChooser {
+function priorityActionChooser(random: Random, model: Model, length: number): ActionChooser {
   const partyOf = ({ node }: Candidate) => (node < 0 ? model.nodes.length : node)
   const priorities: number[] = []
   for (const [rank, party] of random.shuffled(model.nodes.length + 1).entries()) priorities[party] = rank + 1

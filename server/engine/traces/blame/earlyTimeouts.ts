@@ -139,7 +139,7 @@ const duesByStep = memoize((run: Run): readonly RemainingTimes[] => {
     const node = actorOf(replayed.model, trail.kind, trail.a)
     const left = run.timerOf(index) ? agenda.timesLeft(dues, node)[indexIn(trail.b)] : never
     if (left !== never) dues = agenda.advanced({ dues, now: 0 }, left).dues
-    if (trail.step) dues = agenda.duesAfter(dues, node, trail.step)
+    if (trail.step) dues = agenda.remainingTimesAfter(dues, node, trail.step)
     if (node >= 0 && !replayed.model.localStates.all[configuration[node]].up) dues = dues.with(node, 0)
     all.push(dues)
   }

@@ -43,7 +43,7 @@ export class SideSteps implements Stepper<Moment> {
   }
 
   first(state: VectorPair): Moment {
-    const [queue, dues] = [this.agenda.reconciled([], state, true), this.agenda.duesIn(state)]
+    const [queue, dues] = [this.agenda.reconciled([], state, true), this.agenda.remainingTimesIn(state)]
     return { ...state, trail: { kind: -1, a: 0, b: 0 }, queue, dues, now: 0, cut: 0, burst: 0 }
   }
 

@@ -86,7 +86,7 @@ export class Minimiser {
 
   /** True if the finding is shallow enough to minimise within {@link maxStates}. */
   static reaches(search: Search, finding: Finding): boolean {
-    return (search.levelEnds[search.lastLevelOf(finding)] ?? 0) <= Minimiser.maxStates
+    return (search.levelEnds[search.levelOfFinding(finding)] ?? 0) <= Minimiser.maxStates
   }
 
   /** @param runs gets the minimal runs, by property. A property is missing if its minimisation was not finished. */
@@ -136,7 +136,7 @@ export class Minimiser {
     if ((!finding.last && search.isInitial(finding.state)) || !Minimiser.reaches(search, finding)) return undefined
     const test = new PropertyTest(finding.property, this.#judge, this.#views)
     if (test.property.decidedBy === 'path') return undefined
-    return { finding, level: search.lastLevelOf(finding), test, best: undefined }
+    return { finding, level: search.levelOfFinding(finding), test, best: undefined }
   }
 
   #runOf(finding: Finding, { path, ...rest }: NonNullable<Target['best']>): MinimalRun {

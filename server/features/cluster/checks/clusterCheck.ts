@@ -19,7 +19,7 @@ import { type Audit, examineWith } from '../../../engine/checker/audit.js'
 import { hasSeenAllBounds, withBounds } from '../../../engine/checker/bounds.js'
 import type { RemoteSearch } from '../../../engine/checker/index.js'
 import { reportOf } from '../../../engine/checker/report.js'
-import { minimiseFirstLevels, secondsForChoosing } from '../../../engine/checker/shownRuns.js'
+import { minimiseShallowFindings, runChoiceDeadlineSeconds } from '../../../engine/checker/shownRuns.js'
 import { hurriedBy, now, pure, restartFor, Slices, unlessInterrupted } from '../../../engine/confinement/index.js'
 import { awaitedNames } from '../../../engine/properties/index.js'
 import { GrowthDetector } from '../../../engine/search/growth/growth.js'
@@ -392,7 +392,7 @@ class ClusterCheck {
     const progress = this.#progress.measure()
     const seconds = (now() - (this.#workingSince ?? now())) / 1000
     const [limit, searched] = [options.seconds ?? Number.POSITIVE_INFINITY, this.#searched]
-    if (seconds >= (searched === undefined ? limit : secondsForChoosing(limit, searched)))
+    if (seconds >= (searched === undefined ? limit : runChoiceDeadlineSeconds(limit, searched)))
       this.#stop.abort('seconds' satisfies Ended)
     if (searched === undefined && seconds >= endlessSeconds && progress.growing && isUnlimited(this.search, options))
       this.#stop.abort('endless' satisfies Ended)
@@ -435,7 +435,7 @@ class ClusterCheck {
   async #addFindings(): Promise<void> {
     const [search, levels, { signal }] = [this.search, this.#levels, this.options]
     const near = levels.findings.filter((found) => this.#isNear(found)).map(({ property }) => property)
-    const work = minimiseFirstLevels(search, near, this.#runs)
+    const work = minimiseShallowFindings(search, near, this.#runs)
     const untilCancelled = function* () {
       while (!signal?.aborted && !work.next().done) yield
     }

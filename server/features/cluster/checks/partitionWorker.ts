@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import { gapsOf } from '../../../audits/vacuity/exercised.js'
 import { withOnlyProperties } from '../../../engine/checker/attempts/attempt.js'
-import { forgottenOf } from '../../../engine/checker/attempts/orders.js'
+import { forgottenOrdersOf } from '../../../engine/checker/attempts/orders.js'
 import { NotPlainError, now, pure, restartFor, Slices } from '../../../engine/confinement/index.js'
 import {
   type CheckOptions,
@@ -127,7 +127,7 @@ export class PartitionWorker {
   }
 
   #begin({ orders, partition, partitions }: Task): Partition {
-    const model = new Model(this.protocol, undefined, forgottenOf(this.protocol, orders))
+    const model = new Model(this.protocol, undefined, forgottenOrdersOf(this.protocol, orders))
     return new Partition(model, optionsFor('cluster', this.options), partition, partitions)
   }
 }

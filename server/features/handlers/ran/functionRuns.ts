@@ -6,7 +6,7 @@ import type { CheckReport, FunctionReport, UnrunLines } from '../../../common/re
 import type { Untested } from '../../../common/report/untested.js'
 import { numberIn } from '../../../common/util/collections.js'
 import { valueText } from '../../../common/wording/values.js'
-import { exhaustivelyDecided, noteUntested } from '../../../engine/checker/attempts/merge.js'
+import { namesDecidedWithoutTrace, noteUntested } from '../../../engine/checker/attempts/merge.js'
 import { nodesIn } from '../../../engine/code/functions.js'
 import { stackAt } from '../../../engine/code/scripts.js'
 import { type AnyNode, type CallExpression, operandsOf, textOf } from '../../../engine/code/syntax.js'
@@ -48,7 +48,7 @@ export class FunctionRuns {
   /** @param protocol has all properties of the report, unlike the model of a search for some of them */
   async noteIn(report: CheckReport, protocol: Protocol): Promise<CheckReport> {
     const model = this.#model
-    const holding = exhaustivelyDecided(report).filter((name) => report.properties[name].verdict === 'holds')
+    const holding = namesDecidedWithoutTrace(report).filter((name) => report.properties[name].verdict === 'holds')
     if (!model || holding.length === 0) return report
     const { code, writes, repeatsWrite } = writesIn(model.protocol)
     const steps = [this.#steps, ...this.#failing.values()].flat()

@@ -10,7 +10,7 @@ import { type ToolName, toolsWith } from '../../../common/report/tools.js'
 import { printable } from '../../../common/text/index.js'
 import { unlessThrown } from '../../../common/util/errors.js'
 import { asFixed } from '../../../common/wording/fixes.js'
-import { tableBehind } from '../../../engine/checker/index.js'
+import { checkTableOfResult } from '../../../engine/checker/index.js'
 import { identityOf } from '../../../tools/simulator/index.js'
 import type { Exports } from '../modules/packages.js'
 import { Call, Interrupted, type RunSettings, type RunSink, type Tool } from './call.js'
@@ -86,7 +86,7 @@ export class CellRun {
 
   /** Shows each report only once in a run. */
   show(given: unknown): void {
-    const value = tableBehind(given) ?? given
+    const value = checkTableOfResult(given) ?? given
     if (isReport(value)) {
       if (this.#shownReports.has(value)) return
       this.#shownReports.add(value)

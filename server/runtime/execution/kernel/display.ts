@@ -23,7 +23,7 @@ import {
   notationOf,
 } from '../../../common/wording/notation.js'
 import { isObject } from '../../../common/wording/values.js'
-import { protocolCard, type RowReports, tableBehind } from '../../../engine/checker/index.js'
+import { checkTableOfResult, protocolCard, type RowReports } from '../../../engine/checker/index.js'
 import { outlineOf } from '../../../engine/traces/index.js'
 import { runTo } from '../../../engine/traces/writer.js'
 import { datumOf } from '../values/datum.js'
@@ -82,7 +82,7 @@ const isLog = (value: unknown): value is SystemLog => isObject(value) && value.t
  * @example show(raft)
  */
 export function show(value: unknown): void {
-  const output = outputOf(tableBehind(value) ?? value)
+  const output = outputOf(checkTableOfResult(value) ?? value)
   console.log(output.type === 'value' ? displayText(output) : output.text)
 }
 
@@ -94,7 +94,7 @@ export function show(value: unknown): void {
  * @example assertExpected(await check(raft))
  */
 export function assertExpected(result: { readonly asExpected: boolean } | RowReports): void {
-  const report = tableBehind(result) ?? result
+  const report = checkTableOfResult(result) ?? result
   if (!isReport(report) || typeof report.asExpected !== 'boolean')
     throw new TypeError('assertExpected takes a report with verdicts, as in assertExpected(await check(model)).')
   if (report.asExpected) return

@@ -4,7 +4,7 @@ import { isProtocol, type Protocol, type SimulationOptions } from '../../../../p
 import type { CheckReport } from '../../../common/report/report.js'
 import { sessionOf } from '../../../common/report/simulation/playback.js'
 import { type ToolName, toolNames } from '../../../common/report/tools.js'
-import { type CheckOptions, checkWith, rowsOf, warningsOfMaxima } from '../../../engine/checker/index.js'
+import { type CheckOptions, checkWith, rowsOf, warningsAboveMaximum } from '../../../engine/checker/index.js'
 import { inTask } from '../../../engine/confinement/index.js'
 import { kernelFeatures } from '../../../features/index.js'
 import { type ExploreOptions, walkOf } from '../../../tools/explorer/index.js'
@@ -120,7 +120,7 @@ async function checkInCell(
     {
       edited,
       isUnseen: settings.trial !== undefined,
-      warnings: warningsOfMaxima(options),
+      warnings: warningsAboveMaximum(options),
       pool: workers.threads(options.order === 'hunt' ? 'random search' : undefined, row?.index),
       cluster: async () => (await workers.cluster())?.forCheck(),
     },

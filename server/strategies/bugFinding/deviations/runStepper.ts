@@ -79,8 +79,8 @@ export class RunStepper implements Stepper<RunState> {
     const sent = steps.reduce<MessageQueue>((queue, step) => agenda.queueAfter(queue, step, successors), [])
     const none: RemainingTimes = steps.map(() => 0)
     const dues = this.model.prefixRuns
-      ? agenda.duesIn(successors)
-      : steps.reduce((all, step, node) => agenda.duesAfter(all, node, step), none)
+      ? agenda.remainingTimesIn(successors)
+      : steps.reduce((all, step, node) => agenda.remainingTimesAfter(all, node, step), none)
     const pending = goals.after(
       pendingAtStart(this.model, goals.all, start),
       successors,

@@ -44,7 +44,7 @@ export class StuckRuns implements StallFindings {
 
   /** Whether a liveness violation is being confirmed or shrunk. */
   get isConcluding(): boolean {
-    return this.#recoveryPhases.loops.isConfirming || this.violations.size > this.stepper.search.violatedOnPaths.size
+    return this.#recoveryPhases.loops.isConfirming || this.violations.size > this.stepper.search.livenessViolations.size
   }
 
   get work(): number {
@@ -100,7 +100,7 @@ export class StuckRuns implements StallFindings {
       }
       if (!isStuck(outcome)) continue
       yield* this.#shrinkStuckRun(index, outcome, luck, isStarving)
-      search.decideOnPaths(property)
+      search.recordLivenessViolation(property)
       search.stopped ||= !search.complete
     }
     this.isRecovering = false

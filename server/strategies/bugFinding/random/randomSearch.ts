@@ -150,9 +150,9 @@ export class RandomSearch implements Schedule {
 
   /** Whether a violation was found. When searches take turns, a witness counts too, so that it reaches a report. */
   get #hasFinding(): boolean {
-    const { findings, violatedOnPaths, model } = this.search
+    const { findings, livenessViolations, model } = this.search
     const counts = (name: string) => this.takesTurns || !propertyOf(model.protocol, name)!.isGoal
-    return violatedOnPaths.size > 0 || findings.some(({ property }) => counts(property))
+    return livenessViolations.size > 0 || findings.some(({ property }) => counts(property))
   }
 
   advance(isDue: () => boolean): void {

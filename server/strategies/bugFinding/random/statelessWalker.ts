@@ -99,8 +99,8 @@ export class StatelessWalker implements Walker {
 
   *#takeRandomRun(): Generator<void, void> {
     const runs = this.#runGenerator
-    const { findings, violatedOnPaths, model } = this.context.expander.search
-    runs.watch.ignored = [...findings.map(({ property }) => property), ...violatedOnPaths]
+    const { findings, livenessViolations, model } = this.context.expander.search
+    runs.watch.ignored = [...findings.map(({ property }) => property), ...livenessViolations]
     const found = yield* runs.next()
     assertPrepared(runs.model)
     this.#completedRuns++

@@ -11,7 +11,7 @@ import {
 } from '../../../engine/properties/index.js'
 import { type ViolatingPaths, violatingPathsOf } from '../../../engine/search/liveness/violatingPaths.js'
 import type { PendingGoalCuts } from '../../../engine/search/parts.js'
-import { isOfPathsIn } from '../../../engine/search/plan.js'
+import { isLivenessIn } from '../../../engine/search/plan.js'
 import { Views } from '../../../engine/semantics/index.js'
 import { FairLoopAnalysis } from './fairLoopAnalysis.js'
 import type { LinkExpander } from './linkExpander.js'
@@ -36,7 +36,9 @@ export class LinkLiveness {
 
   get unresolvedProperties(): [string, KnownProperty][] {
     const { search, judge } = this.expander
-    return propertiesOf(search.model.protocol).filter(([name]) => isOfPathsIn(search.model, name) && judge.isOpen(name))
+    return propertiesOf(search.model.protocol).filter(
+      ([name]) => isLivenessIn(search.model, name) && judge.isOpen(name),
+    )
   }
 
   /** Checks the unresolved liveness properties on the states expanded so far. Yields often. */
@@ -96,10 +98,10 @@ export class LinkLiveness {
 
   /** Records the bounds that truncate a run with a pending goal. For a `forEach`, any instance counts. */
   #noteTruncatedGoals(name: string, pending: ReadonlySet<LinkState>): void {
-    const { model, hasStartOutside } = this.expander.search
+    const { model, hasInitialStateOutside } = this.expander.search
     const { timerBudgets } = model
     const debts = getOrMake(this.debts, name, () => ({
-      isOutside: hasStartOutside && awaitsAtStart(model, name),
+      isOutside: hasInitialStateOutside && awaitsAtStart(model, name),
       timers: new Set<string>(),
     }))
     for (const { configuration, edges } of pending) {

@@ -35,7 +35,7 @@ const most = 10
  * @param states the explored states
  * @param after the successors of a state
  */
-export function violatedOnPaths(
+export function livenessViolations(
   protocol: Protocol,
   states: readonly GlobalState[],
   after: (state: GlobalState) => readonly Successor[],

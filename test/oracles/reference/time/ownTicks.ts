@@ -3,13 +3,13 @@ import type { Protocol } from '../../../../protocols/model/index.js'
 import type { CheckReport, PropertyReport } from '../../../../server/common/report/report.js'
 import { mergeVerdicts } from '../../../../server/engine/checker/attempts/merge.js'
 import { type CheckOptions, check } from '../../../../server/engine/checker/check.js'
-import { drawnFinerText } from '../../../../server/engine/checker/sentences.js'
+import { finerRandomDelayText } from '../../../../server/engine/checker/sentences.js'
 import { withinBound } from '../beyondBound.js'
 import { replay } from '../replay.js'
 
 /** Is the verdict about a loop that may need random delays to be whole ticks? The check does not show that loop. */
 export const isDrawnFiner = ({ text, hints = [] }: PropertyReport): boolean =>
-  text.includes(drawnFinerText) || hints.some((hint) => hint.kind === 'tick' && hint.isOfDraws)
+  text.includes(finerRandomDelayText) || hints.some((hint) => hint.kind === 'tick' && hint.isOfDraws)
 
 /** Takes back what finer draws have decided. The reference replays the runs that these found. */
 function withOwnDraws(protocol: Protocol, report: CheckReport): CheckReport {
@@ -17,7 +17,7 @@ function withOwnDraws(protocol: Protocol, report: CheckReport): CheckReport {
     .filter(([, property]) => isDrawnFiner(property))
     .map(([name, { kind, trace }]) => {
       if (trace) replay({ ...protocol, timing: { ...protocol.timing, tick: trace.tick } } as Protocol, trace)
-      return [name, { kind, verdict: 'violated', text: drawnFinerText }]
+      return [name, { kind, verdict: 'violated', text: finerRandomDelayText }]
     })
   return before.length > 0 ? mergeVerdicts(report, Object.fromEntries(before)) : report
 }

@@ -5,7 +5,7 @@ import { assign, createMachine } from 'xstate'
 import { type Protocol, protocol } from '../../../../protocols/model/index.js'
 import { unlessThrown } from '../../../../server/common/util/errors.js'
 import { invariant } from '../../../../server/common/util/invariant.js'
-import { EarnedVerdicts } from '../../../../server/engine/checker/attempts/earned.js'
+import { HoldsVerdictLedger } from '../../../../server/engine/checker/attempts/earned.js'
 import { check } from '../../../../server/engine/checker/index.js'
 import { Judge } from '../../../../server/engine/properties/judge.js'
 import { DirectExpander } from '../../../../server/engine/search/directExpander.js'
@@ -44,7 +44,7 @@ test('a `holds` needs a complete search of that property', async () => {
   const model = counting() as unknown as Protocol
   const cut = await check(model, { depth: 2 })
   const claimed = { ...cut, properties: { small: { ...cut.properties.small, verdict: 'holds' as const } } }
-  const earned = new EarnedVerdicts()
+  const earned = new HoldsVerdictLedger()
   earned.add(cut, model)
   earned.assertCovers(cut, model)
   assert.throws(() => earned.assertCovers(claimed, model), internal(/some search .* "small" holds/))
@@ -61,7 +61,7 @@ test('a `holds` under a bound that advice has added does not count for the model
   const model = counting(() => true) as unknown as Protocol
   const bounded = model.with({ within: ({ messages }) => messages.length <= 5 })
   const trial = await check(bounded)
-  const earned = new EarnedVerdicts()
+  const earned = new HoldsVerdictLedger()
   earned.add(trial, bounded)
   earned.assertCovers(trial, bounded)
   assert.throws(() => earned.assertCovers(trial, model), internal(/some search .* "small" holds/))

@@ -4,7 +4,7 @@ import type { Protocol } from '../../../../protocols/model/index.js'
 import { assertExpected, check } from '../../../../server/api.js'
 import type { CheckTable } from '../../../../server/common/report/checkTable.js'
 import { plain, textOfReport } from '../../../../server/common/text/index.js'
-import { checkRows, rowsOf, tableBehind } from '../../../../server/engine/checker/index.js'
+import { checkRows, checkTableOfResult, rowsOf } from '../../../../server/engine/checker/index.js'
 import { risingEpochs } from '../../../models/risingEpochs.js'
 
 const stopsAt = (name: string, last: number) => risingEpochs(1, last).with({ name })
@@ -13,7 +13,7 @@ const endless = risingEpochs(3).with({ name: 'Endless' })
 const only = ['natural', 'low']
 
 const textOf = (reports: object, width = 110) =>
-  textOfReport('checkTable', tableBehind(reports)!, { style: plain, width, verbose: false })
+  textOfReport('checkTable', checkTableOfResult(reports)!, { style: plain, width, verbose: false })
 
 test('a table returns the report of each row by its name, and takes `expect` by row', async () => {
   const reports = await check([one, two], { only, expect: { Two: { low: 'violated' } } })

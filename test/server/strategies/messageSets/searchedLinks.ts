@@ -2,7 +2,7 @@ import type { Protocol } from '../../../../protocols/model/index.js'
 import { pathVerdict } from '../../../../server/engine/checker/pathVerdict.js'
 import { atOnce } from '../../../../server/engine/confinement/index.js'
 import { propertiesOf } from '../../../../server/engine/properties/index.js'
-import { isOfPathsIn, Liveness, planOf } from '../../../../server/engine/search/index.js'
+import { isLivenessIn, Liveness, planOf } from '../../../../server/engine/search/index.js'
 import { Model } from '../../../../server/engine/semantics/index.js'
 import { type LinkPrecision, LinkTask, precisions } from '../../../../server/strategies/messageSets/task.js'
 import { searchOf } from '../searches.js'
@@ -25,7 +25,7 @@ export function searchedLinks(protocol: Protocol, states: number, precision: Lin
   const open = [...found, ...violated, ...unjudged]
   const ruledOut = propertiesOf(protocol).flatMap(([name, { demand }]) => {
     if (!search.done || task.mayHaveMissedStates || task.abandoned.has(name) || open.includes(name)) return []
-    return !isOfPathsIn(model, name) || atOnce(pathVerdict(liveness, name, demand!, undefined)).verdict === 'holds'
+    return !isLivenessIn(model, name) || atOnce(pathVerdict(liveness, name, demand!, undefined)).verdict === 'holds'
       ? name
       : []
   })

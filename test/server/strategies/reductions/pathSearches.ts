@@ -8,8 +8,8 @@ import { pathVerdict } from '../../../../server/engine/checker/pathVerdict.js'
 import { atOnce, ForgottenOrders, inTask, pure } from '../../../../server/engine/confinement/index.js'
 import { propertiesOf } from '../../../../server/engine/properties/index.js'
 import { directSearch, Liveness, type Search } from '../../../../server/engine/search/index.js'
-import { isOfPathsIn, livenessIn } from '../../../../server/engine/search/plan.js'
-import { obstacleToPaths } from '../../../../server/engine/search/reductions/dropping.js'
+import { firstLivenessPropertyIn, isLivenessIn } from '../../../../server/engine/search/plan.js'
+import { livenessObstacle } from '../../../../server/engine/search/reductions/dropping.js'
 import { Model } from '../../../../server/engine/semantics/index.js'
 import { loadTraceWriter } from '../../../../server/engine/traces/index.js'
 import type { DeadMessageRound } from '../../../../server/strategies/macroSteps/deadMessageRound.js'
@@ -34,7 +34,7 @@ function pathScopeOf(protocol: Protocol): string[] {
     return propertiesOf(protocol).flatMap(([name, property]) => (obstacleToDeadLetters(protocol, property) ? [] : name))
   if (obstacleToMacroSteps(protocol)) return []
   return propertiesOf(protocol).flatMap(([name, property]) =>
-    property.demand && !obstacleToPaths(protocol, property) ? name : [],
+    property.demand && !livenessObstacle(protocol, property) ? name : [],
   )
 }
 
@@ -60,7 +60,7 @@ const isViolated = ({ violations, traps, search }: Liveness, name: string): bool
 function reportOn(liveness: Liveness, name: string): Pick<PropertyReport, 'verdict' | 'trace'> {
   if (liveness.search.findings.some(({ property }) => property === name)) return { verdict: 'violated' }
   const [, { demand }] = propertiesOf(liveness.search.model.protocol).find(([other]) => other === name)!
-  if (!isOfPathsIn(liveness.search.model, name)) return { verdict: liveness.search.done ? 'holds' : 'unknown' }
+  if (!isLivenessIn(liveness.search.model, name)) return { verdict: liveness.search.done ? 'holds' : 'unknown' }
   return atOnce(pathVerdict(liveness, name, demand!, liveness.search.done ? undefined : 'The search was cut.'))
 }
 
@@ -71,7 +71,7 @@ const verdictOn = (liveness: Liveness, name: string): string =>
 function modelOf(protocol: Protocol): Model | undefined {
   if (Object.keys(protocol.properties).length === 0) return undefined
   const model = new Model(protocol, undefined, new ForgottenOrders(nodesOf(protocol).map(({ id }) => id)))
-  return livenessIn(model) === undefined && !dropsOnlyDeadLetters(protocol) ? undefined : model
+  return firstLivenessPropertyIn(model) === undefined && !dropsOnlyDeadLetters(protocol) ? undefined : model
 }
 
 /** @returns `undefined` after a refusal, or if the states are too many */

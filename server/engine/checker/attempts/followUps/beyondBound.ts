@@ -9,10 +9,10 @@ import { propertiesOf } from '../../../properties/index.js'
 import { assertPrepared, BeyondSearch, type BeyondTask, type RunBeyond, stepFactsOf } from '../../../search/index.js'
 import { Model } from '../../../semantics/index.js'
 import { loadTraceWriter, traceWriter } from '../../../traces/index.js'
-import { boundsChildren } from '../../bounds.js'
+import { hitsChildLimit } from '../../bounds.js'
 import { moreMessagesText, roundingText, sentenceOf } from '../../sentences.js'
 import { type Attempt, unlessTimedOut } from '../attempt.js'
-import type { BorderHistory } from '../evidence.js'
+import type { OutsideBoundFindings } from '../evidence.js'
 import { mergeVerdicts, noteInterruption } from '../merge.js'
 
 /** State budgets of the search beyond the bound: `min` plus `share` times the check's state count, up to `max`. */
@@ -43,7 +43,7 @@ export async function lookBeyondBound(
   const { runs, isComplete } = search
   if (runs.length > 0) await loadTraceWriter()
   let judged = withAssumptions(options.signal?.aborted ? noteInterruption(report) : report, substitutionsOf(model))
-  for (const run of runs) judged = await hurriedBy(options.signal, withRun(judged, run))
+  for (const run of runs) judged = await hurriedBy(options.signal, withViolatingRun(judged, run))
   const open = isComplete ? [] : task.sought.filter((name) => judged.properties[name]?.verdict === 'holds')
   return mergeVerdicts(judged, Object.fromEntries(open.map((name) => [name, unknownAtBound(judged.properties[name])])))
 }
@@ -55,7 +55,7 @@ function unknownAtBound({ kind, bounds }: PropertyReport): Omit<PropertyReport, 
 }
 
 /** @param judged the properties for which another attempt has already searched outside the bound */
-function beyondTaskOf(report: CheckReport, borders: BorderHistory, judged: readonly string[]): BeyondTask {
+function beyondTaskOf(report: CheckReport, borders: OutsideBoundFindings, judged: readonly string[]): BeyondTask {
   const { properties, statistics } = report
   const { distinct } = statistics
   const safety = propertiesOf(borders.protocol).flatMap(([name, { decidedBy, isGoal }]) =>
@@ -79,7 +79,7 @@ function beyondTaskOf(report: CheckReport, borders: BorderHistory, judged: reado
     countsMessages,
     isRelative: borders.isRelative,
     maxInsideStates: statesFor(guaranteesOf(statistics).states === 'covering' ? 'covering' : 'real'),
-    maxStatesBeyond: boundsChildren(report) ? statesFor('moreChildren') : needsMessages ? statesFor('moreMessages') : 0,
+    maxStatesBeyond: hitsChildLimit(report) ? statesFor('moreChildren') : needsMessages ? statesFor('moreMessages') : 0,
   }
 }
 
@@ -89,7 +89,7 @@ const exceededBoundNotes: Record<RunBeyond['exceeds'], string> = {
   children: 'This run has more live children than the default `max`.',
 }
 
-function* withRun(report: CheckReport, { shown, exceeds }: RunBeyond): Hurriable<CheckReport> {
+function* withViolatingRun(report: CheckReport, { shown, exceeds }: RunBeyond): Hurriable<CheckReport> {
   const { run, finding } = shown
   const { property } = finding
   const trace = yield* traceWriter().traceOfRun(shown, 'violation', sentenceOf(run, finding))

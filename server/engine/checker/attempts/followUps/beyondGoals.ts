@@ -14,7 +14,7 @@ const maxStates = 20_000
  *
  * @param withoutTightBound post-processes the report of the second search
  */
-export const seekErrorsBeyondGoals =
+export const searchForErrorsAfterGoals =
   (withoutTightBound: FollowUp): FollowUp =>
   async (report, attempt) => {
     const name = impliedName(attempt.declared)

@@ -24,7 +24,7 @@ import { actionOf, actorOf, localEventOf, MachineError, Model, transitionId } fr
 import { loadTraceWriter, placeOf, traceWriter } from '../../../traces/index.js'
 import { withCauses } from '../../failureCauses.js'
 import { withWarnings } from '../../report.js'
-import { roundingText, searchedSteps, sentenceOf } from '../../sentences.js'
+import { roundingText, sentenceOf, stepCountAfterPrefix } from '../../sentences.js'
 import { type Attempt, catchProtocolError } from '../attempt.js'
 
 const maxStates = 200_000
@@ -110,7 +110,7 @@ function finalStateKey(trace: Trace): string {
 
 /** Identifies an invariant violation by the transitions of its last step. */
 function lastTransitionsKey(trace: Trace): string {
-  if (searchedSteps(trace) === 0) return finalStateKey(trace)
+  if (stepCountAfterPrefix(trace) === 0) return finalStateKey(trace)
   const { action, taken } = trace.steps.at(-1)!
   const role = trace.nodes.find(({ id }) => 'node' in action && id === action.node)?.role
   return JSON.stringify([role, taken ?? action.type])
@@ -124,23 +124,23 @@ const maxRunsPerLocation = 3
 /** Groups the failures of one property by location. */
 class FailureLocations {
   /** The first failure found, by location and then by the transition that led there. */
-  readonly #found = new Map<string, Map<string, FoundFailure>>()
+  readonly #failuresByLocation = new Map<string, Map<string, FoundFailure>>()
 
   constructor(readonly model: Model) {}
 
   add(failure: FoundFailure): void {
-    const [place, way] = this.#locate(failure)
-    const ways = getOrMake(this.#found, place, () => new Map<string, FoundFailure>())
+    const [place, way] = this.#locationOf(failure)
+    const ways = getOrMake(this.#failuresByLocation, place, () => new Map<string, FoundFailure>())
     if (!ways.has(way) && ways.size < maxRunsPerLocation) ways.set(way, failure)
   }
 
   /** One failure per location first, followed by the other ways to reach those locations. */
   get failures(): FoundFailure[] {
-    const byPlace = [...this.#found.values()].map((ways) => [...ways.values()])
+    const byPlace = [...this.#failuresByLocation.values()].map((ways) => [...ways.values()])
     return [...byPlace.map(([first]) => first), ...byPlace.flatMap((ways) => ways.slice(1))]
   }
 
-  #locate({ property, locals, last }: FoundFailure): [place: string, way: string] {
+  #locationOf({ property, locals, last }: FoundFailure): [place: string, way: string] {
     const { nodes, localStates } = this.model
     const chartOf = (node: number) => localStates.all[locals[node]].chart
     if (!last) {

@@ -23,16 +23,16 @@ import {
   type FollowUp,
   withOnlyProperties,
 } from '../attempt.js'
-import { emptyEvidence, type SearchEvidence } from '../evidence.js'
-import { exhaustivelyDecided, mergeVerdicts } from '../merge.js'
+import { emptyObservations, type ModelObservations } from '../evidence.js'
+import { mergeVerdicts, namesDecidedWithoutTrace } from '../merge.js'
 
 /** An optional search with a finer tick is made only if it is expected to have at most this many states. */
-const maxOptionalStates = 5000
+const maxOptionalSearchStates = 5000
 /**
  * Minimum number of ticks in the greatest common divisor of the time constants. `strict` applies if machines act on
  * strict comparisons of times, because a chain of strict comparisons needs finer ticks.
  */
-const minTicks = { always: 2, strict: 4 }
+const minTicksPerGrain = { always: 2, strict: 4 }
 /** The state count is assumed to grow as (1 / tick) to this power, until two searches give a measured exponent. */
 const defaultGrowthExponent = 3
 
@@ -40,7 +40,7 @@ const defaultGrowthExponent = 3
 interface TickSearch {
   readonly tick: number
   readonly states: number
-  readonly evidence: SearchEvidence
+  readonly evidence: ModelObservations
 }
 
 /** Default state limit with a finer tick: `factor` times the states of the first search, but at least `min`. */
@@ -56,7 +56,7 @@ export function finerTickOptions({ options }: Attempt, first: CheckReport, maxSt
 export const refineTick: FollowUp = (searched, attempt) => {
   const { protocol, evidence } = attempt
   // These verdicts assume that absolute time, or the size of growing numbers, is irrelevant.
-  const qualified = (evidence.isRelative ? exhaustivelyDecided(searched) : []).map((name) => {
+  const qualified = (evidence.isRelative ? namesDecidedWithoutTrace(searched) : []).map((name) => {
     const known = searched.properties[name]
     return [name, { ...known, text: `${known.text} ${probedText(protocol)}` }] as const
   })
@@ -66,16 +66,12 @@ export const refineTick: FollowUp = (searched, attempt) => {
 }
 
 class TickRefinement {
-  /** The properties for which no counterexample or witness has been found yet. */
-  #open: readonly string[]
-  /** The verdicts that the finer searches have changed. */
-  readonly #verdicts: Record<string, PropertyReport> = {}
+  #namesWithoutTrace: readonly string[]
+  readonly #changedVerdicts: Record<string, PropertyReport> = {}
   /** The complete searches so far, sorted from the finest tick to the coarsest. */
-  readonly #searches: TickSearch[]
-  /** What the searches with finer ticks have assumed. */
-  readonly #assumed: Assumption[] = []
-  /** Reports of the searches with finer ticks, by tick. */
-  readonly #reports = new Map<number, CheckReport>()
+  readonly #completeSearches: TickSearch[]
+  readonly #assumptions: Assumption[] = []
+  readonly #reportsByTick = new Map<number, CheckReport>()
 
   /** @param report report of the search with the protocol's own `tick` */
   constructor(
@@ -83,97 +79,99 @@ class TickRefinement {
     readonly report: CheckReport,
     readonly tick: number,
   ) {
-    this.#open = exhaustivelyDecided(report)
-    this.#searches = [{ tick, states: report.statistics.distinct, evidence: attempt.evidence }]
+    this.#namesWithoutTrace = namesDecidedWithoutTrace(report)
+    this.#completeSearches = [{ tick, states: report.statistics.distinct, evidence: attempt.evidence }]
   }
 
   /** Returns the report with verdicts that are valid in real time. Its statistics remain those of the first search. */
   async decide(): Promise<CheckReport> {
     const { report } = this
     const { evidence } = this.attempt
-    if (this.#open.length === 0) return report
-    const tied = evidence.hasTies ? await this.#findUnconfirmed() : []
-    const cut = await this.#refine(tied)
-    const [{ tick, states }] = this.#searches
-    const isSettled = this.#isSettled
+    if (this.#namesWithoutTrace.length === 0) return report
+    const tied = evidence.hasTies ? await this.#namesSensitiveToTimerOrder() : []
+    const cut = await this.#searchFinerTicks(tied)
+    const [{ tick, states }] = this.#completeSearches
+    const isSettled = this.#isTickFineEnough
     let limits: readonly LimitReport[] = []
-    for (const name of this.#open) {
+    for (const name of this.#namesWithoutTrace) {
       const known = report.properties[name]
       const isGoal = known.kind === 'reachable'
       if (isSettled && !tied.includes(name)) {
-        if (evidence.grain && tick > 1) this.#assumed.push({ kind: 'probedTick', tick })
-        else if (tick < this.tick) this.#assumed.push({ kind: 'finerTick', tick })
+        if (evidence.grain && tick > 1) this.#assumptions.push({ kind: 'probedTick', tick })
+        else if (tick < this.tick) this.#assumptions.push({ kind: 'finerTick', tick })
         const added = [
           evidence.hasTies && looseTiesText,
           evidence.grain && finerTickText(tick, tick < this.tick ? states : undefined),
         ]
-        const { bounds = known.bounds } = this.#reports.get(tick)?.properties[name] ?? known
-        this.#verdicts[name] = {
+        const { bounds = known.bounds } = this.#reportsByTick.get(tick)?.properties[name] ?? known
+        this.#changedVerdicts[name] = {
           ...known,
           ...(bounds && { bounds }),
           text: [known.text, ...added].filter(Boolean).join(' '),
         }
       } else {
-        const doubt = { isGoal, tick, next: this.#nextTick(), isOfTies: isSettled, fault: cut?.fault }
+        const doubt = { isGoal, tick, next: this.#nextTickMs(), isOfTies: isSettled, fault: cut?.fault }
         const hints = [{ kind: 'tick', tick, next: doubt.next }] as const
-        this.#verdicts[name] = { ...known, verdict: 'unknown', text: betweenTicksText(doubt), hints }
+        this.#changedVerdicts[name] = { ...known, verdict: 'unknown', text: betweenTicksText(doubt), hints }
         limits = cut?.limits ?? []
       }
     }
-    const merged = mergeVerdicts({ ...report, limits: [...report.limits, ...limits] }, this.#verdicts)
-    return withAssumptions(merged, this.#assumed)
+    const merged = mergeVerdicts({ ...report, limits: [...report.limits, ...limits] }, this.#changedVerdicts)
+    return withAssumptions(merged, this.#assumptions)
   }
 
-  async #search(variant: Protocol, names: readonly string[], grain: number | undefined, maxStates?: number) {
+  async #checkVariant(variant: Protocol, names: readonly string[], grain: number | undefined, maxStates?: number) {
     const options = finerTickOptions(this.attempt, this.report, maxStates)
     const protocol = withOnlyProperties(variant, names)
-    const evidence = { ...emptyEvidence(protocol), grain }
+    const evidence = { ...emptyObservations(protocol), grain }
     const changes = { protocol, options, evidence, isSpeculative: true, shownAs: 'finerTick' } as const
     const finer = deriveAttempt(this.attempt, changes, [...executionOptions, 'inFlight', 'memory'])
     return [await catchProtocolError(finer.checker.check(finer, refineTick)), evidence] as const
   }
 
   /** The properties whose verdict is not confirmed once timers that are due in the same tick may fire in any order. */
-  async #findUnconfirmed(): Promise<readonly string[]> {
-    const [loose] = await this.#search(withLooseTies(this.attempt.protocol), this.#open, 1)
-    const confirmed = loose instanceof ProtocolError ? [] : exhaustivelyDecided(loose)
-    return this.#open.filter((name) => !confirmed.includes(name))
+  async #namesSensitiveToTimerOrder(): Promise<readonly string[]> {
+    const [loose] = await this.#checkVariant(withLooseTies(this.attempt.protocol), this.#namesWithoutTrace, 1)
+    const confirmed = loose instanceof ProtocolError ? [] : namesDecidedWithoutTrace(loose)
+    return this.#namesWithoutTrace.filter((name) => !confirmed.includes(name))
   }
 
   /**
    * Searches with successively finer ticks.
    *
-   * @param tied the properties that `#findUnconfirmed` returned, to which only a counterexample can give a verdict
+   * @param tied the properties that may depend on the order of timers, to which only a trace can give a verdict
    * @returns the limits or the error that stopped the last search, if any
    */
-  async #refine(tied: readonly string[]): Promise<{ limits?: readonly LimitReport[]; fault?: string } | undefined> {
-    for (let tick = this.#nextTick(); tick && this.#open.length > 0; tick = this.#nextTick()) {
-      const { grain } = this.#searches[0].evidence
-      const wanted = grain ? this.#open : this.#open.filter((name) => tied.includes(name))
-      const isNeeded = !this.#isSettled || wanted.some((name) => tied.includes(name))
-      if (!isNeeded && (!grain || this.#expectedStates(tick) > maxOptionalStates)) break
-      const states = isNeeded ? undefined : 2 * maxOptionalStates
-      const [finer, evidence] = await this.#search(withTick(this.attempt.protocol, tick), wanted, grain, states)
+  async #searchFinerTicks(
+    tied: readonly string[],
+  ): Promise<{ limits?: readonly LimitReport[]; fault?: string } | undefined> {
+    for (let tick = this.#nextTickMs(); tick && this.#namesWithoutTrace.length > 0; tick = this.#nextTickMs()) {
+      const { grain } = this.#completeSearches[0].evidence
+      const wanted = grain ? this.#namesWithoutTrace : this.#namesWithoutTrace.filter((name) => tied.includes(name))
+      const isNeeded = !this.#isTickFineEnough || wanted.some((name) => tied.includes(name))
+      if (!isNeeded && (!grain || this.#expectedStateCount(tick) > maxOptionalSearchStates)) break
+      const states = isNeeded ? undefined : 2 * maxOptionalSearchStates
+      const [finer, evidence] = await this.#checkVariant(withTick(this.attempt.protocol, tick), wanted, grain, states)
       if (finer instanceof ProtocolError) return { fault: finer.message }
-      this.#assumed.push(...foundAssumptions(finer))
-      this.#reports.set(tick, finer)
+      this.#assumptions.push(...foundAssumptions(finer))
+      this.#reportsByTick.set(tick, finer)
       const found = wanted.filter((name) => finer.properties[name].trace)
       for (const name of found) {
         const shown = finer.properties[name]
         const text = `${shown.text} ${foundWithTickText(tick)}`
-        this.#verdicts[name] = { ...shown, text, trace: { ...shown.trace!, tick } }
-        this.#assumed.push({ kind: 'finerTick', tick })
+        this.#changedVerdicts[name] = { ...shown, text, trace: { ...shown.trace!, tick } }
+        this.#assumptions.push({ kind: 'finerTick', tick })
       }
-      this.#open = this.#open.filter((name) => !found.includes(name))
-      if (exhaustivelyDecided(finer).length + found.length < wanted.length) return { limits: finer.limits }
-      if (found.length < wanted.length) this.#searches.unshift({ tick, states: finer.statistics.distinct, evidence })
+      this.#namesWithoutTrace = this.#namesWithoutTrace.filter((name) => !found.includes(name))
+      if (namesDecidedWithoutTrace(finer).length + found.length < wanted.length) return { limits: finer.limits }
+      if (found.length < wanted.length)
+        this.#completeSearches.unshift({ tick, states: finer.statistics.distinct, evidence })
     }
     return undefined
   }
 
-  /** True if the finest tick searched so far is fine enough for the clocks that machines read. */
-  get #isSettled(): boolean {
-    const [{ tick, evidence }, coarser] = this.#searches
+  get #isTickFineEnough(): boolean {
+    const [{ tick, evidence }, coarser] = this.#completeSearches
     if (evidence.grain === undefined || tick === 1) return true
     const isNothingNew =
       !coarser || [...(evidence.outlines ?? [])].every((each) => coarser.evidence.outlines?.has(each))
@@ -183,8 +181,8 @@ class TickRefinement {
   /**
    * Next tick to try: about half the last one, or a larger one that {@link isFineEnough} already accepts. None after 1 ms.
    */
-  #nextTick(): number | undefined {
-    const [{ tick, evidence }] = this.#searches
+  #nextTickMs(): number | undefined {
+    const [{ tick, evidence }] = this.#completeSearches
     const suits = (next: number) => !isFineEnough(tick, evidence) && isFineEnough(next, evidence)
     for (let next = tick - 1; next >= 1; next--) {
       if (this.tick % next === 0 && (2 * next <= tick || suits(next))) return next
@@ -193,8 +191,8 @@ class TickRefinement {
   }
 
   /** Extrapolates the state count for a tick with a power law, fitted to the last two searches. */
-  #expectedStates(tick: number): number {
-    const [last, before] = this.#searches
+  #expectedStateCount(tick: number): number {
+    const [last, before] = this.#completeSearches
     const power = before
       ? Math.log(last.states / before.states) / Math.log(before.tick / last.tick)
       : defaultGrowthExponent
@@ -203,5 +201,5 @@ class TickRefinement {
 }
 
 /** True if `grain`, the greatest common divisor of the time constants, spans enough whole ticks. */
-const isFineEnough = (tick: number, { grain, isStrict }: SearchEvidence): boolean =>
-  grain === undefined || (grain % tick === 0 && grain / tick >= minTicks[isStrict ? 'strict' : 'always'])
+const isFineEnough = (tick: number, { grain, isStrict }: ModelObservations): boolean =>
+  grain === undefined || (grain % tick === 0 && grain / tick >= minTicksPerGrain[isStrict ? 'strict' : 'always'])

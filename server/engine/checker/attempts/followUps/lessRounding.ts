@@ -7,7 +7,7 @@ import { traitsOf } from '../../../../common/report/propertyKinds.js'
 import type { CheckReport, PropertyReport } from '../../../../common/report/report.js'
 import { foundAssumptions, withAssumptions } from '../../../../common/wording/assumptions.js'
 import { clockOf, withTick } from '../../../semantics/index.js'
-import { drawnFinerText, roundedAwayText } from '../../sentences.js'
+import { finerRandomDelayText, roundedAwayText } from '../../sentences.js'
 import {
   type Attempt,
   catchProtocolError,
@@ -21,14 +21,14 @@ import { mergeVerdicts, noteUntested } from '../merge.js'
 import { finerTickOptions } from './finerTicks.js'
 
 /** Largest factor by which the tick is refined. A limit is needed because a real run survives every refinement. */
-const maxRefinement = 10
+const maxTickRefinementFactor = 10
 
 /** Rechecks found runs with finer ticks, and replaces refuted verdicts. An explicit `tick` is never refined. */
 export const recheckRounding: FollowUp = async (first, attempt) => {
   const clock = attempt.evidence.isRounded && clockOf(attempt.protocol)
   if (!clock) return first
   let report = first
-  let open = existentialVerdicts(first)
+  let open = namesWithExistentialVerdict(first)
   for (const tick of clock.timing.tick === undefined ? finerTicks(clock.tick) : []) {
     if (open.length === 0) break
     const [found, evidence] = await checkWithTick(attempt, first, tick, open)
@@ -71,7 +71,7 @@ async function checkWithTick(attempt: Attempt, first: CheckReport, tick: number,
 }
 
 /** The properties whose verdict claims that some run exists. For `alwaysPossible`, that is a path to its goal. */
-const existentialVerdicts = ({ properties }: CheckReport): string[] =>
+const namesWithExistentialVerdict = ({ properties }: CheckReport): string[] =>
   Object.keys(properties).filter((name) => {
     const { kind, verdict, trace } = properties[name]
     return trace || (verdict === 'holds' && traitsOf(kind).demand === 'possible')
@@ -79,7 +79,7 @@ const existentialVerdicts = ({ properties }: CheckReport): string[] =>
 
 /** Yields divisors of a tick length in decreasing order, each at most half of the previous divisor. */
 function* finerTicks(tick: number): Iterable<number> {
-  for (let last = tick, next = tick - 1; next >= 1 && maxRefinement * last > tick; next--) {
+  for (let last = tick, next = tick - 1; next >= 1 && maxTickRefinementFactor * last > tick; next--) {
     if (tick % next !== 0 || 2 * next > last) continue
     last = next
     yield next
@@ -105,7 +105,7 @@ export const recheckRandomDelays: FollowUp = async (first, attempt) => {
     const found = finer.properties[name]
     if (found.verdict === 'unknown') return nextTickOf(found) ? [[name, found] as const] : []
     const isFinest = !evidence.decidedByFinerTick?.includes(name)
-    const text = isFinest ? `${found.text} This is with \`tick: ${tick}\`, ${drawnFinerText}.` : found.text
+    const text = isFinest ? `${found.text} This is with \`tick: ${tick}\`, ${finerRandomDelayText}.` : found.text
     return [[name, { ...found, text, ...(found.trace && { trace: { tick, ...found.trace } }) }] as const]
   })
   const merged = mergeVerdicts(first, Object.fromEntries(verdicts))

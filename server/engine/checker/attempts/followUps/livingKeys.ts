@@ -4,10 +4,10 @@ import { hasSetExpiry, propertiesOf, withLivingKeys } from '../../../properties/
 import { unprepared } from '../../../search/index.js'
 import { type Attempt, type SearchingAudit, withOnlyProperties } from '../attempt.js'
 import { checkVariant } from '../extraSearches.js'
-import { exhaustivelyDecided, mergeVerdicts, noteUntested, verdictsWithTrace } from '../merge.js'
+import { mergeVerdicts, namesDecidedWithoutTrace, noteUntested, verdictsWithTrace } from '../merge.js'
 
 /** Minimum state limit of the extra, unreduced search. So few states cost little next to a reduced check. */
-const minStates = 250_000
+const minStateLimit = 250_000
 
 /**
  * Reductions and the WebAssembly core evaluate `quiescent` only in states without any step. This audit adds an
@@ -20,19 +20,19 @@ export function livingKeys(): SearchingAudit {
       hasExpiries ||= hasSetExpiry(model)
       return []
     },
-    followUp: (report, attempt) => (hasExpiries ? judgeLivingKeys(attempt, report) : report),
+    followUp: (report, attempt) => (hasExpiries ? checkQuiescenceBeforeExpiry(attempt, report) : report),
   }
 }
 
-async function judgeLivingKeys(attempt: Attempt, report: CheckReport): Promise<CheckReport> {
-  const holding = exhaustivelyDecided(report)
+async function checkQuiescenceBeforeExpiry(attempt: Attempt, report: CheckReport): Promise<CheckReport> {
+  const holding = namesDecidedWithoutTrace(report)
   const names = propertiesOf(attempt.protocol).flatMap(([name, each]) =>
     isPlainQuiescent(each) && holding.includes(name) ? name : [],
   )
   if (names.length === 0) return report
   const dependOnExpiry = new Set<string>()
   const variant = withLivingKeys(withOnlyProperties(unprepared(attempt.protocol), names), dependOnExpiry)
-  const { states = Math.max(minStates, report.statistics.distinct + 1) } = attempt.options
+  const { states = Math.max(minStateLimit, report.statistics.distinct + 1) } = attempt.options
   const { properties = {} } = (await checkVariant(attempt, variant, states, { reductions: 'none' })) ?? {}
   const shown = Object.entries(verdictsWithTrace({ ...report, properties })).filter(([name]) => names.includes(name))
   const open = names.filter((name) => {

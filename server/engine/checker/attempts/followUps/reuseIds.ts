@@ -11,9 +11,9 @@ import { foundAssumptions, withAssumptions } from '../../../../common/wording/as
 import type { Incident } from '../../../confinement/index.js'
 import { incidentsOf, prepared, type SearchOptions, unprepared } from '../../../search/index.js'
 import { withWarnings } from '../../report.js'
-import { withReadIds } from '../../sentences.js'
+import { withReadsIdsExplanation } from '../../sentences.js'
 import { type Attempt, type FollowUp, restartWith, withOnlyProperties } from '../attempt.js'
-import { exhaustivelyDecided, mergeVerdicts, verdictsWithTrace } from '../merge.js'
+import { mergeVerdicts, namesDecidedWithoutTrace, verdictsWithTrace } from '../merge.js'
 
 /** State limit of the first search with fresh ids, before reuse is tried. */
 const initialFreshIdStates = 1000
@@ -27,7 +27,7 @@ const freshIdStatesForUnproved = ({ statistics: { distinct } }: CheckReport): nu
   2 * (distinct + initialFreshIdStates)
 
 /** The fraction of `seconds` granted for confirming a trace with fresh ids, even after the time limit. */
-const minConfirmingShare = 0.25
+const minTimeShareForConfirming = 0.25
 
 /** Retries with reused ids if a search with fresh ids hit its state or depth limit. */
 export const reuseIds: FollowUp = async (report, attempt) => {
@@ -36,7 +36,7 @@ export const reuseIds: FollowUp = async (report, attempt) => {
   if (incidents.includes('manyIds') || !hasHitLimit(report, 'states', 'depth') || !makesIds) return report
   const decided = await decideWithReusedIds(attempt, [...incidents, 'manyIds'], report)
   // A truncated search may still have verdicts, from a proof or from another strategy.
-  const kept = exhaustivelyDecided(report).filter((name) => decided.properties[name]?.verdict === 'unknown')
+  const kept = namesDecidedWithoutTrace(report).filter((name) => decided.properties[name]?.verdict === 'unknown')
   if (kept.length === 0) return decided
   const verdicts = Object.fromEntries(kept.map((name) => [name, report.properties[name]]))
   return mergeVerdicts(withAssumptions(decided, foundAssumptions(report)), verdicts)
@@ -62,25 +62,25 @@ export async function decideWithReusedIds(
   let fresh = known ?? (await searchFresh(initialFreshIdStates))
   if (hasHitLimit(fresh, 'cancelled')) return fresh
   // Search again with the checkpoint or cluster enabled, because only such a search cleans up their stored data.
-  if (!isOpen(fresh)) return checkpoint || cluster ? await search(['freshIds']) : fresh
+  if (!isIncomplete(fresh)) return checkpoint || cluster ? await search(['freshIds']) : fresh
 
   const reused = await search([])
   if (areFreshIdsEnough(fresh, reused)) return fresh
-  if (!assumes(reused, 'reusedIds')) return withRunsOf(fresh, reused)
+  if (!assumes(reused, 'reusedIds')) return withTracesFrom(fresh, reused)
   const maxStates = freshIdStatesAfterReuse(reused)
-  if (!known && !isCut(reused) && maxStates > initialFreshIdStates) {
-    fresh = withRunsOf(fresh, await searchFresh(maxStates))
+  if (!known && !hasHitResourceLimit(reused) && maxStates > initialFreshIdStates) {
+    fresh = withTracesFrom(fresh, await searchFresh(maxStates))
     if (areFreshIdsEnough(fresh, reused)) return fresh
   }
 
-  let report = withRunsOf(fresh, reused)
-  const time = () => ({ seconds: seconds && Math.max(attempt.clock.secondsLeft!, minConfirmingShare * seconds) })
-  const unproved = dependingOnIds(report)
+  let report = withTracesFrom(fresh, reused)
+  const time = () => ({ seconds: seconds && Math.max(attempt.clock.secondsLeft!, minTimeShareForConfirming * seconds) })
+  const unproved = propertiesDependingOnIds(report)
   report = withReuseCaveat(report, unproved)
   if (unproved.length > 0) {
     const limits = { ...aside, ...time(), states: attempt.options.states ?? freshIdStatesForUnproved(reused) }
     const isSpent = known || limits.states <= initialFreshIdStates
-    report = withoutReuse(report, isSpent ? fresh : await search(['freshIds'], limits, unproved), unproved)
+    report = withFreshIdVerdicts(report, isSpent ? fresh : await search(['freshIds'], limits, unproved), unproved)
   }
   const unconfirmed = Object.entries(verdictsWithTrace(reused)).flatMap(([name, { kind, trace }]) =>
     trace!.loop !== undefined || traitsOf(kind).demand === 'possible' || fresh.properties[name]?.trace ? [] : [name],
@@ -93,17 +93,17 @@ export async function decideWithReusedIds(
 }
 
 /** The properties that a search with reused ids cannot prove, because they or a guard read the values of ids. */
-function dependingOnIds(report: CheckReport): string[] {
+function propertiesDependingOnIds(report: CheckReport): string[] {
   const names = (report.assumed ?? []).flatMap((each) => (each.kind === 'dependsOnIds' ? each.role : []))
   // A condition such as `within` determines which states exist, so it affects every property.
   const affectsAll = names.some((name) => name === 'within' || !(name in report.properties))
-  return exhaustivelyDecided(report).filter((name) => affectsAll || names.includes(name))
+  return namesDecidedWithoutTrace(report).filter((name) => affectsAll || names.includes(name))
 }
 
 /** Appends a caveat to each verdict that depends on reusing ids. */
 function withReuseCaveat(report: CheckReport, except: readonly string[]): CheckReport {
   const note = 'This assumes that nothing depends on an id that was dropped, which was probed, not proved.'
-  const names = exhaustivelyDecided(report).filter((name) => !except.includes(name))
+  const names = namesDecidedWithoutTrace(report).filter((name) => !except.includes(name))
   const noted = names.map((name) => [
     name,
     { ...report.properties[name], text: `${report.properties[name].text} ${note}` },
@@ -112,11 +112,11 @@ function withReuseCaveat(report: CheckReport, except: readonly string[]): CheckR
 }
 
 /** Replaces the verdicts of the named properties with the verdicts of a search with fresh ids. */
-function withoutReuse(report: CheckReport, fresh: CheckReport, names: readonly string[]): CheckReport {
+function withFreshIdVerdicts(report: CheckReport, fresh: CheckReport, names: readonly string[]): CheckReport {
   const verdicts = names.map((name) => {
     // The implicit `noUnhandledError` property is missing from a report unless a node has thrown.
     const own = fresh.properties[name] ?? { kind: report.properties[name].kind, verdict: 'unknown', text: '' }
-    return [name, own.verdict === 'unknown' ? withReadIds(own) : own]
+    return [name, own.verdict === 'unknown' ? withReadsIdsExplanation(own) : own]
   })
   const limits = report.limits.length > 0 ? report.limits : fresh.limits
   return mergeVerdicts(withAssumptions({ ...report, limits }, foundAssumptions(fresh)), Object.fromEntries(verdicts))
@@ -134,7 +134,7 @@ function warnOfReuse(report: CheckReport, reused: CheckReport): CheckReport {
   return withWarnings(report, new Set(warnings))
 }
 
-const withRunsOf = (other: CheckReport, report: CheckReport): CheckReport =>
+const withTracesFrom = (other: CheckReport, report: CheckReport): CheckReport =>
   mergeVerdicts(withAssumptions(report, foundAssumptions(other)), verdictsWithTrace(other))
 
 const assumes = ({ assumed = [] }: CheckReport, wanted: Assumption['kind']): boolean =>
@@ -143,10 +143,11 @@ const assumes = ({ assumed = [] }: CheckReport, wanted: Assumption['kind']): boo
 const hasHitLimit = ({ limits }: CheckReport, ...wanted: LimitReport['limit'][]): boolean =>
   limits.some(({ limit }) => wanted.includes(limit))
 
-const isCut = (report: CheckReport): boolean => hasHitLimit(report, 'states', 'seconds', 'memory', 'disk', 'cancelled')
+const hasHitResourceLimit = (report: CheckReport): boolean =>
+  hasHitLimit(report, 'states', 'seconds', 'memory', 'disk', 'cancelled')
 
-const isOpen = (report: CheckReport): boolean => isCut(report) || hasHitLimit(report, 'depth')
+const isIncomplete = (report: CheckReport): boolean => hasHitResourceLimit(report) || hasHitLimit(report, 'depth')
 
 /** True unless reuse helps: fresh ids are exact up to `depth`, so only a complete search with reuse beats them. */
 const areFreshIdsEnough = (fresh: CheckReport, reused: CheckReport): boolean =>
-  !isOpen(fresh) || (!isCut(fresh) && isOpen(reused))
+  !isIncomplete(fresh) || (!hasHitResourceLimit(fresh) && isIncomplete(reused))

@@ -14,18 +14,18 @@ import {
   type Search,
 } from '../../../search/index.js'
 import type { Attempt } from '../attempt.js'
-import { areRunsFinal } from '../finality.js'
-import { maxProbePortions } from '../growthProbe.js'
+import { areTracesFinal } from '../finality.js'
+import { maxGrowthProbeTurns } from '../growthProbe.js'
 import { isFound } from './profile.js'
 import type { PortfolioEntry } from './schedule.js'
 import type { PausedSearch } from './settling.js'
 import type { CheckStatus } from './strategy.js'
 
 /** One bug often violates several properties, so after each verdict the total work may still grow by this factor. */
-const graceFactor = 2
+const workFactorAfterVerdict = 2
 
 /** Turns of the growth probe if the BFS levels keep widening. Such a search never reaches high values anyway. */
-const probePortionsIfWide = 25
+const probeTurnsForWideSearch = 25
 
 /** The parts of the portfolio that the cutoff uses. */
 interface PortfolioView {
@@ -42,8 +42,8 @@ export class InfiniteModelCutoff {
   /** True if the check will stop at a certain amount of work, provided that its state space seems infinite. */
   mayGiveUp = false
   #isOverdue = false
-  #openCount = Number.POSITIVE_INFINITY
-  #dueWork = Number.POSITIVE_INFINITY
+  #undecidedPropertyCount = Number.POSITIVE_INFINITY
+  #workAtWhichToStop = Number.POSITIVE_INFINITY
 
   constructor(readonly attempt: Attempt) {}
 
@@ -52,7 +52,7 @@ export class InfiniteModelCutoff {
     const { clock, thresholds, options, evidence } = this.attempt
     if (clock.checkSeconds < thresholds.endlessSeconds || !isUnlimited(search, options)) return false
     const { rises, isDone, work } = evidence.probe
-    const isProbed = isDone || work >= maxProbePortions * thresholds.portion
+    const isProbed = isDone || work >= maxGrowthProbeTurns * thresholds.portion
     this.#isOverdue ||= isProbed && rises.records > Math.max(minRecordsForGrowth, search.levelEnds.length)
     return this.#isOverdue
   }
@@ -61,7 +61,7 @@ export class InfiniteModelCutoff {
   async givesUp(pause: PausedSearch, portfolio: PortfolioView): Promise<boolean> {
     const { search, attempt } = pause
     const { open } = portfolio
-    if (!this.#isDue(search, portfolio) || !areRunsFinal(attempt, search)) return false
+    if (!this.#isTimeToStop(search, portfolio) || !areTracesFinal(attempt, search)) return false
     const applicable = await portfolio.applicable()
     const hopeful = applicable.filter(mayProve)
     if (hopeful.some(({ strategy }) => strategy.shiftsCounters)) return false
@@ -81,28 +81,29 @@ export class InfiniteModelCutoff {
     // The probe's random runs say nothing here: a `within` bound, or merging shifted states, may make the search
     // finite.
     if (protocol.within || search.isRelative) return false
-    const maxWork = thresholds.portion * (keepsWidening ? probePortionsIfWide : maxProbePortions)
+    const maxWork = thresholds.portion * (keepsWidening ? probeTurnsForWideSearch : maxGrowthProbeTurns)
     while (!probe.isDone && probe.work < maxWork && clock.hasTime) await probe.step(clock, thresholds.portion)
     return keepsWidening ? doValuesRise(probe.rises) : probe.rises.values === 'endless'
   }
 
-  #isDue(search: Search, { status, open, finalVerdicts }: PortfolioView): boolean {
+  #isTimeToStop(search: Search, { status, open, finalVerdicts }: PortfolioView): boolean {
     const { protocol, options, thresholds } = this.attempt
     const isGoal = (name: string) => traitsOf(protocol.properties[name].kind).isGoal
     const isExpected = (name: string) => options.expect?.[name] === 'violated'
     const isViolated = (name: string) => !isGoal(name) && (isFound(search, name) || finalVerdicts[name]?.trace)
-    if (!this.#mayEnd || Object.keys(protocol.properties).filter(isViolated).every(isExpected)) return false
+    if (!this.#mayStopEarly || Object.keys(protocol.properties).filter(isViolated).every(isExpected)) return false
     const work = status.totalWork
-    if (open.length < this.#openCount) this.#dueWork = Math.max(graceFactor * work, work + thresholds.afterViolation)
-    this.#openCount = open.length
+    if (open.length < this.#undecidedPropertyCount)
+      this.#workAtWhichToStop = Math.max(workFactorAfterVerdict * work, work + thresholds.afterViolation)
+    this.#undecidedPropertyCount = open.length
     // The author expects a counterexample or witness for these properties, so a longer search will probably find it.
     const expectsRun = (name: string) => isExpected(name) || isGoal(name)
-    this.mayGiveUp = open.length > 0 && !open.some(expectsRun) && Number.isFinite(this.#dueWork)
-    return this.mayGiveUp && work >= this.#dueWork
+    this.mayGiveUp = open.length > 0 && !open.some(expectsRun) && Number.isFinite(this.#workAtWhichToStop)
+    return this.mayGiveUp && work >= this.#workAtWhichToStop
   }
 
   /** True if the check may stop early: no option, apart from `seconds`, limits the search or demands all states. */
-  get #mayEnd(): boolean {
+  get #mayStopEarly(): boolean {
     const { protocol, options, isMain } = this.attempt
     // The searches with and without reused ids confirm each other's verdicts.
     const isAboutIds = incidentsOf(protocol).includes('manyIds')

@@ -11,17 +11,17 @@ import { doValuesRise, optionForAllStates, type Search, withoutCopies } from '..
 import { withSuspicions } from '../../stalls.js'
 import type { Attempt } from '../attempt.js'
 import { isUnknownIn, mergeVerdicts } from '../merge.js'
-import { type PauseHandler, pauseFactor } from '../turns.js'
+import { type PauseHandler, stateGrowthBetweenPauses } from '../turns.js'
 import { endedAfterViolation, InfiniteModelCutoff, mayProve } from './infiniteCutoff.js'
 import { isFound, observeSearch, type SearchObservations } from './profile.js'
 import { finishingFactor, isFinishing, isWithinHeadStart, nextTurn, type PortfolioEntry } from './schedule.js'
-import { deciderAmong, isFinal, type PausedSearch } from './settling.js'
+import { decidingStrategyAmong, isFinal, type PausedSearch } from './settling.js'
 import type { CheckStatus, Strategy, StrategyCoverage, StrategyRow } from './strategy.js'
 
 export class Portfolio implements PauseHandler {
   /** True if the portfolio stopped a seemingly infinite search after an unexpected violation. */
   hasGivenUp = false
-  /** The strategies' verdicts that no later search can overturn, provided that `areRunsFinal` is true. */
+  /** The strategies' verdicts that no later search can overturn, provided that `areTracesFinal` is true. */
   readonly finalVerdicts: Record<string, PropertyReport> = {}
   /** True if, when the full search last paused, a strategy that can prove properties seemed likely to finish. */
   hasLikelyProver = false
@@ -30,11 +30,10 @@ export class Portfolio implements PauseHandler {
   /** The strategies, in the order of `strategies/index.ts`. `undefined` until they are loaded. */
   #entries: PortfolioEntry[] | undefined
   /** The exhaustive search, and what was observed about it when it last paused. */
-  #paused: { readonly search: Search; readonly attempt: Attempt; readonly signs: SearchObservations } | undefined
-  /** The work that the full search had done when it first seemed about to finish. */
-  #finishingSince: number | undefined
+  #lastPause: { readonly search: Search; readonly attempt: Attempt; readonly signs: SearchObservations } | undefined
+  #workWhenNearEnd: number | undefined
   /** The strategy whose verdicts made the rest of the full search unnecessary. */
-  #decider: PortfolioEntry | undefined
+  #decidingStrategy: PortfolioEntry | undefined
 
   constructor(
     readonly attempt: Attempt,
@@ -46,41 +45,43 @@ export class Portfolio implements PauseHandler {
   pauseAbove(search: Search): number {
     const { options, thresholds } = this.attempt
     if (options.order === 'hunt')
-      return this.#paused?.search === search ? this.#paused.signs.work + thresholds.portion : 0
+      return this.#lastPause?.search === search ? this.#lastPause.signs.work + thresholds.portion : 0
     // If an option demands all states, strategies run only after a limit is hit, unless that would leave them no time.
     if (optionForAllStates(options) && (!options.seconds || options.checkpoint)) return Number.POSITIVE_INFINITY
-    return this.#paused?.search === search ? this.#paused.signs.states * pauseFactor : thresholds.first
+    return this.#lastPause?.search === search
+      ? this.#lastPause.signs.states * stateGrowthBetweenPauses
+      : thresholds.first
   }
 
   async onPause(search: Search, searched: Attempt): Promise<boolean> {
     if ((search.schedule.work ?? search.states.size) <= this.pauseAbove(search)) return false
-    this.#paused = {
+    this.#lastPause = {
       search,
       attempt: searched,
-      signs: await inTask(() => observeSearch(search, searched, this.#paused?.signs)),
+      signs: await inTask(() => observeSearch(search, searched, this.#lastPause?.signs)),
     }
-    if (!this.#entries && isWithinHeadStart(this.#pause.profile, searched)) return false
-    await this.#load()
-    for (let last: PortfolioEntry | undefined; this.#mayGoOn;) {
-      this.#decider = deciderAmong(this.#entries!, last, this.#pause)
-      if (this.#decider) return true
-      this.hasGivenUp = await this.#cutoff.givesUp(this.#pause, this)
+    if (!this.#entries && isWithinHeadStart(this.#pausedSearch.profile, searched)) return false
+    await this.#loadStrategies()
+    for (let last: PortfolioEntry | undefined; this.#mayContinue;) {
+      this.#decidingStrategy = decidingStrategyAmong(this.#entries!, last, this.#pausedSearch)
+      if (this.#decidingStrategy) return true
+      this.hasGivenUp = await this.#cutoff.givesUp(this.#pausedSearch, this)
       if (this.hasGivenUp) return true
-      last = this.#next(await this.applicable())
+      last = this.#chooseNextStrategy(await this.applicable())
       if (!last) break
       await this.giveTurn(last)
     }
     return false
   }
 
-  #next(applicable: readonly PortfolioEntry[]): PortfolioEntry | undefined {
-    const { profile, attempt } = this.#pause
+  #chooseNextStrategy(applicable: readonly PortfolioEntry[]): PortfolioEntry | undefined {
+    const { profile, attempt } = this.#pausedSearch
     const urgent = applicable.find(({ strategy }) => strategy.isUrgent)
     if (urgent) return urgent
     this.hasLikelyProver =
       !doValuesRise(profile) && applicable.some((entry) => mayProve(entry) && !entry.row.checksVariants)
     if (attempt.turns) attempt.turns.mayFinish = profile.network !== 'piling' || applicable.some(mayProve)
-    if (isFinishing(profile, attempt) && profile.work < finishingFactor * (this.#finishingSince ??= profile.work))
+    if (isFinishing(profile, attempt) && profile.work < finishingFactor * (this.#workWhenNearEnd ??= profile.work))
       return undefined
     return nextTurn(applicable, profile, attempt)
   }
@@ -88,32 +89,32 @@ export class Portfolio implements PauseHandler {
   /** Runs one turn of a strategy. @returns `false` if the strategy does not apply, or no time is left */
   async giveTurn(entry: PortfolioEntry): Promise<boolean> {
     const { strategy } = entry
-    if (!this.#mayGoOn || !(await inTask(() => strategy.appliesTo(this.status)))) return false
+    if (!this.#mayContinue || !(await inTask(() => strategy.appliesTo(this.status)))) return false
     await inTask(() => strategy.step(this.status))
     for (const [name, found] of Object.entries(strategy.verdicts))
-      if (!this.finalVerdicts[name] && isFinal(found, entry, this.#pause)) this.finalVerdicts[name] = found
+      if (!this.finalVerdicts[name] && isFinal(found, entry, this.#pausedSearch)) this.finalVerdicts[name] = found
     await this.afterTurn?.()
     return true
   }
 
   /** Adds the verdicts of the strategies that search the protocol itself, rather than a variant of it. */
   addSearches(report: CheckReport): Promise<CheckReport> {
-    return this.#conclude(report, (row) => !row.checksVariants)
+    return this.#finishStrategies(report, (row) => !row.checksVariants)
   }
 
   addVariants(report: CheckReport): Promise<CheckReport> {
-    return this.#conclude(report, (row) => row.checksVariants === true)
+    return this.#finishStrategies(report, (row) => row.checksVariants === true)
   }
 
   /** Adds the strategies' partial results for the properties whose verdict is still `unknown`. */
   annotate(searched: CheckReport): CheckReport {
     const report = this.hasGivenUp ? endedAfterViolation(searched) : searched
     const established = this.#establishedFor(Object.keys(report.properties).filter((name) => isUnknownIn(report, name)))
-    const notes = this.#coverage.flatMap(({ notes }) => notes ?? [])
+    const notes = this.#strategyCoverage.flatMap(({ notes }) => notes ?? [])
     // A report that comes from the searches with reused ids already has `established`, which takes precedence.
     return withSuspicions(
       established ? { established: notes.length > 0 ? { ...established, notes } : established, ...report } : report,
-      this.#coverage.flatMap(({ suspicions }) => suspicions),
+      this.#strategyCoverage.flatMap(({ suspicions }) => suspicions),
     )
   }
 
@@ -122,7 +123,7 @@ export class Portfolio implements PauseHandler {
   }
 
   get status(): CheckStatus {
-    const { search, profile } = this.#pause
+    const { search, profile } = this.#pausedSearch
     const isOpen = (name: string) => !isFound(search, name) && !this.hasVerdictOn(name)
     const awaited = awaitedNames(this.attempt.protocol)
     return {
@@ -137,14 +138,13 @@ export class Portfolio implements PauseHandler {
     }
   }
 
-  /** The total work of all strategies. */
   get work(): number {
     return sumOf(this.#strategies, ({ work }) => work)
   }
 
   /** True if the model seems infinite and the check has used up the time allowed for such a model. */
   get isEndless(): boolean {
-    return this.#paused !== undefined && this.#cutoff.isOverdue(this.#paused.search)
+    return this.#lastPause !== undefined && this.#cutoff.isOverdue(this.#lastPause.search)
   }
 
   get growing(): Growing | undefined {
@@ -163,13 +163,13 @@ export class Portfolio implements PauseHandler {
 
   /** Runs that seem to make no progress towards a liveness goal, at most one per property without a verdict. */
   get suspicions(): StrategyCoverage['suspicions'] {
-    const all = this.#coverage.flatMap(({ suspicions }) => suspicions)
+    const all = this.#strategyCoverage.flatMap(({ suspicions }) => suspicions)
     return this.open.flatMap((name) => all.find(({ property }) => property === name) ?? [])
   }
 
   /** The properties that still need a verdict before the check can end. Empty until the search first pauses. */
   get open(): string[] {
-    return this.#paused ? awaitedNames(this.attempt.protocol).filter(this.status.isOpen) : []
+    return this.#lastPause ? awaitedNames(this.attempt.protocol).filter(this.status.isOpen) : []
   }
 
   hasVerdictOn(name: string): boolean {
@@ -180,7 +180,7 @@ export class Portfolio implements PauseHandler {
     return bestFirst(this.#strategies.flatMap((each) => each.hintsOn?.(name) ?? []))
   }
 
-  async #load(): Promise<PortfolioEntry[]> {
+  async #loadStrategies(): Promise<PortfolioEntry[]> {
     if (this.#entries) return this.#entries
     const rows = this.rows.filter(({ name }) => !this.attempt.thresholds.idle.includes(name))
     const classes = await Promise.all(rows.map((row) => row.load()))
@@ -190,15 +190,15 @@ export class Portfolio implements PauseHandler {
     return this.#entries
   }
 
-  async #conclude(searched: CheckReport, isDue: (row: StrategyRow) => boolean): Promise<CheckReport> {
+  async #finishStrategies(searched: CheckReport, isDue: (row: StrategyRow) => boolean): Promise<CheckReport> {
     if (!this.#entries && !isInconclusive(searched, this.attempt)) return searched
     let report = searched
-    for (const { strategy } of (await this.#load()).filter(({ row }) => isDue(row))) {
+    for (const { strategy } of (await this.#loadStrategies()).filter(({ row }) => isDue(row))) {
       const last = this.hasGivenUp ? undefined : await inTask(() => strategy.lastTurns?.(report))
       const isDueTurn = () => (strategy.work < last!.maxWork || strategy.isUrgent) && last!.isWanted()
-      while (last && this.#mayGoOn && (await inTask(isDueTurn))) await inTask(() => strategy.step(last))
+      while (last && this.#mayContinue && (await inTask(isDueTurn))) await inTask(() => strategy.step(last))
       await this.stop([strategy])
-      const merged = await inTask(() => strategy.merge?.(report, strategy === this.#decider?.strategy))
+      const merged = await inTask(() => strategy.merge?.(report, strategy === this.#decidingStrategy?.strategy))
       report = merged ?? withVerdicts(report, strategy)
     }
     return report
@@ -211,7 +211,7 @@ export class Portfolio implements PauseHandler {
 
   #establishedFor(open: readonly string[]): Established | undefined {
     return joinEstablished(
-      this.#coverage.flatMap(({ established }) => established),
+      this.#strategyCoverage.flatMap(({ established }) => established),
       open,
     )
   }
@@ -220,12 +220,12 @@ export class Portfolio implements PauseHandler {
     return (this.#entries ?? []).map(({ strategy }) => strategy)
   }
 
-  get #coverage(): StrategyCoverage[] {
+  get #strategyCoverage(): StrategyCoverage[] {
     return this.#strategies.flatMap((each) => each.coverage?.() ?? [])
   }
 
-  get #pause(): PausedSearch {
-    const { search, attempt, signs } = this.#paused!
+  get #pausedSearch(): PausedSearch {
+    const { search, attempt, signs } = this.#lastPause!
     const { rises } = attempt.evidence.probe
     // The growth probe ignores the counters declared in `growing`, so account for them here.
     const hasCounters = this.#strategies.some(({ shiftsCounters, turns }) => shiftsCounters && turns.length > 0)
@@ -233,7 +233,7 @@ export class Portfolio implements PauseHandler {
     return { search, attempt, profile: { ...signs, ...rises, values } }
   }
 
-  get #mayGoOn(): boolean {
+  get #mayContinue(): boolean {
     return this.attempt.clock.hasTime && !this.attempt.turns?.isStopped
   }
 }

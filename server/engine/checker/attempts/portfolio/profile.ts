@@ -57,7 +57,7 @@ export interface ModelProfile extends SearchObservations, GrowthFindings {}
 const minNetworksPerConfiguration = { early: 100, late: 20 }
 
 /** The cost of a successor in the WebAssembly core, relative to one in TypeScript. */
-const coreSuccessorWork = 1 / 10
+const wasmSuccessorCost = 1 / 10
 
 /** Most levels of a shallow search. A deeper one may reach an upper limit of a value that the growth probe misses. */
 const maxShallowLevels = 200
@@ -102,7 +102,7 @@ export function observeSearch(
 
 /** If messages accumulate, each level adds a message that slows every step, which the quadratic term accounts for. */
 function workOfFullSearch(search: Search, hasBacklog: boolean): number {
-  const saved = search.expander.startThreads ? (1 - coreSuccessorWork) * search.generated : 0
+  const saved = search.expander.startThreads ? (1 - wasmSuccessorCost) * search.generated : 0
   return workOf(search.countsNow()) - saved + (hasBacklog ? search.levelEnds.length ** 2 / 4 : 0)
 }
 
@@ -157,8 +157,8 @@ export const isDistributed = (model: Model): boolean =>
   model.envelopes.all.length > 0 || Object.keys(model.protocol.faults).length > 0 || hasTimers(model)
 
 /** True if the given search has found a counterexample or witness for the named property. */
-export const isFound = ({ findings, violatedOnPaths }: Search, name: string): boolean =>
-  violatedOnPaths.has(name) || findings.some(({ property }) => property === name)
+export const isFound = ({ findings, livenessViolations }: Search, name: string): boolean =>
+  livenessViolations.has(name) || findings.some(({ property }) => property === name)
 
 /** True if a role has over three nodes. The cost of message sets is exponential in that number, unlike proofs. */
 export const hasManyNodes = ({ nodes }: Protocol): boolean => Object.values(nodes).some(({ count = 1 }) => count > 3)

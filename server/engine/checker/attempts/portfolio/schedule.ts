@@ -11,7 +11,7 @@ const fullSearchHeadStart = [4, 1]
  * Near its state limit, the full search waits until the strategies that can prove properties reach this rank (see
  * {@link nextTurn}). A low limit implies a short check, and so a low rank.
  */
-const rankNearLimit = ({ options }: Attempt): number => Math.min(24, options.states! / 1000)
+const proverRankNearStateLimit = ({ options }: Attempt): number => Math.min(24, options.states! / 1000)
 
 const nearsLimit = ({ states }: ModelProfile, { options }: Attempt): boolean =>
   states > (options.states ?? Number.POSITIVE_INFINITY) / 8
@@ -58,7 +58,7 @@ export function nextTurn(
     weights[column] * (attempt.earlier ? forFixes : 1)
   const rankOf = ({ row, strategy }: PortfolioEntry): number =>
     Math.max(0, strategy.work / portion + 1 - (row.headStart?.[column] ?? 0)) / weightOf(row)
-  const leastRank = nearsLimit(profile, attempt) ? rankNearLimit(attempt) : waitsForProvers
+  const leastRank = nearsLimit(profile, attempt) ? proverRankNearStateLimit(attempt) : waitsForProvers
   const isAhead = (entry: PortfolioEntry): boolean =>
     rankOf(entry) <= Math.max(profile.work / portion, entry.strategy.proves ? leastRank : 0)
   return minBy(entries.filter(isAhead), rankOf)

@@ -2,7 +2,7 @@
 import type { PropertyReport } from '../../../../common/report/report.js'
 import { awaitedNames, isImplied } from '../../../properties/index.js'
 import { doValuesRise, type Search, workOf } from '../../../search/index.js'
-import { searchedSteps } from '../../sentences.js'
+import { stepCountAfterPrefix } from '../../sentences.js'
 import type { Attempt } from '../attempt.js'
 import { isAbsenceFinal } from '../finality.js'
 import { doMessagesGrow, growsExponentially, isFound, type ModelProfile, statesAfter } from './profile.js'
@@ -16,10 +16,10 @@ export interface PausedSearch {
 }
 
 /** Turns of work for which the full search continues in order to refute a verdict that rests on a conjecture. */
-const maxPortionsToRefuteGuess = 500
+const maxTurnsToRefuteConjecture = 500
 
 /** Turns of work for which the full search continues in order to find a shorter trace than a strategy has. */
-const shorterRunPortions = 10
+const maxTurnsToFindShorterTrace = 10
 
 /** If a strategy's lasso has more steps than this, the full search continues in order to find a shorter lasso. */
 const maxAcceptedLassoSteps = 100
@@ -39,7 +39,7 @@ export function isFinal(found: PropertyReport, { row, strategy }: PortfolioEntry
 }
 
 /** Finds a strategy whose verdicts make the full search unnecessary. @param last the strategy that ran last */
-export function deciderAmong(
+export function decidingStrategyAmong(
   entries: readonly PortfolioEntry[],
   last: PortfolioEntry | undefined,
   pause: PausedSearch,
@@ -72,7 +72,7 @@ export function deciderAmong(
 /** True if the full search may still finish cheaply, which rules out exponential growth and growing networks. */
 const mayFinish = ({ search, profile, attempt: { thresholds } }: PausedSearch): boolean =>
   !profile.isSample &&
-  workOf(search.countsNow()) < maxPortionsToRefuteGuess * thresholds.portion &&
+  workOf(search.countsNow()) < maxTurnsToRefuteConjecture * thresholds.portion &&
   !growsExponentially(profile, thresholds) &&
   !doMessagesGrow(profile)
 
@@ -85,6 +85,6 @@ function isShortEnough({ trace }: PropertyReport, { search, profile, attempt: { 
   // A loop found by a random run may be very long, although a short one lies within the first levels.
   if (trace.loop !== undefined && trace.steps.length > maxAcceptedLassoSteps)
     return profile.states > 2 * thresholds.many
-  if (profile.work > shorterRunPortions * thresholds.portion) return true
-  return statesAfter(profile, Math.max(1, searchedSteps(trace) - profile.levels)) > thresholds.some
+  if (profile.work > maxTurnsToFindShorterTrace * thresholds.portion) return true
+  return statesAfter(profile, Math.max(1, stepCountAfterPrefix(trace) - profile.levels)) > thresholds.some
 }

@@ -39,7 +39,6 @@ export interface KnownResults {
 export interface CheckStatus extends Required<KnownResults> {
   /** The full search, which is paused. */
   readonly search: Search
-  /** The work of all searches together. */
   readonly totalWork: number
   /** True if the check may end soon, because a property was unexpectedly violated. */
   readonly mayGiveUp: boolean

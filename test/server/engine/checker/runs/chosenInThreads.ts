@@ -62,7 +62,7 @@ export async function compareChosenOn(seed: number): Promise<number | undefined>
 
 const chooserOf = (search: CoreSearch) => new RunChooser(search, new ContentIndex(search.model, search.store))
 
-const chosenFindings = (search: CoreSearch) => search.findings.filter((finding) => search.lastLevelOf(finding) >= 0)
+const chosenFindings = (search: CoreSearch) => search.findings.filter((finding) => search.levelOfFinding(finding) >= 0)
 
 function tracesOf(search: CoreSearch) {
   return Object.fromEntries(
@@ -84,7 +84,7 @@ function assertLeast(search: CoreSearch, finding: Finding): void {
   const chooser = chooserOf(search)
   const endings = new RunEndings(search.model, search.limits, finding.property)
   let targets: ReturnType<typeof pairOf>[] | undefined
-  for (let level = search.lastLevelOf(finding); level >= 0; level--) {
+  for (let level = search.levelOfFinding(finding); level >= 0; level--) {
     const range = [levelEnds[level - 1] ?? 0, levelEnds[level]] as const
     const choice = resultOf(
       targets ? chooser.statesBefore(range, targets) : chooser.lastStates(range, finding.property),

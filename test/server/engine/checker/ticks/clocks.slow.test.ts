@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { after } from 'node:test'
 import { assign, createMachine, emit } from 'xstate'
 import { type Protocol, protocol, readClock, synchronous } from '../../../../../protocols/model/index.js'
-import { emptyEvidence, gatherEvidence } from '../../../../../server/engine/checker/attempts/evidence.js'
+import { emptyObservations, recordObservations } from '../../../../../server/engine/checker/attempts/evidence.js'
 import { check } from '../../../../../server/engine/checker/check.js'
 import { SearchRunner } from '../../../../../server/engine/search/runner.js'
 import { extensions } from '../../../../../server/strategies/extensions.js'
@@ -64,9 +64,9 @@ const anything = () => true
 async function grainOf(declared: Protocol): Promise<number | undefined> {
   const runner = await SearchRunner.begin(extensions, declared, {}, undefined, false, performance.now())
   await runner.run()
-  const evidence = emptyEvidence(declared)
+  const evidence = emptyObservations(declared)
   const properties = { right: { kind: 'always', verdict: 'holds', text: '', asExpected: true } } as const
-  await gatherEvidence(evidence, runner, { properties })
+  await recordObservations(evidence, runner, { properties })
   return evidence.grain
 }
 
