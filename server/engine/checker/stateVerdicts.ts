@@ -117,12 +117,7 @@ export function unreachableVerdict(
     const unentered = unenteredStatePaths(model, machine.root)
     const isAsked = ({ state }: { state: AnyStateNode }) => !isListed(except, role, pathOf(state))
     const bypassed = bypassedIn(machine.root, unentered).map((state) => ({ node, state }))
-    return {
-      node,
-      role,
-      all: gapsIn(machine.root, unentered).filter(isAsked),
-      bypassed: bypassed.filter(isAsked),
-    }
+    return { node, role, all: gapsIn(machine.root, unentered).filter(isAsked), bypassed: bypassed.filter(isAsked) }
   })
   const found = gaps.flatMap(({ node, role, all }) => {
     // In an incomplete search, a state is certainly unreachable only if no transition leads to it.

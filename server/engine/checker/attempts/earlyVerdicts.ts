@@ -212,14 +212,7 @@ export class EarlyVerdicts {
       const expected = this.first.options.expect?.[name]
       // A `holds` may yet turn out to be vacuous or unknown.
       const asExpected = (verdict === 'violated') === (expected === 'violated')
-      this.#verdicts[name] = {
-        kind,
-        verdict,
-        text,
-        ...(expected && { expected }),
-        asExpected,
-        ...(trace && { trace }),
-      }
+      this.#verdicts[name] = { kind, verdict, text, ...(expected && { expected }), asExpected, ...(trace && { trace }) }
     }
   }
 }

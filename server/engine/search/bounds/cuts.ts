@@ -59,13 +59,11 @@ export class CuttingBounds {
     if (ofChildren || this.#satisfiesWithin(state)) return ofChildren
     const part = this.#conditionExcluding(state)
     const bound = new MessageBound(this.#within!)
-    if (isTrueWithoutError(() => bound.admitsAnyMessageCount(this.#viewOf(state)))) return { ...part, kind: 'messages' }
+    if (isTrue(() => bound.admitsAnyMessageCount(this.#viewOf(state)))) return { ...part, kind: 'messages' }
     if (part.kind !== 'messages') return part
     // Fewer messages would not help if another condition also excludes the state.
     const uncounted = withZeroMessageCount(this.#viewOf(state))
-    return isTrueWithoutError(() => truthOf(this.#within!(uncounted)))
-      ? part
-      : this.#withinConditions!.excluding(uncounted)
+    return isTrue(() => truthOf(this.#within!(uncounted))) ? part : this.#withinConditions!.excluding(uncounted)
   }
 
   withoutMessages(configuration: Int32Array): VectorPair {
@@ -79,7 +77,7 @@ export class CuttingBounds {
 
   #satisfiesWithin(state: VectorPair): boolean {
     const within = this.#within
-    return !within || isTrueWithoutError(() => truthOf(within(this.#viewOf(state))))
+    return !within || isTrue(() => truthOf(within(this.#viewOf(state))))
   }
 
   #exceededChildBound({ configuration }: VectorPair): BoundReport | undefined {
@@ -107,7 +105,7 @@ const withZeroMessageCount = (state: { messages: EnvelopeView[] }): never =>
     ),
   ) as never
 
-const isTrueWithoutError = (test: () => boolean): boolean => unlessFailing(() => evaluate('within', test)) ?? false
+const isTrue = (test: () => boolean): boolean => unlessFailing(() => evaluate('within', test)) ?? false
 
 export const childBound = ({ role, name, max }: { role: string; name: string; max: number }): BoundReport => ({
   kind: 'children',

@@ -89,7 +89,7 @@ class TickRefinement {
     const { evidence } = this.attempt
     if (this.#namesWithoutTrace.length === 0) return report
     const tied = evidence.hasTies ? await this.#namesSensitiveToTimerOrder() : []
-    const cut = await this.#searchFinerTicks(tied)
+    const cut = await this.#refineTick(tied)
     const [{ tick, states }] = this.#completeSearches
     const isSettled = this.#isTickFineEnough
     let limits: readonly LimitReport[] = []
@@ -142,9 +142,7 @@ class TickRefinement {
    * @param tied the properties that may depend on the order of timers, to which only a trace can give a verdict
    * @returns the limits or the error that stopped the last search, if any
    */
-  async #searchFinerTicks(
-    tied: readonly string[],
-  ): Promise<{ limits?: readonly LimitReport[]; fault?: string } | undefined> {
+  async #refineTick(tied: readonly string[]): Promise<{ limits?: readonly LimitReport[]; fault?: string } | undefined> {
     for (let tick = this.#nextTickMs(); tick && this.#namesWithoutTrace.length > 0; tick = this.#nextTickMs()) {
       const { grain } = this.#completeSearches[0].evidence
       const wanted = grain ? this.#namesWithoutTrace : this.#namesWithoutTrace.filter((name) => tied.includes(name))
