@@ -160,7 +160,7 @@ export class PersistentSets {
 // nothing sent later can overtake them, so the node's enabled actions form a persistent set. {@link ConflictAnalysis}
 // often cannot show this, because it lets messages arrive in any order.
 // Only links that some step has used so far count. That suffices if no action is postponed forever: the sets are valid
-// forevery run up to its first message on a new link, so the search reaches the step that sends it, just as it would
+// for every run up to its first message on a new link, so the search reaches the step that sends it, just as it would
 // reach a state that decides a property. The receiver's sets then fail {@link isSound}.
 
 export class UsedLinks {

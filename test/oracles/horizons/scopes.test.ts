@@ -97,8 +97,8 @@ function verifyScopes(model: Model, counts: Counts): void {
 
 scaledTest('every run that a scope includes has been searched', async () => {
   const counts = new Counts({
-    'deviations with a horizon': effort(12, 400),
-    'deviations without a horizon': effort(4, 100),
+    'mishaps with a horizon': effort(12, 400),
+    'mishaps without a horizon': effort(4, 100),
     'good weather with a horizon': effort(4, 100),
   })
   for (const seed of counts.seeds(1)) {
