@@ -26,6 +26,7 @@ import {
   trustChanged,
 } from '../server/common/editor/messages.js'
 import { errorMessage } from '../server/common/util/errors.js'
+import { ClosedNotebooks } from './closedNotebooks.js'
 import { supplyFallbackTypes } from './fallbackTypes.js'
 import { informServer, newCompletions } from './importedFiles.js'
 import { targetsInCells } from './notebook/cellPlaces.js'
@@ -61,13 +62,14 @@ export function startServer(context: ExtensionContext): Server {
   const file = (name: string) => context.asAbsolutePath(`dist/${name}`)
   const process = { module: file('server.cjs'), transport: TransportKind.ipc }
   const lenses = new PromptLenses(withoutVerdict)
+  const closed = new ClosedNotebooks()
   const refreshLenses = (document: TextDocument) =>
     client.getFeature('textDocument/codeLens').getProvider(document)?.onDidChangeCodeLensEmitter.fire()
   const client: LanguageClient = new LanguageClient(
     'protocolNotebook',
     'Protocol Notebook',
     { run: process, debug: { ...process, options: { execArgv: ['--nolazy', '--inspect=6017'] } } },
-    clientOptions(file, (document, asked) => lenses.of(document, asked, () => refreshLenses(document))),
+    clientOptions(file, closed, (document, asked) => lenses.of(document, asked, () => refreshLenses(document))),
   )
   const notify = <Params>({ method }: NotificationOf<Params>, params: Params) => {
     if (client.isRunning()) void client.sendNotification(method, params)
@@ -80,6 +82,7 @@ export function startServer(context: ExtensionContext): Server {
   }
   let informing: Disposable | undefined
   context.subscriptions.push(
+    closed.listener,
     { dispose: () => informing?.dispose() },
     // A server that is started again knows nothing.
     client.onDidChangeState(({ newState }) => {
@@ -149,6 +152,7 @@ const withoutVerdict = ({ command }: CodeLens, line: number): CodeLens =>
 
 function clientOptions(
   file: (name: string) => string,
+  closed: ClosedNotebooks,
   promptly: (document: TextDocument, asked: Promise<CodeLens[]>) => Promise<CodeLens[]>,
 ): LanguageClientOptions {
   const options = (): ServerOptions => {
@@ -178,7 +182,10 @@ function clientOptions(
       async sendRequest(type, params, token, next) {
         const answer = await next(type, params, token)
         const textAt = (uri: string) => workspace.textDocuments.find((document) => uriOf(document.uri) === uri)
-        return upToDate(typeof type === 'string' ? type : type.method, answer, textAt) as typeof answer
+        const method = typeof type === 'string' ? type : type.method
+        const checked = upToDate(method, answer, textAt) as typeof answer
+        closed.expectEditsOf(method, checked)
+        return checked
       },
       provideCompletionItem(document, position, context, token, next) {
         if (document.uri.scheme !== 'file') return next(document, position, context, token)

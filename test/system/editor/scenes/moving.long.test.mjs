@@ -24,7 +24,6 @@ scene('renaming a file offers to update the notebooks that import it, open or no
       .cellAt(1)
       .document.getText()
   await until('the cell is updated', async () => (await code.evaluate(cellText)).includes("'./bounds.js'"))
-  await code.command('workbench.action.files.saveAll')
   await until('the file is saved', () => fs.readFileSync(closed, 'utf8').includes('bounds'))
   assert.equal(fs.readFileSync(closed, 'utf8'), notebook('bounds'))
 })
