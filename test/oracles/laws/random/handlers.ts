@@ -29,6 +29,8 @@ const store = service(
 
 type Store = ReturnType<typeof store.client>
 
+type Bodies = Record<string, (q: Store) => Promise<number>>
+
 const sleep = () => new Promise<number>((resolve) => setTimeout(resolve, 10, 2))
 
 /** The memory that the runs of a node share. */
@@ -37,7 +39,7 @@ let loading: Promise<number> | undefined
 let turn = 0
 let last: Promise<unknown> = Promise.resolve()
 
-export const bodies = {
+const withoutMemory = {
   write: (q) => q.write(2),
   update: (q) => q.update((data) => data + 1),
   vote: (q) => q.vote(),
@@ -45,6 +47,9 @@ export const bodies = {
   all: async (q) => (await Promise.all([q.take(), q.write(1)]))[0],
   race: (q) => Promise.race([q.write(1), sleep()]),
   finally: (q) => q.vote().finally(() => q.write(2)),
+} satisfies Bodies
+
+const withMemory = {
   async cache(q) {
     const known = cache.get('data')
     if (known) return known.data
@@ -59,7 +64,11 @@ export const bodies = {
     last = mine.catch(() => {})
     return mine
   },
-} satisfies Record<string, (q: Store) => Promise<number>>
+} satisfies Bodies
+
+export const bodies = { ...withoutMemory, ...withMemory }
+
+export const usesMemory = ({ body }: HandlerSpec): boolean => body in withMemory
 
 export interface HandlerSpec {
   readonly body: keyof typeof bodies

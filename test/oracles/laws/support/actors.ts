@@ -5,11 +5,15 @@ import { eventsFor } from '../../../../protocols/model/roles/anyNode.js'
 import { Random } from '../../../../server/engine/search/index.js'
 import { choosing } from '../../reference/outcomes.js'
 import type { AnyView } from '../../reference/view.js'
+import { usesMemory } from '../random/handlers.js'
 import { summarizer } from '../random/properties.js'
 import { type ProtocolSpec, protocolOf, traitsOf } from '../random/protocols.js'
 import { PlainNode } from './plainNode.js'
 
-/** The protocol without what plain actors do not have: time, faults, queues and conditions. */
+/**
+ * The protocol without what plain actors do not have: time, faults, queues, conditions, and a copy of the modules for
+ * each node. All of them run in this process, where they would share, and really change, a handler's memory.
+ */
 export const forActors = (spec: ProtocolSpec): ProtocolSpec => ({
   ...spec,
   ...{ timing: { kind: 'asynchronous' }, network: {}, faults: {}, orders: false },
@@ -22,6 +26,7 @@ export const forActors = (spec: ProtocolSpec): ProtocolSpec => ({
     growing: undefined,
   },
   data: spec.data.holds === 'lease' ? { holds: 'objects' } : spec.data,
+  handler: spec.handler && usesMemory(spec.handler) ? { ...spec.handler, body: 'update' } : spec.handler,
   inputs: spec.inputs.map((input) => ({ ...input, when: undefined })),
 })
 
