@@ -13,6 +13,7 @@
 import { blame } from './planted/blame.mjs'
 import { chance } from './planted/chance.mjs'
 import { compiledSteps } from './planted/compiledSteps.mjs'
+import { deviations } from './planted/deviations.mjs'
 import { fixes } from './planted/fixes.mjs'
 import { forEach } from './planted/forEach.mjs'
 import { handlers } from './planted/handlers.mjs'
@@ -29,7 +30,6 @@ import { retries } from './planted/retries.mjs'
 import { semantics } from './planted/semantics.mjs'
 import { simulations } from './planted/simulations.mjs'
 import { traces } from './planted/traces.mjs'
-import { weather } from './planted/weather.mjs'
 
 const areas = {
   chance,
@@ -51,7 +51,7 @@ const areas = {
   simulations,
   traces,
   blame,
-  weather,
+  deviations,
 }
 
 /** @type {Record<string, Fault>} by `AREA/NAME` */

@@ -84,7 +84,7 @@ function verifyScopes(model: Model, counts: Counts): void {
     for (let level = 0; level <= Math.min(count, limits.mishaps); level++) levels.next()
     const judged = new Set(Array.from({ length: states.size }, (_, state) => textOf(pairOf(search, state))))
     for (const [state, how] of runs.states) assert.ok(judged.has(state), `${claim} miss ${how}`)
-    counts.add(`${count > 0 ? 'mishaps' : 'good weather'} ${milliseconds ? 'with' : 'without'} a horizon`)
+    counts.add(`${count > 0 ? 'mishaps' : 'no deviation'} ${milliseconds ? 'with' : 'without'} a horizon`)
   }
 
   while (!search.stopped && schedule.work! < limits.work) {
@@ -99,7 +99,7 @@ scaledTest('every run that a scope includes has been searched', async () => {
   const counts = new Counts({
     'mishaps with a horizon': effort(12, 400),
     'mishaps without a horizon': effort(4, 100),
-    'good weather with a horizon': effort(4, 100),
+    'no deviation with a horizon': effort(4, 100),
   })
   for (const seed of counts.seeds(1)) {
     const drawn = drawProtocol(new Random(seed))

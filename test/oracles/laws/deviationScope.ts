@@ -50,7 +50,7 @@ function compare(model: Model, counted: keyof DeviationCounts): number {
 function compareAll(protocol: Protocol): string {
   const model = new Model(protocol)
   const telling = (['mishaps', 'faults', 'cuts'] as const).filter((counted) => compare(model, counted) > 0)
-  return telling.join(', ') || 'good weather'
+  return telling.join(', ') || 'no deviation'
 }
 
 export const deviationScope: Law = {

@@ -317,12 +317,11 @@ export class GrowthFinder implements RunObserver {
       yield* this.#unlessThrown(() => this.#continueFrom(best))
       const steps = this.#runGenerator.world.work - work
       if (!best) this.#freshRunCount++
-      else
-        Object.assign(best, {
-          failures: best.failures + 1,
-          wastedSteps: best.wastedSteps + steps,
-          spentSteps: best.spentSteps + steps,
-        })
+      else {
+        best.failures++
+        best.wastedSteps += steps
+        best.spentSteps += steps
+      }
       this.#keepBestRuns(best, steps)
     }
   }

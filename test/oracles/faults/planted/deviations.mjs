@@ -9,7 +9,7 @@ const scopeLaw = {
 }
 
 /** @type {Record<string, import('../faults.mjs').Fault>} */
-export const weather = {
+export const deviations = {
   scopeIsOneTooWide: {
     file: `${folder}/iterativeDeepening.ts`,
     replace: 'onComplete(count,',
