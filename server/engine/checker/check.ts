@@ -28,7 +28,7 @@ import { validated } from './validOptions.js'
 export type { CheckOptions, EarlierBug }
 
 /** Selects the type for a list of protocols or for a single one, whose `Row` is `unknown` or `never`. */
-type IfProtocolList<Row, List, Single> = unknown extends Row ? Single : [Row] extends [never] ? Single : List
+type IfList<Row, List, Single> = unknown extends Row ? Single : [Row] extends [never] ? Single : List
 
 /**
  * Checks a protocol. Given a list of protocols, checks each of them, and returns their reports by name. A notebook shows
@@ -42,8 +42,8 @@ type IfProtocolList<Row, List, Single> = unknown extends Row ? Single : [Row] ex
  */
 export function check<R extends Machines, P extends string, Row = unknown>(
   protocol: Protocol<R, P> | readonly (Row & Design)[],
-  options?: IfProtocolList<Row, TableOptions<NoInfer<Row>>, CheckOptions<NoInfer<P>, View<NoInfer<R>>>>,
-): Promise<IfProtocolList<Row, RowReports, CheckReport<P>>>
+  options?: IfList<Row, TableOptions<NoInfer<Row>>, CheckOptions<NoInfer<P>, View<NoInfer<R>>>>,
+): Promise<IfList<Row, RowReports, CheckReport<P>>>
 // Callers see one signature, because with two, a misspelt option would be reported as "No overload matches this call".
 export async function check(subject: Protocol | readonly Design[], options = {}): Promise<CheckReport | RowReports> {
   const checkOne = (protocol: Protocol, own: CheckOptions) =>
