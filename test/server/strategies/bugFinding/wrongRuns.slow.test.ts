@@ -35,7 +35,7 @@ const cases: Record<string, Case> = {
   'ignores budgets': {
     model: { nodes: { a: counter }, inputs: { a: events(1, 'count') } },
     claim: ({ always }) => always(({ a }) => a[0].context.count <= 1),
-    plant: [World.prototype, 'has', () => true],
+    plant: [World.prototype, 'hasBudget', () => true],
   },
   'lets messages overtake under `fifo`': {
     model: { nodes: { a: sender('x', 'y'), b: recorder() }, network: { order: 'fifo' } },
