@@ -6,6 +6,7 @@ import { semantics } from './semantics.mjs'
 const macroSteps = { trap: 'test/oracles/laws/trials/searches.slow.test.ts', test: 'the law macroSteps' }
 const busy = (world) => ({ trap: 'test/oracles/fuzz/busy.slow.test.ts', test: `protocols with ${world}` })
 const twin = (test) => ({ trap: 'test/oracles/twin/twin.slow.test.ts', test })
+const compiledTwin = (test) => ({ trap: 'test/oracles/twin/compiled.slow.test.ts', test })
 
 /** @type {Record<string, import('../faults.mjs').Fault>} */
 export const oracles = {
@@ -13,7 +14,7 @@ export const oracles = {
   eagerAlthoughVisible: { ...reductions.eagerAlthoughVisible, ...macroSteps },
   holesAreFilled: { ...semantics.holesAreFilled, ...twin('in place') },
   aliasesAreLost: { ...semantics.aliasesAreLost, ...twin('in place') },
-  falseGuardsAreNotAsked: { ...semantics.falseGuardsAreNotAsked, ...twin('statecharts') },
+  falseGuardsAreNotAsked: { ...semantics.falseGuardsAreNotAsked, ...compiledTwin('statecharts') },
   equalMessagesMerge: { ...semantics.equalMessagesMerge, ...busy('no fault') },
   lastPartitionIsMissing: { ...semantics.lastPartitionIsMissing, ...busy('a partition') },
   allKeysAreDurable: { ...semantics.allKeysAreDurable, ...busy('a crash') },

@@ -11,8 +11,8 @@ export const semantics = {
   },
   syncsOfStepAreOne: {
     file: 'server/engine/semantics/machine/localStepper.ts',
-    replace: 'savePoints: this.#savePoints,',
-    by: 'savePoints: this.#savePoints?.slice(-1),',
+    replace: '[this.#synced, this.#savePoints,',
+    by: '[this.#synced, this.#savePoints?.slice(-1),',
     trap: 'test/server/engine/semantics/traps/crashes.test.ts',
     test: 'a crash may come between two syncs of a step that has run before',
   },

@@ -94,8 +94,11 @@ test('a value that was written as its JSON reads is no fix', async () => {
       { input: { type: 'put', value: written }, at: 'client1' },
       { deliver: { type: 'store', value: written }, to: 'server1' },
     ]
-    const { properties } = await replay(ledger('payload', [value], [value]), steps, { regression: 'sound' })
-    assert.equal(properties.sound?.verdict, 'violated')
+    // A regression also tries other payloads, which would hide a step that does not match.
+    for (const options of [{ regression: 'sound' }, {}]) {
+      const { properties } = await replay(ledger('payload', [value], [value]), steps, options)
+      assert.equal(properties.sound?.verdict, 'violated')
+    }
   }
 })
 
