@@ -1,7 +1,7 @@
 /** Fixes a bug, and ends the check that cannot finish with one click. */
 import assert from 'node:assert/strict'
 import { screenshot } from '../../../support/host/browser.mjs'
-import { frameWith } from '../../../support/host/looking.mjs'
+import { frameWith, until } from '../../../support/host/looking.mjs'
 import { guard, model } from './lease.mjs'
 import { scene } from './scene.mjs'
 
@@ -28,7 +28,13 @@ scene('a fix gets its evidence, its bound and the check mark', async (code, page
   await screenshot(page, 'fixes/running')
 
   await outputs.getByRole('button', { name: 'Stop here' }).click()
-  await outputs.getByText('the next cell').waitFor()
+  // The next cell still shows the output of its first run, so only its number tells that it has run again.
+  await until('the next cell has run', () =>
+    code.evaluate(
+      ({ window }) => window.activeNotebookEditor.notebook.cellAt(2).executionSummary?.executionOrder === 6,
+    ),
+  )
+  await page.locator('.statusbar-item', { hasText: 'Kernel: idle' }).waitFor()
   await outputs.getByText('The counterexample needed 2.').waitFor()
   await screenshot(page, 'fixes/stopped')
 
