@@ -10,7 +10,7 @@ import { withDurableDefaults } from './roles/asyncRoles.js'
 import { withRecords } from './roles/serialRuns.js'
 import { asynchronous, type Delay, type Timing } from './timing.js'
 import { declaredProperties } from './validation/declaredProperties.js'
-import { validate } from './validation/validation.js'
+import { validate, validateChanges } from './validation/validation.js'
 import { type Changes, describeChanges, isOfAKind, nameOfChanges } from './variants/variant.js'
 
 /** Changes of a protocol with properties `P`. The properties of the variant are `Q`. */
@@ -107,6 +107,7 @@ function made<const R extends Machines, const P extends string>(
     picture: definition.picture && ((state) => definition.picture!(state as never, figureKinds)),
     properties,
     with<const Q extends string = P>(changes: VariantOf<R, P, Q>) {
+      validateChanges(definition as unknown as Definition<Machines, string>, changes)
       const kept = keptLevels(definition.fairness as Fairness, changes.fairness as Fairness)
       const merged = merge(merge(definition, changes), kept) as Definition<R, Q, number | 'unbounded'>
       const { picture: _, ...named } = changes

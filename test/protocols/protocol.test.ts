@@ -127,13 +127,19 @@ test('a variant that makes no sense is refused as any protocol', () => {
   })
 })
 
+test('an empty `faults` is refused where it would keep a fault, and the advice works', () => {
+  assert.throws(() => raft.with({ faults: {} }), /every fault would stay\. For none, write faults: undefined\./)
+  assert.deepEqual(raft.with({ faults: undefined }).with({ faults: {} }).faults, {})
+})
+
 /** The name of a variant says what it changes. */
 const names: readonly (readonly [Parameters<typeof raft.with>[0], string])[] = [
   [{ nodes: { server: { durable: ['term'] } } }, 'Raft with term durable at server'],
   [{ nodes: { server: { durable: ['term', 'log'] } } }, 'Raft with term, log durable at server'],
   [{ nodes: { server: { durable: [] } } }, 'Raft with nothing durable at server'],
   [{ nodes: { server: { count: 5 } } }, 'Raft with 5 server nodes'],
-  [{ faults: {} }, 'Raft'],
+  [{ network: {} }, 'Raft'],
+  [{ faults: undefined }, 'Raft with no faults'],
   [{ nodes: { server: { machine } } }, 'Raft with another machine at server'],
   [{ network: { loss: undefined } }, 'Raft with no losses'],
   [

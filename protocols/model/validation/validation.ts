@@ -64,6 +64,15 @@ export function validate(definition: Declared): void {
   validateSessions(definition, fail)
 }
 
+/** @throws ProtocolError if a variant has an empty `faults`, which reads as "none" but would keep them all */
+export function validateChanges({ name, faults = {} }: Declared, changes: { readonly faults?: unknown }): void {
+  const isEmpty = changes.faults && Object.keys(changes.faults).length === 0
+  if (isEmpty && Object.values(faults).some(Boolean))
+    failing(`Protocol "${name}"`)(
+      'faults is empty, and `with` merges objects, so every fault would stay. For none, write faults: undefined.',
+    )
+}
+
 const growing =
   ({ timing }: Declared): Shape<Growing> =>
   (value, path, fail) => {

@@ -63,6 +63,7 @@ function kindText(value: Kinds, path: readonly string[]): string {
 export function describeChanges(changes: object): string {
   const phrases = entries(changes).flatMap(([part, value]) => {
     if (part === 'name') return []
+    if (part === 'faults' && value === undefined) return ['no faults']
     if (part === 'network' || part === 'faults' || part === 'membership')
       return entries(value).map(([key, change]) => phrase(key, change))
     if (part === 'nodes') return entries(value).flatMap(([role, change]) => ofRole(role, change))

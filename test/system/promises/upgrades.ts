@@ -31,6 +31,10 @@ export const upgrades: Readonly<Record<string, Upgrade>> = {
       keepMessages(lesson('your-program'), "crash: { max: 1, nodes: ['server']"),
     ],
   },
+  'an empty `faults` of a variant is refused': {
+    step: '`faults: undefined`',
+    edits: [['docs/checking.md', 'faults: {}', 'faults: undefined']],
+  },
   'a vacuous property fails': {
     step: "`expect: { name: 'vacuous' }`",
     edits: [
