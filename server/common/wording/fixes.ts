@@ -1,5 +1,6 @@
 /** How a report shows that an edit has fixed a bug. */
 import { type CheckTable, checksOf } from '../report/checkTable.js'
+import { outcomeOf } from '../report/outcome.js'
 import type { CheckReport, Fix } from '../report/report.js'
 import type { Trace } from '../report/trace/trace.js'
 import { l10n } from '../util/l10n.js'
@@ -41,6 +42,8 @@ export interface ShownBug {
   readonly row?: string | undefined
   readonly property: string
   readonly trace?: Trace | undefined
+  /** Has the author seen the property hold since? */
+  readonly wasGone?: boolean
 }
 
 export const bugsIn = (results: readonly (CheckReport | CheckTable)[]): ShownBug[] =>
@@ -50,7 +53,7 @@ export const bugsIn = (results: readonly (CheckReport | CheckTable)[]): ShownBug
         const fix = fixes.find((each) => each.property === property && each.of === undefined)
         const trace = found.trace?.purpose === 'violation' ? found.trace : fix?.before
         const row = result.type === 'checkTable' ? protocol : undefined
-        return trace || found.isFixed ? { call, row, property, trace } : []
+        return trace || found.isFixed ? { call, row, property, trace, wasGone: outcomeOf(found) === 'holds' } : []
       }),
     ),
   )

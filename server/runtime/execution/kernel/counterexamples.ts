@@ -8,7 +8,7 @@ import type { ShownBug } from '../../../common/wording/fixes.js'
 import type { EarlierBug } from '../../../engine/checker/index.js'
 
 /** By property. */
-export type LastBugs = Map<string, EarlierBug & { readonly wasGone?: true }>
+export type LastBugs = Map<string, EarlierBug & Pick<ShownBug, 'wasGone'>>
 
 export class Counterexamples {
   readonly #last = new Map<string, LastBugs>()
@@ -20,7 +20,7 @@ export class Counterexamples {
 
   /** Adds the bugs that an earlier kernel has found. The versions that had them are lost. */
   recall(cell: string, bugs: readonly ShownBug[]): void {
-    for (const { call, row, property, trace } of bugs) getOrMake(this.of(cell, call, row), property, () => ({ trace }))
+    for (const { call, row, property, ...bug } of bugs) getOrMake(this.of(cell, call, row), property, () => bug)
   }
 }
 

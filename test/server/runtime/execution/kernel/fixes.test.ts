@@ -46,19 +46,24 @@ test('a new kernel learns the bugs of a cell from its outputs, also after the fi
   assert.deepEqual(await run('context.count < 1'), [true, 2])
 })
 
-test('a fix is told until the author goes on to the bug of another property', async (context) => {
-  const notebook = new Recording(context)
-  const run = async (guard: string, least: number) => {
-    const both = counter(guard).replace('LIMIT)', `2), other: always(({ node }) => node[0].context.count !== ${least})`)
-    notebook.edit([both, 'await check(counter)'])
-    await notebook.run()
-    return (notebook.reports[0].fixes ?? []).map(({ property }) => property)
-  }
-  await run('context.count < 2', 9)
-  assert.deepEqual(await run('context.count < 1', 9), ['safe'])
-  assert.deepEqual(await run('context.count < 1', 1), [])
-  assert.deepEqual(await run('false', 1), ['other'])
-})
+for (const restarts of [false, true])
+  test(`a fix is told until the author goes on to another bug${restarts ? ', in new kernels' : ''}`, async (context) => {
+    let notebook = new Recording(context)
+    const run = async (guard: string, least: number) => {
+      const both = counter(guard).replace(
+        'LIMIT)',
+        `2), other: always(({ node }) => node[0].context.count !== ${least})`,
+      )
+      const cell = { id: 'cell', text: `${both}\nawait check(counter)`, bugs: bugsIn(notebook.reports.slice(-1)) }
+      if (restarts) notebook = new Recording(context)
+      await notebook.session.run([cell], [cell.id])
+      return (notebook.reports.at(-1)!.fixes ?? []).map(({ property }) => property)
+    }
+    await run('context.count < 2', 9)
+    assert.deepEqual(await run('context.count < 1', 9), ['safe'])
+    assert.deepEqual(await run('context.count < 1', 1), [])
+    assert.deepEqual(await run('false', 1), ['other'])
+  })
 
 test('a check that is stopped keeps its report, and its cell and the next one go on', async (context) => {
   const notebook = new Recording(context)
