@@ -19,8 +19,8 @@ export function HeldRun(props: HeldRunProps) {
   const { fillWindow } = useHost()
   const { opened, trouble, hold, reopen } = useHeldWalk(props)
   const top = useRef<HTMLDivElement>(null)
-  // The stage opens above the diagram, whose button may be a screen further down.
-  useEffect(() => void (isBeside || scrollNotebookTo(top.current!.closest('section')!)), [])
+  // *Take Over* opens the stage above the diagram, whose button may be a screen further down.
+  useEffect(() => void (isBeside || props.breaks || scrollNotebookTo(top.current!.closest('section')!)), [])
   const buttons = (
     <>
       {run.isSteered && !props.breaks && (

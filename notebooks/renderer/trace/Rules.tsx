@@ -1,18 +1,20 @@
 /** The rule that a counterexample names, with a link to its line. */
 import { transitionKey } from '../../../server/common/report/chart/chart.js'
 import { actsOn } from '../../../server/common/report/trace/actions.js'
-import type { Trace, TraceRule } from '../../../server/common/report/trace/trace.js'
+import type { Trace, TraceCondition, TraceRule } from '../../../server/common/report/trace/trace.js'
 import { l10n } from '../../../server/common/util/l10n.js'
 import { type Host, useHost } from '../host.js'
 import { Code } from '../report/Code.js'
 
-/** Opens the transition that a step takes; `undefined` if it takes none, or if the host cannot. */
-export function transitionOpener(
-  { openPart }: Host,
+/** Opens a line or, without one, the transition that its step takes; `undefined` if the host can do neither. */
+export function sourceOpener(
+  { openPart, openSource }: Host,
   protocol: string,
   trace: Trace,
-  step: number,
+  { step, place }: Pick<TraceCondition, 'step' | 'place'>,
 ): (() => void) | undefined {
+  const at = place?.at
+  if (at && openSource) return () => openSource(at)
   const { action, taken: [id] = [] } = trace.steps[step - 1]
   const role = trace.nodes.find((node) => node.id === actsOn(action))?.role
   return openPart && role && id && !id.actor ? () => openPart({ protocol, role }, transitionKey(id)) : undefined
@@ -26,9 +28,8 @@ interface Props {
 
 export function Rules({ protocol, trace, applyFix }: Props) {
   const host = useHost()
-  const item = ({ step, text, place, fix }: TraceRule) => {
-    const at = place?.at
-    const open = at && host.openSource ? () => host.openSource!(at) : transitionOpener(host, protocol, trace, step)
+  const item = ({ text, fix, ...rule }: TraceRule) => {
+    const open = sourceOpener(host, protocol, trace, rule)
     return (
       <li>
         <Code text={text} />{' '}

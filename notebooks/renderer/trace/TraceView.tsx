@@ -93,6 +93,7 @@ function Viewed(props: ViewedProps & { readonly scheduleOf?: (trace: Trace) => S
   const viewer = useViewer(protocol, trace, at, scheduleOf)
   const [other, setOther] = useState<Trace>()
   const [isStaged, setStaged] = useState(staged !== undefined && trace.purpose !== 'record')
+  const followedToEnd = useRef<Trace>(undefined)
   const title = traceTitle(trace)
   // Nothing is drawn until the width is known, because it would be drawn again at once.
   if (!width) return <section class="pn-trace" ref={root} aria-label={title} />
@@ -103,6 +104,9 @@ function Viewed(props: ViewedProps & { readonly scheduleOf?: (trace: Trace) => S
   const place = { isBeside: staged === 'beside', breaks: staged === 'broken' }
   // A hint is about the next step, so the end of its run is shown only when the reader gets there.
   const isAhead = run.isSteered && step < trace.steps.length
+  if (trace.purpose === 'violation' && !isAhead) followedToEnd.current = trace
+  // The diagram and the details would give away the solution of a challenge.
+  const isRevealed = staged !== 'broken' || followedToEnd.current === trace
   const toggleStage = () => {
     if (isStaged && run.trace !== props.trace) show({ trace: props.trace }, props.trace.steps.length)
     setStaged(!isStaged)
@@ -139,12 +143,14 @@ function Viewed(props: ViewedProps & { readonly scheduleOf?: (trace: Trace) => S
             }}
           />
         ) : (
-          <SingleTrace
-            {...{ protocol, viewer, measure }}
-            width={isWide ? Math.floor((width - sideBySide.gapPx) / 2) : width}
-            parting={run.changed?.step}
-            lanesLike={isStaged ? props.trace : undefined}
-          />
+          isRevealed && (
+            <SingleTrace
+              {...{ protocol, viewer, measure }}
+              width={isWide ? Math.floor((width - sideBySide.gapPx) / 2) : width}
+              parting={run.changed?.step}
+              lanesLike={isStaged ? props.trace : undefined}
+            />
+          )
         )}
       </div>
       {trace.conditions && !isAhead && (
@@ -152,17 +158,19 @@ function Viewed(props: ViewedProps & { readonly scheduleOf?: (trace: Trace) => S
       )}
       {warnings}
       {viewer.keys && <KeyHelp />}
-      <Details
-        lead={<TraceButtons {...{ protocol, viewer, isStaged }} toggleStage={staged ? undefined : toggleStage} />}
-        subjects={{
-          ...(!compared && stepSubjects(viewer, charted)),
-          [l10n.t('Steps')]: <Lazy load={loadSteps} value={trace} />,
-          [l10n.t('Options')]: (
-            <Lazy load={loadOptions} value={{ protocol, viewer, compared: other, onCompare: setOther }} />
-          ),
-          ...subjects,
-        }}
-      />
+      {isRevealed && (
+        <Details
+          lead={<TraceButtons {...{ protocol, viewer, isStaged }} toggleStage={staged ? undefined : toggleStage} />}
+          subjects={{
+            ...(!compared && stepSubjects(viewer, charted)),
+            [l10n.t('Steps')]: <Lazy load={loadSteps} value={trace} />,
+            [l10n.t('Options')]: (
+              <Lazy load={loadOptions} value={{ protocol, viewer, compared: other, onCompare: setOther }} />
+            ),
+            ...subjects,
+          }}
+        />
+      )}
     </section>
   )
 }

@@ -2,7 +2,7 @@
 import { l10n } from '../../../../server/common/util/l10n.js'
 import { useHost } from '../../host.js'
 import { Code } from '../../report/Code.js'
-import { transitionOpener } from '../Rules.js'
+import { sourceOpener } from '../Rules.js'
 import type { Viewer } from '../useViewer.js'
 
 export function Rule({ viewer: { reading, step }, protocol }: { viewer: Viewer; protocol: string }) {
@@ -10,7 +10,7 @@ export function Rule({ viewer: { reading, step }, protocol }: { viewer: Viewer; 
   const { trace } = reading
   if (step === 0 || trace.services) return null
   const { refusal, condition = refusal, transitions } = trace.steps[step - 1]
-  const open = transitionOpener(host, protocol, trace, step)
+  const open = sourceOpener(host, protocol, trace, { step })
   const place = refusal && transitions.length === 0 ? l10n.t('Refused') : l10n.t('Because')
   return (
     <p class="pn-steprule">
