@@ -140,6 +140,11 @@ export class Judge {
     return this.#within === undefined || this.#within.at(configuration, locals, network)
   }
 
+  /** Is it already known that `within` excludes every state with this configuration? */
+  isKnownOutside(configuration: number): boolean {
+    return this.#within?.knownValue(configuration) === false
+  }
+
   /** Is it already known that no state with this configuration decides a property? */
   knowsState(configuration: number): boolean {
     for (const { predicate, decisive } of this.#open.ofStates)

@@ -141,6 +141,8 @@ export interface RecordedEdges {
   readonly actions: Int32Array
   /** Loads a state's edges into the two arrays. @returns the number of edges; -1 if they were not recorded */
   expand(state: number): number
+  /** The id of the configuration to which an edge leads, even if its state is not stored; -1 if it has no id. */
+  configurationAfter(edge: number): number
 }
 
 /** A state-space reduction, which skips states or actions. Its `verify` hooks throw if it would change a verdict. */

@@ -48,6 +48,11 @@ export class PropertyTest {
     return this.#predicate.at(configuration, locals, network) === this.property.decisive
   }
 
+  /** Whether {@link isDecidedAt} is already known to be false in every state with this configuration. */
+  isKnownUndecided(configuration: number): boolean {
+    return this.#predicate?.knownValue(configuration) === !this.property.decisive
+  }
+
   /** Whether a deadlocked state violates the property. Requires {@link isAboutDeadlocks}. */
   isDecidedByDeadlock({ configuration, locals, network }: StateVectors): boolean {
     return !this.#predicate?.at(configuration, locals, network)

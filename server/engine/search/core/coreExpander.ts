@@ -79,11 +79,12 @@ export class CoreExpander implements Expander {
     const [targets, actions] = [memory.allocate(4 * maxEdges), memory.allocate(12 * maxEdges)]
     const wordsAt = (address: number, count: number) =>
       new Int32Array(memory.block(address, 4 * count).buffer, address, count)
-    const { writeEdges } = memory.core
+    const { writeEdges, configurationAfter } = memory.core
     return {
       targets: wordsAt(targets, maxEdges),
       actions: wordsAt(actions, 3 * maxEdges),
       expand: (state) => writeEdges(state, targets, actions, maxEdges),
+      configurationAfter,
     }
   }
 

@@ -84,6 +84,7 @@ interface CoreExports {
   readState(state: number): void
   findState(vector: number): number
   writeEdges(state: number, targets: number, actions: number, most: number): number
+  configurationAfter(edge: number): number
   addState(vector: number): void
   internConfiguration(vector: number): number
   configurationOf(state: number): number

@@ -164,7 +164,7 @@ export class Minimiser {
 
   /**
    * Like {@link #computed}, in the same order, but along the edges that the core has recorded.
-   * @returns `undefined` if these are unknown, or if a target depends on more than a stored successor
+   * @returns `undefined` if these are unknown, or if judging a target takes more than the stored successors
    */
   #recorded(state: number, targets: readonly Target[], after: NextLevel): Next[] | undefined {
     const edges = this.#edges
@@ -176,14 +176,27 @@ export class Minimiser {
     const found: Next[] = []
     for (let edge = 0; edge < count; edge++) {
       const next = edges.targets[edge]
-      if (next < 0 && targets.length > 0) return undefined
-      if (next < after.from || next >= after.to) continue
-      const decided = targets.length > 0 ? this.#decidedAt(next, targets) : undefined
+      if (next >= 0 && (next < after.from || next >= after.to)) continue
+      const mayDecide = targets.length > 0 && this.#mayDecide(edges.configurationAfter(edge), targets)
+      if (next < 0 && mayDecide) return undefined
+      if (next < 0) continue
+      const decided = mayDecide ? this.#decidedAt(next, targets) : undefined
       if (!after.labels && !decided) continue
       const action = { kind: actions[3 * edge], a: actions[3 * edge + 1], b: actions[3 * edge + 2] }
       found.push({ action, ahead: after.labels && next, decided })
     }
     return found
+  }
+
+  /**
+   * The search stops within its last level, so many successors of that level are not stored. But most of them share
+   * their configuration with one that has been judged.
+   */
+  #mayDecide(configuration: number, targets: readonly Target[]): boolean {
+    if (configuration < 0) return true
+    return (
+      !this.#judge.isKnownOutside(configuration) && !targets.every(({ test }) => test.isKnownUndecided(configuration))
+    )
   }
 
   #decidedAt(state: number, targets: readonly Target[]): Next['decided'] {

@@ -22,7 +22,7 @@ import { find, intern, prepareTables } from './tables/table'
 import { mustStopRound, enterRound, exitRound, prepareThread, checkerVector, takeDeferredState, takeUnevaluatedState } from './thread'
 
 export { changeLayout, beginLayoutChange, repackPiece } from './layoutChange'
-export { writeEdges } from './order/edges'
+export { configurationAfter, writeEdges } from './order/edges'
 export { mayBeginGrouping } from './grouping'
 export { beginCompacting, emptyConfigurations, fingerprintPiece } from './storage/compacting'
 export { fetchStates, predecessorOf, spillStates } from './storage/disk'

@@ -8,6 +8,7 @@ import { mustDeferState } from '../moves'
 import { truncateBuffer, successor_a, successor_b, successor_hash, successor_key, successor_kind, successorBytes, bufferedCount, successorBuffer } from '../successorBuffer'
 import { prefetchStates } from '../flushing'
 import { storedKey } from '../tables/combinations'
+import { configurationIdOf } from '../tables/configurations'
 import { find } from '../tables/table'
 import { allowCheckerCalls } from '../thread'
 
@@ -63,6 +64,11 @@ export function writeEdges(state: u32, targets: u32, actions: u32, most: u32): i
     store<u32>(actions + edge * 12, load<u32>(at, successor_b), 8)
   }
   return count
+}
+
+/** Id of the configuration to which an edge of the last {@link writeEdges} leads; -1 if it has none. */
+export function configurationAfter(edge: u32): i32 {
+  return configurationIdOf(successorBuffer + edge * successorBytes + successor_key, false)
 }
 
 /** Sets a field of the header. @returns its previous value */
