@@ -7,6 +7,8 @@ export interface ExportedCell {
   readonly kind: 'code' | 'text'
   readonly text: string
   readonly folded?: boolean
+  /** Is it an imported file? Its lines follow a comment with its name. */
+  readonly isFile?: true
   readonly outputs: readonly CellOutput[]
   /** Set if the outputs are not the whole result of this code. */
   readonly lack?: 'stale' | 'missing' | 'unfinished'

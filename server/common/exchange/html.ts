@@ -97,6 +97,9 @@ main :is(code, pre) { font-family: var(--vscode-editor-font-family); font-size: 
 main .code summary { color: var(--vscode-descriptionForeground); cursor: pointer; }
 main :is(.code, .output) { margin: 12px 0; } main .code details[open] { margin: 0; } main pre.output { white-space: pre-wrap; }
 main .code pre { white-space: pre-wrap; overflow-wrap: anywhere; padding: 12px; border: 1px solid var(--line); border-radius: 4px; }
+main .code pre:has(.line) { position: relative; padding-left: 56px; counter-reset: line; }
+main .line::before { position: absolute; left: 0; width: 44px; text-align: right; color: var(--vscode-descriptionForeground);
+  counter-increment: line; content: counter(line); }
 main .text kbd { padding: 0 4px; border: 1px solid var(--line); border-radius: 3px; }
 main .token-Keyword { color: light-dark(#0000ff, #569cd6); } main :is(.token-String, .token-Template) { color: light-dark(#a31515, #ce9178); }
 main .token-Comment { color: light-dark(#007000, #6a9955); } main .token-Numeric { color: light-dark(#098658, #b5cea8); }

@@ -40,7 +40,7 @@ function appendixOf(cells: readonly ExportedCell[], places: Places): ExportedCel
   const files = [...dependenciesOf(places.notebook, code).modules].flatMap(([path, text]): ExportedCell | [] => {
     const name = relative(dirname(resolve(places.notebook)), path).replaceAll(sep, '/')
     const isOwn = isReallyWithin(path, boundaryOf(places)) && !isInstalled(path)
-    return isOwn ? { kind: 'code', text: `// ${name}\n${text.trimEnd()}`, folded: true, outputs: [] } : []
+    return isOwn ? { kind: 'code', text: `// ${name}\n${text.trimEnd()}`, folded: true, isFile: true, outputs: [] } : []
   })
   return files.length > 0 ? [{ kind: 'text', text: '## Imported files', outputs: [] }, ...files] : []
 }

@@ -25,9 +25,10 @@ export class Page {
 
   /** HTML for the body of this page. */
   cellsText(cells: readonly ExportedCell[], places: Places): string {
-    const parts = cells.flatMap(({ kind, text, folded, outputs, lack }) => {
+    const parts = cells.flatMap((cell) => {
+      const { kind, text, outputs, lack } = cell
       const hasFailed = outputs.some(({ type }) => type === 'error')
-      const content = kind === 'code' ? codeText(text, folded) : proseHtml(text, places, this.leftOut)
+      const content = kind === 'code' ? codeText(cell) : proseHtml(text, places, this.leftOut)
       const shown = outputs.map((output) => this.#outputText(output))
       return [
         ...(content ? [`<div class="${kind}${hasFailed ? ' failed' : ''}">${content}</div>`] : []),
@@ -56,7 +57,9 @@ export class Page {
   }
 }
 
-function codeText(code: string, folded = false): string {
-  const block = `<pre><code>${withoutCommands(highlighted(code), characterReference)}</code></pre>`
+function codeText({ text: code, folded, isFile }: ExportedCell): string {
+  const html = withoutCommands(highlighted(code), characterReference)
+  // Reports cite the lines of a file, so the page's style numbers them.
+  const block = `<pre><code>${isFile ? html.replaceAll('\n', '\n<span class="line"></span>') : html}</code></pre>`
   return folded ? `<details><summary>${markup(titleOfCode(code))}</summary>${block}</details>` : block
 }

@@ -155,6 +155,7 @@ test("an export has the project's files that the notebook imports, and no others
     const text = readFileSync(file, 'utf8')
     assert.match(text, /Imported files.*<summary>model\.ts<\/summary>.*seats = .*17/s)
     assert.doesNotMatch(format === 'html' ? bodyOf(text) : text, /secret/)
+    assert.equal(text.match(/<span class="line">/g)?.length, format === 'html' ? 2 : undefined)
   }
 })
 
