@@ -23,6 +23,8 @@ test('every command is described, and at most 15 are in the Command Palette', ()
   const hidden = contributes.menus.commandPalette.filter(({ when }: { when: string }) => when === 'false')
   assert.ok(contributes.commands.length - hidden.length <= 15)
   const [inPalette, elsewhere] = page.split('The other commands are')
+  // Their only menu is the notebook's toolbar, which a setting hides.
+  for (const title of ['Run Stale Cells', 'Export Notebook']) assert.ok(inPalette.includes(`\n| ${title}`), title)
   for (const { command, title } of contributes.commands) {
     const isHidden = hidden.some((each: { command: string }) => each.command === command)
     assert.ok((isHidden ? elsewhere : inPalette).includes(`\n| ${title} |`), title)

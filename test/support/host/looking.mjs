@@ -54,3 +54,10 @@ export async function scrollTo(page, target) {
     for (const end = Date.now() + 5000; Date.now() < end && (await topOf()) === top;) await delay(50)
   })
 }
+
+/** Clicks an element of an output. Playwright's own scrolling would move the outputs without their cells. */
+export async function clickInView(target) {
+  await target.waitFor()
+  if (!(await isOnScreen(target.page(), target))) await scrollTo(target.page(), target)
+  await target.click()
+}

@@ -1,8 +1,9 @@
-/** Follows errors to their lines: from the lens *Check*, and by the links in outputs. */
+/** Follows errors and conditions to their lines: from the lens *Check*, and by the links in outputs. */
 import fs from 'node:fs'
 import path from 'node:path'
 import { screenshot } from '../../../support/host/browser.mjs'
-import { boxOf, frameWith, until } from '../../../support/host/looking.mjs'
+import { boxOf, clickInView, frameWith, until } from '../../../support/host/looking.mjs'
+import { model, notebookOf } from './lease.mjs'
 import { scene } from './scene.mjs'
 
 const notebook = `# A lamp
@@ -30,15 +31,16 @@ await check(protocol({ name: 'A fuse', nodes: { fuse: { machine } } }))
 \`\`\`
 `
 
+const currentLine = ({ window: { activeTextEditor: editor } }) => editor?.document.lineAt(editor.selection.start).text
+const cursorAt = (code, text) =>
+  until(`the cursor is at ${text}`, async () => (await code.evaluate(currentLine))?.includes(text))
+
 scene('an error leads to its line', async (code, page) => {
   fs.writeFileSync(
     path.join(code.workspace, 'names.ts'),
     'export const firstOf = (names: string[]) =>\n  names[0].trim()\n',
   )
   await code.open('my lamp.protocol.md', notebook)
-  const currentLine = ({ window: { activeTextEditor: editor } }) => editor?.document.lineAt(editor.selection.start).text
-  const cursorAt = (text) =>
-    until(`the cursor is at ${text}`, async () => (await code.evaluate(currentLine))?.includes(text))
   await frameWith(page, 'p:has-text("keeps the machine")')
   await code.reveal(3)
   await page.locator('.codelens-decoration a:visible', { hasText: /Check$/ }).click()
@@ -51,9 +53,9 @@ scene('an error leads to its line', async (code, page) => {
   await screenshot(page, 'ui/error')
 
   await error.getByRole('button', { name: 'my lamp.protocol.md:8' }).click()
-  await cursorAt('firstOf([])')
+  await cursorAt(code, 'firstOf([])')
   await error.getByRole('button', { name: 'names.ts:2' }).click()
-  await cursorAt('names[0]')
+  await cursorAt(code, 'names[0]')
 
   await code.evaluate(({ workspace }) => workspace.saveAll())
   await code.command('workbench.action.closeActiveEditor')
@@ -62,10 +64,23 @@ scene('an error leads to its line', async (code, page) => {
   await code.reveal(1)
   const restored = (await frameWith(page, '.pn-printed')).locator('.pn-printed', { hasText: 'names[0].trim()' })
   await restored.getByRole('button', { name: 'names.ts:2' }).click()
-  await cursorAt('names[0]')
+  await cursorAt(code, 'names[0]')
 
   await code.open('fuse (1).protocol.md', unhandled)
   await code.runAll()
   await (await frameWith(page, '.pn-reason')).getByRole('button', { name: 'fuse (1).protocol.md:4' }).click()
-  await cursorAt('blown')
+  await cursorAt(code, 'blown')
+})
+
+scene('a condition of a counterexample selects its step, and leads to its line', async (code, page) => {
+  await code.open('conditions.protocol.md', notebookOf([model, 'await check(lease)']))
+  await code.runAll()
+  await code.reveal(1)
+  const outputs = await frameWith(page, '.pn-conditions')
+  const list = outputs.locator('.pn-conditions').getByRole('listbox')
+  const first = await list.getByRole('option').first().locator('span').first().textContent()
+  await list.press('Home')
+  await outputs.locator('.pn-now b', { hasText: `Step ${first} of` }).waitFor()
+  await clickInView(list.getByRole('option').last())
+  await cursorAt(code, 'assign({ last')
 })

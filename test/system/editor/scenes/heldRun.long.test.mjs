@@ -1,9 +1,12 @@
 /** Holds a counterexample beside its code and edits that, and takes a run over. */
 import assert from 'node:assert/strict'
 import { screenshot } from '../../../support/host/browser.mjs'
-import { frameWith, until } from '../../../support/host/looking.mjs'
-import { guard, holdLease, notebookOf, placeCursor } from './lease.mjs'
-import { raftCell } from './raftLesson.mjs'
+import { clickInView, frameWith, isOnScreen, scrollTo, until } from '../../../support/host/looking.mjs'
+import { laptop } from '../../../support/host/window.mjs'
+import { Learner } from './learner.mjs'
+import { guard, holdLease, model, notebookOf, placeCursor } from './lease.mjs'
+import { followHints } from './liveCluster.mjs'
+import { prepareTwoLeaders, raftCell } from './raftLesson.mjs'
 import { scene } from './scene.mjs'
 
 /** Runs in the extension host. */
@@ -51,22 +54,10 @@ async function openRaft(code, name, text) {
   await code.runAll()
 }
 
-/** Asks for hints, and takes their steps until the property is violated. */
-async function followHints(view) {
-  const lead = () => view.locator('.pn-narration b').textContent()
-  await view.locator('.pn-hint').waitFor()
-  while ((await view.locator('.pn-hint').count()) > 0) {
-    const before = await lead()
-    await until('the step is taken', async () => {
-      if ((await lead()) !== before) return true
-      await view
-        .getByRole('button', { name: 'Take this step' })
-        .press('Enter', { timeout: 1000 })
-        .catch(() => {})
-    })
-  }
-  await view.locator('.pn-isviolated', { hasText: 'election safety' }).waitFor()
-  assert.equal(await view.locator('.pn-standsout [aria-invalid]').count(), 2)
+async function followHintsToTwoLeaders(stage) {
+  await followHints(stage)
+  await stage.locator('.pn-isviolated', { hasText: 'election safety' }).waitFor()
+  assert.equal(await stage.locator('.pn-standsout [aria-invalid]').count(), 2)
 }
 
 scene(
@@ -89,7 +80,7 @@ scene(
     await stage.getByRole('button', { name: 'Break it from here' }).click()
     await stage.locator('.pn-hint').waitFor()
     await screenshot(page, 'held/hint')
-    await followHints(stage)
+    await followHintsToTwoLeaders(stage)
     await screenshot(page, 'held/two-leaders')
     await stage.getByRole('button', { name: 'Back to the trace' }).click()
     await stage.locator('.pn-narration', { hasText: 'Step 8 of 8' }).waitFor()
@@ -109,61 +100,107 @@ scene('the challenge of a live cluster has hints', async (code, page) => {
   await scene.getByRole('button', { name: 'Break it from here' }).click()
   await outputs.locator('.pn-hint').waitFor()
   await screenshot(page, 'held/live-hint')
-  await followHints(outputs.locator('.pn-hinted .pn-tracestage'))
+  await followHintsToTwoLeaders(outputs.locator('.pn-hinted .pn-tracestage'))
   await outputs.getByRole('button', { name: 'Back to the live cluster' }).click()
   await scene.locator('.pn-standsout').waitFor()
 })
 
 /** Opens the cluster of the lesson's challenge. */
-async function openChallenge(code, name) {
-  await openRaft(code, name, 'await play(')
-  const outputs = await frameWith(code.page, '.pn-cluster[data-state=live]')
-  const cluster = outputs.locator('.pn-cluster').first()
-  const press = (name) => cluster.getByRole('button', { name, exact: true }).first().press('Enter')
-  const interventions = cluster.locator('.pn-history li')
-  const intervene = async (work) => {
-    const before = await interventions.count()
-    await work()
-    await until('the intervention is listed', async () => (await interventions.count()) > before)
-  }
-  const at = (node, name) =>
-    intervene(async () => {
-      await cluster
-        .getByRole('button', { name: new RegExp(`^${node} `) })
-        .first()
-        .press('Enter')
-      await cluster.getByRole('dialog').getByRole('button', { name }).press('Enter')
-    })
-  return { outputs, cluster, press, intervene, at }
+async function openChallenge(code, name, change = (call) => call) {
+  await code.open(name, notebookOf([raftCell('createMachine'), change(raftCell('await play('))]))
+  await code.command('notebook.cell.collapseAllCellInputs')
+  return new Learner(code).play('await play(')
 }
 
-scene('a hint follows an isolation, and does not tell its end', async (code, page) => {
-  const { outputs, press, at } = await openChallenge(code, 'isolated.protocol.md')
-  await at('server3', 'Isolate')
-  await press('Break it from here')
-  await outputs.locator('.pn-hint').waitFor()
-  assert.equal(await outputs.locator('.pn-hinted .pn-reason').count(), 0)
-  await screenshot(page, 'held/isolated-hint')
-  await followHints(outputs.locator('.pn-hinted .pn-tracestage'))
+const interventions = {
+  'an isolation': (cluster) => cluster.choose('server3', 'Isolate'),
+  'a split and a step back': async (cluster) => {
+    await cluster.button('Split…').click()
+    await cluster.part('server3').click()
+    await cluster.press('Split')
+    await cluster.press('Next event')
+    await cluster.press('Previous event')
+  },
+}
+
+for (const [name, intervene] of Object.entries(interventions))
+  scene(`a hint follows ${name}, and does not tell its end`, async (code, page) => {
+    const cluster = await openChallenge(code, `after ${name}.protocol.md`)
+    await intervene(cluster)
+    await cluster.button('Break it from here').click()
+    const hinted = (await frameWith(page, '.pn-hint')).locator('.pn-hinted')
+    assert.equal(await hinted.locator('.pn-reason, .pn-diagram').count(), 0)
+    await followHintsToTwoLeaders(hinted.locator('.pn-tracestage'))
+    await hinted.locator('.pn-reason', { hasText: 'both leader' }).waitFor()
+  })
+
+scene('the rest of a hinted run is played', async (code, page) => {
+  const cluster = await openChallenge(code, 'played.protocol.md')
+  await cluster.button('Break it from here').click()
+  const outputs = await frameWith(page, '.pn-hint')
+  await outputs.getByRole('button', { name: 'Play the rest' }).click()
   await outputs.locator('.pn-hinted .pn-reason', { hasText: 'both leader' }).waitFor()
 })
 
+scene('the run beside the code follows a notebook that it imports, once that is saved', async (code, page) => {
+  await code.open('imported.protocol.md', notebookOf([model]))
+  const importing = `import { check } from 'protocol-notebook'
+import { lease } from './imported.protocol.md'
+await check(lease)`
+  await code.open('importing.protocol.md', notebookOf([importing]))
+  await code.runAll()
+  await clickInView((await frameWith(page, '.pn-trace')).getByRole('button', { name: 'Open Beside' }))
+  const pane = await frameWith(page, '.pn-beside .pn-stage')
+  await code.evaluate(addGuardAndSave, guard)
+  await pane.locator('.pn-parting', { hasText: 'store1 now refuses write' }).waitFor()
+})
+
+/** Runs in the extension host. */
+async function addGuardAndSave({ workspace, WorkspaceEdit }, guard) {
+  const notebook = workspace.notebookDocuments.find(({ uri }) => uri.path.includes('imported'))
+  const { document } = notebook.cellAt(0)
+  const edit = new WorkspaceEdit()
+  edit.insert(document.uri, document.positionAt(document.getText().indexOf('actions: assign({ last')), guard)
+  await workspace.applyEdit(edit)
+  await notebook.save()
+}
+
 scene("the steps of Raft's challenge give two leaders, and are kept once, as they were taken", async (code) => {
-  const { cluster, press, intervene, at } = await openChallenge(code, 'kept.protocol.md')
-  const stepUntil = (what, locator) =>
-    until(what, async () => (await locator.count()) > 0 || void (await press('Next event')))
-  await at('server3', 'Isolate')
-  await at('server1', 'Fire electionTimeout')
-  await stepUntil('server1 leads', cluster.getByRole('button', { name: /^server1 leader/ }))
-  await at('server2', 'Crash')
-  await at('server2', 'Restart')
-  await intervene(() => press('Heal'))
-  await at('server1', 'Isolate')
-  await at('server3', 'Fire electionTimeout')
-  await stepUntil('two servers lead', cluster.locator('.pn-isviolated'))
-  await cluster.getByRole('button', { name: 'Keep as a cell' }).dblclick()
+  const cluster = await openChallenge(code, 'kept.protocol.md')
+  await prepareTwoLeaders(cluster)
+  await cluster.playUntilViolated('election safety')
+  await cluster.button('Keep as a cell').dblclick()
   const [cells, cuts] = await until('the new cell has a report', () => code.evaluate(keptRun))
   assert.deepEqual([cells, cuts], [3, 2])
+})
+
+scene('the panel of a step with five servers cuts nothing off', async (code, page) => {
+  const cluster = await openChallenge(code, 'five.protocol.md', (call) =>
+    call.replace('{ durable', '{ count: 5, durable'),
+  )
+  await cluster.choose('server3', 'Crash')
+  await cluster.choose('server4', 'Isolate')
+  for (const _ of [1, 2]) await cluster.choose('server4', 'Fire electionTimeout')
+  await cluster.button('Keep as a cell').click()
+  const panel = (await frameWith(page, '.pn-panel table')).locator('.pn-panel')
+  await panel.getByText('candidate after electionTimeout').waitFor()
+  await screenshot(page, 'held/five-servers')
+  const cutOff = (panel) =>
+    [...panel.querySelectorAll('button, th, td')]
+      .filter((each) => each.getBoundingClientRect().right > panel.getBoundingClientRect().right)
+      .map(({ textContent }) => textContent)
+  assert.deepEqual(await panel.evaluate(cutOff), [])
+})
+
+scene('in a narrow window, the stage of Take Over opens in view', async (code, page) => {
+  await page.setViewportSize({ ...laptop, width: 850 })
+  await openRaft(code, 'narrow.protocol.md', 'check(design')
+  const outputs = await frameWith(page, '.pn-trace')
+  const button = outputs.getByRole('button', { name: 'Take Over' })
+  await scrollTo(page, button)
+  await button.click()
+  await until('the stage is in view', () => isOnScreen(page, outputs.locator('.pn-tracestage')))
+  await screenshot(page, 'held/narrow')
 })
 
 /** Runs in the extension host. @returns the number of cells, and that of the partitions in the last one's trace */

@@ -7,7 +7,8 @@ import { cli } from '../../../../out/test/bundles.js'
 import { tutorial } from '../../../../out/test/docs/tutorial.js'
 import { repository } from '../../../../scripts/locations.mjs'
 import { screenshot } from '../../../support/host/browser.mjs'
-import { until } from '../../../support/host/looking.mjs'
+import { frameWith, until } from '../../../support/host/looking.mjs'
+import { Learner } from './learner.mjs'
 import { Reader } from './reader.mjs'
 import { scene } from './scene.mjs'
 
@@ -24,6 +25,33 @@ scene('the tutorial', async (code, page) => {
   assert.equal((await runSaved(code)).status, 0)
   await tryLenses(code, page)
 })
+
+scene('the tutorial, with a reload after each verdict', async (code, page) => {
+  fs.rmSync(path.join(code.workspace, 'payment.protocol.md'), { force: true })
+  const reader = new Reader(code)
+  const verdicts = []
+  for (const { verb, text } of tutorial.flatMap(({ instructions }) => instructions)) {
+    if (verb === 'picture') continue
+    await reader[verb](text)
+    if (verb !== 'expect') continue
+    const before = await shownFixes(page)
+    await code.command('workbench.action.files.save')
+    await code.reload()
+    await code.shows('payment')
+    await (await new Learner(code).output('await check(')).locator('.pn-age-old').waitFor()
+    await reader.run('Protocol: Check')
+    await reader.expect(text)
+    assert.deepEqual(await shownFixes(page), before, text)
+    verdicts.push(before.join())
+  }
+  const [stuck, live] = verdicts.slice(-2)
+  assert.equal(stuck, '', 'an earlier fix is not told beside the next bug')
+  assert.match(live, /“the client finishes”/)
+  assert.doesNotMatch(live, /charged at most once/)
+})
+
+const shownFixes = async (page) =>
+  (await frameWith(page, '.pn-check')).getByText(/^The last counterexample/).allTextContents()
 
 async function runSaved({ page, workspace }) {
   await page.locator('.tab.active:not(.dirty)').waitFor()

@@ -1,8 +1,10 @@
 import { strict as assert } from 'node:assert'
 import {
+  type CodeAction,
   type CompletionList,
   commands,
   type Diagnostic,
+  DiagnosticSeverity,
   type Hover,
   type Location,
   type LocationLink,
@@ -59,6 +61,60 @@ describe('TypeScript in cells', () => {
     const [problem] = await eventually('the type error is reported', () => some(problemsOf(document.cellAt(0))))
     assert.match(problem?.message ?? '', /`name` cannot be a number/)
     assert.equal(problem?.range.start.line, 1)
+  })
+
+  it('blames a widened list of durable keys, and its advice works @long', async () => {
+    const role = "const role = { machine, count: 2, durable: ['value'] }"
+    const machine = `import { protocol } from 'protocol-notebook'
+import { setup } from 'xstate'
+const machine = setup({ types: { context: {} as { value: number } } }).createMachine({ context: { value: 0 } })`
+    const document = await showCells('widened', machine, `${role}\nprotocol({ name: 'A group', nodes: { a: role } })`)
+    const cell = document.cellAt(1)
+    const errors = () => problemsOf(cell).filter(({ source }) => source === 'ts')
+    const [{ message }] = await eventually('the type error is reported', () => some(errors()))
+    assert.match(message, /widened `durable` to `string\[\]`\. Write `as const` after its list/)
+    const afterList = new Position(0, role.indexOf(']') + 1)
+    await replace(cell, new Range(afterList, afterList), ' as const')
+    await eventually('the type error goes away', () => errors().length === 0 || undefined)
+  })
+
+  it('has a quick fix for a node that does not exist @long', async () => {
+    const crashing = `import { protocol } from 'protocol-notebook'
+import { createMachine } from 'xstate'
+const lone = protocol({
+  name: 'Lone',
+  nodes: { server: { machine: createMachine({}) } },
+  faults: { crash: { max: 1, nodes: ['server1'] } },
+})`
+    const cell = (await showCells('meant', crashing)).cellAt(0)
+    const { document } = cell
+    const digit = document.positionAt(crashing.indexOf("1']"))
+    await replace(cell, new Range(digit, digit.translate(0, 1)), '2')
+    const { edit } = await eventually('the quick fix is offered', async () => {
+      const found = problemsOf(cell).map(({ range }) =>
+        commands.executeCommand<CodeAction[]>('vscode.executeCodeActionProvider', document.uri, range, 'quickfix'),
+      )
+      return (await Promise.all(found)).flat().find(({ title }) => title === "Change to 'server'")
+    })
+    assert.ok(await workspace.applyEdit(edit!))
+    assert.equal(document.getText(), crashing.replace('server1', 'server'))
+  })
+
+  it('accepts options of a simulation that are declared with their threads @long', async () => {
+    const declared = `import { type Machines, type Protocol, simulate } from 'protocol-notebook'
+import type { Simulation, SimulationOptions, Threads } from 'protocol-notebook'
+async function run<R extends Machines, P extends string>(model: Protocol<R, P>, options: SimulationOptions<R, P> & Threads) {
+  const result: Simulation<P> = await simulate(model, options)
+  const wrong: number = result
+}`
+    const cell = (await showCells('threads', declared)).cellAt(0)
+    const errors = await eventually('the types are checked', () =>
+      some(problemsOf(cell).filter(({ severity }) => severity === DiagnosticSeverity.Error)),
+    )
+    assert.deepEqual(
+      errors.map(({ range }) => range.start.line),
+      [4],
+    )
   })
 
   it('warns of code that looks like a cell and does not run', async () => {

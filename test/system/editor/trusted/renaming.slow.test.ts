@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { commands, Position, Uri, WorkspaceEdit, workspace } from 'vscode'
-import { eventually, folder, notebookOf, openNotebook, showText } from '../notebook.js'
+import { eventually, folder, notebookOf, openCells, openNotebook, showText } from '../notebook.js'
 
 const machine = `import { setup } from 'xstate'
 import type { Message } from 'protocol-notebook'
@@ -21,6 +21,13 @@ const room = protocol({
   nodes: { lamp: { machine: lamp } },
   properties: ({ always }) => ({ 'stays dark': always(({ lamp }) => !lamp[0].matches('bright')) }),
 })`
+
+const renaming = (uri: Uri, at: Position, name: string): Promise<WorkspaceEdit> =>
+  eventually<WorkspaceEdit>('the name is known', () =>
+    commands
+      .executeCommand<WorkspaceEdit>('vscode.executeDocumentRenameProvider', uri, at, name)
+      .then(undefined, () => undefined),
+  )
 
 describe('renaming', () => {
   it('changes a state where it stands in a file that is not saved, whatever its folder is called @long', async () => {
@@ -52,6 +59,16 @@ describe('renaming', () => {
     assert.equal(readFileSync(file, 'utf8'), renamed)
   })
 
+  it('reaches the messages of a regression cell @long', async () => {
+    const kept = "await replay(room, [{ deliver: 'press', to: 'lamp1' }])"
+    const declared = room.replace('{ protocol }', '{ protocol, replay }').replace(/.*lamp\.js'\n/, '')
+    const document = await openCells('renamed message', machine, declared, kept)
+    const cell = document.cellAt(0).document
+    const at = cell.positionAt(machine.indexOf('press:') + 1)
+    assert.ok(await workspace.applyEdit(await renaming(cell.uri, at, 'push')))
+    assert.equal(document.cellAt(2).document.getText(), kept.replace('press', 'push'))
+  })
+
   it('reaches a closed notebook that imports this one', async () => {
     const place = join(folder(), 'importers')
     const [own, other] = [join(place, 'lamp.protocol.md'), join(place, 'room.protocol.md')]
@@ -64,11 +81,7 @@ describe('renaming', () => {
     const document = await openNotebook(own)
     const cell = document.cellAt(1).document
     const at = cell.positionAt(machine.indexOf('bright:') + 1)
-    const edit = await eventually<WorkspaceEdit>('the name is known', () =>
-      commands
-        .executeCommand<WorkspaceEdit>('vscode.executeDocumentRenameProvider', cell.uri, at, 'lit')
-        .then(undefined, () => undefined),
-    )
+    const edit = await renaming(cell.uri, at, 'lit')
     assert.ok(await workspace.applyEdit(edit))
     assert.ok(edit.has(Uri.file(other)), 'the importer is edited')
     await eventually('the importer is saved', () => readFileSync(other, 'utf8').includes("'lit'") || undefined)

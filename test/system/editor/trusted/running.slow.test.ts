@@ -135,6 +135,23 @@ await simulate(lamp, { deadlines: { never: within(10, () => false) }, expect: { 
     assert.match(shownText(await runCell(document, 1)), /42/)
   })
 
+  it('reports an action that never returns, with its line and its run @long', async () => {
+    const voting = `import { check, protocol } from 'protocol-notebook'
+import { assign, createMachine } from 'xstate'
+const vote = assign(({ context }) => {
+  while (context.charges < 1) Math.max(1, 2)
+  return {}
+})
+const machine = createMachine({ context: { charges: 0 }, after: { 10: { actions: vote } } })
+await check(protocol({ name: 'A vote', nodes: { voter: { machine } } }))`
+    const document = await showCells('hanging', voting)
+    const cell = await runCell(document, 0)
+    assert.equal(cell.executionSummary?.success, false)
+    assert.match(shownText(cell), /voter1 hangs in an endless loop/)
+    assert.match(shownText(cell), new RegExp(`${basename(document.uri.path)}:5\\b`))
+    assert.match(shownText(cell), /timer 10/)
+  })
+
   it('names a cell that ends the process @long', async () => {
     const document = await showCells('exit', 'process.exit(3)', '6 * 7')
     const cell = await runCell(document, 0)
