@@ -107,5 +107,5 @@ scene('an export has the imported model, the prose as it is shown, and a plot th
 
   await choose('Markdown')
   await written(await save())
-  assert.match(read('design.md'), /^\| Alone \|.*holds.*const store = setup/ms)
+  assert.match(read('design.md'), /^> \| Alone \|.*holds.*const store = setup/ms)
 })

@@ -58,6 +58,8 @@ const lessons = {
       await look('proof')
       const run = await learner.output('plot.states')
       await clickInView(run.getByRole('button', { name: 'Watch the first fault' }))
+      // The browser of the tests prefers reduced motion, so nothing plays by itself.
+      await clickInView(run.getByRole('button', { name: 'Play' }))
       await run.getByRole('button', { name: /^server\d down/ }).waitFor()
       await look('fault')
     },

@@ -29,7 +29,7 @@ scene('the tutorial', async (code, page) => {
 scene('the tutorial, with a reload after each verdict', async (code, page) => {
   fs.rmSync(path.join(code.workspace, 'payment.protocol.md'), { force: true })
   const reader = new Reader(code)
-  const verdicts = []
+  const fixes = []
   for (const { verb, text } of tutorial.flatMap(({ instructions }) => instructions)) {
     if (verb === 'picture') continue
     await reader[verb](text)
@@ -42,12 +42,11 @@ scene('the tutorial, with a reload after each verdict', async (code, page) => {
     await reader.run('Protocol: Check')
     await reader.expect(text)
     assert.deepEqual(await shownFixes(page), before, text)
-    verdicts.push(before.join())
+    fixes.push(before.join())
   }
-  const [stuck, live] = verdicts.slice(-2)
-  assert.equal(stuck, '', 'an earlier fix is not told beside the next bug')
-  assert.match(live, /“the client finishes”/)
-  assert.doesNotMatch(live, /charged at most once/)
+  const [recovered, ...ofProgress] = fixes.slice(-3)
+  assert.match(recovered, /“charged at most once” is gone/)
+  assert.doesNotMatch(ofProgress.join(), /charged at most once/, 'a fix is not told beside the next property')
 })
 
 const shownFixes = async (page) =>
