@@ -46,7 +46,7 @@ try {
         const page = await browser.newPage({ viewport: { width, height: 600 }, deviceScaleFactor: 1.5, forcedColors })
         page.on('pageerror', (error) => console.error(`${file}: ${error.stack}`))
         await page.goto(`file://${file}.html`)
-        if (values.keys) await page.locator('[role=listbox]').focus()
+        if (values.keys) await page.locator('.pn-diagram').focus()
         for (const key of values.keys?.split(',') ?? []) await page.keyboard.press(key)
         await page.screenshot({ path: `${file}.png`, fullPage: true })
         await page.close()

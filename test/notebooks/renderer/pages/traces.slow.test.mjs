@@ -95,7 +95,7 @@ async function talkWithHost() {
   const { report, property } = traceOf('raft')
   await open(page, report, property)
   const now = page.locator('.pn-now')
-  await page.getByRole('listbox').focus()
+  await page.getByRole('listbox', { name: 'Steps of the trace' }).focus()
   for (const key of ['Home', 'j', 'j']) await page.keyboard.press(key)
   const told = await page.evaluate(() =>
     globalThis.messages.flatMap(({ type, moment }) => (type === 'stepSelected' ? [[type, moment.step]] : [])),
@@ -178,7 +178,7 @@ async function fitTexts() {
     const page = await pageWith('light', width)
     const { drawn, explained } = furtherReports()
     await open(page, drawn, 'election safety')
-    await page.getByRole('listbox').press('End')
+    await page.getByRole('listbox', { name: 'Steps of the trace' }).press('End')
     const boxes = await page
       .locator('.pn-picture, .pn-picture .pn-stops')
       .evaluateAll((all) => all.map((box) => [box.scrollWidth, box.clientWidth]))
@@ -258,7 +258,7 @@ async function drawAbilities() {
   const { report: old, property } = traceOf('raft-advanced')
   await open(page, old, property)
   await unfold(page, 'Options')
-  const list = page.getByRole('listbox')
+  const list = page.getByRole('listbox', { name: 'Steps of the trace' })
   const press = async (...keys) => {
     await list.focus()
     for (const key of keys) await page.keyboard.press(key)

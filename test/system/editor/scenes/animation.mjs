@@ -24,7 +24,7 @@ export async function recordAnimation(code) {
     await page.waitForTimeout(delay > pictureMs ? 700 : 0)
     pictures.push({ png: await page.screenshot({ clip, style: hidden }), delay })
   }
-  const steps = pane.getByRole('listbox')
+  const steps = pane.getByRole('listbox', { name: 'Steps of the trace' })
   await steps.press('Home')
   while ((await pane.locator('.pn-isviolated').count()) === 0) {
     await steps.press('ArrowDown')

@@ -85,7 +85,7 @@ scene('a trace beside its code', async (code, page) => {
   await outputs.getByRole('button', { name: 'Open Beside' }).click()
   const editor = await frameWith(page, '.pn-beside .pn-trace')
   await marked('work: {', '②')
-  await editor.getByRole('listbox').focus()
+  await editor.getByRole('listbox', { name: 'Steps of the trace' }).focus()
   await screenshot(page, 'ui/beside-file')
   await page.keyboard.press('ArrowUp')
   await marked("soon: 'telling'", '①')

@@ -68,10 +68,10 @@ scene(
     await outputs.getByRole('button', { name: 'Take Over' }).click()
     const stage = outputs.locator('.pn-tracestage')
     await stage.getByRole('button', { name: 'Break it from here' }).waitFor()
-    await outputs.getByRole('listbox').press('Home')
+    await outputs.getByRole('listbox', { name: 'Steps of the trace' }).press('Home')
     await until('a server leads', async () => {
       if ((await stage.locator('.pn-standsout').count()) === 1) return true
-      await outputs.getByRole('listbox').press('ArrowDown')
+      await outputs.getByRole('listbox', { name: 'Steps of the trace' }).press('ArrowDown')
     })
     // The leader's heartbeat is no part of the counterexample.
     await stage.locator('.pn-standsout [role=button]').press('Enter')

@@ -32,7 +32,7 @@ scene('the first minute with Raft', async (code, page) => {
 /** Steps through the first counterexample with the keyboard. */
 async function walkCounterexample(page, outputs) {
   const trace = outputs.locator('.pn-trace.pn-violation').first()
-  await trace.getByRole('listbox').focus()
+  await trace.getByRole('listbox', { name: 'Steps of the trace' }).focus()
   const last = /^Step (\d+) of \1$/
   const reaches = (step) => trace.locator('.pn-now b', { hasText: step }).waitFor()
   const press = async (key, step) => {
