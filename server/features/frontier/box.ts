@@ -130,17 +130,18 @@ export class Box {
       protocol.inputs[role].map((input) => ({ ...input, max: events[input.event.type] ?? input.max })),
     ])
     const timers = Object.entries(amounts.timers ?? {}).map(([name, max]) => [name, { max }])
+    const faults = {
+      ...(crash !== undefined && { crash: { max: crash } }),
+      ...(partition !== undefined && { partition: { max: partition } }),
+      ...(byzantine !== undefined && { byzantine: { max: byzantine } }),
+    }
     const variant = protocol.with({
       name: `${protocol.name} with ${budgetText(amounts)}`,
       network: {
         ...(loss !== undefined && { loss: { max: loss } }),
         ...(duplication !== undefined && { duplication: { max: duplication } }),
       },
-      faults: {
-        ...(crash !== undefined && { crash: { max: crash } }),
-        ...(partition !== undefined && { partition: { max: partition } }),
-        ...(byzantine !== undefined && { byzantine: { max: byzantine } }),
-      },
+      ...(Object.keys(faults).length > 0 && { faults }),
       inputs: Object.fromEntries(inputs),
       ...(timers.length > 0 && { timers: Object.fromEntries(timers) }),
     } as Parameters<Protocol['with']>[0])

@@ -94,7 +94,7 @@ export class Mutator {
     )
     return copy.with({
       name: protocol.name,
-      faults: isDurable ? {} : { storage: undefined },
+      ...(!isDurable && { faults: { storage: undefined } }),
       nodes: {
         [mutant.role]: { durable, effects, ...(mutant.kind === 'isolation' && { machine: mutant.makeStore() }) },
       },
