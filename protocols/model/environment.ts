@@ -74,8 +74,8 @@ export type Targets<Role extends string> = readonly (Role | `${Role}${number}`)[
 
 /**
  * Shape of a partition. `halves`: two groups that cannot hear each other; every way to split the nodes is tried.
- * `isolate`: one node is alone. `one-way`: one link is cut in one direction. `bridge`: two groups reach each other only
- * through one node, which reaches everybody; every such way is tried.
+ * `isolate`: one node is cut off from all others. `one-way`: one link is cut in one direction. `bridge`: two groups reach
+ * each other only through one node, which reaches everybody; every such way is tried.
  */
 export type PartitionShape = 'halves' | 'isolate' | 'one-way' | 'bridge'
 
@@ -110,7 +110,8 @@ export interface Faults<Role extends string = string, Sent = { readonly type: st
   /**
    * Partitions. A partition cuts links until it heals, which may happen at any moment. No message arrives on a cut link.
    * There is one partition at a time. Default of `shape`: `halves`. `nodes` are the nodes that are separated (default:
-   * all); all others stay connected with everybody. If `nodes` is a single node, `isolate` cuts it off from all others.
+   * all). `isolate` cuts one of them off from every other node; the other shapes cut only links between two of them.
+   * `halves` can split at most 16 nodes, and `bridge` 13.
    */
   readonly partition?: {
     /** Maximum number of partitions in a run. */

@@ -10,7 +10,7 @@ import { kindOf } from '../../engine/code/nodeKind.js'
 import { lossIn, stateNodes } from '../../engine/confinement/index.js'
 import { isImplied, type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
 import type { CheckOptions, Search } from '../../engine/search/index.js'
-import { firstRange, type Model, mayHit, prefixOf } from '../../engine/semantics/index.js'
+import { firstRange, type Model, prefixOf } from '../../engine/semantics/index.js'
 import { unchangedFirstContexts, untestedActors } from './actors.js'
 import { gapsOf } from './exercised.js'
 import { idleTimers } from './idleTimers.js'
@@ -31,7 +31,6 @@ export function untestedAround(
     ...lostMessages(model),
     ...idleTimers(model),
     ...idleMembership(model),
-    ...partialIsolation(model),
     ...untestedActors(model),
     ...unchangedFirstContexts(model),
     ...overlongDelays(model),
@@ -50,15 +49,6 @@ const stopsNoMessage = ({ partitions, envelopes, connections }: Model): boolean 
 const breaksNoMessage = ({ connections, envelopes, protocol }: Model): boolean =>
   Boolean(protocol.network.connections?.breaks) &&
   !envelopes.all.some(({ isNotice }, envelope) => !isNotice && connections?.carries(envelope))
-
-/** A single target is cut off from all nodes, but several targets only from each other. */
-function partialIsolation({ protocol, nodes, partitions }: Model): Untested[] {
-  const { shape, nodes: names } = protocol.faults.partition ?? {}
-  const targets = nodes.filter((node) => mayHit(names, node))
-  if (partitions.length === 0 || ![shape].flat().includes('isolate') || targets.length < 2) return []
-  const exempt = nodes.find((node) => !targets.includes(node) && targets.some(({ role }) => role === node.role))
-  return exempt ? [{ kind: 'partialIsolation', name: exempt.id }] : []
-}
 
 /** The inputs that no transition ever takes. One payload that passes, at one node, is enough. */
 function idleInputs({ model: { inputs, nodes, coverage }, reductions }: Search): Untested[] {

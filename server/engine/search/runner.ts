@@ -287,6 +287,7 @@ export class SearchRunner {
       stores: 'modelled its stores differently',
       aliases: 'kept no aliases or holes in its states',
       syncs: 'let no crash come between two syncs',
+      isolation: 'cut an isolated node off from fewer nodes',
       losses: 'lost fewer messages in a crash or a partition',
     }[outdatedBy!]
     this.checkpoint.warnings.add(

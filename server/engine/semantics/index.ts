@@ -106,7 +106,14 @@ export {
 export { type Envelope, emptyMailbox, nowhere } from './environment/network.js'
 export { PassingEnvelope } from './environment/passing.js'
 export { TooManyStarts } from './environment/starts.js'
-export { mayHit, Topology, withGivenPartitions } from './environment/topology.js'
+export {
+  isolatesBeyondTargets,
+  mayHit,
+  Partition,
+  TooManyPartitions,
+  Topology,
+  withGivenPartitions,
+} from './environment/topology.js'
 export {
   anyStep,
   copyInto,

@@ -52,7 +52,6 @@ export class Model {
   readonly topology: Topology
   readonly observers: Observers
   readonly observations: Observations
-  readonly partitions: readonly Partition[]
   readonly losses: Losses
   /** Must an observer learn which of several equal messages on a FIFO link is lost? */
   readonly observesLosses: boolean
@@ -78,6 +77,7 @@ export class Model {
   datesMatter: boolean
   /** Does a jump over idle time take the place of its first tick? The plan of a search decides that. */
   jumps = false
+  #partitions: readonly Partition[] | undefined
   #prefixRuns: readonly PrefixRun[] | undefined
   #isFollowingPrefix = false
 
@@ -151,13 +151,20 @@ export class Model {
     const budgets = [...budgetsOf(this.inputs), ...budgetedTimers(protocol).map(({ max }) => max)]
     this.environment = new EnvironmentStates(protocol, budgets, losses.byCrash ? ids.length : 0)
     this.timerBudgets = new TimerBudgets(protocol, this.localStates, this.environment)
-    this.partitions = partitionsOf(protocol, this.topology)
-    this.losses = new Losses(protocol, losses, this.envelopes, this.environment, this.partitions)
+    this.losses = new Losses(protocol, losses, this.envelopes, this.environment, () => this.partitions)
     this.observesLosses = followsMessages && discipline === 'fifo' && this.losses.areAny
     const queues = new Queues(protocol, this.nodes, this.localStates, this.mailboxes, this.envelopes)
     this.queues = queues.areLimited ? queues : undefined
     const { prematureSlot } = this.environment
     this.premature = prematureSlot === undefined ? undefined : new PrematureTimeouts(this, prematureSlot)
+  }
+
+  /**
+   * They are listed on first use, because they may be very many, and a simulation makes its own.
+   * @throws TooManyPartitions
+   */
+  get partitions(): readonly Partition[] {
+    return (this.#partitions ??= partitionsOf(this.protocol, this.topology))
   }
 
   /** The ways to take the prefix, whose ends replace the initial states; `undefined` if there is no prefix. */

@@ -496,8 +496,10 @@ function partitions(protocol: Protocol, state: GlobalState): Successor[] {
   const found = new Map<string, readonly Link[]>()
   const everybody = targetsOf(protocol, undefined)
   const cutsOf = (shape: PartitionShape) =>
-    shape === 'isolate' && members.length === 1
-      ? [partitionsOf('one-way', everybody).flatMap((cut) => cut.filter((link) => link.includes(members[0]!)))]
+    shape === 'isolate'
+      ? members.map((member) =>
+          partitionsOf('one-way', everybody).flatMap((cut) => cut.filter((link) => link.includes(member))),
+        )
       : partitionsOf(shape, members)
   for (const cut of shapes.flatMap(cutsOf)) {
     const blocked = cut.filter(([from, to]) => isLinked(protocol, from, to))
@@ -510,14 +512,12 @@ function partitions(protocol: Protocol, state: GlobalState): Successor[] {
   }))
 }
 
-function partitionsOf(shape: PartitionShape, nodes: readonly NodeId[]): Link[][] {
+function partitionsOf(shape: Exclude<PartitionShape, 'isolate'>, nodes: readonly NodeId[]): Link[][] {
   const pairs = nodes.flatMap((from) => nodes.filter((to) => to !== from).map((to): Link => [from, to]))
   const cut = (group: readonly NodeId[]) => pairs.filter(([from, to]) => group.includes(from) !== group.includes(to))
   switch (shape) {
     case 'one-way':
       return pairs.map((link) => [link])
-    case 'isolate':
-      return nodes.map((node) => cut([node])).filter((links) => links.length)
     case 'halves':
       return subsets(nodes)
         .map(cut)

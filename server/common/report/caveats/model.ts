@@ -92,7 +92,7 @@ export type ModelUntested =
   | { readonly kind: 'idleDrift' }
   /** A declared fault cannot happen. */
   | { readonly kind: 'impossibleFault'; readonly fault: ImpossibleFault['fault'] }
-  /** `isolate` names only some nodes of a role, and cuts them off from each other, but not from the rest. */
+  /** Only in reports of 0.9.0 and earlier, whose `isolate` cut its `nodes` off from each other, but not from the rest. */
   | { readonly kind: 'partialIsolation'; readonly name: string }
   /** No partition cuts a link that a message takes. */
   | { readonly kind: 'idlePartition' }

@@ -235,7 +235,7 @@ export const modelCaveats: Rows<ModelAssumption, ModelUntested> = {
   idlePartition: {
     note: () => l10n.t('no partition stops a message'),
     warning: () =>
-      'No partition cuts a link that a message takes. Partitions separate the `nodes` from each other; to cut one node off from all others, name only that one.',
+      "No partition cuts a link that a message takes. Partitions separate the `nodes` from each other; to cut each of them off from all other nodes, write `shape: 'isolate'`.",
   },
   earlyClocks: { note: () => l10n.t('clocks are good from the start') },
   blockedLinks: { note: () => l10n.t('a kept message blocks its link') },

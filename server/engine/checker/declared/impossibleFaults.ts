@@ -123,7 +123,7 @@ function impossiblePartitions(protocol: Protocol): ImpossibleFault[] {
   const targets = all.filter((node) => mayHit(nodes, node))
   const isLinked = linkPredicateOf(protocol)
   const reasonOf = (shape: PartitionShape) => {
-    const others = shape === 'isolate' && targets.length === 1 ? all : targets
+    const others = shape === 'isolate' && targets.length > 0 ? all : targets
     const least = shape === 'bridge' ? 3 : 2
     if (others.length < least) return `it needs ${least} nodes, and has ${others.length}`
     return !isLinked(targets, others) && !isLinked(others, targets) && 'there is no link to cut'

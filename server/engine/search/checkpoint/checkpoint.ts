@@ -8,7 +8,7 @@ import { type Protocol, ProtocolError } from '../../../../protocols/model/index.
 import { portableDigestOf } from '../../code/digest.js'
 import { kindOf } from '../../code/nodeKind.js'
 import { type Incident, inTask, type OrderRead, pure, Restart, type ShortHorizon } from '../../confinement/index.js'
-import { aliasingIn, haveMadeIds, prefixOf } from '../../semantics/index.js'
+import { aliasingIn, haveMadeIds, isolatesBeyondTargets, prefixOf } from '../../semantics/index.js'
 import type { CoreSearch } from '../assemble.js'
 import { StepMismatch } from '../core/journal.js'
 import { DirectExpander } from '../directExpander.js'
@@ -66,6 +66,8 @@ interface CheckpointHeader {
   readonly losesMessages?: true
   /** `undefined` in files of 0.8.0 and earlier, where by default a node could not crash between two syncs. */
   readonly splitsAtSyncs?: true
+  /** `undefined` in files of 0.9.0 and earlier, where `isolate` cut its `nodes` off only from each other. */
+  readonly isolatesFromAll?: true
   readonly datesMatter?: boolean
   readonly partialOrder?: boolean
   readonly orderRead?: OrderRead
@@ -90,7 +92,7 @@ export class Checkpoint {
   /** Why the search tracks absolute dates. Saved so that the resumed check can report it. */
   shortHorizon: ShortHorizon | undefined
   /** The semantic change, made after the file's release, that invalidates the file. If set, the search restarts. */
-  outdatedBy: 'ids' | 'stores' | 'aliases' | 'losses' | 'syncs' | undefined
+  outdatedBy: 'ids' | 'stores' | 'aliases' | 'losses' | 'syncs' | 'isolation' | undefined
   /** Whether the file is from a release that generated sequential ids and never reused call numbers. */
   hasNumberedIds = false
   #hasOtherStoresVersion = false
@@ -122,6 +124,7 @@ export class Checkpoint {
       keepsAliases: true,
       losesMessages: true,
       splitsAtSyncs: true,
+      isolatesFromAll: true,
       datesMatter: model.datesMatter,
       partialOrder: search.reductions?.partialOrder !== undefined,
     }
@@ -243,6 +246,7 @@ export class Checkpoint {
     incidents = [],
     hasRealisticIds,
     losesMessages,
+    isolatesFromAll,
     datesMatter = false,
     partialOrder = false,
   }: CheckpointHeader): boolean {
@@ -250,6 +254,10 @@ export class Checkpoint {
     const { losses, protocol } = this.search.model
     if (subject === own.subject && !losesMessages && (losses.areAny || protocol.faults.crash?.losesMessages)) {
       this.outdatedBy = 'losses'
+      return false
+    }
+    if (subject === own.subject && !isolatesFromAll && isolatesBeyondTargets(protocol)) {
+      this.outdatedBy = 'isolation'
       return false
     }
     if (subject !== own.subject || (partialOrder && !own.partialOrder)) throw new CheckMismatch()

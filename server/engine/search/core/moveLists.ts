@@ -517,7 +517,8 @@ export class MoveLists {
     if (!this.hasRoom || (known !== 0 && !this.#isRestoring)) return
     const words = list.map(() => 0)
     list.forEach((part, index) => {
-      words.push(...part)
+      // Not spread into one call: the partitions of a large model exceed the limit on arguments.
+      for (const word of part) words.push(word)
       words[index] = 4 * words.length
     })
     if (known !== 0) {

@@ -6,7 +6,7 @@
 import type { EventObject } from 'xstate'
 import { getOrMake } from '../../../common/util/collections.js'
 import { mixPair } from '../../interning/index.js'
-import { beyondContext, type Model, slot, snapshotKey, withoutData } from '../../semantics/index.js'
+import { beyondContext, type Model, Partition, slot, snapshotKey, withoutData } from '../../semantics/index.js'
 import { hashOf } from '../contentRuns/valueHashes.js'
 import { NumberedPairs, NumberedTexts } from '../reductions/numbered.js'
 import { ReductionRefused } from '../reductions/refusal.js'
@@ -165,9 +165,8 @@ export class Renaming {
     }
     const inForce = all.at(environment, slot.partition)
     if (inForce === 0) return environment
-    const key = new Uint8Array(nodes.length * nodes.length)
-    for (const [a, b] of partitions[inForce - 1].links) key[to[a] * nodes.length + to[b]] = 1
-    const renamed = this.#partitionNumbers.get(key.join(''))
+    const links = partitions[inForce - 1].links.map(([a, b]) => [to[a], to[b]] as const)
+    const renamed = this.#partitionNumbers.get(new Partition(nodes.length, links).key)
     if (renamed === undefined) {
       throw new ReductionRefused('symmetry', 'the partitions that may happen are not the same for all nodes of a role.')
     }

@@ -72,7 +72,7 @@ export class Losses implements LossRules {
     rules: LossRules,
     readonly envelopes: Envelopes,
     readonly environment: EnvironmentStates,
-    readonly partitions: readonly Partition[],
+    readonly partitions: () => readonly Partition[],
   ) {
     this.byCrash = rules.byCrash
     this.byPartition = rules.byPartition
@@ -101,7 +101,7 @@ export class Losses implements LossRules {
     if (!this.areAny || this.envelopes.peers[from].has(to)) return undefined
     // An order to start or to leave reaches a crashed node.
     if (environment.isDown(now, to) && !order) return this.ofDeadLetters ? 'receiver' : undefined
-    if (this.byPartition && this.partitions[environment.at(now, slot.partition) - 1]?.blocks(from, to))
+    if (this.byPartition && this.partitions()[environment.at(now, slot.partition) - 1]?.blocks(from, to))
       return 'partition'
     return environment.isDown(now, from) && !isFollowed ? 'sender' : undefined
   }

@@ -1,5 +1,7 @@
 /** The links between the nodes of a protocol, and the partitions that its faults allow. */
-import { type NodeOfRole, nodesOf, type Protocol } from '../../../../protocols/model/index.js'
+import { about } from '../../../../protocols/model/errorSubject.js'
+import { type NodeOfRole, nodesOf, type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
+import { getOrMake } from '../../../common/util/collections.js'
 
 export class Topology {
   /** Adjacency matrix, indexed by sender and then receiver. `undefined` if all nodes are connected. */
@@ -35,25 +37,53 @@ export class Topology {
 export const mayHit = (targets: readonly string[] | undefined, { id, role }: NodeOfRole): boolean =>
   !targets || targets.includes(id) || targets.includes(role)
 
-/** The links that a partition blocks, as pairs of node indices. */
+/** A link, as the indices of its sender and its receiver. */
+type Link = readonly [from: number, to: number]
+
+/** The links that a partition blocks. A model may have thousands of partitions, so each link is stored as one number. */
 export class Partition {
-  readonly #blocked: Uint8Array
+  readonly #blocked: ReadonlySet<number>
+  #links: readonly Link[] | undefined
 
   constructor(
     readonly nodes: number,
-    readonly links: readonly (readonly [number, number])[],
+    links: readonly Link[],
   ) {
-    this.#blocked = new Uint8Array(nodes * nodes)
-    for (const [from, to] of links) this.#blocked[from * nodes + to] = 1
+    this.#blocked = new Set(links.map(([from, to]) => from * nodes + to))
+  }
+
+  get links(): readonly Link[] {
+    return (this.#links ??= Array.from(this.#blocked, (link) => [Math.floor(link / this.nodes), link % this.nodes]))
   }
 
   blocks(from: number, to: number): boolean {
-    return this.#blocked[from * this.nodes + to] === 1
+    return this.#blocked.has(from * this.nodes + to)
   }
 
   get key(): string {
-    return this.#blocked.join('')
+    return Int32Array.from(this.#blocked).sort().join()
   }
+}
+
+/** Each further node doubles the ways to split the network. This many allow `halves` of 16 nodes, and `bridge` of 13. */
+const maxSplits = 2 ** 15
+
+export class TooManyPartitions extends ProtocolError {
+  constructor(shape: string, nodes: number) {
+    super(
+      `The partitions of shape '${shape}' split ${nodes} nodes in too many ways to try. ` +
+        "In `faults.partition`, write `shape: 'isolate'`, or name fewer `nodes`.",
+    )
+    about(this, { option: 'faults.partition' })
+  }
+}
+
+/** Does `isolate` cut links to nodes that the fault does not name, of which it names several? Until 0.9.0, it did not. */
+export function isolatesBeyondTargets(protocol: Protocol): boolean {
+  const { max, nodes, shape } = protocol.faults.partition ?? {}
+  const all = nodesOf(protocol)
+  const targets = all.filter((node) => mayHit(nodes, node)).length
+  return Boolean(max) && [shape].flat().includes('isolate') && targets > 1 && targets < all.length
 }
 
 type Links = readonly (readonly [from: string, to: string])[]
@@ -71,6 +101,8 @@ export function withGivenPartitions(protocol: Protocol, givenPartitions: readonl
 /**
  * All partitions of a protocol, without duplicates. They cut only links that exist. The environment numbers partitions
  * from 1, so partition k is element k - 1.
+ *
+ * @throws TooManyPartitions
  */
 export function partitionsOf(protocol: Cutting, topology = new Topology(protocol)): Partition[] {
   const declared = protocol.faults.partition
@@ -78,15 +110,20 @@ export function partitionsOf(protocol: Cutting, topology = new Topology(protocol
   const all = nodesOf(protocol)
   const targets = all.flatMap((node, index) => (mayHit(declared.nodes, node) ? [index] : []))
   const shapes = [declared.shape ?? 'halves'].flat()
+  const splits = { halves: 2 ** (targets.length - 1), bridge: targets.length * 2 ** (targets.length - 2) }
+  for (const [shape, count] of Object.entries(splits))
+    if (count > maxSplits && shapes.some((each) => each === shape)) throw new TooManyPartitions(shape, targets.length)
   const found = new Map<string, Partition>()
-  const add = (pairs: (readonly [number, number])[]) => {
+  const add = (pairs: Link[]) => {
     const links = pairs.filter(([from, to]) => topology.has(from, to))
     const partition = new Partition(all.length, links)
-    if (links.length && !found.has(partition.key)) found.set(partition.key, partition)
+    if (links.length) getOrMake(found, partition.key, () => partition)
   }
   const separate = (group: readonly number[], among: readonly number[]) => {
     const others = among.filter((node) => !group.includes(node))
-    add(group.flatMap((a) => others.flatMap((b) => [[a, b] as const, [b, a] as const])))
+    const links: Link[] = []
+    for (const a of group) for (const b of others) links.push([a, b], [b, a])
+    add(links)
   }
   const halve = (among: readonly number[]) => {
     // `bits` is the set of nodes that stay with the first one. The set of all nodes is left out, because it separates
@@ -96,10 +133,8 @@ export function partitionsOf(protocol: Cutting, topology = new Topology(protocol
       separate([first, ...rest.filter((_, index) => (bits >> index) & 1)], among)
     }
   }
-  // If the fault targets only one node, isolate it from all nodes instead of from the other targets.
-  const isolatedFrom = targets.length === 1 ? [...all.keys()] : targets
   for (const shape of shapes) {
-    if (shape === 'isolate') for (const node of targets) separate([node], isolatedFrom)
+    if (shape === 'isolate') for (const node of targets) separate([node], [...all.keys()])
     if (shape === 'one-way') {
       for (const from of targets) for (const to of targets) if (from !== to) add([[from, to]])
     }

@@ -22,6 +22,8 @@ export interface Checkpoint {
   readonly losesMessages?: true
   /** Likewise, if a crash may come between two syncs by default. */
   readonly splitsAtSyncs?: true
+  /** Set if `isolate` cuts links that it left open in 0.9.0 and earlier. */
+  readonly isolatesFromAll?: true
   /** Wall time of the search so far. */
   readonly seconds: number
   readonly results: readonly (readonly LevelResult[])[]

@@ -46,7 +46,7 @@ import {
   type ShownRun,
   stepFactsOf,
 } from '../../../engine/search/index.js'
-import { Model, maySplitSteps, modelledLosses } from '../../../engine/semantics/index.js'
+import { isolatesBeyondTargets, Model, maySplitSteps, modelledLosses } from '../../../engine/semantics/index.js'
 import { loadTraceWriter, Minimiser } from '../../../engine/traces/index.js'
 import { Dictionary, OtherDerivations } from '../search/dictionary.js'
 import { CheckFolder, hashOf, Unstored } from './checkFolder.js'
@@ -105,9 +105,10 @@ async function checkOnCluster(
   )
   const losesMessages = byCrash || byPartition || protocol.faults.crash?.losesMessages || undefined
   const splitsAtSyncs = (!protocol.faults.crash?.midStep && maySplitSteps(protocol)) || undefined
+  const isolatesFromAll = isolatesBeyondTargets(protocol) || undefined
   const isSameSearch = isDeepStrictEqual(
-    [saved?.orders, saved?.incidents, saved?.losesMessages, saved?.splitsAtSyncs],
-    [orders, incidents, losesMessages, splitsAtSyncs],
+    [saved?.orders, saved?.incidents, saved?.losesMessages, saved?.splitsAtSyncs, saved?.isolatesFromAll],
+    [orders, incidents, losesMessages, splitsAtSyncs, isolatesFromAll],
   )
   const checkpoint = isSameSearch ? saved : undefined
   const empty = {
@@ -117,6 +118,7 @@ async function checkOnCluster(
     incidents,
     losesMessages,
     splitsAtSyncs,
+    isolatesFromAll,
     seconds: 0,
     results: [],
     partitions: wanted.partitions ?? 0,

@@ -9,7 +9,7 @@ import { listed, plural } from '../../../common/util/amounts.js'
 import { check } from '../../../engine/checker/index.js'
 import { ImpureError } from '../../../engine/confinement/index.js'
 import { propertyOf } from '../../../engine/properties/index.js'
-import { declaredLosses, hasTooManyOutcomes } from '../../../engine/semantics/index.js'
+import { declaredLosses, hasTooManyOutcomes, TooManyPartitions } from '../../../engine/semantics/index.js'
 import { countSpent, type Happening, isLostToPartition } from '../record/eventLog.js'
 import { replayabilityOf } from '../shrinking/replayability.js'
 import { limitsOfRun } from '../shrinking/schedule.js'
@@ -52,6 +52,7 @@ export async function shorterRun(
     ...(!isTimed && { depth: known.length }),
   }).catch((error) => {
     if (hasTooManyOutcomes(error)) return 'a step has too many outcomes'
+    if (error instanceof TooManyPartitions) return 'the nodes can be split in too many ways'
     if (error?.cause instanceof ImpureError) return 'a machine does something that a check does not allow'
     throw error
   })

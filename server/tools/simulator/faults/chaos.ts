@@ -134,15 +134,14 @@ export class ChaosSource {
 
   #split(random: Random, shape: PartitionShape, targets?: readonly string[]): Link[] {
     const ids = this.#nodes.filter((node) => mayHit(targets, node)).map(({ id }) => id)
-    if (ids.length === 1 && shape === 'isolate')
-      return this.#nodes.flatMap(({ id }) => (id === ids[0] ? [] : bothWays(id, ids[0])))
-    if (ids.length < 2) return []
     const order = random.shuffled(ids.length).map((place) => ids[place])
-    if (shape === 'one-way') return [[order[0], order[1]]]
+    if (shape === 'isolate' && ids.length > 0)
+      return this.#nodes.flatMap(({ id }) => (id === order[0] ? [] : bothWays(order[0], id)))
     // The last node is the bridge: it belongs to neither side, so it keeps all its links.
     if (shape === 'bridge') order.pop()
     if (order.length < 2) return []
-    const size = shape === 'isolate' ? 1 : 1 + random.below(order.length - 1)
+    if (shape === 'one-way') return [[order[0], order[1]]]
+    const size = 1 + random.below(order.length - 1)
     const [a, b] = [order.slice(0, size), order.slice(size)]
     return a.flatMap((x) => b.flatMap((y) => bothWays(x, y)))
   }

@@ -158,13 +158,3 @@ test('a property about duplicates gets no tick where no step is one', async () =
     `${vacuous}every copy is a “deliver”`,
   ])
 })
-
-longTest('`isolate` says so if it leaves a node connected to others of its role', async () => {
-  const isolating = (nodes: string[]) =>
-    lineOf(isUp, {
-      nodes: { buyer: { machine, count: 3 } },
-      faults: { partition: { max: 1, shape: 'isolate', nodes } },
-    })
-  assert.match(await isolating(['buyer1', 'buyer2']), /· an isolated node still reaches buyer3/)
-  for (const nodes of [['buyer1'], ['buyer']]) assert.doesNotMatch(await isolating(nodes), /isolated/)
-})

@@ -53,3 +53,23 @@ test('a checkpoint without unseen losses does not serve a property that reads `m
   // The check may refuse the file as that of another protocol.
   assert.equal(report?.verdict ?? 'violated', 'violated')
 })
+
+test('a checkpoint of a release that isolated nodes only from each other is not resumed', async (t) => {
+  const folder = await fs.mkdtemp(path.join(os.tmpdir(), 'protocol-notebook-losses-'))
+  t.after(() => fs.rm(folder, { recursive: true }))
+  const [file, older] = [path.join(folder, 'new'), path.join(folder, 'old')]
+  const options = { threads: 1, order: 'depth-first', complete: true } as const
+  const model = protocol<Machines, string>({
+    name: 'Isolation',
+    nodes: { a: sender('x', 'y', 'z'), b: recorder(), c: recorder() },
+    faults: { partition: { max: 1, shape: 'isolate', nodes: ['a', 'c'] } },
+    properties: ({ always }) => ({ safe: always((state) => !hears('none')(state as never)) }),
+  }) as Protocol
+  assert.ok(await saved(model, 6, { ...options, checkpoint: { file, every: 60 } }))
+  await using saving = await fs.open(file)
+  const { header, arrays } = readContent<Record<string, unknown>>(saving.fd)
+  await using old = await fs.open(older, 'w')
+  await writeContent(old, { ...header, isolatesFromAll: undefined }, arrays)
+  const { warnings } = await check(model, { ...options, checkpoint: older })
+  assert.match(String(warnings), /cut an isolated node off from fewer nodes.*The search began again/)
+})
