@@ -30,5 +30,4 @@ export const strategies: readonly StrategyRow[] = [
   { name: 'timeoutBounds', weights: [1 / 4, 4],      headStart: [0, -16],  forFixes: 8,  load: async () => (await loadBounds()).TimeoutBounds, checksVariants: true },
   { name: 'valueBounds',   weights: [1 / 4, 2],                            forFixes: 4,  load: async () => (await loadBounds()).RisingValueBounds, checksVariants: true },
   { name: 'bothBounds',    weights: [1 / 8, 1],      headStart: [-2, -16], forFixes: 16, load: async () => (await loadBounds()).TimeoutAndValueBounds, checksVariants: true },
-  { name: 'inputBounds',   weights: [1 / 8, 1],      headStart: [-2, -16], forFixes: 16, load: async () => (await loadBounds()).InputBounds, checksVariants: true },
 ]

@@ -12,7 +12,7 @@ export interface TriedBound {
   /** The largest size of each rising value, by its expression, such as `term` or `log.length`. */
   readonly limits: { readonly [name: string]: number }
   readonly prematureTimeouts?: number
-  /** The largest budget that an input has inside the bound. */
+  /** Only in stored reports of release 0.9.0: the largest budget that an input has inside the bound. */
   readonly inputs?: number
   /** The least budget of premature timeouts with which an earlier version is violated. */
   readonly neededTimeouts?: number

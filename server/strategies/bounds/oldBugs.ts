@@ -67,7 +67,7 @@ export class OldBugs {
     )
     if (shown.length === 0) return undefined
     if (shown.includes(undefined)) return { includesBug: false }
-    const boundsOnlyTimeouts = facts.inputs === undefined && Object.keys(facts.limits).length === 0
+    const boundsOnlyTimeouts = Object.keys(facts.limits).length === 0
     const neededTimeouts = Math.max(...shown.map((each) => each!.facts.prematureTimeouts ?? 0))
     return {
       includesBug: true,

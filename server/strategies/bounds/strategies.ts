@@ -1,11 +1,10 @@
-/** The bounds that a check tries automatically: on premature timeouts, on rising values, on both, and on inputs. */
+/** The bounds that a check tries automatically: on premature timeouts, on rising values, and on both. */
 import type { Growing } from '../../common/report/estimate.js'
 import type { CheckReport } from '../../common/report/report.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
 import { inTask } from '../../engine/confinement/index.js'
 import { ValueBounds, withinOf } from '../../engine/search/growth/valueBounds.js'
 import { BoundDeepening, type TrialBound } from './deepening.js'
-import { inputsNeededBy, withFewerInputs } from './fewerInputs.js'
 
 /** The bound at each deepening level. It grows slowly at first, because each increase multiplies the states. */
 const boundByLevel = [0, 1, 2, 3, 4, 5, 7, 10, 20, 50, 100]
@@ -82,24 +81,5 @@ export class TimeoutAndValueBounds extends RisingValueBounds {
   protected override boundAt(level: number): TrialBound | undefined {
     const values = super.boundAt(level)
     return values && timeoutBoundAt(level, values)
-  }
-}
-
-/** Bounds the inputs of a very large model, starting with as many inputs as an old counterexample needs. */
-export class InputBounds extends BoundDeepening {
-  protected override readonly isFallback = true
-
-  protected hasBounds(): boolean {
-    return withFewerInputs(this.attempt.declared, 1) !== undefined
-  }
-
-  protected boundAt(level: number): TrialBound | undefined {
-    const { declared, earlier } = this.attempt
-    const hasTimeouts = mayBoundTimeouts(this.attempt)
-    const runs = [...(earlier?.bugs.keys() ?? [])].flatMap((name) => earlier!.runsOf(name))
-    const inputs = Math.max(1, ...runs.map(inputsNeededBy)) + (hasTimeouts ? 0 : level)
-    const change = withFewerInputs(declared, inputs)
-    const bound = change && { ...change, facts: { limits: {}, inputs } }
-    return bound && hasTimeouts ? timeoutBoundAt(level, bound) : bound
   }
 }

@@ -109,7 +109,7 @@ const cases: Record<string, Case> = {
   'the limit on states': {
     report: () => checked(wheels, { ...safety, states: 40 }),
     says: [
-      /of each input\.\nNo violation in 40 states, to depth \d+\. The state limit was reached\.\n.*\nSet `states: 100_000`/,
+      /^No violation in 40 states, to depth \d+\. The state limit was reached\.\n.*\nSet `states: 100_000`/,
     ],
     next: () => checked(wheels, { ...safety, states: 100_000 }),
   },

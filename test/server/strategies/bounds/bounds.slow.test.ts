@@ -83,22 +83,6 @@ test('a bound keeps a goal that the check has reached, and serves liveness', asy
   assert.equal((await check(withAdvice(asked, code!))).verdict, 'holds')
 })
 
-test('a model that is just too large gets smaller budgets of inputs', async () => {
-  const log = setup({ types: { context: {} as { text: string } } }).createMachine({
-    context: { text: '' },
-    on: { '*': { actions: assign({ text: ({ context, event }) => context.text + event.type }) } },
-  })
-  const large = protocol({
-    name: 'Words',
-    nodes: { log: { machine: log } },
-    inputs: { log: ['a', 'b', 'c'].map((type) => ({ event: { type }, max: 5 })) },
-    properties: ({ always }) => ({ short: always(({ log }) => log[0].context.text.length <= 15) }),
-  }) as unknown as Protocol
-  const { triedBound, code } = summaryOf(await check(large, options))
-  assert.match(triedBound!, /^No violation with at most \d of each input\.$/)
-  assert.equal((await check(withAdvice(large, code!))).verdict, 'holds')
-})
-
 test('`prematureTimeouts` needs asynchronous timing', () => {
   const timing = { kind: 'synchronous', delta: 10 } as const
   assert.throws(() => attempts().with({ prematureTimeouts: 1, timing }), /needs asynchronous timing/)

@@ -31,7 +31,7 @@ async function checkIn(
       })
   }
   const pool: Pool<never, unknown> = { ...real, start: () => ready, end() {} }
-  const idle = ['mishaps', 'rising', 'timeoutBounds', 'valueBounds', 'bothBounds', 'inputBounds']
+  const idle = ['mishaps', 'rising', 'timeoutBounds', 'valueBounds', 'bothBounds']
   // The growth probe hurries as this time approaches, which would make the counts depend on the computer.
   const short = { ...thresholds, batch: 70_000, idle, endlessSeconds: Number.POSITIVE_INFINITY }
   const before = workDone.xstateRuns
