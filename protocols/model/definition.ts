@@ -162,8 +162,8 @@ export interface Definition<R extends Machines, P extends string, MaxCrashes = n
   readonly timers?: { readonly [name: string]: Budget | undefined }
   /**
    * How many timers may fire prematurely in a run: while a message can still be delivered, or before a shorter timer
-   * would reset them. Other timers fire any number of times, so this budget also serves liveness. Only for
-   * asynchronous timing. Simulations ignore it. Default: any number.
+   * would reset them, unless that timer's messages have been lost. Other timers fire any number of times, so this budget
+   * also serves liveness. Only for asynchronous timing. Simulations ignore it. Default: any number.
    *
    * @example prematureTimeouts: 2
    */

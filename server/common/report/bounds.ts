@@ -10,7 +10,7 @@ export interface BoundReport {
   readonly text: string
   /** The number in `text`, if the bound compares something with a constant. */
   readonly value?: number
-  /** Transitions that lead out of the bound whenever they can be taken, as `role: state on event → target`. */
+  /** Transitions that lead out of the bound, or that it holds back, whenever they can be taken, as `role: state on event → target`. */
   readonly alwaysCuts?: readonly string[]
 }
 

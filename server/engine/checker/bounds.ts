@@ -2,7 +2,14 @@
 import { type BoundReport, joinBounds } from '../../common/report/bounds.js'
 import type { CheckReport, PropertyReport } from '../../common/report/report.js'
 import { listed, plural } from '../../common/util/amounts.js'
-import { boundsAlwaysExceeded, type CheckOptions, type CutFacts, childBound, type Search } from '../search/index.js'
+import {
+  boundsAlwaysExceeded,
+  type CheckOptions,
+  type CutFacts,
+  childBound,
+  prematureBound,
+  type Search,
+} from '../search/index.js'
 
 /** True if the search has seen every bound that truncates it. After an early stop, that set depends on threads. */
 export const hasSeenAllBounds = ({ done, schedule, storage }: Search): boolean =>
@@ -23,7 +30,7 @@ export function withBounds(
   const bounds = joinBounds([
     ...facts.flatMap(({ met }) => met),
     ...scans.flatMap(({ timers }) => timers),
-    ...(early === undefined ? [] : [{ kind: 'premature', text: `prematureTimeouts: ${early}`, value: early } as const]),
+    ...(early === undefined ? [] : [prematureBound(early)]),
     ...(counts.outside > 0 ? [...search.model.coverage.excesses.values()].map(childBound) : []),
     ...(isCovered ? boundsAlwaysExceeded(scans) : []),
     ...(counts.cutByDepth ? [{ kind: 'depth', text: `depth ≤ ${depth}`, value: depth } as const] : []),

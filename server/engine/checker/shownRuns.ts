@@ -35,10 +35,7 @@ export async function shownRuns(runner: SearchRunner): Promise<ReadonlyMap<strin
       : runChoiceDeadlineSeconds(maxSeconds, runner.seconds)
   if (isUnexplained(search.model.protocol) && search.shortest) return runs
   await complete(minimise(search, runs))
-  await complete(
-    choose(search, runs),
-    () => until !== undefined && runner.ownSeconds + (options.spentSeconds ?? 0) >= until,
-  )
+  await complete(choose(search, runs), () => until !== undefined && runner.usedSeconds >= until)
   return runs
 }
 

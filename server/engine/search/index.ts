@@ -7,7 +7,7 @@ export { auditSearch } from './audit.js'
 export { boundsAlwaysExceeded } from './bounds/alwaysCut.js'
 export { BeyondSearch, type BeyondTask, type RunBeyond } from './bounds/beyondSearch.js'
 export type { BorderFacts, CutFacts } from './bounds/border.js'
-export { childBound } from './bounds/cuts.js'
+export { childBound, prematureBound } from './bounds/cuts.js'
 export { MessageBound, withoutCount } from './bounds/messageBound.js'
 export { stateSpaceFields } from './checkpoint/checkpoint.js'
 export { FailureSearch, type FoundFailure } from './contentRuns/failureSearch.js'
@@ -93,3 +93,4 @@ export { actionBetween, envelopesIn, isOneOf, pairIn, pairOf, pathTo } from './v
 /** Loads the growth probe on demand, because short checks make no random runs. */
 export const loadGrowthFinder = (): Promise<typeof import('./runs/growthFinder.js')> => import('./runs/growthFinder.js')
 export { maxThreads } from './core/threads.js'
+export { Stopwatch } from './stopwatch.js'

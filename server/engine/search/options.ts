@@ -111,7 +111,7 @@ export interface CheckOptions<P extends string = string, State = unknown> extend
    *   It ends at the first violation. `statistics.hunt` of the report says what it has covered.
    *
    * The last three can find violations, and states that satisfy a `reachable` property; all other properties are `unknown`.
-   * They end after `seconds` or `states`; if neither is given, after 10 seconds. `depth` is the length of a walk.
+   * They end after `seconds` or `states`; if neither is given, after 10 seconds of CPU time. `depth` is the length of a walk.
    * Default: 500.
    */
   readonly order?: SearchOrder
@@ -283,7 +283,7 @@ export interface EndedEarly {
   readonly large?: LargeParts | undefined
 }
 
-/** Seconds after which a search without limits ends if some value seems to grow without bound. */
+/** CPU seconds after which a search without limits ends if some value seems to grow without bound. */
 export const endlessSeconds = 120
 
 /** The time limit of a search in seconds, if any. Random searches never finish, so they get a default. */

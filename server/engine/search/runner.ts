@@ -32,6 +32,7 @@ import { planOf, type SearchOptions, type SearchPlan } from './plan.js'
 import { type Advisor, Progress } from './progress.js'
 import { ReductionRefused } from './reductions/refusal.js'
 import type { Search } from './search.js'
+import type { Stopwatch } from './stopwatch.js'
 import { collectGarbage } from './storage/tableStore.js'
 
 const processors = os.availableParallelism()
@@ -58,8 +59,7 @@ export class SearchRunner {
   #interruptedAtSeconds = Number.POSITIVE_INFINITY
   /** Wall time that earlier checks spent on this search; `undefined` unless it resumes from a checkpoint. */
   #secondsBeforeCheckpoint: number | undefined
-  /** Values of {@link seconds} when the search resumed, and when it was last saved. */
-  #resumedAtSeconds = 0
+  /** Value of {@link seconds} when the search was last saved. */
   #savedAtSeconds = 0
   /** True if the search has advanced since its last checkpoint, and its tables are intact. */
   #hasUnsavedProgress = false
@@ -68,12 +68,11 @@ export class SearchRunner {
   /** Detects when to restart with jumps over idle time; `undefined` if that is not allowed. */
   readonly #longWaitDetector: LongWaits | undefined
 
-  /** @param started the start time of the check */
   private constructor(
     model: Model,
     readonly plan: SearchPlan & LoadedPlan,
     readonly options: SearchOptions,
-    readonly started: number,
+    readonly stopwatch: Stopwatch,
     readonly loadAdvisor: (() => Promise<Advisor>) | undefined,
     readonly runSlice: SliceRunner,
   ) {
@@ -94,7 +93,7 @@ export class SearchRunner {
    * @param searches the extension loaders of all strategies
    * @param forgotten orders of Sets, Maps and keys that the search ignores; `undefined` if it ignores none
    * @param datesMatter true to distinguish states by absolute time
-   * @param started the start time of the check
+   * @param stopwatch started with the check
    * @param runSlice runs one slice. After a timeout, the search's tables are corrupt and must not be read.
    */
   static async begin(
@@ -103,7 +102,7 @@ export class SearchRunner {
     options: SearchOptions,
     forgotten: ForgottenOrders | undefined,
     datesMatter: boolean,
-    started: number,
+    stopwatch: Stopwatch,
     loadAdvisor?: () => Promise<Advisor>,
     runSlice = unlimited,
   ): Promise<SearchRunner> {
@@ -113,7 +112,7 @@ export class SearchRunner {
     const plan = await inTask(() => pure(() => planOf(model, options)))
     const extensions = await Promise.all(searches.flatMap((row) => (row.isNeeded(plan, options) ? row.load() : [])))
     const runner = await inTask(() =>
-      pure(() => new SearchRunner(model, { ...plan, extensions }, options, started, loadAdvisor, runSlice)),
+      pure(() => new SearchRunner(model, { ...plan, extensions }, options, stopwatch, loadAdvisor, runSlice)),
     )
     runner.#secondsBeforeCheckpoint = await runner.checkpoint?.load().catch((error) => {
       runner.close()
@@ -124,11 +123,7 @@ export class SearchRunner {
 
   /** Wall time of the whole search in seconds, including the earlier checks that it resumes. */
   get seconds(): number {
-    return this.ownSeconds + (this.#secondsBeforeCheckpoint ?? 0)
-  }
-
-  get ownSeconds(): number {
-    return (now() - this.started) / 1000
+    return this.stopwatch.seconds + (this.#secondsBeforeCheckpoint ?? 0)
   }
 
   /**
@@ -220,12 +215,12 @@ export class SearchRunner {
   get isGraceOver(): boolean {
     if (this.seconds >= this.#interruptedAtSeconds + interruptGraceSeconds) return true
     const limit = secondsOf(this.search, this.options) ?? Number.POSITIVE_INFINITY
-    return this.#usedSeconds >= limit + graceAfter(limit)
+    return this.usedSeconds >= limit + graceAfter(limit)
   }
 
-  /** The time that counts towards the `seconds` limit, which excludes resuming from a checkpoint. */
-  get #usedSeconds(): number {
-    return this.seconds - this.#resumedAtSeconds + (this.options.spentSeconds ?? 0)
+  /** The time that counts towards the limit, which excludes resuming from a checkpoint. */
+  get usedSeconds(): number {
+    return this.stopwatch.countedFor(this.options) - this.resumingSeconds + (this.options.spentSeconds ?? 0)
   }
 
   /**
@@ -235,9 +230,9 @@ export class SearchRunner {
   get #isTimeUp(): boolean {
     const { search, options } = this
     const limit = secondsOf(search, options) ?? Number.POSITIVE_INFINITY
-    if (this.#usedSeconds >= limit) return true
+    if (this.usedSeconds >= limit) return true
     const spent = options.spentSeconds ?? 0
-    if (this.#usedSeconds - spent < (limit + graceAfter(limit) - spent) / 2) return false
+    if (this.usedSeconds - spent < (limit + graceAfter(limit) - spent) / 2) return false
     const [first, second, third] = search.levelEnds.slice(-3)
     const isNarrowing = third - second < second - first
     const seeksFailures = options.everyFailure === true && search.findings.length > 0
@@ -262,8 +257,8 @@ export class SearchRunner {
     const ended = await this.complete(checkpoint.judgeAgain(), () => undefined)
     // Do not restart to reuse call ids, because that would discard a checkpoint written by an earlier release.
     if (checkpoint.hasNumberedIds && this.#callLoopDetector?.areFoundIn(search)) this.#callLoopDetector = undefined
-    this.resumingSeconds = this.ownSeconds
-    this.#resumedAtSeconds = this.#savedAtSeconds = this.seconds
+    this.resumingSeconds = this.stopwatch.countedFor(options)
+    this.#savedAtSeconds = this.seconds
     return ended
   }
 
@@ -288,6 +283,7 @@ export class SearchRunner {
       aliases: 'kept no aliases or holes in its states',
       syncs: 'let no crash come between two syncs',
       isolation: 'cut an isolated node off from fewer nodes',
+      timeouts: 'counted more timeouts as premature',
       losses: 'lost fewer messages in a crash or a partition',
     }[outdatedBy!]
     this.checkpoint.warnings.add(
@@ -374,7 +370,7 @@ export class SearchRunner {
       search.expander.startThreads?.(threads)
     if (isConsistent && this.#isTimeUp) return 'seconds'
     if (isConsistent && this.isOverdue()) return 'endless'
-    const isLate = this.seconds - this.#resumedAtSeconds >= endlessSeconds && isUnlimited(search, options)
+    const isLate = isUnlimited(search, options) && this.usedSeconds - (options.spentSeconds ?? 0) >= endlessSeconds
     if (isConsistent && isLate && (await inTask(() => progress.advisor?.findGrowth(search)))) return 'endless'
     await pause()
     if (isConsistent) await this.onIdle?.()

@@ -336,7 +336,7 @@ export class NodeActions extends LoadedState {
 
   #timers(sink: SuccessorSink, first: number, end: number): boolean {
     const { localStates, environment, timerBudgets, premature } = this.model
-    const isPremature = sink.conditionalTimer ? undefined : premature?.in(this)
+    const costOf = sink.conditionalTimer ? undefined : premature?.costsIn(this)
     const timed = this.isTimed()
     const nodes = this.nodeCount
     const now = this.configuration[nodes]
@@ -358,7 +358,7 @@ export class NodeActions extends LoadedState {
           continue
         }
         const budget = timerBudgets.slotOf(pending)
-        const early = isPremature?.(node, timer, pending) ? premature!.slot : undefined
+        const early = costOf?.(node, timer, pending)
         if (!this.#hasLeft(budget) || !this.#hasLeft(early)) continue
         const spent = budget === undefined ? now : environment.spend(now, budget)
         const after = early === undefined ? spent : environment.spend(spent, early)

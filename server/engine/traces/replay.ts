@@ -619,8 +619,8 @@ export class Replay implements Replayed {
       }
       case 'timer': {
         const timer = model.localStates.all[was[a]].timers[indexIn(b)]
-        const isPremature = model.premature?.in({ configuration: was, network: before.network })(a, indexIn(b), timer)
-        return shownTimer(model, was[a], indexIn(b), isPremature)
+        const cost = model.premature?.costsIn({ configuration: was, network: before.network })(a, indexIn(b), timer)
+        return shownTimer(model, was[a], indexIn(b), cost !== undefined && cost === model.premature?.slot)
       }
       case 'input':
         return shownInput(action.node, action.event)

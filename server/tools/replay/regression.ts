@@ -142,13 +142,12 @@ function mayBeLiveness({ declared, property, simulated }: Regression): boolean {
  * Steps alone violate no liveness property: a fix such as a retry keeps them possible, and only adds a way out. So a
  * check goes on from their end. @returns `undefined` if the steps decide the test
  */
-async function afterSteps(
-  { protocol, steps, report }: Replayed,
-  regression: Regression,
-): Promise<CheckReport | undefined> {
+async function afterSteps(replayed: Replayed, regression: Regression): Promise<CheckReport | undefined> {
+  const { steps, report } = replayed
   const { property, tick } = regression
   const isTaken = report.properties[taken].verdict === 'holds'
-  if (!isTaken || !mayBeLiveness(regression) || !isLivenessIn(new Model(protocol), property)) return undefined
+  if (!isTaken || !mayBeLiveness(regression) || !isLivenessIn(new Model(replayed.protocol), property)) return undefined
+  const protocol = await withTimeoutBudget(replayed, regression)
   const options = { from: steps, only: [property], ...(tick && { tick }) }
   const isOpen = ({ properties }: CheckReport) => properties[property].verdict === 'unknown'
   // A limit on messages rules out the searches that close a backlog, so these have the first try.
@@ -157,6 +156,16 @@ async function afterSteps(
   const inFlight = protocol.timing.kind !== 'asynchronous' && { inFlight: maxInFlightIfTimed }
   const last = await check(protocol, { ...options, states: maxStates.last, ...inFlight })
   return isOpen(last) ? first : last
+}
+
+/** Widening removes `prematureTimeouts`, without which most searches never end. This raises it as far as the steps need. */
+async function withTimeoutBudget({ protocol, steps }: Replayed, { declared, judge }: Regression): Promise<Protocol> {
+  const { prematureTimeouts: own } = declared
+  if (own === undefined || protocol === declared) return protocol
+  const { trace, verdict } = (await judge({ ...protocol, prematureTimeouts: steps.length }, steps)).properties[taken]
+  if (verdict !== 'holds' || !trace) return protocol
+  const needed = trace.steps.filter(({ action }) => 'isPremature' in action).length
+  return { ...protocol, prematureTimeouts: Math.max(own, needed) }
 }
 
 /** @param continued the check of a liveness property after the steps, or after their nearest equivalent */

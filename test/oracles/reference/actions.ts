@@ -46,7 +46,7 @@ import {
 } from './localStep.js'
 import { isLostByFault } from './losses.js'
 import { outcomes } from './outcomes.js'
-import { type Rules, timelyTimers } from './premature.js'
+import { afterLoss, afterTimeout, allowedTimers, type Rules } from './premature.js'
 import { durableOf } from './storage.js'
 import type { Successor } from './successor.js'
 import { showClocks } from './time/nodeClocks.js'
@@ -228,7 +228,7 @@ function losses(protocol: Protocol, state: GlobalState): Successor[] {
     const next = {
       ...state,
       network: network.toSpliced(position, 1),
-      budgets: isFree ? budgets : { ...budgets, loss: budgets.loss - 1 },
+      budgets: isFree ? budgets : afterLoss(protocol, budgets, 'loss'),
     }
     return [
       {
@@ -285,11 +285,10 @@ function turnedAway(protocol: Protocol, state: GlobalState): Successor[] {
 
 function timers(protocol: Protocol, state: GlobalState): Successor[] {
   const timed = isTimed(protocol, state)
-  const timely = protocol.prematureTimeouts === undefined ? undefined : timelyTimers(protocol, state, rulesOf(protocol))
-  const spending = (timer: Timer): GlobalState =>
-    !timely || timely.includes(timer)
-      ? state
-      : { ...state, budgets: { ...state.budgets, premature: state.budgets.premature - 1 } }
+  const allowed =
+    protocol.prematureTimeouts === undefined ? undefined : allowedTimers(protocol, state, rulesOf(protocol))
+  const spending = (id: string, timer: Timer): GlobalState =>
+    allowed ? { ...state, budgets: afterTimeout(protocol, state.budgets, id, allowed.get(timer)) } : state
   return idsOf(protocol).flatMap((id) => {
     const local = state.nodes[id]!
     if (!local.up) return []
@@ -307,7 +306,7 @@ function timers(protocol: Protocol, state: GlobalState): Successor[] {
       outcomes(() => fire(nodeOf(protocol, id), local, timer)).map(
         (taken): Successor => ({
           action: { type: 'timer', node: id, timer: timerText(timer) },
-          state: afterStep(protocol, charged(spending(timer), nameOfTimer(timer)), id, taken),
+          state: afterStep(protocol, charged(spending(id, timer), nameOfTimer(timer)), id, taken),
           timer,
         }),
       ),
@@ -420,7 +419,7 @@ function brokenFor(network: readonly Envelope[], node: NodeId, peer: NodeId): En
 
 function breaks(protocol: Protocol, state: GlobalState): Successor[] {
   if (state.budgets.breaks === 0) return []
-  const budgets = { ...state.budgets, breaks: state.budgets.breaks - 1 }
+  const budgets = afterLoss(protocol, state.budgets, 'breaks')
   const running = idsOf(protocol).filter((id) => state.nodes[id]!.up)
   return running.flatMap((a, index) =>
     running.slice(index + 1).flatMap((b): Successor[] => {

@@ -63,6 +63,8 @@ export interface Budgets {
   readonly timers: Readonly<Record<string, number>>
   /** Negative after too many premature timeouts. */
   readonly premature: number
+  /** The nodes that have not used the last loss to excuse a timeout. */
+  readonly excused: readonly NodeId[]
   /** By role: one number for each declared input. */
   readonly inputs: Readonly<Record<string, readonly number[]>>
 }
@@ -155,6 +157,7 @@ export function afterStart(
       duplication: amount(network.duplication),
       byzantine: faults.byzantine?.max ?? Infinity,
       premature: protocol.prematureTimeouts ?? Infinity,
+      excused: [],
       timers: Object.fromEntries(
         Object.entries(protocol.timers ?? {}).map(([name, budget]) => [name, amount(budget ?? 'unbounded')]),
       ),

@@ -11,6 +11,7 @@ import { ForgottenOrders, now, pure } from '../../../server/engine/confinement/i
 import { readContent, writeContent } from '../../../server/engine/search/checkpoint/fileFormat.js'
 import type { CheckOptions } from '../../../server/engine/search/index.js'
 import { SearchRunner } from '../../../server/engine/search/runner.js'
+import { Stopwatch } from '../../../server/engine/search/stopwatch.js'
 import { extensions } from '../../../server/strategies/extensions.js'
 import { counters, fine, sumOf } from '../../server/engine/search/checkpoint/hiddenChanges.js'
 
@@ -21,7 +22,14 @@ after(() => fs.rm(folder, { recursive: true }))
 async function saved(protocol: Protocol, options: CheckOptions = {}): Promise<string> {
   const checkpoint = path.join(await fs.mkdtemp(folder + path.sep), 'search')
   const forgotten = new ForgottenOrders(nodesOf(protocol).map(({ id }) => id))
-  const runner = await SearchRunner.begin(extensions, protocol, { ...options, checkpoint }, forgotten, false, now())
+  const runner = await SearchRunner.begin(
+    extensions,
+    protocol,
+    { ...options, checkpoint },
+    forgotten,
+    false,
+    new Stopwatch(),
+  )
   pure(() => runner.search.run(now, Number.POSITIVE_INFINITY))
   await runner.checkpoint!.write(0)
   runner.close()

@@ -1,5 +1,5 @@
-import { now, type SliceRunner, Slices, Speculation } from '../../confinement/index.js'
-import { defaultMemory, graceAfter, type SearchOptions, secondsOf } from '../../search/index.js'
+import { type SliceRunner, Slices, Speculation } from '../../confinement/index.js'
+import { defaultMemory, graceAfter, type SearchOptions, Stopwatch, secondsOf } from '../../search/index.js'
 
 /** A short auxiliary search that produces no report. The caller reads its results directly. */
 export interface Probe {
@@ -11,7 +11,7 @@ export interface Probe {
 
 /** Tracks the elapsed time and the time limit of one `Attempt`, that is, of the check of one protocol variant. */
 export class AttemptClock {
-  readonly started = now()
+  readonly stopwatch = new Stopwatch()
   /** Time spent verifying a checkpoint, which does not count towards the time limit. */
   resumingSeconds = 0
   /** Tests whether the time limit for seemingly infinite models has expired. Set while the main search runs. */
@@ -30,16 +30,16 @@ export class AttemptClock {
   }
 
   get ownSeconds(): number {
-    return (now() - this.started) / 1000
+    return this.stopwatch.seconds
   }
 
-  /** The time since the check began. */
+  /** The time that has counted towards the limit since the check began. */
   get checkSeconds(): number {
-    return this.parent?.checkSeconds ?? this.ownSeconds
+    return this.parent?.checkSeconds ?? this.stopwatch.countedFor(this.options)
   }
 
   get spentSeconds(): number {
-    return (this.options.spentSeconds ?? 0) + this.ownSeconds - this.resumingSeconds
+    return (this.options.spentSeconds ?? 0) + this.stopwatch.countedFor(this.options) - this.resumingSeconds
   }
 
   get secondsLeft(): number | undefined {

@@ -127,9 +127,9 @@ export class CombinedProgress {
   }
 
   #remainingLimits(first: Attempt, isGrowing: boolean): CheckProgress['endsBy'] {
-    const { protocol, options, thresholds } = first
-    const spent = (now() - this.#startedAtMs) / 1000
-    if (spent < thresholds.earlySeconds) return undefined
+    const { protocol, options, thresholds, clock } = first
+    if (clock.ownSeconds < thresholds.earlySeconds) return undefined
+    const spent = clock.checkSeconds
     const sampled = ['hunt', 'walks'].includes(searchKindOf(first))
     const seconds = secondsOf({ sampled }, options)
     const isLimited = sampled || protocol.within || optionNamesFor('limit').some((name) => options[name] !== undefined)

@@ -117,7 +117,10 @@ export class Searches {
     // Bug-finding searches merge few states, so ignoring orders would cost more than it saves.
     const forgotten = options.takesTurns ? undefined : forgottenOrdersOf(protocol, premises.ignoredOrders)
     if (cluster)
-      return withPremises(await cluster.run({ ...attempt, options }, forgotten, clock.started, warnings), attempt)
+      return withPremises(
+        await cluster.run({ ...attempt, options }, forgotten, clock.stopwatch.startedAtMs, warnings),
+        attempt,
+      )
     const growing = premises.shortHorizon && unboundedTimeReport(protocol, premises.shortHorizon)
     const runner = await SearchRunner.begin(
       extensions,
@@ -125,7 +128,7 @@ export class Searches {
       options,
       forgotten,
       premises.datesMatter,
-      clock.started,
+      clock.stopwatch,
       () => loadAdvisor(options.checkpoint === undefined && !attempt.turns, growing, portfolio),
       clock.runnerFor(needsTimeout(attempt)),
     )

@@ -16,7 +16,7 @@ export const thresholds = {
   renamings: 24,
   /** Whether to abandon macro steps if a sample shows that they save few states. */
   weighsSavings: true,
-  /** Time after which a check without limits stops, if random runs have found a value that grows without bound. */
+  /** CPU time after which a check without limits stops, if random runs have found a value that grows without bound. */
   endlessSeconds,
   /** Time after which progress reports include the verdicts found so far. */
   earlySeconds: 2,

@@ -1,5 +1,5 @@
 /**
- * Finds the transitions that always lead outside a bound, and the timers whose budgets truncate a run. The WebAssembly
+ * Finds the transitions that always lead outside a bound or are held back by one, and the timers whose budgets truncate a run. The WebAssembly
  * core does not report the steps that it dropped, so the stored states are scanned afterwards. For each transition, the
  * scan looks for one step that stays inside the bound, and expands only the nodes that might take such a step.
  */
@@ -20,7 +20,7 @@ import {
   type VectorPair,
 } from '../../semantics/index.js'
 import { pairOf } from '../vectorPairs.js'
-import { type CuttingBounds, timerBound } from './cuts.js'
+import { type CuttingBounds, prematureBound, timerBound } from './cuts.js'
 
 /** The members of a search that `CutScan` reads. */
 export interface ScannedSearch extends Pick<ReplayableStates, 'model' | 'load' | 'successors'> {
@@ -71,6 +71,7 @@ export class CutScan {
     const [from, to] = [this.#nextStateToScan, states.size]
     this.#nextStateToScan = to
     if (mayCut) yield* this.#findUnconfirmedSteps()
+    if (model.premature) this.#recordHeldBackSteps(mayCut)
     let timers = this.#unreportedTimerBudgets()
     // If the search does not store all states, assume that every timer budget truncated a run.
     if (['none', 'sparse'].includes(guaranteesOf(this.search).states))
@@ -120,7 +121,7 @@ export class CutScan {
     for (const [count, { local, envelope = noEnvelope, step }] of cached.entries()) {
       if (count % 256 === 255) yield
       if (!step.taken) continue
-      const mayBeOutside = usesOwnBounds && !expanded.has(step.next)
+      const mayBeOutside = usesOwnBounds && !expanded.has(step.next) && !model.localStates.timerStepsOf(step.next)
       const bound = mayBeOutside ? getOrMake(ownBounds, step.next, () => ownBoundOf(step.next)) : undefined
       if (bound || !hasRealStates) this.#recordStep(step, bound)
       else if (this.#isUnconfirmed(step)) {
@@ -131,13 +132,28 @@ export class CutScan {
     }
   }
 
+  /** A timer that is pending in an expanded state and has never fired there was held back by `prematureTimeouts`. */
+  #recordHeldBackSteps(mayCut: boolean): void {
+    const { localStates, timerBudgets, protocol } = this.search.model
+    const heldBack = localStates.all.flatMap(({ timers }, local) =>
+      (localStates.timerStepsOf(local) ?? [])
+        .flatMap((step, place) => (step && timerBudgets.slotOf(timers[place]) === undefined ? step : []))
+        .flatMap((step) => step.outcomes?.steps ?? step)
+        .filter(({ taken }) => !taken),
+    )
+    if (heldBack.length === 0) return
+    if (!mayCut) for (const { step } of localStates.origins()) if (step.taken) this.#recordStep(step, undefined)
+    for (const step of heldBack) this.#recordStep(step, prematureBound(protocol.prematureTimeouts!))
+  }
+
   #hasUnconfirmedStep({ configuration, network }: Successors, node: number): boolean {
     const byEnvelope = this.#unconfirmedSteps.get(configuration[node])
     if (!byEnvelope) return false
     if (byEnvelope.has(noEnvelope)) return true
-    const { mailboxes } = this.search.model
+    const { mailboxes, envelopes } = this.search.model
+    // Steps are cached by the content of a message, without the time that it has left.
     for (let position = mailboxes.count(network[node]) - 1; position >= 0; position--)
-      if (byEnvelope.has(mailboxes.at(network[node], position))) return true
+      if (byEnvelope.has(envelopes.all[mailboxes.at(network[node], position)].content)) return true
     return false
   }
 

@@ -124,3 +124,9 @@ export const timerBound = (name: string, max: number): BoundReport => ({
   text: `≤ ${plural(max, 'firing')} of ${name === '*' ? 'timers' : `timer ${name}`}`,
   value: max,
 })
+
+export const prematureBound = (max: number): BoundReport => ({
+  kind: 'premature',
+  text: `prematureTimeouts: ${max}`,
+  value: max,
+})

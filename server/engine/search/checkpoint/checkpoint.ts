@@ -68,6 +68,8 @@ interface CheckpointHeader {
   readonly splitsAtSyncs?: true
   /** `undefined` in files of 0.9.0 and earlier, where `isolate` cut its `nodes` off only from each other. */
   readonly isolatesFromAll?: true
+  /** `undefined` in files of 0.9.0 and earlier, which took more timeouts for premature. */
+  readonly excusesTimeouts?: true
   readonly datesMatter?: boolean
   readonly partialOrder?: boolean
   readonly orderRead?: OrderRead
@@ -92,7 +94,7 @@ export class Checkpoint {
   /** Why the search tracks absolute dates. Saved so that the resumed check can report it. */
   shortHorizon: ShortHorizon | undefined
   /** The semantic change, made after the file's release, that invalidates the file. If set, the search restarts. */
-  outdatedBy: 'ids' | 'stores' | 'aliases' | 'losses' | 'syncs' | 'isolation' | undefined
+  outdatedBy: 'ids' | 'stores' | 'aliases' | 'losses' | 'syncs' | 'isolation' | 'timeouts' | undefined
   /** Whether the file is from a release that generated sequential ids and never reused call numbers. */
   hasNumberedIds = false
   #hasOtherStoresVersion = false
@@ -125,6 +127,7 @@ export class Checkpoint {
       losesMessages: true,
       splitsAtSyncs: true,
       isolatesFromAll: true,
+      excusesTimeouts: true,
       datesMatter: model.datesMatter,
       partialOrder: search.reductions?.partialOrder !== undefined,
     }
@@ -247,6 +250,7 @@ export class Checkpoint {
     hasRealisticIds,
     losesMessages,
     isolatesFromAll,
+    excusesTimeouts,
     datesMatter = false,
     partialOrder = false,
   }: CheckpointHeader): boolean {
@@ -258,6 +262,10 @@ export class Checkpoint {
     }
     if (subject === own.subject && !isolatesFromAll && isolatesBeyondTargets(protocol)) {
       this.outdatedBy = 'isolation'
+      return false
+    }
+    if (subject === own.subject && !excusesTimeouts && protocol.prematureTimeouts !== undefined) {
+      this.outdatedBy = 'timeouts'
       return false
     }
     if (subject !== own.subject || (partialOrder && !own.partialOrder)) throw new CheckMismatch()

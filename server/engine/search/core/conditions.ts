@@ -3,7 +3,7 @@ import { field } from './coreMemory.js'
 import type { CoreStore } from './coreStore.js'
 
 /** Results of a condition; must match assembly/tables/conditions.ts. */
-export const answers = { false: 1, true: 2 } as const
+export const answers = { false: 1, true: 2, excused: 3 } as const
 /** The result cache is cleared once it exceeds both `minEntries` entries and one entry per `statesPerEntry` states. */
 const memoLimit = { minEntries: 1 << 15, statesPerEntry: 16 }
 

@@ -265,7 +265,8 @@ export class CoreJudging {
     const { premature, localStates } = this.search.model
     const state = this.#unpackedState()
     const timer = localStates.all[state.configuration[node]].timers[place]
-    return premature!.in(state)(node, place, timer) ? answers.true : answers.false
+    const cost = premature!.costsIn(state)(node, place, timer)
+    return cost === undefined ? answers.false : cost === premature!.slot ? answers.true : answers.excused
   }
 
   /** Reads the state that the core has unpacked for a callback. The next call overwrites the result. */

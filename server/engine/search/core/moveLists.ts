@@ -19,6 +19,8 @@ const ownListSections = 3
 const ownSectionOf = (kind: number): number => (kind === ActionKind.timer ? 0 : kind === ActionKind.input ? 1 : 2)
 /** A memo key packs `environment * nodeKeyFactor + node` into one word; must match assembly/tables/moveLists.ts. */
 const nodeKeyFactor = 512
+/** A timeout has other moves if it is timely, premature or excused: see assembly/tables/moveLists.ts. */
+const gatesPerTimer = 3
 /**
  * Layout of a message in a mailbox's contents: the index of its delivery word, and the flags in its first word. Must
  * match assembly/tables/moveLists.ts.
@@ -300,7 +302,7 @@ export class MoveLists {
         lists[ownSectionOf(ActionKind.timer)].push(
           this.#moveHeader(ActionKind.timer | gateBit, undefined),
           node,
-          inputs.length + 2 * timer,
+          inputs.length + gatesPerTimer * timer,
           timer,
           0,
           0,
@@ -313,7 +315,7 @@ export class MoveLists {
   /** Records the moves of a conditional input or timer. For a timer, the loaded state determines if it is premature. */
   #recordGate(node: number, local: number, environment: number, gate: number): void {
     const { successors } = this
-    const timer = (gate - this.model.inputs.length) >> 1
+    const timer = Math.floor((gate - this.model.inputs.length) / gatesPerTimer)
     const list = this.#encodeMoves(node, (sink) =>
       timer < 0 ? successors.expandInput(node, gate, sink) : successors.expandTimer(node, timer, sink),
     )

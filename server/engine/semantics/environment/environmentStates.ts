@@ -66,6 +66,8 @@ export class EnvironmentStates {
   readonly breakSlot: number | undefined
   /** Slot of the budget `prematureTimeouts`, if it is declared. */
   readonly prematureSlot: number | undefined
+  /** By node, the slot that a loss sets to 1, and that a timeout spends if the loss excuses it: see prematureTimeouts.ts. */
+  readonly excuseSlots: readonly number[] = []
   /** Slot of the number of further nodes that may be down, if `maxDown` is declared. */
   readonly downSlot: number | undefined
   /**
@@ -88,6 +90,8 @@ export class EnvironmentStates {
     if (breaks) this.breakSlot = budgets.push(sizeOf(breaks)) - 1
     if (maxDown) this.downSlot = budgets.push(Math.min(maxDown, largestBudget)) - 1
     if (protocol.prematureTimeouts !== undefined) this.prematureSlot = budgets.push(protocol.prematureTimeouts) - 1
+    if (this.prematureSlot !== undefined && (breaks || budgets[slot.loss] !== 0))
+      this.excuseSlots = Object.values(idsByRole(protocol)).flatMap((ids) => ids.map(() => budgets.push(0) - 1))
     this.nodeSlots = Array.from({ length: nodes }, () => budgets.push(0) - 1)
     this.initial = this.#intern(Int32Array.from(budgets, (max) => (max > largestBudget ? unbounded : max)))
   }
@@ -110,13 +114,25 @@ export class EnvironmentStates {
   /** The environment state after one use of a budget. */
   spend(environment: number, component: number): number {
     const budgets = this.#all[environment]
-    if (budgets[component] === unbounded) return environment
+    const isExcuse = this.excuseSlots.length > 0 && (component === slot.loss || component === this.breakSlot)
+    if (budgets[component] === unbounded && !isExcuse) return environment
     let after = this.#spent.get(environment, component)
     if (after < 0) {
-      after = this.#intern(budgets.with(component, budgets[component] - 1))
+      const left = budgets.with(component, Math.max(unbounded, budgets[component] - 1))
+      if (isExcuse) for (const own of this.excuseSlots) left[own] = 1
+      after = this.#intern(left)
       this.#spent.add(environment, component, after)
     }
     return after
+  }
+
+  /** Does a node have an excuse, in a run that may have had this many losses? A broken connection counts as one. */
+  excuses(environment: number, node: number, losses: number): boolean {
+    const [budgets, initial] = [this.#all[environment], this.#all[this.initial]]
+    if (this.excuseSlots.length === 0 || budgets[this.excuseSlots[node]] === 0) return false
+    const spent = (component: number) =>
+      budgets[component] === unbounded ? Number.POSITIVE_INFINITY : initial[component] - budgets[component]
+    return spent(slot.loss) + (this.breakSlot === undefined ? 0 : spent(this.breakSlot)) >= losses
   }
 
   allowsCrash(environment: number): boolean {

@@ -288,6 +288,11 @@ export class LocalStates {
     return this.#onTimers[local]
   }
 
+  /** The cached steps of all timers of a local state; `undefined` unless a search has expanded that local state. */
+  timerStepsOf(local: number): readonly (Step | undefined)[] | undefined {
+    return this.#onTimers[local] ?? this.#onRipeTimers[local]
+  }
+
   /**
    * Like {@link onTimers}, but only for timers that may fire at this moment. Of those that are due at the same moment,
    * only the one that was set first has a step. Only in timed models.

@@ -19,6 +19,7 @@ import { clausesOf } from './clauses.js'
 import { apart, type Predicate } from './deciding.js'
 import { nodeIn, placesIn } from './facts.js'
 import { hasValue, neverTrue, repeatedText } from './forEver.js'
+import { spentInputText } from './spentInputs.js'
 import { type Reason, Story } from './story.js'
 import { unfairText } from './unfair.js'
 import { code, differingIn, few, groupsOf, keyWithValue, placeKey, placeText } from './words.js'
@@ -39,7 +40,10 @@ export function* withReason(
   const { label, property: declared = whole } = whole.instances?.[instanceIn(replayed)] ?? {}
   const isAboutErrors = property.kind === 'noUnhandledError'
   const { loop } = trace
-  const unfair = loop === undefined ? undefined : apart(() => unfairText(story, property, loop))
+  const unfair =
+    loop === undefined
+      ? undefined
+      : apart(() => unfairText(story, property, loop) ?? spentInputText(story, property, loop))
   // The advice on fairness already says what could still happen.
   const repeated = loop === undefined || (unfair && loop === story.last) ? '' : ` ${repeatedText(story, loop)}`
   const why = isAboutErrors ? undefined : apart(() => derived(story, property, repeated))

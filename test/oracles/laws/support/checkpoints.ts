@@ -5,9 +5,10 @@ import os from 'node:os'
 import path from 'node:path'
 import { nodesOf, type Protocol } from '../../../../protocols/model/index.js'
 import type { CheckReport } from '../../../../server/common/report/report.js'
-import { ForgottenOrders, now, restartFor } from '../../../../server/engine/confinement/index.js'
+import { ForgottenOrders, restartFor } from '../../../../server/engine/confinement/index.js'
 import type { CheckOptions } from '../../../../server/engine/search/options.js'
 import { SearchRunner } from '../../../../server/engine/search/runner.js'
+import { Stopwatch } from '../../../../server/engine/search/stopwatch.js'
 import type { Lossy } from '../../../../server/engine/semantics/index.js'
 import { extensions } from '../../../../server/strategies/extensions.js'
 import { checked, limits, unlessRefused } from './law.js'
@@ -40,7 +41,7 @@ export async function saved(protocol: Protocol, above: number, options: CheckOpt
   const first: Lossy = { hidesMessages: true, ...protocol }
   let runner: SearchRunner | undefined
   try {
-    runner = await SearchRunner.begin(extensions, first, options, forgotten, false, now())
+    runner = await SearchRunner.begin(extensions, first, options, forgotten, false, new Stopwatch())
     if ((await runner.run(above)) === 'paused') {
       await runner.supersede()
       return true

@@ -6,8 +6,9 @@ import { fromAsync, service } from '../../../../protocols/library/index.js'
 import { type Protocol, protocol } from '../../../../protocols/model/index.js'
 import { workDone } from '../../../../server/common/util/workDone.js'
 import { check } from '../../../../server/engine/checker/check.js'
-import { holdingPatches, now, substitutionsOf } from '../../../../server/engine/confinement/index.js'
+import { holdingPatches, substitutionsOf } from '../../../../server/engine/confinement/index.js'
 import { SearchRunner } from '../../../../server/engine/search/index.js'
+import { Stopwatch } from '../../../../server/engine/search/stopwatch.js'
 import { reachOf } from '../../../../server/features/handlers/replay/reach.js'
 import { extensions } from '../../../../server/strategies/extensions.js'
 
@@ -33,7 +34,7 @@ const counting = protocol({
 
 async function searched() {
   const before = workDone.replays
-  const runner = await SearchRunner.begin(extensions, counting, { threads: 1 }, undefined, false, now())
+  const runner = await SearchRunner.begin(extensions, counting, { threads: 1 }, undefined, false, new Stopwatch())
   await runner.run(Number.POSITIVE_INFINITY)
   const { model, states } = runner.search
   const found = {

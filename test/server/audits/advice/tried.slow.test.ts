@@ -8,6 +8,7 @@ import { SizeAdvisor } from '../../../../server/audits/advice/sizeAdvisor.js'
 import { unknownSummaries } from '../../../../server/common/wording/unknown/summary.js'
 import { type CheckOptions, check } from '../../../../server/engine/checker/index.js'
 import { SearchRunner } from '../../../../server/engine/search/runner.js'
+import { Stopwatch } from '../../../../server/engine/search/stopwatch.js'
 import { extensions } from '../../../../server/strategies/extensions.js'
 import { withAdvice } from './withAdvice.js'
 
@@ -101,7 +102,7 @@ test('a value that long runs have named stays the cause when messages provably p
     { states: 100 },
     undefined,
     false,
-    performance.now(),
+    new Stopwatch(),
   )
   try {
     await runner.run()

@@ -14,6 +14,7 @@ import { plainLayout } from '../../../../server/common/text/style.js'
 import { linesOf, unknownSummaries } from '../../../../server/common/wording/unknown/summary.js'
 import { type CheckOptions, check } from '../../../../server/engine/checker/index.js'
 import { SearchRunner } from '../../../../server/engine/search/runner.js'
+import { Stopwatch } from '../../../../server/engine/search/stopwatch.js'
 import { extensions } from '../../../../server/strategies/extensions.js'
 
 /** Nodes that count their inputs, and begin again at `period`. */
@@ -270,7 +271,7 @@ test('the JSON has the gain of a Set for a list only if its positions do not mat
       { threads: 1 },
       undefined,
       false,
-      performance.now(),
+      new Stopwatch(),
     )
     try {
       await runner.run()

@@ -32,7 +32,7 @@ export declare function putIn(mailbox: u32, envelope: u32): u32
 export declare function observe(observer: u32, state: u32, observations: u32): u32
 /** Evaluates an input's `when` in `checkerVector`. @returns a code from `tables/conditions.ts`; 0 after a failure */
 export declare function judgeCondition(condition: u32): u32
-/** Whether a timeout would be premature in the state in `checkerVector`. @returns as {@link judgeCondition} */
+/** Whether a timeout would be premature in the state in `checkerVector`. @returns as {@link judgeCondition}, or 3 if it is excused */
 export declare function isPremature(node: u32, timer: u32): u32
 /** Records how node ids occur in a value; see `symmetry/shapes.ts`. @returns the record's address; 0 after a failure */
 export declare function describe(component: u32, value: u32): u32

@@ -5,7 +5,7 @@ import { changeLayout } from './layoutChange'
 import { addCombination, combinationOf } from './tables/combinations'
 import { configurationIdOf, unknownId } from './tables/configurations'
 import { reportMachineRequest } from './cluster/sending'
-import { answer_true, answer_unknown, conditionResultOf, clearConditionResults } from './tables/conditions'
+import { answer_false, answer_true, answer_unknown, conditionResultOf, clearConditionResults } from './tables/conditions'
 import { fill, isPremature, observe, putIn, requestKind } from './imports'
 import { component, pack, setComponent } from './tables/layout'
 import { memoGet } from './tables/memo'
@@ -347,7 +347,7 @@ function applyConditionalMoves(at: u32, node: u32, nodes: u32): bool {
   const answer = isTimer ? checkPrematureTimeout(node, load<u32>(at, move_local)) : conditionResultOf(load<u32>(at, move_local))
   if (answer === answer_unknown) mustDeferState = true
   if (mustDeferState || (!isTimer && answer !== answer_true)) return !mustDeferState
-  const gate = load<u32>(at, move_b) + <u32>(isTimer && answer === answer_true)
+  const gate = load<u32>(at, move_b) + (isTimer ? answer - answer_false : 0)
   let list = gatedMovesOf(node, nodes, gate)
   if (list === 0) {
     if (!requestMoves(requestKind.gated, node, gate)) return false

@@ -267,7 +267,7 @@ export class World {
     return this.#finishMove(move, step)
   }
 
-  /** The budget slot of `prematureTimeouts`, if firing this timer now would be premature. */
+  /** The slot that firing this timer now would spend under `prematureTimeouts`, if any. */
   #prematureBudgetSlot(node: number, place: number): number | undefined {
     const { model, configuration, nodes } = this
     const { premature } = model
@@ -277,9 +277,7 @@ export class World {
       (_, to) => this.network.mailboxOf(to, (each) => nodes.idOf(each)).mailbox,
     )
     nodes.work += model.nodes.length
-    return premature.in({ configuration, network })(node, place, this.localOf(node).timers[place])
-      ? premature.slot
-      : undefined
+    return premature.costsIn({ configuration, network })(node, place, this.localOf(node).timers[place])
   }
 
   sendInput(node: number, input: number): boolean {

@@ -5,6 +5,7 @@ import { type Protocol, protocol, readClock, synchronous } from '../../../../../
 import { emptyObservations, recordObservations } from '../../../../../server/engine/checker/attempts/evidence.js'
 import { check } from '../../../../../server/engine/checker/check.js'
 import { SearchRunner } from '../../../../../server/engine/search/runner.js'
+import { Stopwatch } from '../../../../../server/engine/search/stopwatch.js'
 import { extensions } from '../../../../../server/strategies/extensions.js'
 import { maxTries } from '../../../../../server/strategies/rising/shiftInvariance.js'
 import { longTest, test } from '../../../../effort.js'
@@ -62,7 +63,7 @@ const age = (start: number) => readClock() - start
 const anything = () => true
 
 async function grainOf(declared: Protocol): Promise<number | undefined> {
-  const runner = await SearchRunner.begin(extensions, declared, {}, undefined, false, performance.now())
+  const runner = await SearchRunner.begin(extensions, declared, {}, undefined, false, new Stopwatch())
   await runner.run()
   const evidence = emptyObservations(declared)
   const properties = { right: { kind: 'always', verdict: 'holds', text: '', asExpected: true } } as const

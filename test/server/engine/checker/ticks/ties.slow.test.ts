@@ -11,6 +11,7 @@ import { unknownSummaries } from '../../../../../server/common/wording/unknown/s
 import { check } from '../../../../../server/engine/checker/check.js'
 import { ForgottenOrders, now } from '../../../../../server/engine/confinement/index.js'
 import { SearchRunner } from '../../../../../server/engine/search/index.js'
+import { Stopwatch } from '../../../../../server/engine/search/stopwatch.js'
 import { conforms } from '../../../../../server/features/logs/conforms.js'
 import { readLog } from '../../../../../server/features/logs/formats/readLog.js'
 import { extensions } from '../../../../../server/strategies/extensions.js'
@@ -165,7 +166,7 @@ longTest(
         { checkpoint },
         new ForgottenOrders(['node1', 'node2']),
         false,
-        now() - 3_600_000,
+        new Stopwatch(now() - 3_600_000),
       )
       await runner.run()
       await runner.save()

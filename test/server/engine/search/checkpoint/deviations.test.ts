@@ -8,10 +8,10 @@ import { after } from 'node:test'
 import type { Protocol } from '../../../../../protocols/model/index.js'
 import { reportText } from '../../../../../server/common/text/index.js'
 import { type CheckOptions, check } from '../../../../../server/engine/checker/index.js'
-import { now } from '../../../../../server/engine/confinement/index.js'
 import { readContent } from '../../../../../server/engine/search/checkpoint/fileFormat.js'
 import { Random } from '../../../../../server/engine/search/index.js'
 import { SearchRunner } from '../../../../../server/engine/search/runner.js'
+import { Stopwatch } from '../../../../../server/engine/search/stopwatch.js'
 import { extensions } from '../../../../../server/strategies/extensions.js'
 import { effort, longTest, scaledTest, test } from '../../../../effort.js'
 import { twoPhaseCommit } from '../../../../models/twoPhaseCommit.js'
@@ -102,7 +102,7 @@ test('a file that cannot be deleted costs a warning', async () => {
     { checkpoint },
     undefined,
     false,
-    now(),
+    new Stopwatch(),
   )
   fs.mkdirSync(checkpoint)
   fs.writeFileSync(`${checkpoint}.part`, 'left by a process that was killed')

@@ -8,6 +8,7 @@ import { check } from '../../../../../server/engine/checker/check.js'
 import { ForgottenOrders, now, pure } from '../../../../../server/engine/confinement/index.js'
 import type { CheckOptions } from '../../../../../server/engine/search/index.js'
 import { SearchRunner } from '../../../../../server/engine/search/runner.js'
+import { Stopwatch } from '../../../../../server/engine/search/stopwatch.js'
 import { extensions } from '../../../../../server/strategies/extensions.js'
 import { longTest, test } from '../../../../effort.js'
 import {
@@ -33,7 +34,14 @@ async function resumed(declared: Protocol, before: number, afterwards: number, m
   fs.rmSync(checkpoint, { force: true })
   hide(before)
   const forgotten = new ForgottenOrders(nodesOf(declared).map(({ id }) => id))
-  const { search, checkpoint: file } = await SearchRunner.begin(extensions, declared, options, forgotten, false, now())
+  const { search, checkpoint: file } = await SearchRunner.begin(
+    extensions,
+    declared,
+    options,
+    forgotten,
+    false,
+    new Stopwatch(),
+  )
   search.pauseAbove = 100
   pure(() => search.run(now, Number.POSITIVE_INFINITY))
   await file!.write(0)

@@ -10,6 +10,7 @@ import { nodesOf, type Protocol, ProtocolError } from '../../../../../protocols/
 import { ForgottenOrders, now, pure, restartFor } from '../../../../../server/engine/confinement/index.js'
 import type { SearchOptions } from '../../../../../server/engine/search/plan.js'
 import { SearchRunner } from '../../../../../server/engine/search/runner.js'
+import { Stopwatch } from '../../../../../server/engine/search/stopwatch.js'
 import { extensions } from '../../../../../server/strategies/extensions.js'
 import { effort, scaledTest } from '../../../../effort.js'
 import { protocolSpec } from '../../../../oracles/laws/random/drawProtocols.js'
@@ -31,7 +32,7 @@ async function outcome(protocol: Protocol, options: SearchOptions, stops: readon
       { ...options, checkpoint },
       new ForgottenOrders(nodesOf(protocol).map(({ id }) => id)),
       false,
-      now(),
+      new Stopwatch(),
     )
   if (checkpoint) fs.rmSync(checkpoint, { force: true })
   let runner = await begin()

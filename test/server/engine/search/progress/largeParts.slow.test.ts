@@ -7,6 +7,7 @@ import { type Message, protocol, send } from '../../../../../protocols/model/ind
 import { largePartsOf } from '../../../../../server/audits/advice/parts/largeParts.js'
 import type { LargeParts } from '../../../../../server/common/report/largeParts.js'
 import { SearchRunner } from '../../../../../server/engine/search/runner.js'
+import { Stopwatch } from '../../../../../server/engine/search/stopwatch.js'
 import { extensions } from '../../../../../server/strategies/extensions.js'
 
 /** Counters that go round, each in a role of its own. */
@@ -48,7 +49,7 @@ async function partsOf(model: object, states?: number): Promise<{ found: LargePa
     { states, threads: 1 },
     undefined,
     false,
-    performance.now(),
+    new Stopwatch(),
   )
   try {
     await runner.run()

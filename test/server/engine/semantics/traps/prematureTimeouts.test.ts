@@ -1,6 +1,6 @@
 /** Traps for each part of the rule by which a timeout is premature, and for liveness under that budget. */
 import { assign, cancel, raise } from 'xstate'
-import { reply, send } from '../../../../../protocols/model/index.js'
+import { choose, reply, send } from '../../../../../protocols/model/index.js'
 import { type Claim, type Condition, events, isIn, node, trap } from '../../../../trap.js'
 
 const answering = node({ on: { ask: { actions: reply({ type: 'answer' }) } } })
@@ -137,6 +137,95 @@ trap('a computed delay counts with its present value', {
   inputs: { a: events(1, 'hurry') },
   prematureTimeouts: 0,
   possible: isIn('candidate'),
+})
+
+const beat = { target: 'on', reenter: true }
+for (const options of [
+  [true, false],
+  [false, true],
+]) {
+  const sometimes = { ...beat, guard: () => choose(options), actions: send('a1', { type: 'beat' }) }
+  trap(`a heartbeat that may be skipped protects no timeout, with the options ${options}`, {
+    nodes: { a: follower, b: node({ initial: 'on', states: { on: { after: { 50: [sometimes, beat] } } } }) },
+    prematureTimeouts: 0,
+    possible: isIn('candidate'),
+  })
+}
+
+/** Passes on the first message of a pair only if it is `wanted`. */
+const relay = (wanted: string) =>
+  node({
+    initial: 'first',
+    states: {
+      first: { on: { [wanted]: { target: 'second', actions: send('a1', { type: 'beat' }) }, '*': 'second' } },
+      second: { on: { '*': 'first' } },
+    },
+  })
+for (const wanted of ['left', 'right']) {
+  const actions = [send('c1', { type: 'left' }), send('c1', { type: 'right' })]
+  const nodes = { a: follower, b: node({ initial: 'on', states: { on: { after: { 50: { ...beat, actions } } } } }) }
+  trap(`a heartbeat that needs \`${wanted}\` to win a race protects no timeout`, {
+    nodes: { ...nodes, c: relay(wanted) },
+    prematureTimeouts: 0,
+    possible: isIn('candidate'),
+  })
+}
+
+const counter = node({
+  context: { count: 0 },
+  initial: 'on',
+  states: {
+    on: {
+      on: { beat },
+      after: { 100: { ...beat, actions: assign({ count: ({ context }) => Math.min(context.count + 1, 3) }) } },
+    },
+  },
+})
+trap('a timeout after a lost heartbeat is timely, once for each loss', {
+  nodes: { a: counter, b: leader(60) },
+  network: { loss: { max: 2 } },
+  prematureTimeouts: 0,
+  possible: retries(2),
+  impossible: retries(3),
+})
+trap('unlimited losses allow any number of timely timeouts', {
+  nodes: { a: counter, b: leader(60) },
+  network: { loss: 'unbounded' },
+  prematureTimeouts: 0,
+  possible: retries(3),
+})
+trap('a heartbeat that a broken connection has lost protects no timeout', {
+  nodes: { a: counter, b: leader(60) },
+  network: { order: 'fifo', connections: { breaks: { max: 1 } } },
+  prematureTimeouts: 0,
+  possible: retries(1),
+  impossible: retries(2),
+})
+
+const withDeadline = node({
+  initial: 'trying',
+  states: {
+    trying: {
+      after: { 350: 'timedOut' },
+      on: { answer: 'done' },
+      initial: 'on',
+      states: { on: { entry: send('b1', { type: 'ask' }), after: { 100: beat } } },
+    },
+    timedOut: {},
+    done: {},
+  },
+})
+trap('a deadline above a retry is timely once the retries are lost', {
+  nodes: { a: withDeadline, b: answering },
+  network: { loss: { max: 3 } },
+  prematureTimeouts: 0,
+  possible: isIn('timedOut'),
+})
+trap('a deadline above a retry is premature after too few losses', {
+  nodes: { a: withDeadline, b: answering },
+  network: { loss: { max: 2 } },
+  prematureTimeouts: 0,
+  impossible: isIn('timedOut'),
 })
 
 const echo = (first: boolean) =>

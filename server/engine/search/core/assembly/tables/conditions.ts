@@ -12,7 +12,7 @@ import { memoGet } from './memo'
 import { mayCallChecker, stateKey } from '../thread'
 
 export const answer_unknown: u32 = 0
-const answer_false: u32 = 1
+export const answer_false: u32 = 1
 export const answer_true: u32 = 2
 
 /** Bit sets over the first 64 conditions: those evaluated in the current state, and those that are true. */

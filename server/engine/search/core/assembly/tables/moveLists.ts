@@ -24,7 +24,8 @@ export const nonFaultBit: u32 = 0x100
 /**
  * Flags a *gate*: a placeholder for moves that depend on the whole state, and are recorded under the gate id `b`.
  * - For an input, the moves apply only if the condition with the index `local` is true.
- * - For a timer, whose index is `local`, the moves of gate `b + 1` apply instead if the timeout is premature.
+ * - For a timer, whose index is `local`, the moves of gate `b + 1` apply instead if the timeout is premature, and
+ *   those of gate `b + 2` if a loss excuses it.
  */
 export const gateBit: u32 = 0x200
 /**
