@@ -1,6 +1,6 @@
 /** The wording and the effect of caveats about the declared model, and how it was searched. */
 
-import { type Assumption, isFault } from '../../report/assumptions.js'
+import { type Assumption, type AssumptionOf, isFault } from '../../report/assumptions.js'
 import type { ModelAssumption, ModelUntested } from '../../report/caveats/model.js'
 import { listed, plural, pluralOf } from '../../util/amounts.js'
 import {
@@ -36,6 +36,19 @@ const overlapTexts = {
 /** The adjective of a fault that has `losesMessages: false`. */
 const lossless = (all: readonly Assumption[], until: 'restart' | 'heal'): string =>
   all.some((each) => each.kind === 'heldMessages' && each.until === until) ? 'lossless ' : ''
+
+/** A real connection breaks in a long partition. Without `breaks`, that of a check only waits. */
+function unbroken(all: readonly Assumption[]): string | false {
+  const has = (...kinds: Assumption['kind'][]) => all.some(({ kind }) => kinds.includes(kind))
+  if (has('breaks')) return false
+  if (!has('crash', 'unboundedCrashes')) return 'no connection breaks'
+  return has('partition') && 'no connection breaks without a crash'
+}
+
+function briefOverlap({ overlap, acceptors }: AssumptionOf<'connections'>): string | false {
+  if (overlap === 'not of services') return 'no overlap at services'
+  return acceptors ? `overlap only at ${listed(acceptors)}` : overlap === 'none' && 'no overlapping connections'
+}
 
 const probed = '(tested on samples, not proved)'
 
@@ -101,10 +114,7 @@ export const modelCaveats: Rows<ModelAssumption, ModelUntested> = {
     text: ({ between, overlap, acceptors }) =>
       `connections (${between?.map((pair) => pair.join(' ↔ ')).join(', ') ?? 'all nodes'}): ${overlapTexts[overlap ?? 'irrelevant']}` +
       (acceptors ? `; only ${listed(acceptors)} may accept it that early` : ''),
-    brief: ({ overlap, acceptors }) => {
-      if (overlap === 'not of services') return 'no overlap at services'
-      return acceptors ? `overlap only at ${listed(acceptors)}` : overlap === 'none' && 'no overlapping connections'
-    },
+    brief: (connections, all) => [unbroken(all), briefOverlap(connections)].filter(Boolean).join(' · '),
   },
   partition: {
     text: (cut) => `at most ${partitionsText(cut)}`,
