@@ -17,8 +17,16 @@ export type Fault =
    * `survives`: index of the storage state that the crash leaves, with explicitly synced storage. Default: the newest.
    * `afterSends`: the node sends this many more messages, and crashes just before the next, or between two syncs.
    * It needs `faults.crash.midStep: true`. By default, only 0 is allowed, for a crash between two syncs.
+   * `losesSent`: whether a random part of the messages that the node has in flight is lost, as far as `faults.crash`
+   * allows. Default: true, but false among `interventions`.
    */
-  | { readonly fault: 'crash'; readonly node: NodeId; readonly survives?: number; readonly afterSends?: number }
+  | {
+      readonly fault: 'crash'
+      readonly node: NodeId
+      readonly survives?: number
+      readonly afterSends?: number
+      readonly losesSent?: boolean
+    }
   | { readonly fault: 'restart'; readonly node: NodeId }
   /** A node leaves, or joins. This is neither a crash nor a restart. Before its first `join`, a node is absent. */
   | { readonly fault: 'leave'; readonly node: NodeId }

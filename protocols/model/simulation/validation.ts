@@ -254,7 +254,7 @@ function recorded(ids: Names): Shape<TimedFault> {
   return kinds<'fault', TimedFault>(
     'fault',
     {
-      crash: { at, node, survives: whole(0), afterSends: whole(0) },
+      crash: { at, node, survives: whole(0), afterSends: whole(0), losesSent: flag },
       restart: { at, node },
       cut: { at, id, links },
       mend: { at, id },

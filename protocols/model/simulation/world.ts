@@ -43,6 +43,8 @@ export interface NetworkOptions<Role extends string = string> extends LinkOption
    * when the receiver is up and the link is open. `lose`: it is lost. Default: it is lost if the protocol declares
    * that kind of fault, crashes or partitions, without `losesMessages: false`. Otherwise as many are lost as the `loss`
    * of the protocol's network allows, and the others wait. A message to an absent node is always lost.
+   *
+   * A declared crash also loses some of the messages that its node has in flight, unless this option is `wait`.
    */
   readonly unreachable?: 'wait' | 'lose'
   /** Returns the size of a message in bytes. Default: the length of its JSON text. */

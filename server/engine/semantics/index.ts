@@ -92,7 +92,14 @@ export {
 export { withoutAliasing } from './environment/durableAliases.js'
 export { faultBudgets, inputsOf, slot } from './environment/environmentStates.js'
 export { anyOf, type InputCondition, InputConditions } from './environment/inputConditions.js'
-export { declaredLosses, isKeptOut, type LossCause, type Lossy, modelledLosses } from './environment/losses.js'
+export {
+  declaredLosses,
+  type FaultsInForce,
+  isKeptOut,
+  type LossCause,
+  type Lossy,
+  modelledLosses,
+} from './environment/losses.js'
 export { messagesView } from './environment/messagesView.js'
 export {
   continuesStep,

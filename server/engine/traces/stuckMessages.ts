@@ -5,7 +5,7 @@ import type { Trace, TraceMessage } from '../../common/report/trace/trace.js'
 import { unlessThrown } from '../../common/util/errors.js'
 import { tryBriefly } from '../confinement/index.js'
 import { propertyOf } from '../properties/index.js'
-import { ActionKind, type CodedAction, Successors, slot, stepsFrom } from '../semantics/index.js'
+import { ActionKind, type CodedAction, Successors, stepsFrom } from '../semantics/index.js'
 import type { Replayed } from './explain/replayed.js'
 import type { MessagesInFlight } from './messagesInFlight.js'
 import { apart } from './reason/deciding.js'
@@ -33,15 +33,14 @@ function endsAtRest({ loop, steps, purpose }: Trace, { model, property }: Run): 
 /** By the id of a message. */
 function stuckIn({ model, states, messages }: Run): Map<string, Stuck> {
   const { locals, network } = states[states.length - 1]
-  const { envelopes, localStates, mailboxes, nodes, partitions, protocol, environment } = model
+  const { envelopes, localStates, mailboxes, nodes, losses, protocol } = model
   const isDelivery = ({ kind }: CodedAction) => kind === ActionKind.deliver
   const deliveries = stepsFrom(new Successors(model), { configuration: locals, network }, isDelivery)
-  const inForce = environment.at(locals[nodes.length], slot.partition)
   const causeOf = (envelope: number, earlier: readonly { readonly envelope: number }[]): Stuck => {
     const { from, to, event } = envelopes.all[envelope]
     if (deliveries.some(({ action }) => action.a === envelope)) return {}
     if (!localStates.all[locals[to]].isReachable) return { stuck: 'down' }
-    if (inForce > 0 && partitions[inForce - 1].blocks(from, to)) return { stuck: 'cutOff' }
+    if (losses.isCutOff(envelopes.all[envelope], locals[nodes.length])) return { stuck: 'cutOff' }
     const isBehind = earlier.some((other) => envelopes.all[other.envelope].from === from)
     if (mailboxes.discipline === 'fifo' && isBehind) return { stuck: 'queued' }
     if (protocol.network.unhandled !== 'keep') return {}

@@ -100,7 +100,7 @@ export class Setting {
     const ends = ([options.workload ?? []].flat() as Workload[]).map(endOf)
     this.loadEnd = ends.length > 0 ? Math.max(...ends) : Number.POSITIVE_INFINITY
     this.entries = typeof timeline === 'function' ? (entriesOf(timeline as never) as readonly Entry[]) : []
-    this.recorded = [...(Array.isArray(timeline) ? timeline : []), ...interventions]
+    this.recorded = [...(Array.isArray(timeline) ? timeline : []), ...interventions.map(asIntervention)]
     const { timing } = protocol
     this.delta = timing.kind === 'asynchronous' ? undefined : timing.delta
     this.skew = timing.kind === 'asynchronous' ? undefined : timing.skew
@@ -269,3 +269,7 @@ const withValidSizes =
     const found = typeof bytes === 'number' || bytes === undefined ? bytes : `of type ${typeof bytes}`
     throw new OptionError(`The result of \`bytes\` for "${message.type}" must be a number, 0 or more, but is ${found}.`)
   }
+
+/** Whoever steers a run drops messages by hand, so their crash draws no losses. */
+export const asIntervention = (fault: TimedFault): TimedFault =>
+  fault.fault === 'crash' ? { losesSent: false, ...fault } : fault

@@ -32,10 +32,9 @@ export const separates = (cut: number, from: number, to: number): boolean =>
 
 /** Whether a message must wait for a restart of its receiver, or for the end of a declared partition. */
 export function isStranded(model: Model, envelope: number, { configuration }: VectorPair): boolean {
-  const { from, to, order, isNotice } = model.envelopes.all[envelope]
-  if (!order && !model.localStates.all[configuration[to]].isReachable) return true
-  const partition = model.environment.at(configuration[model.nodes.length], slot.partition)
-  return partition > 0 && !isNotice && model.partitions[partition - 1].blocks(from, to)
+  const message = model.envelopes.all[envelope]
+  if (!message.order && !model.localStates.all[configuration[message.to]].isReachable) return true
+  return model.losses.isCutOff(message, configuration[model.nodes.length])
 }
 
 /** Loads a state and takes its fault-free step. @returns `undefined` if the state is quiet */

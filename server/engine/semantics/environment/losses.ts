@@ -1,6 +1,8 @@
 /**
- * The messages that crashes and partitions lose. A message may be lost while one of its ends is down, or while its link
- * is cut. Such a loss spends no budget, because the fault has spent one.
+ * What a crash or a partition may do to a message. Checks, random runs and simulations all ask {@link Losses}.
+ *
+ * A message cannot arrive while its receiver is down or its link is cut. It may be lost then, and also while its sender
+ * is down. Such a loss spends no budget, because the fault has spent one.
  *
  * A node that is down sends nothing, so whatever it has in flight was in flight when it crashed. On a FIFO link only the
  * last message may be lost for that reason, and repeating this loses any suffix.
@@ -17,6 +19,12 @@ export type LossCause = 'receiver' | 'sender' | 'partition'
 
 /** Does the fault also prevent the delivery? After a crash of its sender, a message can still arrive. */
 export const isKeptOut = (cause: LossCause | undefined): boolean => cause === 'receiver' || cause === 'partition'
+
+/** The faults in force. A check has them in an environment state, and a simulation in its run. */
+export interface FaultsInForce {
+  isDown(node: number): boolean
+  isCut(from: number, to: number): boolean
+}
 
 export interface LossRules {
   readonly byCrash: boolean
@@ -66,6 +74,8 @@ export class Losses implements LossRules {
   readonly areOmitted: boolean
   /** Does the loss of a message depend on whether another one follows it on its link? */
   readonly needSuffix: boolean
+  /** By the id of an environment state. */
+  readonly #inForce: FaultsInForce[] = []
 
   constructor(
     protocol: Protocol,
@@ -89,20 +99,46 @@ export class Losses implements LossRules {
     return this.byCrash && environment.nodeSlots.some((own) => environment.at(now, own) === 1)
   }
 
+  /** Does the partition in force keep a message from its receiver? A node notices a broken connection by itself. */
+  isCutOff({ from, to, isNotice }: Envelope, now: number): boolean {
+    return !isNotice && this.#faultsIn(now).isCut(from, to)
+  }
+
+  /** {@link causeUnder} the faults of an environment state. */
+  causeOf(envelope: Envelope, now: number, isFollowed: boolean): LossCause | undefined {
+    return this.areAny ? this.causeUnder(envelope, this.#faultsIn(now), isFollowed) : undefined
+  }
+
   /**
    * Why a message in flight may be lost without spending a budget; `undefined` if it may not.
    *
-   * @param now id of the environment state
-   * @param isFollowed is a later message on the same FIFO link?
+   * @param isFollowed is a later message on the same link?
    */
-  causeOf({ from, to, order }: Envelope, now: number, isFollowed: boolean): LossCause | undefined {
-    const { environment } = this
+  causeUnder({ from, to, order }: Envelope, faults: FaultsInForce, isFollowed: boolean): LossCause | undefined {
     // Connections have rules of their own.
     if (!this.areAny || this.envelopes.peers[from].has(to)) return undefined
     // An order to start or to leave reaches a crashed node.
-    if (environment.isDown(now, to) && !order) return this.ofDeadLetters ? 'receiver' : undefined
-    if (this.byPartition && this.partitions()[environment.at(now, slot.partition) - 1]?.blocks(from, to))
-      return 'partition'
-    return environment.isDown(now, from) && !isFollowed ? 'sender' : undefined
+    if (this.byCrash && faults.isDown(to) && !order) return this.ofDeadLetters ? 'receiver' : undefined
+    if (this.byPartition && faults.isCut(from, to)) return 'partition'
+    return this.byCrash && faults.isDown(from) && !(isFollowed && this.needSuffix) ? 'sender' : undefined
+  }
+
+  /** The messages that a sender's crash loses together with one of them, in the order of losing. @param link oldest first */
+  lostWith<Message>(message: Message, link: readonly Message[]): Message[] {
+    return this.needSuffix ? link.slice(link.indexOf(message)).reverse() : [message]
+  }
+
+  #faultsIn(now: number): FaultsInForce {
+    return (this.#inForce[now] ??= this.#readFaults(now))
+  }
+
+  #readFaults(now: number): FaultsInForce {
+    const { environment } = this
+    const number = environment.at(now, slot.partition)
+    const partition = number > 0 ? this.partitions()[number - 1] : undefined
+    return {
+      isDown: (node) => environment.isDown(now, node),
+      isCut: (from, to) => partition?.blocks(from, to) ?? false,
+    }
   }
 }

@@ -72,7 +72,7 @@ class DisturbanceList {
   /** Lists faults. A fault is injected when no step is due, or just before a step that the fault affects. */
   fault(): void {
     const { scheduled } = this
-    const { nodes, envelopes, partitions, connections, queues } = this.#model
+    const { nodes, envelopes, partitions, losses, connections, queues } = this.#model
     for (const node of nodes.keys()) if (!scheduled || scheduled.node === node) this.#addFaultsOf(node)
     for (const [a, b] of connections?.pairs ?? [])
       if (!scheduled || scheduled.node === a || scheduled.node === b)
@@ -81,7 +81,7 @@ class DisturbanceList {
     const { delivery } = scheduled
     const { from, to } = envelopes.all[delivery.a]
     if (this.#isEnvironmentSlotSet(slot.loss)) this.#addAction(from, { ...delivery, kind: ActionKind.lose })
-    if (this.#model.losses.byCrash && !this.#localStateOf(from).isReachable) this.#addLossOnLink(from, to)
+    if (losses.causeOf(envelopes.all[delivery.a], this.#environment, false) === 'sender') this.#addLossOnLink(from, to)
     if (this.#isEnvironmentSlotSet(slot.duplication)) this.#addAction(from, { ...delivery, kind: ActionKind.duplicate })
     for (const [index, partition] of this.#isEnvironmentSlotSet(slot.partitions) ? partitions.entries() : [])
       if (partition.blocks(from, to)) this.#addAction(from, { kind: ActionKind.partition, a: index + 1 })
@@ -139,15 +139,15 @@ class DisturbanceList {
     const { envelopes, losses } = this.#model
     const isOnLink = (entry: number) =>
       envelopes.all[contentOf(entry)].from === from && envelopes.all[contentOf(entry)].to === to
-    const { entry: next } = this.scheduled!.delivery!
-    const entries = losses.needSuffix ? this.point.queue.flatMap((entry, at) => (isOnLink(entry) ? at : [])) : [next]
+    const link = this.point.queue.flatMap((entry, at) => (isOnLink(entry) ? at : []))
+    const entries = losses.lostWith(this.scheduled!.delivery!.entry, link)
     const lose = (all: readonly RunState[], entry: number) =>
       all.flatMap((point) => {
         stepper.load(point)
         return stepper.take(point, { ...deliveryOf(stepper, point, entry), kind: ActionKind.lose }) ?? []
       })
     const take = () => {
-      const after = entries.reduceRight(lose, [this.point])
+      const after = entries.reduce(lose, [this.point])
       stepper.load(this.point)
       return after
     }
@@ -202,9 +202,12 @@ class DisturbanceList {
     this.all.push({ sort, node, take: () => [{ ...this.point, ...change }] })
   }
 
+  get #environment(): number {
+    return this.stepper.search.successors.configuration[this.#model.nodes.length]
+  }
+
   #isEnvironmentSlotSet(component: number): boolean {
-    const { environment, nodes } = this.#model
-    return environment.at(this.stepper.search.successors.configuration[nodes.length], component) !== 0
+    return this.#model.environment.at(this.#environment, component) !== 0
   }
 
   #localStateOf(node: number) {

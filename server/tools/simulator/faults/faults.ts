@@ -118,7 +118,7 @@ export class Faults {
     if (!run.isUp(node) || run.memory.model.nodes[node].byzantine) return
     const strike = (): number => {
       this.#armed.delete(node)
-      const survives = run.presence.crash(node, fault.survives)
+      const survives = run.presence.crash(node, fault)
       this.#begin(`crash ${fault.node}`, 'crash', `${fault.node} is down`, [fault.node])
       struck?.()
       return survives

@@ -14,7 +14,7 @@ import { walkOf } from '../../explorer/index.js'
 import { widened } from '../../replay/index.js'
 import { Run } from '../run/run.js'
 import { toMicros, toMillis } from '../run/time.js'
-import { type Options, Setting } from '../setting.js'
+import { asIntervention, type Options, Setting } from '../setting.js'
 import { simulate } from '../simulate.js'
 import { validateSimulation } from '../validation.js'
 import { writtenOf } from './events.js'
@@ -76,7 +76,7 @@ export class LiveRun {
       const after = { at: added.at, interventions: [...before.interventions, added] }
       validateSimulation(this.protocol, { interventions: faultsOf([added]) })
       if (run.ended) run = this.#runAt(after)
-      else run.script.add(faultsOf([added])[0], run.setting.recorded.length)
+      else run.script.add(asIntervention(faultsOf([added])[0]), run.setting.recorded.length)
       this.#known = JSON.stringify(after.interventions)
       advance(run, time - 1)
       const { count } = run.log

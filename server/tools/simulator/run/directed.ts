@@ -83,7 +83,9 @@ export class Directed {
         const { node, leaves } = action
         const after = model.localStates.crashes(run.steps.interned(numberOf(node)))
         const survives = after.findIndex((local) => this.looksLike(local, nodes[node]))
-        run.inflict(leaves ? { fault: 'leave', node } : { fault: 'crash', node, ...(survives >= 0 && { survives }) })
+        if (leaves) run.inflict({ fault: 'leave', node })
+        // The later steps say which messages are lost.
+        else run.inflict({ fault: 'crash', node, losesSent: false, ...(survives >= 0 && { survives }) })
         return true
       }
       case 'restart':

@@ -1,5 +1,6 @@
 /** Nodes that stop and start: crashes and restarts, and nodes that leave and join. */
 
+import type { Fault } from '../../../../protocols/model/index.js'
 import { refuseUnnoticedCrash } from '../../../../protocols/model/roles/asyncRoles.js'
 import { ActionKind, type Model } from '../../../engine/semantics/index.js'
 import type { Judging } from '../judging/judging.js'
@@ -10,6 +11,7 @@ import type { World } from './world.js'
 
 /** The part of `Run` that `Presence` uses. */
 interface PresenceWorld extends World, Pick<ConnectedWorld, 'choices' | 'log' | 'meter' | 'isAbsent' | 'apply'> {
+  readonly ended: string | undefined
   readonly traffic: Traffic
   readonly judging: Judging
   readonly faults: { moved(node: number): void }
@@ -23,10 +25,9 @@ export class Presence {
   /**
    * Lets a node crash.
    *
-   * @param survives index among the states that the crash may leave. Default: the newest
    * @returns index of the state that the crash has left
    */
-  crash(node: number, survives: number | undefined): number {
+  crash(node: number, { survives, losesSent = true }: Extract<Fault, { fault: 'crash' }>): number {
     const { run } = this
     const local = run.steps.interned(node)
     const { model } = run.memory
@@ -41,6 +42,7 @@ export class Presence {
     run.meter?.present(node, false)
     run.meter?.count(Counter.crashes)
     run.judging.judge(ActionKind.crash, node, which)
+    if (losesSent && !run.ended) run.traffic.loseSentBy(node)
     return which
   }
 

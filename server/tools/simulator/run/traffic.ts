@@ -6,7 +6,7 @@ import { clockReads } from '../../../engine/confinement/index.js'
 import type { Random } from '../../../engine/search/index.js'
 import {
   ActionKind,
-  declaredLosses,
+  type FaultsInForce,
   isKeptOut,
   type LossCause,
   nowhere,
@@ -60,10 +60,14 @@ export class Traffic {
   interceptions = 0
   /** Remaining loss budget for unreachable receivers, if the fault itself loses nothing. After that, messages wait. */
   #losses: number
-  /** Which faults lose messages, whatever the budget. */
-  readonly #faultLosses: ReturnType<typeof declaredLosses>
-  /** True if those faults lose every message that they keep from its receiver. */
+  /** True if the declared faults lose messages, whatever the budget. */
   readonly #faultsLose: boolean
+  readonly #faultsInForce: FaultsInForce = {
+    isDown: (node) => !this.run.memory.model.localStates.all[this.run.state[node]].isReachable,
+    isCut: (from, to) => this.links.isCut(from, to, this.run.now),
+  }
+  /** By node: decides which of its messages a crash loses. Made at the node's first crash. */
+  readonly #crashLosses: Random[] = []
   /** `undefined` if messages may overtake each other. */
   readonly #lanes: Lanes | undefined
   /** Slots of messages whose service time is over, but that wait for an earlier message on their FIFO link. */
@@ -93,15 +97,13 @@ export class Traffic {
     this.links = new Links(setting)
     this.stations = nodes.map((node) => new Station(setting.nodeOptions(node), setting.hasDeclaredQueue(node)))
     this.#losses = lossesOf(setting)
-    this.#faultLosses = declaredLosses(protocol)
-    const { byCrash, byPartition } = this.#faultLosses
-    this.#faultsLose = (byCrash || byPartition) && options.network?.unreachable !== 'wait'
+    this.#faultsLose = memory.model.losses.areAny && options.network?.unreachable !== 'wait'
     this.#lanes = isFifo ? new Lanes() : undefined
     this.sockets =
       memory.model.connections &&
       new Sockets(run, {
         flights: this.flights,
-        slotsOf: (from, to) => this.#lanes!.of(from * nodes.length + to),
+        slotsOf: (from, to) => this.#laneOf(from, to)!,
         notify: (notice) => this.#notify(notice),
         discard: (slot) => this.#discard(slot),
         replace: (slot) => this.#replace(slot),
@@ -316,14 +318,11 @@ export class Traffic {
   /** Clears the queue of a node that has crashed or left. Its messages wait or are lost; its inputs are dropped. */
   crashed(node: number): void {
     const station = this.stations[node]
+    // The node's state does not show the crash yet.
+    const crash: FaultsInForce = { isDown: (each) => each === node && !this.run.isAbsent(node), isCut: () => false }
     for (const slot of [...station.served, ...station.aside, ...station.waiting]) {
       if (this.flights.envelope[slot] < 0) this.#dropInput(slot)
-      else if (
-        this.#faultsLose &&
-        this.#faultLosses.byCrash &&
-        !this.run.isAbsent(node) &&
-        !this.sockets?.carries(slot)
-      ) {
+      else if (this.#faultsLose && isKeptOut(this.#causeOfLoss(slot, crash))) {
         // The message arrives again when the node is down, so that its loss follows the crash, as in a check.
         this.flights.version[slot]++
         this.#schedule(this.arrive, this.run.now, slot)
@@ -338,6 +337,26 @@ export class Traffic {
     station.aside.clear()
     station.waiting.length = 0
     this.run.meter?.queues?.changed(node, 0, 0, this.run.now)
+  }
+
+  /**
+   * Loses some of the messages that a node had in flight when it crashed. Each crash draws its own rate, so that even a
+   * large broadcast is sometimes lost or delivered in full. A message that has reached its receiver's queue is safe.
+   */
+  loseSentBy(node: number): void {
+    if (!this.#faultsLose) return
+    const { flights, run } = this
+    const { envelopes, nodes } = run.memory.model
+    const random = (this.#crashLosses[node] ??= run.random(`crash losses ${nodes[node].id}`))
+    const rate = random.unit()
+    const queued = new Set(this.queued)
+    const sent = this.oldestFirst.filter((slot) => envelopes.all[flights.envelope[slot]].from === node)
+    // Slots that are reused do not keep the order of one step's messages, but the lanes do.
+    const links = [...Map.groupBy(sent, (slot) => flights.to[slot])].map(
+      ([to, slots]) => this.#laneOf(node, to) ?? slots,
+    )
+    for (const slot of links.flatMap((link) => link.toReversed()))
+      if (!queued.has(slot) && this.#causeOfLoss(slot) === 'sender' && random.unit() < rate) this.intercept(slot)
   }
 
   /** Retries deferred messages, because the node may handle them in its new state. */
@@ -559,17 +578,16 @@ export class Traffic {
     })
   }
 
-  /** The declared fault to which a check could lose this message now, as `Losses.causeOf` decides it. */
-  #causeOfLoss(slot: number): LossCause | undefined {
-    const { run } = this
-    const { byCrash, byPartition } = this.#faultLosses
-    if (this.sockets?.carries(slot)) return undefined
-    const { envelopes, localStates } = run.memory.model
-    const { from, to, order } = envelopes.all[this.flights.envelope[slot]]
-    if (byCrash && !order && !localStates.all[run.state[to]].isReachable) return 'receiver'
-    if (byPartition && this.links.isCut(from, to, run.now)) return 'partition'
-    if (!byCrash || localStates.all[run.state[from]].isReachable) return undefined
-    return !this.#lanes || this.#lanes.of(from * this.stations.length + to).at(-1) === slot ? 'sender' : undefined
+  /** The declared fault to which a check could lose this message now. */
+  #causeOfLoss(slot: number, faults = this.#faultsInForce): LossCause | undefined {
+    const { envelopes, losses } = this.run.memory.model
+    const envelope = envelopes.all[this.flights.envelope[slot]]
+    return losses.causeUnder(envelope, faults, this.#laneOf(envelope.from, envelope.to)?.at(-1) !== slot)
+  }
+
+  /** Slots of the messages of a FIFO link, oldest first; `undefined` if messages may overtake each other. */
+  #laneOf(from: number, to: number): readonly number[] | undefined {
+    return this.#lanes?.of(from * this.stations.length + to)
   }
 
   /** Messages in flight or waiting, for the playback of the run. */

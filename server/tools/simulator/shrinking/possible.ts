@@ -106,7 +106,7 @@ class Claim {
       const { coded, step } = clear(schedule.take(action))
       const { kind, a, b } = coded
       this.#at = place + 1
-      if (this.#sending.size === 0) this.#times.atLeast(place, this.#at, 1)
+      if (this.#sending.size === 0) this.#times.atLeast(place, this.#at, this.#isLostWithSender(action) ? 0 : 1)
       else {
         demand((kind === ActionKind.timer || kind === ActionKind.crash) && this.#sending.has(a))
         this.#times.within(place, this.#at, { least: 0, most: 0 })
@@ -126,6 +126,11 @@ class Claim {
       case ActionKind.lose: {
         const { from, to } = this.schedule.model.envelopes.all[a]
         const sent = clear(this.#sent.get(a))
+        if (this.#isLostWithSender(action)) {
+          this.#times.within(clear(this.#down.get(from)), at, { least: 0, most: 0 })
+          this.#times.atMost(clear(sent.pop()), at, this.#latency(from, to).most)
+          return
+        }
         const { unreachable } = this.setting.options.network ?? {}
         const { loss = 0, duplication = 0 } = this.#links.rulesOf(from, to)
         // A node that is down loses a message when it arrives.
@@ -161,6 +166,11 @@ class Claim {
       default:
         throw new Unclear()
     }
+  }
+
+  /** Is this the loss of a message in the moment of its sender's crash? */
+  #isLostWithSender(action: Happening): boolean {
+    return 'cause' in action && action.cause === 'sender' && this.setting.options.network?.unreachable !== 'wait'
   }
 
   #crash(node: number): void {

@@ -3,16 +3,16 @@ import { lessonOf } from './lesson.js'
 
 const commit = lessonOf('atomic-commit')
 
-test('a crash hurts until the slowest round trip is over, and more often with ten banks', async () => {
+test('a crash hurts until the slowest decision has arrived, and more often with ten banks', async () => {
   const scaled = (factor: number) =>
     commit
       .edit('uniform(5, 15)', `uniform(${5 * factor}, ${15 * factor})`)
-      .edit(/values: \[10, .*\]/, `values: [${[10, 24, 30].map((moment) => moment * factor)}]`)
+      .edit(/values: \[10, .*\]/, `values: [${[10, 30, 45].map((moment) => moment * factor)}]`)
   for (const each of [scaled(0.5), scaled(2), scaled(1).longer()])
     await each.run(`
       const [two, ten] = Object.values(crashes).map(({ points }) => points.map((at) => at.violated['everybody knows']))
       assert.deepEqual([two[0], ten[0], two[2], ten[2]], [25, 25, 0, 0])
-      assert.ok(two[1] < ten[1])`)
+      assert.ok(ten[1] > 0 && two[1] < ten[1])`)
 })
 
 test('on a calm day every transfer commits', async () => {

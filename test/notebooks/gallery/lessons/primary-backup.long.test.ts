@@ -51,14 +51,14 @@ test('the synchronous primary is safe on any network, but waits forever for a ba
       expect: { 'somebody gets the seat': 'violated' },
     })`))
 
-test('only the asynchronous primary sells the seat twice, whenever the copy is slower than the ticket', async () => {
+test('only the asynchronous primary sells the seat twice, in half of the runs whose copy is slower than the ticket', async () => {
   for (const each of [lesson, lesson.longer(), ...lesson.halvedAndDoubled('at(200)')])
     await each.run(`
       const [safe, lossy] = Object.values(sales).map(({ points }) =>
         points.map(({ violated }) => violated['at most one ticket'] ?? 0))
       assert.equal(Math.max(...safe), 0)
       const [near, likeTheTicket, , far] = lossy
-      assert.ok(near <= 3 && likeTheTicket >= 12 && likeTheTicket <= 28 && far === 40, String(lossy))`)
+      assert.ok(near <= 3 && likeTheTicket >= 4 && likeTheTicket < far && far >= 12 && far <= 28, String(lossy))`)
 })
 
 test('the synchronous ticket takes a round trip to the backup longer, and its primary crashes too', () =>

@@ -8,6 +8,7 @@ const inLosses = (replace, by, test) => ({
   trap,
   test,
 })
+const ofSimulations = 'test/server/tools/simulator/crashedSender.test.ts'
 const ofMacroSteps = 'test/server/strategies/reductions/macroStepTraps.test.ts'
 
 /** @type {Record<string, import('../faults.mjs').Fault>} */
@@ -27,9 +28,9 @@ export const lostMessages = {
     '? undefined : undefined',
     'a crash of the sender may lose a message, unordered',
   ),
-  senderLosesAnyMessage: inLosses(' && !isFollowed ?', ' ?', 'loses a suffix of a FIFO link'),
-  partitionLosesOtherDirection: inLosses('?.blocks(from, to)', '?.blocks(to, from)', 'of a one-way link'),
-  ordersAreLost: inLosses('isDown(now, to) && !order', 'isDown(now, to)', 'does not lose the order that starts it'),
+  senderLosesAnyMessage: inLosses(' && !(isFollowed && this.needSuffix) ?', ' ?', 'loses a suffix of a FIFO link'),
+  partitionLosesOtherDirection: inLosses('faults.isCut(from, to)', 'faults.isCut(to, from)', 'of a one-way link'),
+  ordersAreLost: inLosses('isDown(to) && !order', 'isDown(to)', 'does not lose the order that starts it'),
   connectionsLose: inLosses(' || this.envelopes.peers[from].has(to)', '', 'loses nothing on a connection'),
   suffixOfMailbox: {
     file: 'server/engine/semantics/environment/network.ts',
@@ -44,6 +45,20 @@ export const lostMessages = {
     by: 'mayLose ? environment.spend(now, slot.loss) : now',
     trap,
     test: 'leaves the budget of losses alone',
+  },
+  simulatedSenderLosesNothing: {
+    file: 'server/tools/simulator/run/traffic.ts',
+    replace: 'random.unit() < rate',
+    by: 'false',
+    trap: ofSimulations,
+    test: 'loses any of its messages',
+  },
+  simulatedSenderLosesAnyMessage: {
+    file: 'server/tools/simulator/run/traffic.ts',
+    replace: '?.at(-1) !== slot',
+    by: '?.length === 0',
+    trap: ofSimulations,
+    test: 'loses a suffix of a FIFO link',
   },
 
   omittedUnderFifo: inLosses(" && network.order !== 'fifo' && timing", ' && timing', 'a FIFO link tells'),

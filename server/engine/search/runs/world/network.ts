@@ -6,7 +6,6 @@ import {
   isCurrent,
   type LinkQueues,
   type Model,
-  slot,
 } from '../../../semantics/index.js'
 
 export interface InFlightMessage {
@@ -138,8 +137,9 @@ export class Network {
   }
 
   /** Whether a declared partition blocks this message. */
-  isCutOff(flight: InFlightMessage): boolean {
-    return this.#isPartitioned(flight) && !flight.envelope.isNotice
+  isCutOff({ envelope }: InFlightMessage): boolean {
+    const { losses, nodes } = this.model
+    return losses.isCutOff(envelope, this.configuration[nodes.length])
   }
 
   /** Whether a fair run may never deliver this message, because the receiver is using a different connection. */
@@ -196,8 +196,7 @@ export class Network {
   /** Microseconds until some message has to arrive. */
   get slack(): number {
     let slack = Number.POSITIVE_INFINITY
-    for (const flight of this.ready())
-      if (flight.left === 0 || !this.#isPartitioned(flight)) slack = Math.min(slack, flight.left)
+    for (const flight of this.ready()) slack = Math.min(slack, flight.left)
     return slack
   }
 
@@ -205,8 +204,7 @@ export class Network {
   advance(microseconds: number, isTimed: boolean): void {
     const { localStates, protocol, times } = this.model
     const isRunning = (flight: InFlightMessage) =>
-      (flight.envelope.order || localStates.all[this.configuration[flight.to]].isReachable) &&
-      !this.#isPartitioned(flight)
+      (flight.envelope.order || localStates.all[this.configuration[flight.to]].isReachable) && !this.isCutOff(flight)
     for (let to = 0; to < this.inboxes.length; to++) {
       if (!localStates.all[this.configuration[to]].isReachable && !protocol.membership) continue
       this.scannedMessages += this.inboxes[to].length
@@ -229,13 +227,6 @@ export class Network {
   restore({ inboxes, arrived }: Pick<Network, 'inboxes' | 'arrived'>): void {
     this.inboxes = inboxes
     this.arrived = arrived
-  }
-
-  #isPartitioned({ from, to }: InFlightMessage): boolean {
-    const { partitions, environment, nodes } = this.model
-    if (partitions.length === 0) return false
-    const inForce = environment.at(this.configuration[nodes.length], slot.partition)
-    return inForce > 0 && partitions[inForce - 1].blocks(from, to)
   }
 
   #replaceNotice(notice: InFlightMessage): void {

@@ -220,11 +220,10 @@ export class World {
 
   /** The fault that allows a message to be lost without spending loss budget, if any; see `Losses.causeOf`. */
   lossCauseOf(flight: InFlightMessage): LossCause | undefined {
-    const { losses } = this.model
-    const cause = losses.causeOf(flight.envelope, this.#environmentId, false)
-    const isFollowed =
-      cause === 'sender' && losses.needSuffix && this.network.link(flight.from, flight.to).at(-1) !== flight
-    return isFollowed ? undefined : cause
+    const causeIf = (isFollowed: boolean) => this.model.losses.causeOf(flight.envelope, this.#environmentId, isFollowed)
+    // Looking for a later message scans the inbox, so do it only if the answer depends on it.
+    const [ifLast, ifFollowed] = [causeIf(false), causeIf(true)]
+    return ifLast === ifFollowed || this.network.link(flight.from, flight.to).at(-1) === flight ? ifLast : ifFollowed
   }
 
   /** The messages that a node's full queue may reject. */
