@@ -9,6 +9,7 @@ import { advice } from './advice/advice.js'
 import type { SizeAdvisor } from './advice/sizeAdvisor.js'
 import { assumptions } from './assumptions.js'
 import { defaults } from './defaults.js'
+import { tryDisabledInputs } from './vacuity/idleInputs.js'
 import { coverageAudit } from './vacuity/searched.js'
 import { seekTraps } from './vacuity/traps.js'
 import { Vacuity } from './vacuity/vacuity.js'
@@ -25,6 +26,7 @@ export const auditsOf = (protocol: Protocol, isRead: boolean): SearchingAudit[] 
   ...[hooks.auditOf?.(protocol) ?? []].flat(),
   livingKeys(),
   { followUp: seekTraps },
+  { followUp: tryDisabledInputs },
   new Vacuity(protocol),
   ...(isRead ? [untestedByCheck(protocol)] : []),
   advice,

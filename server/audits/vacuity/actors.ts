@@ -15,6 +15,7 @@ import type { Logic, Model } from '../../engine/semantics/index.js'
 import { deciderNamesOf, functionsOfAuthor } from '../fixedValues.js'
 import { silenceIn, undeclaredTwins, unusedEntries } from './actorWarnings.js'
 import { gapsOf } from './exercised.js'
+import { isOfContext } from './vocabulary.js'
 
 export const untestedActors = (model: Model): Untested[] =>
   knownActors(model.protocol, model.nodes).flatMap(({ role, logics }) => {
@@ -76,9 +77,7 @@ function errorHandlersOf({ root, implementations: { guards, actions } }: AnyStat
   return functionsOfAuthor(parts).filter((each) => !isBuiltIn(each))
 }
 
-/** A compiler may number the name. */
-const assignsContext = (node: AnyNode): boolean =>
-  assignedBy(node).some((target) => target.type === 'MemberExpression' && /^context\d*$/.test(nameOf(target.object)))
+const assignsContext = (node: AnyNode): boolean => assignedBy(node).some(isOfContext)
 
 /** In XState, all actors of a machine start with the very object that is its `context`. */
 const changesSharedContext = ({ runs, kind, source }: Logic): boolean =>

@@ -11,8 +11,8 @@ import { functionsOf } from '../../engine/traces/index.js'
 
 export const idleCodeOf = (property: KnownProperty): Untested[] => [
   ...(demandsOf(property).some(isTrueUnread) ? [{ kind: 'constant' } as const] : []),
-  ...functionsOf(property)
-    .flatMap(([, own]) => nodesIn(own))
+  ...userCodeOf(property)
+    .flatMap((each) => nodesIn(each))
     .filter(comparesItself)
     .map((node): Untested => ({ kind: 'selfComparison', name: descendantsOf(node).map(nameOf).find(Boolean) ?? '' })),
   ...callbacksOf(property)
@@ -54,7 +54,7 @@ function isTrueUnread(demand: Demand): boolean {
 const testing = ['filter', 'some', 'every', 'find', 'findIndex', 'findLast', 'findLastIndex']
 const listing = ['filter', 'map', 'flatMap']
 
-/** A function that is written as the first argument of a method. */
+/** A function that is the first argument of a method, whether it is written there or named. */
 interface Callback {
   readonly method: string
   readonly body: AnyNode
@@ -64,11 +64,17 @@ interface Callback {
 }
 
 export function callbacksOf(property: KnownProperty): Callback[] {
-  const nodes = userCodeOf(property).flatMap((each) => nodesIn(each))
+  const code = userCodeOf(property)
+  const nodes = code.flatMap((each) => nodesIn(each))
+  const named = (name: string) => {
+    const found = code.filter((each) => name && each.name === name)
+    return found.length === 1 ? nodesIn(found[0]).find(isFunction) : undefined
+  }
   const unused = new Set(nodes.flatMap((node) => (node.type === 'ExpressionStatement' ? node.expression : [])))
   return nodes.flatMap((node) => {
-    const callback = node.type === 'CallExpression' && node.arguments[0]
-    if (!callback || !isFunction(callback)) return []
+    const given = node.type === 'CallExpression' && node.arguments[0]
+    const callback = given && (isFunction(given) ? given : named(nameOf(given)))
+    if (!callback) return []
     const { body } = callback
     const results = body.type === 'BlockStatement' ? returnedIn(body) : [body]
     return { method: methodOf(node), body, results, isUsed: !unused.has(node) }
@@ -87,7 +93,8 @@ function isIgnored({ method, body, results, isUsed }: Callback): boolean {
   return isTest && results.every((result) => listing.includes(methodOf(result)))
 }
 
-const isFunction = (node: AnyNode) => node.type === 'ArrowFunctionExpression' || node.type === 'FunctionExpression'
+const isFunction = (node: AnyNode) =>
+  node.type === 'ArrowFunctionExpression' || node.type === 'FunctionExpression' || node.type === 'FunctionDeclaration'
 
 /** As when `after` is written for `before`. `x !== x` is the old test for NaN. */
 const comparesItself = (node: AnyNode): boolean =>

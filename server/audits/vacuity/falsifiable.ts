@@ -1,38 +1,35 @@
-/**
- * Could a property fail if the machines did anything at all? Its predicate is run on every state that their
- * declarations allow, as far as it reads that state: any state of each machine, and any value of each flag. Other
- * values cannot be listed, so a predicate that reads one counts as one that can fail.
- */
-import type { AnyMachineSnapshot, AnyStateNode, StateValue } from 'xstate'
-import { getOrMake } from '../../common/util/collections.js'
-import { unlessThrown } from '../../common/util/errors.js'
+/** The premise that something could violate a safety property: some state, or some step that a run takes. */
+import { actionNames } from '../../common/report/actionKinds.js'
 import { writesOutside } from '../../engine/code/effects/reader.js'
-import { memoize } from '../../engine/code/syntax.js'
 import { pure, tryBriefly } from '../../engine/confinement/index.js'
 import type { KnownProperty } from '../../engine/properties/index.js'
-import { type Model, watchObject } from '../../engine/semantics/index.js'
+import { type Model, membersReadBy } from '../../engine/semantics/index.js'
+import { actionsIn, kindsOfActions, type SomeAction } from './actions.js'
+import { anyRange, canFail, type Range } from './anyState.js'
+import { literalsOf } from './literals.js'
 import { occurrenceOf, type Premise } from './premises.js'
 
-/** With more cases than this, a predicate counts as one that can fail. */
-const maxCases = 2000
+type Predicate = (...states: unknown[]) => unknown
 
 export function falsifiability(name: string, property: KnownProperty, model: Model): Premise[] {
-  if (!('predicate' in property) || property.isGoal || property.instances || writesOutside(property.predicate))
-    return []
-  const predicate = property.predicate as (...states: unknown[]) => unknown
+  if (!('predicate' in property) || property.isGoal || writesOutside(property.predicate)) return []
+  const predicate = property.predicate as Predicate
+  const ofActions = property.kind === 'step' ? riskyAction(property, predicate, model) : []
+  if (property.instances) return ofActions
   const premise = { text: 'some next state would violate it', absence: { kind: 'cannotFail' } } as const
+  const range = anyRange(model)
   if (property.kind === 'step') {
     // The state before a step is one that the machines have reached.
-    const isAtRisk = (before: unknown) => canFail(model, (after, action) => !predicate(before, after, action))
+    const isAtRisk = (before: unknown) => canFail(model, (any) => !predicate(before, any.state(range), any.only({})))
     // A `StatePredicate` would first analyse all the code that the condition leads to, and that is the whole engine.
     const risk = occurrenceOf(name, property, premise.text, isAtRisk, (views) => ({
       at: (_, locals, network) => isAtRisk(views.of(locals, network)),
       knownValue: () => undefined,
     }))
-    return predicate.length > 1 ? [{ ...risk, ...premise }] : []
+    return [...(predicate.length > 1 ? [{ ...risk, ...premise }] : []), ...ofActions]
   }
-  const fails = (state: object) => Boolean(predicate(state)) === Boolean(property.decisive)
-  if (pure(() => tryBriefly(() => canFail(model, fails))) !== false) return []
+  const mayFail = () => canFail(model, (any) => Boolean(predicate(any.state(range))) === Boolean(property.decisive))
+  if (pure(() => tryBriefly(mayFail)) !== false) return []
   function* occursIn() {
     yield
     return false
@@ -40,70 +37,33 @@ export function falsifiability(name: string, property: KnownProperty, model: Mod
   return [{ ...premise, occursIn }]
 }
 
-/** Tries all answers to the questions that `fails` asks, depth-first. */
-function canFail(model: Model, fails: (state: object, action: object) => boolean): boolean {
-  let answers: boolean[] = []
-  for (let cases = 0; cases < maxCases; cases++) {
-    let asked = 0
-    let isOpen = false
-    const giveUp = (): never => {
-      // The predicate may catch the error.
-      isOpen = true
-      throw new Error('These values cannot be listed.')
-    }
-    const only = (known: object) => watchObject(known, (key) => (key !== undefined && key in known) || giveUp(), giveUp)
-    const state = anyState(model, () => (answers[asked++] ??= true), only)
-    if (unlessThrown(() => fails(state, only({}))) !== false || isOpen) return true
-    if (!answers.includes(true)) return false
-    answers = [...answers.slice(0, answers.lastIndexOf(true)), false]
-  }
-  return true
-}
-
-/** @param only guards an object against the reading of other members */
-function anyState(model: Model, answer: () => boolean, only: (known: object) => object): object {
-  const state: Record<string, object[]> = {}
-  for (const [index, { id, role, byzantine }] of model.nodes.entries()) {
-    // `undefined` stands for a node that is down.
-    let possible: (AnyMachineSnapshot | undefined)[] | undefined
-    const ask = (test: (snapshot: AnyMachineSnapshot) => boolean): boolean => {
-      possible ??= [undefined, ...snapshotsOf(model.protocol.nodes[role].machine.root)]
-      const passes = (snapshot: AnyMachineSnapshot | undefined) => snapshot !== undefined && test(snapshot)
-      const result = possible.some(passes) && (possible.every(passes) || answer())
-      possible = possible.filter((each) => passes(each) === result)
-      return result
-    }
-    const [context, flags] = [{}, new Map<string, [boolean | undefined]>()]
-    for (const key of flagsOf(model)[index]) {
-      const get = () => getOrMake(flags, key, (): [boolean | undefined] => [answer() ? answer() : undefined])[0]
-      Object.defineProperty(context, key, { get })
-    }
-    const matches = (value: StateValue) => ask((each) => each.matches(value as never))
-    const hasTag = (tag: string) => ask((each) => each.hasTag(tag as never))
-    const node = { id, byzantine, matches, hasTag, context: only(context) }
-    state[role] = [...(state[role] ?? []), only(Object.defineProperty(node, 'up', { get: () => ask(() => true) }))]
-  }
-  return only(state)
-}
-
-/** For each node, the keys of its context that have only held booleans. */
-const flagsOf = memoize(({ nodes, localStates }: Model): string[][] =>
-  nodes.map((_, index) => {
-    const contexts = localStates.all
-      .filter(({ node, up }) => node === index && up)
-      .map(({ context }) => Object(context))
-    return Object.keys(contexts[0] ?? {}).filter((key) => contexts.every((each) => typeof each[key] === 'boolean'))
-  }),
-)
-
-const snapshotsOf = memoize((root: AnyStateNode): AnyMachineSnapshot[] =>
-  valuesOf(root).map((value) => root.machine.resolveState({ value, context: {} })),
-)
-
-function valuesOf({ type, states }: AnyStateNode): Record<string, StateValue>[] {
-  const children = Object.values<AnyStateNode>(states).filter((child) => child.type !== 'history')
-  const byChild = children.map((child) => valuesOf(child).map((value) => ({ [child.key]: value })))
-  if (type === 'compound') return byChild.flat()
-  if (byChild.reduce((count, { length }) => count * length, 1) > maxCases) throw new RangeError('Too many states.')
-  return byChild.reduce((all, values) => all.flatMap((rest) => values.map((value) => ({ ...rest, ...value }))), [{}])
+/** A property about crashes needs a crash, and one about the delivery of `commit` needs such a message. */
+function riskyAction(property: KnownProperty, predicate: Predicate, model: Model): Premise[] {
+  const isRiskyIn = (range: (node: number) => Range) => (action: SomeAction) =>
+    canFail(model, (any) => {
+      const isPartial = !('node' in action || 'message' in action)
+      return !predicate(any.state(range), any.state(range), isPartial ? any.only(action) : action)
+    })
+  const briefly = (test: () => boolean) => pure(() => tryBriefly(test)) ?? true
+  const [declared, members] = [kindsOfActions(model.protocol), membersReadBy([property])]
+  // For a property that only forbids an action, it is the success that no run takes it.
+  const readsState = [...Object.keys(model.protocol.nodes), 'messages'].some((each) => members.has(each))
+  const isRiskyWithLiterals = isRiskyIn(anyRange(model, literalsOf(property)))
+  const absent = actionNames.filter((type) => !declared.includes(type) && briefly(() => isRiskyWithLiterals({ type })))
+  const isRisky = absent.length > 0 ? isRiskyWithLiterals : isRiskyIn(anyRange(model))
+  if (!readsState && briefly(() => declared.some((type) => isRisky({ type })))) return []
+  const isAboutCopies = absent.includes('duplicate') && model.protocol.network.duplication === 'unbounded'
+  return [
+    {
+      text: 'the action of some step could violate it',
+      absence: { kind: isAboutCopies ? 'noDuplicateStep' : 'noRiskyAction' },
+      ...(readsState && { goal: { kind: 'step', predicate: (_before, _after, action) => !isRisky(action) } }),
+      *occursIn(search, isComplete) {
+        yield
+        if (!readsState) return false
+        if (briefly(() => actionsIn(search.model).some(isRisky))) return true
+        return isComplete && !search.distributedResult ? false : undefined
+      },
+    },
+  ]
 }

@@ -8,14 +8,15 @@ import { rolesWithNodes } from '../../../protocols/model/roles/nodes.js'
 import { unlessThrown } from '../../common/util/errors.js'
 import { valueText } from '../../common/wording/values.js'
 import { writesOutside } from '../../engine/code/effects/reader.js'
-import { nodesIn } from '../../engine/code/functions.js'
 import { kindOf } from '../../engine/code/nodeKind.js'
-import { stringOf } from '../../engine/code/syntax.js'
 import { pure, tryBriefly } from '../../engine/confinement/index.js'
 import { baselineOf, type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
-import { functionsReachedBy, type Model } from '../../engine/semantics/index.js'
-import { firstStatesOf, type Key, keysReadBy, mayWriteKey, raised, valueAt, withRaised } from './keys.js'
+import type { Model } from '../../engine/semantics/index.js'
+import { firstStatesOf, isBlank, valueAt } from './alarms.js'
+import { type KeysRead, mayWriteKey } from './keys.js'
+import { literalsOf } from './literals.js'
 import type { Premise } from './premises.js'
+import type { Key } from './trials.js'
 import { sampleStates } from './watchReads.js'
 
 interface Node {
@@ -29,19 +30,19 @@ type State = Readonly<Record<string, readonly Node[]>>
 interface Ingredient extends Pick<Premise, 'text' | 'absence'> {
   readonly role: string
   isIn(node: Node): boolean
-  /** The members of a node's view that differ if it has the ingredient. */
-  addTo(node: Node): Partial<Node>
 }
 
-export function ingredientsOf(property: KnownProperty, model: Model): Premise[] {
+interface NamedState extends Ingredient {
+  readonly name: string
+}
+
+export function ingredientsOf(property: KnownProperty, read: KeysRead, model: Model): Premise[] {
   if (!isSafety(property)) return []
   const states = unenteredStatesOf(property, model).filter((each) => isNeeded(each, property, model))
-  const entries = emptyKeysOf(property, model).filter((each) =>
-    verdictsWith(each, 1, property, model).some((holds) => holds !== false),
-  )
-  const missing = [...states, ...entries]
+  const missing = [...states, ...emptyKeysOf(read, model)]
   // If the nodes' own states could combine into a violation, the property has tested that they never do.
-  if (missing.length === 0 || verdictsWith(missing[0], 0, property, model).includes(false)) return []
+  if (missing.length === 0 || verdictsWith({ role: missing[0].role, name: '' }, 0, property, model).includes(false))
+    return []
   return missing.map(({ text, absence, role, isIn }) => ({
     text,
     absence,
@@ -64,54 +65,55 @@ const occursIn = ({ localStates, nodes }: Model, { role, isIn }: Pick<Ingredient
       up && nodes[node].role === role && isIn({ up, context, matches: (state) => chart?.matches(state) === true }),
   )
 
-const unenteredStatesOf = (property: KnownProperty, { protocol, coverage, nodes }: Model): Ingredient[] =>
+const unenteredStatesOf = (property: KnownProperty, { protocol, coverage, nodes }: Model): NamedState[] =>
   rolesWithNodes(protocol).flatMap(([role]) => {
     // An empty list of inputs leaves the role alone on purpose, and the verdict names that as a bound.
     if (protocol.inputs[role]?.length === 0) return []
     const unentered = coverage.unentered(nodes.find((node) => node.role === role)!.stepper.machine)
-    const texts = functionsReachedBy(unentered.length > 0 ? [property] : []).flatMap((each) =>
-      nodesIn(each).map(stringOf),
-    )
+    const texts = unentered.length > 0 ? literalsOf(property) : new Set()
     return unentered
-      .filter((name) => texts.includes(name))
+      .filter((name) => texts.has(name))
       .map(
-        (name): Ingredient => ({
+        (name): NamedState => ({
           role,
+          name,
           text: `${name} is entered`,
           absence: { kind: 'unenteredState', name },
           isIn: (node) => node.matches(name),
-          addTo: (node) => ({ matches: (state) => state === name || node.matches(state) }),
         }),
       )
   })
 
 /** Only those that the machine's own code would fill, and no `catch`. A store has tables that are only looked up. */
-function emptyKeysOf(property: KnownProperty, model: Model): Ingredient[] {
-  const { keys } = keysReadBy(property, model)
+function emptyKeysOf({ keys, alarms }: KeysRead, model: Model): Ingredient[] {
   const firstValuesOf = ({ role, path }: Key) => firstStatesOf(role, model).map(({ context }) => valueAt(context, path))
   const changeOf = (key: Key) => {
     const first = firstValuesOf(key).map(valueText)
     return ({ context }: Node) => !first.includes(valueText(valueAt(context, key.path)))
   }
-  return keys.flatMap(({ role, path }): Ingredient | [] => {
-    if (firstValuesOf({ role, path }).some((value) => typeof value === 'boolean' || raised(value) === undefined))
-      return []
-    const [name, isIn] = [path.join('.'), changeOf({ role, path })]
+  return keys.flatMap((key): Ingredient | [] => {
+    const { role, path } = key
+    if (firstValuesOf(key).some((value) => typeof value === 'boolean' || !isBlank(value))) return []
+    const [name, isIn] = [path.join('.'), changeOf(key)]
     const { machine } = model.protocol.nodes[role]
     // Roles may divide the work of one machine between them, and the same code may read `a.backup` and `b.backup`.
     const alike = [
       ...model.nodes.flatMap(({ role }) => (model.protocol.nodes[role].machine === machine ? { role, path } : [])),
       ...keys.filter((other) => other.role === role && other.path.at(-1) === path.at(-1)),
     ]
-    if (path[0] === 'tables' || alike.some((key) => occursIn(model, { role: key.role, isIn: changeOf(key) }))) return []
+    if (
+      (kindOf(machine).hidden && path[0] === 'tables') ||
+      alike.some((key) => occursIn(model, { role: key.role, isIn: changeOf(key) }))
+    )
+      return []
     if (!mayWriteKey(machine, path[0]) || kindOf(machine).isWrittenOnError?.(model.protocol, { role, path })) return []
-    const addTo = (node: Node) => (isIn(node) ? {} : { context: withRaised(node.context, path) as object })
-    return { role, text: `${name} changes`, absence: { kind: 'unchangedKey', name }, isIn, addTo }
+    if (alarms?.hasAlone(key)) return []
+    return { role, text: `${name} changes`, absence: { kind: 'unchangedKey', name }, isIn }
   })
 }
 
 /** Could the state help to violate the property, and does no property forbid it from the start? */
-function isNeeded(state: Ingredient, property: KnownProperty, model: Model): boolean {
+function isNeeded(state: NamedState, property: KnownProperty, model: Model): boolean {
   const [without, ...withIt] = [0, 1, model.nodes.length].map((count) => verdictsWith(state, count, property, model))
   return (
     without.some((holds, at) => holds && withIt.some((verdicts) => verdicts[at] === false)) &&
@@ -119,12 +121,18 @@ function isNeeded(state: Ingredient, property: KnownProperty, model: Model): boo
   )
 }
 
-/** What a property says of a sample of states, the initial one first, if `count` nodes get the ingredient. */
-function verdictsWith({ role, addTo }: Ingredient, count: number, property: KnownProperty, model: Model) {
+/** What a property says of a sample of states, the initial one first, if `count` nodes get into the state. */
+function verdictsWith(
+  { role, name }: Pick<NamedState, 'role' | 'name'>,
+  count: number,
+  property: KnownProperty,
+  model: Model,
+) {
   const predicate = Reflect.get(property, 'predicate')
   const judge = (state: State): boolean => {
     let left = count
-    const nodes = state[role].map((node) => (Object(node).byzantine || left-- <= 0 ? node : over(node, addTo(node))))
+    const entered = (node: Node) => over(node, { matches: (asked) => asked === name || node.matches(asked) })
+    const nodes = state[role].map((node) => (Object(node).byzantine || left-- <= 0 ? node : entered(node)))
     const changed = over(state, { [role]: nodes })
     return Boolean(property.kind === 'step' ? predicate(state, changed, { type: 'timer' }) : predicate(changed))
   }

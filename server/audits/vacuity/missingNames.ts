@@ -13,7 +13,14 @@ import { type AnyNode, memberOf, nameOf, stringOf } from '../../engine/code/synt
 import { type AnyStateNode, stateNodes, transitionsOf } from '../../engine/confinement/index.js'
 import { type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
 import { unprepared } from '../../engine/search/index.js'
-import { actorsOf, type Model, membersReadBy, type Question, slot } from '../../engine/semantics/index.js'
+import {
+  actorsOf,
+  functionsReachedBy,
+  type Model,
+  membersReadBy,
+  type Question,
+  slot,
+} from '../../engine/semantics/index.js'
 import { functionsOf } from '../../engine/traces/index.js'
 import { userCodeOf } from './declared.js'
 import { gapsOf } from './exercised.js'
@@ -149,14 +156,15 @@ export class MissingNames {
   /** No proxy sees the text in `message.type === 'vote'`, so these come from the source. */
   #comparedBy(read: AnyFunction): Untested[] {
     const vocabulary = this.#vocabulary
-    const sought = nodesIn(read).flatMap((node): Untested | [] => {
+    const code = [...new Set([read, ...functionsReachedBy([read])])]
+    const sought = code.flatMap(nodesIn).flatMap((node): Untested | [] => {
       const isSearch = node.type === 'CallExpression' && ['includes', 'has'].includes(memberOf(node.callee))
       const item = isSearch && node.arguments[0] && stringOf(node.arguments[0])
       // The name of a state is no value in a context.
       const isState = item && vocabulary.isOnlyState(item) && !membersReadBy([read]).has('value')
       return isState ? { kind: 'unknownValue', name: item } : []
     })
-    const compared = textsCompared(read).flatMap(({ key, text: name }): Untested | [] => {
+    const compared = code.flatMap(textsCompared).flatMap(({ key, text: name }): Untested | [] => {
       const isOfState = key === 'type' || key === 'value' || vocabulary.ofRuns.keys.has(key)
       if (!isOfState || vocabulary.has('texts', name)) return []
       const values = [...vocabulary.ofRuns.texts].filter((text) => !vocabulary.ofRuns.keys.has(text))

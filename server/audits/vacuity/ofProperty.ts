@@ -6,11 +6,11 @@ import { eventsOf } from '../../../protocols/model/validation/machineNames.js'
 import type { Untested } from '../../common/report/untested.js'
 import { distinctBy } from '../../common/util/collections.js'
 import { unlessThrown } from '../../common/util/errors.js'
-import { sourceOf } from '../../engine/code/functions.js'
 import { pure } from '../../engine/confinement/index.js'
 import { awaitsAtStart, fairnessFor, type KnownProperty } from '../../engine/properties/index.js'
 import type { Search } from '../../engine/search/index.js'
 import { type Model, membersReadBy } from '../../engine/semantics/index.js'
+import { scarceInputs } from './scarceInputs.js'
 import { unnamedAmong } from './unnamedEvents.js'
 
 export function untestedOf(name: string, property: KnownProperty, search: Search): Untested[] {
@@ -19,7 +19,7 @@ export function untestedOf(name: string, property: KnownProperty, search: Search
     ...(property.ofOperations ? ofHistory(model) : []),
     ...(property.kind === 'monitor' ? ofMonitor(name, property.machine, search) : []),
     ...(property.demand ? idleFairness(property, model) : []),
-    ...(asksForDuplicates(property, model) ? [{ kind: 'noDuplicateStep' } as const] : []),
+    ...scarceInputs(property, search),
     ...(property.kind === 'noDeadlock' ? restlessTimers(model) : []),
     ...byzantineRoles(property, model),
     ...loneRoles(property, model),
@@ -136,9 +136,4 @@ function idleFairness(property: KnownProperty, { protocol, localStates, envelope
     ...namesIn(timers).flatMap((name): Untested[] => (isSet(name) ? [] : [{ kind: 'unknownTimer', name }])),
     ...namesIn(deliveries).flatMap((name): Untested[] => (isSent(name) ? [] : [{ kind: 'lostMessage', name }])),
   ]
-}
-
-function asksForDuplicates(property: KnownProperty, { protocol: { network } }: Model): boolean {
-  const isSet = network.duplication === 'unbounded' && network.order === 'unordered'
-  return isSet && property.kind === 'step' && /['"]duplicate['"]/.test(sourceOf(property.predicate))
 }

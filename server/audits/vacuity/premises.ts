@@ -4,13 +4,12 @@ import { instancesOf } from '../../../protocols/model/forEach.js'
 import type { Property, SequentialSpec } from '../../../protocols/model/index.js'
 import type { Untested } from '../../common/report/untested.js'
 import { unlessThrown } from '../../common/util/errors.js'
-import { valueText } from '../../common/wording/values.js'
 import { pure, stateNodes, transitionsOf } from '../../engine/confinement/index.js'
 import { awaitsAtStart, baselineOf, type KnownProperty, StatePredicate } from '../../engine/properties/index.js'
 import type { Search } from '../../engine/search/index.js'
-import { copyOf, isViolation, type Model, Views } from '../../engine/semantics/index.js'
-import { antecedentOf, type Instrumented, instrumentedOf, type ValueReporter } from '../../engine/traces/index.js'
-import { firstStatesOf, isAlarm, type Key, keysReadBy, mayWriteKey, raised, valueAt } from './keys.js'
+import { copyOf, isViolation, Views } from '../../engine/semantics/index.js'
+import { antecedentOf, instrumentedOf } from '../../engine/traces/index.js'
+import { type Condition, type Conjunct, implications, type NamedCondition } from './implications.js'
 
 export interface Premise {
   readonly text: string
@@ -20,21 +19,10 @@ export interface Premise {
   readonly goal?: Property<never>
   /** Set if only one operand of a conjunction needs it. */
   readonly conjunct?: Conjunct | undefined
+  /** Set if only this instance of a `forEach` needs it. */
+  readonly instance?: string
   /** Yields often. @returns `undefined` if this search cannot tell */
   occursIn(search: Search, isComplete: boolean): Generator<void, boolean | undefined>
-}
-
-/** The operand number `index` of `count`, in the conjunction that is the sub-expression `of`. */
-interface Conjunct {
-  readonly of: number
-  readonly index: number
-  readonly count: number
-}
-
-type Condition = (state: never) => boolean
-
-interface NamedCondition extends Pick<Premise, 'text' | 'conjunct'> {
-  readonly condition: Condition
 }
 
 /** Of the premises that never occur, those that leave the whole property untested. One tested operand tests `a && b`. */
@@ -107,7 +95,7 @@ const noticed = (text: string, absence: Untested, hasOccurred: (search: Search) 
 })
 
 /** A resumed search does not know whether an earlier one reached a stuck state, so absence takes a check of its own. */
-const quiescence: Premise = {
+export const quiescence: Premise = {
   text: 'a state is quiescent',
   absence: { kind: 'noQuiescence' },
   goal: { kind: 'noDeadlock' },
@@ -190,147 +178,8 @@ function conditionsOf(property: KnownProperty): NamedCondition[] {
   return property.decidedBy === 'state' && !property.decisive ? implications(property.predicate) : []
 }
 
-/** The conditions in `!p || q`, `p ? q : true`, `list.every(q)` and `if (!p) return true`. Empty if the source of the function is not known. */
-function implications(predicate: Condition): NamedCondition[] {
-  const instrumented = instrumentedOf(predicate)
-  if (!instrumented) return []
-  const { rows } = instrumented
-  const asked = new Set(
-    rows.flatMap(({ kind }, row) => {
-      const parts = [...rows.keys()].filter((each) => rows[each].parent === row)
-      if (kind === 'or' && rows[parts[0]]?.kind === 'not')
-        return [...rows.keys()].filter((each) => rows[each].parent === parts[0])
-      const isElseTrue = kind === 'if' && / : true$/.test(rows[row].text)
-      return isElseTrue ? parts.filter((each) => rows[each].slot === 'condition') : []
-    }),
-  )
-  const when = (at: number, text: string, isMet: IsMet): NamedCondition => ({
-    text,
-    condition: sometimes(instrumented, isMet),
-    conjunct: conjunctAt(rows, at),
-  })
-  const results = [...rows.keys()].filter((row) => rows[row].result && rows[row].owner < 0)
-  const hasExits = results.length > 1 && results.slice(0, -1).every((row) => rows[row].text === 'true')
-  const exits = rows.flatMap(({ slot, parent, text }) => (slot === 'condition' && parent < 0 ? text : []))
-  const noExit = exits.length === results.length - 1 ? `!(${exits.join(' || ')})` : 'no early `return` is taken'
-  return [
-    ...[...asked].map((wanted) => when(wanted, rows[wanted].text, (row, value) => row === wanted && Boolean(value))),
-    ...rows.flatMap(({ kind, text, owner }, call) =>
-      kind === 'every' && owner < 0 && rows.some((each) => each.owner === call)
-        ? when(call, `${text.split(/\s*\.every\(/)[0]} has an item`, (row) => rows[row].owner === call)
-        : [],
-    ),
-    ...countedIn(rows).map((list) =>
-      when(list, `${rows[list].text} has an item`, (row, value) => row === list && Object(value).length > 0),
-    ),
-    ...(hasExits && rows[results.at(-1)!].text !== 'false'
-      ? [when(results.at(-1)!, noExit, (row) => row === results.at(-1))]
-      : []),
-  ]
-}
-
-/** The operand of the outermost `&&` that contains a sub-expression. */
-function conjunctAt(rows: Instrumented['rows'], row: number): Conjunct | undefined {
-  const chain = [row]
-  for (let at = row; at >= 0; chain.unshift(at)) at = rows[at].parent >= 0 ? rows[at].parent : rows[at].owner
-  const of = chain.slice(0, -1).find((at) => rows[at]?.kind === 'and')
-  if (of === undefined) return undefined
-  const operandsOf = (at: number): number[] =>
-    rows[at].kind === 'and' ? [...rows.keys()].filter((each) => rows[each].parent === at).flatMap(operandsOf) : [at]
-  const operands = operandsOf(of)
-  return { of, index: operands.findIndex((each) => chain.includes(each)), count: operands.length }
-}
-
-/** The filters in `filter(p).length <= 1`, where one item is allowed. States are left to `ingredientsOf`. */
-const countedIn = (rows: Instrumented['rows']): number[] =>
-  rows.flatMap(({ parent, declared }, row) => {
-    const { kind, text } = rows[declared ?? row]
-    const rest = rows[rows[parent]?.parent]?.text.replace(rows[row].text, '') ?? ''
-    const isBounded = /^ ?\.length (<= [1-9]|< [2-9]|< \d\d)\d*$/.test(rest)
-    return kind === 'filter' && isBounded && !/\.(matches|hasTag)\(/.test(text) ? (declared ?? row) : []
-  })
-
-type IsMet = (row: number, value: unknown) => boolean
-
-/** Builds a condition that is true if some sub-expression meets a test at least once during a call. */
-function sometimes({ make }: Instrumented, isMet: IsMet): Condition {
-  let isTrue = false
-  const note = <T>(row: number, value: T): T => {
-    if (isMet(row, value)) isTrue = true
-    return value
-  }
-  const reporter: ValueReporter = {
-    v: note,
-    c: (row, called, ...given) => note(row, (called as (...given: unknown[]) => unknown)(...given)),
-    e: (_, called) => called as (...given: unknown[]) => unknown,
-    n: (_, called) => called as (...given: unknown[]) => unknown,
-  }
-  const copy = make(reporter)
-  return (state) => {
-    isTrue = false
-    copy(state)
-    return isTrue
-  }
-}
-
 /** Source text of a function, if it is known. */
 function textOf(condition: Condition): string {
   const results = instrumentedOf(condition)?.rows.filter(({ result, owner }) => result && owner < 0) ?? []
   return results.length === 1 ? results[0].text : 'its condition'
-}
-
-/** The members of a node's view, or of the state, that may change although no context does. */
-const changing = ['matches', 'hasTag', 'value', 'status', 'can', 'children', 'clock', 'messages']
-
-type Contexts = Readonly<Record<string, readonly { readonly up: boolean; readonly context: object }[]>>
-
-/** A safety property about contexts is tested only if some step changes what it reads. That is one of its premises. */
-export function changeFor(property: KnownProperty, first: Search): Premise[] {
-  const { model } = first
-  const { keys, members } = keysReadBy(property, model)
-  if (keys.length === 0 || changing.some((name) => members.has(name))) return []
-  // Most checks need no premise, and no look at the code of their machines.
-  if (!first.reductions?.macroSteps && isChangedIn(model, keys, members)) return []
-  const firstValues = ({ role, path }: Key) => firstStatesOf(role, model).map(({ context }) => valueAt(context, path))
-  const isVariable = (key: Key) => {
-    const [first, ...others] = firstValues(key)
-    // If the nodes start with different values, the property judges the code that has computed these.
-    if (others.some((other) => !Object.is(other, first))) return false
-    // A key that starts empty is no constant, even if its only write is misspelt.
-    return raised(first) !== undefined || mayWriteKey(model.protocol.nodes[key.role].machine, key.path[0])
-  }
-  const name = keys.find((key) => isVariable(key) && !isAlarm(key, property, model))?.path.join('.')
-  if (name === undefined) return []
-  const starts = keys.map((key) => ({ ...key, texts: firstValues(key).map(valueText) }))
-  const hasChanged = (state: Contexts) =>
-    starts.some(({ role, path, texts }) =>
-      state[role].some(({ up, context }, index) => up && valueText(valueAt(context, path)) !== texts[index]),
-    )
-  return [
-    {
-      text: `${name} changes`,
-      absence: { kind: 'unchangedKey', name },
-      goal: { kind: 'reachable', predicate: hasChanged },
-      *occursIn(search, isComplete) {
-        yield
-        // Macro steps also try steps that no run takes.
-        if (isChangedIn(search.model, keys, members)) return search.reductions?.macroSteps ? undefined : true
-        return isComplete && !search.distributedResult ? false : undefined
-      },
-    },
-  ]
-}
-
-function isChangedIn({ localStates, nodes }: Model, keys: readonly Key[], members: ReadonlySet<string>): boolean {
-  const first = nodes.map((_, index) => localStates.all.find(({ node, up }) => node === index && up)?.context)
-  for (const { taken, next } of localStates.remembered()) {
-    const { node, up, context } = localStates.all[next]
-    if (!taken || !up || context === first[node]) continue
-    // Equal values of a model are one object.
-    const differs = ({ role, path }: Key) =>
-      role === nodes[node].role && !Object.is(valueAt(context, path), valueAt(first[node], path))
-    if (keys.some(differs) || Object.keys(context).some((key) => members.has(key) && !(key in first[node]!)))
-      return true
-  }
-  return false
 }

@@ -7,14 +7,16 @@ import type { Untested } from '../../common/report/untested.js'
 import { rowOf } from '../../common/wording/caveats.js'
 import { knownActors } from '../../engine/checker/actors/knownActors.js'
 import { kindOf } from '../../engine/code/nodeKind.js'
-import { lossIn, stateNodes } from '../../engine/confinement/index.js'
+import { lossIn } from '../../engine/confinement/index.js'
 import { isImplied, type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
 import type { CheckOptions, Search } from '../../engine/search/index.js'
 import { firstRange, type Model, prefixOf } from '../../engine/semantics/index.js'
 import { unchangedFirstContexts, untestedActors } from './actors.js'
 import { gapsOf } from './exercised.js'
+import { idleInputs } from './idleInputs.js'
 import { idleTimers } from './idleTimers.js'
 import { meantBy } from './slips.js'
+import { unnamedAmong } from './unnamedEvents.js'
 
 export function untestedAround(
   search: Search,
@@ -50,30 +52,6 @@ const breaksNoMessage = ({ connections, envelopes, protocol }: Model): boolean =
   Boolean(protocol.network.connections?.breaks) &&
   !envelopes.all.some(({ isNotice }, envelope) => !isNotice && connections?.carries(envelope))
 
-/** The inputs that no transition ever takes. One payload that passes, at one node, is enough. */
-function idleInputs({ model: { inputs, nodes, coverage }, reductions }: Search): Untested[] {
-  return [...Map.groupBy([...inputs.entries()], ([, { role, event }]) => `${role} ${event.type}`).values()].flatMap(
-    (same) => {
-      const [[, { role, event }]] = same
-      const { machine } = nodes.find((node) => node.role === role)!.stepper
-      // A proof ignores conditions.
-      const isAllowed = same.some(
-        ([input, { when }]) => !when || reductions?.proofs || coverage.allowedInputs.has(input),
-      )
-      if (!isAllowed || eventsOf(machine)?.includes(event.type) === false)
-        return { kind: 'idleInput', name: event.type }
-      const unentered = coverage.unentered(machine)
-      const asked = stateNodes(machine.root).flatMap(({ path, transitions }) =>
-        unentered.includes(path.join('.')) ? [] : (transitions.get(event.type) ?? []),
-      )
-      const isRefused = asked.length > 0 && asked.every((each) => each.guard && !coverage.hasTaken(each))
-      return isRefused && eventsOf(machine) && !reductions?.partialOrder
-        ? { kind: 'refusedInput', name: event.type }
-        : []
-    },
-  )
-}
-
 /** The tables also have steps that no run takes, so only a stored state shows that a node fails. */
 function hiddenErrors(search: Search): Untested[] {
   const { model, states, findings } = search
@@ -91,7 +69,7 @@ function hiddenErrors(search: Search): Untested[] {
 }
 
 function lostMessages(model: Model): Untested[] {
-  const { nodes, envelopes, protocol } = model
+  const { nodes, envelopes, localStates, protocol } = model
   // An actor may listen to the messages of its node, or wait for one as the answer to a call.
   const known = new Map(
     knownActors(protocol, nodes).map(({ role, logics }) => [
@@ -110,11 +88,22 @@ function lostMessages(model: Model): Untested[] {
         (envelopes.arrives(from, to) && (isAnswer || (known.get(nodes[to].role)?.includes(type) ?? true))),
     )
   }
+  // An eventless transition may take any message.
+  for (const { envelope, step } of [...isTaken.values()].includes(false) ? localStates.origins() : [])
+    if (envelope !== undefined && step.taken && !step.silent) isTaken.set(envelopes.all[envelope].event.type, true)
   const lost = [...isTaken.keys()].sort().filter((name) => !isTaken.get(name))
   const unsent = lost.length > 0 ? gapsOf(model).unsentMessages : []
   return lost.map((name) => {
-    const receivers = envelopes.all.filter(({ event }) => event.type === name).map(({ to }) => nodes[to].role)
-    const awaited = unsent.filter((type) => receivers.some((role) => known.get(role)?.includes(type)))
+    const sent = envelopes.all.filter(({ event }) => event.type === name)
+    const [senders, receivers] = (['from', 'to'] as const).map((end) => [
+      ...new Set(sent.map((each) => nodes[each[end]].role)),
+    ])
+    const expected = unsent.filter((type) => receivers.some((role) => known.get(role)?.includes(type)))
+    // A type that some code would send is no misspelling. A receiver may name it only to test its events.
+    const others = Object.entries(protocol.nodes).filter(
+      ([role]) => senders.includes(role) || !receivers.includes(role),
+    )
+    const awaited = [...unnamedAmong(expected, Object.fromEntries(others))]
     // After given steps, the awaited type may be missing only because those steps took another path.
     const meant = meantBy(name, awaited) ?? (prefixOf(protocol) ? undefined : awaited[0])
     return meant === undefined ? { kind: 'lostMessage', name } : { kind: 'unmatchedMessage', name, awaited: meant }

@@ -1,4 +1,5 @@
 /** Did the premises of a property ever occur, and did the code that could break it run? All searches answer together. */
+import { instancesOf } from '../../../protocols/model/forEach.js'
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../common/report/report.js'
 import type { Untested } from '../../common/report/untested.js'
@@ -11,11 +12,13 @@ import {
 } from '../../engine/checker/attempts/attempt.js'
 import { checkVariant, searchVariantAtRandom } from '../../engine/checker/attempts/extraSearches.js'
 import { hasProbedSteps } from '../../engine/checker/audit.js'
-import { propertyOf } from '../../engine/properties/index.js'
+import { type KnownProperty, propertyOf } from '../../engine/properties/index.js'
 import { type Search, unprepared } from '../../engine/search/index.js'
 import { falsifiability } from './falsifiable.js'
 import { ingredientsOf } from './ingredients.js'
-import { changeFor, decisiveAmong, excusedRunIn, type Premise, premisesOf } from './premises.js'
+import { changeFor, keysReadBy } from './keys.js'
+import { disturbanceOf, pendingGoalOf } from './pendingGoals.js'
+import { decisiveAmong, excusedRunIn, type Premise, premisesOf, quiescence } from './premises.js'
 
 /** Limits of the searches for a premise. The first usually suffices. A small model never reaches a limit on states. */
 const randomSearchLimits = [
@@ -56,7 +59,8 @@ export class Vacuity implements SearchingAudit {
 
   /** Only notes conditions, because the other premises read the tables. */
   *#examineStates(name: string, search: Search): Generator<void, void> {
-    for (const premise of this.#declaredOf(name).filter(({ absence }) => absence.kind === 'condition'))
+    const isOfStates = ({ absence }: Premise) => absence.kind === 'condition' || absence.kind === 'neverPending'
+    for (const premise of this.#declaredOf(name).filter(isOfStates))
       if (!this.#occurs.get(premise) && (yield* premise.occursIn(search, false))) this.#occurs.set(premise, true)
   }
 
@@ -65,7 +69,7 @@ export class Vacuity implements SearchingAudit {
    * may visit twice as many states.
    */
   async #seekPremises(attempt: Attempt, report: CheckReport): Promise<CheckReport> {
-    const all = holdingIn(report).flatMap((name) => this.#unmetOf(name))
+    const all = holdingIn(report).flatMap((name) => [...this.#unmetOf(name).values()].flat())
     const sought = all.filter((premise) => premise.goal && !this.#occurs.has(premise))
     await this.#searchAtRandom(attempt, report)
     if (sought.length === 0) return this.#noteIn(report)
@@ -105,9 +109,8 @@ export class Vacuity implements SearchingAudit {
         const { untested = [] } = properties[name]
         properties[name] = { ...properties[name], untested: [this.#excusing.get(name)!, ...untested] }
       }
-      const unmet = this.#unmetOf(name)
-      if (unmet.length === 0) continue
-      const found = unmet.map((each) => (this.#occurs.has(each) ? each.absence : openPremise(each)))
+      const found = this.#untestedOf(name)
+      if (found.length === 0) continue
       const never = found.flatMap((each) => (each.kind === 'condition' ? each.text : []))
       const { text, untested = [] } = properties[name]
       const sentences = never.map((condition) => `But “${condition}” was never true${since}${bound}.`)
@@ -121,22 +124,55 @@ export class Vacuity implements SearchingAudit {
     return { ...report, properties, vacuity: { ...report.vacuity, antecedents } }
   }
 
-  #unmetOf(name: string): Premise[] {
-    return decisiveAmong(this.#of(name).filter((premise) => !this.#occurs.get(premise)))
+  /** An instance without its premise is only named, because the others test the property. */
+  #untestedOf(name: string): Untested[] {
+    const unmet = this.#unmetOf(name)
+    const ofWhole = (unmet.get(undefined) ?? []).map((each) =>
+      this.#occurs.has(each) ? each.absence : openPremise(each),
+    )
+    const names = [...unmet].flatMap(
+      ([instance, all]) => (all.some((each) => this.#occurs.has(each)) && instance) || [],
+    )
+    return ofWhole.length > 0 || names.length === 0 ? ofWhole : [{ kind: 'idleInstances', names }]
+  }
+
+  /** By instance; `undefined` stands for the whole property. */
+  #unmetOf(name: string): Map<string | undefined, Premise[]> {
+    const unmet = this.#of(name).filter((premise) => !this.#occurs.get(premise))
+    return new Map([...Map.groupBy(unmet, ({ instance }) => instance)].map(([key, all]) => [key, decisiveAmong(all)]))
   }
 
   #of(name: string, search?: Search): Premise[] {
     return getOrMake(this.#byProperty, name, () => {
       const property = propertyOf(this.protocol, name)
-      if (!property) return []
-      const ofRuns = search ? [...changeFor(property, search), ...ingredientsOf(property, search.model)] : []
-      return [...this.#declaredOf(name), ...ofRuns, ...(search ? falsifiability(name, property, search.model) : [])]
+      return property && search ? this.#withSearch(name, property, search) : this.#declaredOf(name)
     })
+  }
+
+  #withSearch(name: string, property: KnownProperty, search: Search): Premise[] {
+    const { model } = search
+    const read = keysReadBy(property, model)
+    const isFailure = ({ goal }: Premise) => goal?.kind === 'reachable' && read.alarms?.isMetByFailure(goal.predicate)
+    return [
+      ...this.#declaredOf(name).filter((premise) => this.#occurs.get(premise) || !isFailure(premise)),
+      ...disturbanceOf(name, property, search),
+      ...changeFor(read, search),
+      ...ingredientsOf(property, read, model),
+      ...falsifiability(name, property, model),
+    ]
   }
 
   #declaredOf(name: string): Premise[] {
     const property = propertyOf(this.protocol, name)
-    return getOrMake(this.#declared, name, () => (property ? premisesOf(name, property) : []))
+    const of = (each: KnownProperty) => [...premisesOf(name, each), ...pendingGoalOf(name, each, this.protocol)]
+    return getOrMake(this.#declared, name, () => {
+      if (!property) return []
+      const { instances = [] } = property
+      const ofInstances = (instances.length > 1 ? instancesOf(property) : []).flatMap((each, at) =>
+        of(each).flatMap((premise) => (premise === quiescence ? [] : { ...premise, instance: instances[at].label })),
+      )
+      return [...of(property), ...ofInstances]
+    })
   }
 }
 

@@ -3,9 +3,10 @@ import { types } from 'node:util'
 import { isFunction, nodesIn } from '../../engine/code/functions.js'
 import { kindOf } from '../../engine/code/nodeKind.js'
 import { isObject } from '../../engine/code/objects.js'
-import { assignedBy, memberOf, nameOf, stringOf } from '../../engine/code/syntax.js'
-import { actionsOf, stateNodes } from '../../engine/confinement/index.js'
+import { type AnyNode, assignedBy, memberOf, nameOf } from '../../engine/code/syntax.js'
+import { stateNodes } from '../../engine/confinement/index.js'
 import { ActionKind, type Model, treeOf, visitReached } from '../../engine/semantics/index.js'
+import { actingCodeOf, literalsAt } from './literals.js'
 
 class Words {
   readonly keys = new Set<string>()
@@ -19,9 +20,9 @@ class Words {
     for (const each of [text, ...(text.match(/[\p{ID_Continue}$]+/gu) ?? [])]) this.texts.add(each)
   }
 
-  addKeys(keys: readonly string[], isOfContext: boolean): void {
+  addKeys(keys: readonly string[], areOfContext: boolean): void {
     for (const key of keys) this.keys.add(key)
-    if (!isOfContext) for (const key of keys) this.parts.add(key)
+    if (!areOfContext) for (const key of keys) this.parts.add(key)
   }
 }
 
@@ -77,25 +78,32 @@ function wordsOfRuns({ localStates, envelopes, nodes, coverage }: Model): Words 
   return words
 }
 
+/** A compiler may number the name. */
+export const isOfContext = (node: AnyNode): boolean =>
+  node.type === 'MemberExpression' && /^context\d*$/.test(nameOf(node.object))
+
 function wordsOfCode({ protocol: { nodes, inputs, faults }, localStates }: Model): Words {
   const words = new Words()
   const roots = Object.values(nodes).map(({ machine, input, actors, effects }) => {
-    const invoked = stateNodes(machine.root).map(({ config }) => config.invoke)
-    const own = [actionsOf(machine), machine.implementations, machine.config.context, kindOf(machine).source]
+    const invoked = stateNodes(machine.root).map(({ config }) =>
+      [config.invoke ?? []].flat().map(({ src, input }) => [src, input]),
+    )
+    const own = [actingCodeOf(machine), machine.config.context, kindOf(machine).source]
     return [own, invoked, input, actors, effects]
   })
   const events = Object.values(inputs).flatMap((all) => all.map(({ when: _, ...input }) => input))
   const ofContexts = new Set(localStates.all.flatMap(({ context }) => Object.keys(context)))
   const fitsContext = (keys: string[]) => keys.every((key) => ofContexts.has(key))
   const addObject = (keys: string[]) => words.addKeys(keys, fitsContext(keys))
-  visitReached([roots, events, faults], ({ value, parts, code: { maker } }) => {
-    for (const part of parts) words.addText(part.value)
+  visitReached([roots, events, faults], (vertex) => {
+    const { value, parts, code } = vertex
+    const isForeign = code.maker?.kind === 'host' || code.maker?.kind === 'package'
+    for (const each of isForeign ? parts.map((part) => part.value) : literalsAt(vertex)) words.addText(each)
     if (!isFunction(value)) addObject(types.isProxy(value) || ArrayBuffer.isView(value) ? [] : Object.keys(value))
-    else if (maker?.kind !== 'host' && maker?.kind !== 'package')
+    else if (!isForeign)
       for (const node of nodesIn(value)) {
-        words.addText(node.type === 'TemplateElement' ? node.value.raw : stringOf(node))
         if (node.type === 'ObjectExpression') addObject(node.properties.map(nameOf))
-        else words.addKeys(assignedBy(node).map(memberOf), false)
+        for (const target of assignedBy(node)) words.addKeys([memberOf(target)], isOfContext(target))
       }
     return undefined
   })

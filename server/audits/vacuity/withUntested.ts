@@ -73,10 +73,18 @@ const causes: Partial<Record<Untested['kind'], readonly Untested['kind'][]>> = {
 const withoutConsequences = (all: readonly Untested[]): readonly Untested[] =>
   all.filter((each) => !all.some((other) => other !== each && isCause(other, each)))
 
-/** Any other slip says better why a property cannot fail. Nor does an open premise matter beside it. */
+/** Any other slip, or an earlier one of these, says better why a property has tested nothing. */
+const symptoms: readonly Untested['kind'][] = [
+  'cannotFail',
+  'noRiskyAction',
+  'neverPending',
+  'idleInstances',
+  'openPremise',
+]
+
 const isCause = (cause: Untested, { kind }: Untested): boolean | undefined =>
-  kind === 'cannotFail' || kind === 'openPremise'
-    ? cause.kind !== kind && untestedFields([cause]).mayBeVacuous
+  symptoms.includes(kind)
+    ? symptoms.indexOf(cause.kind) < symptoms.indexOf(kind) && untestedFields([cause]).mayBeVacuous
     : causes[kind]?.includes(cause.kind)
 
 const prefixIn = ({ assumed = [] }: CheckReport): Untested[] =>

@@ -26,6 +26,14 @@ export type PropertyUntested =
   | { readonly kind: 'cannotFail' }
   /** The condition of an implication was never true. */
   | { readonly kind: 'condition'; readonly text: string }
+  /** The goal of a liveness property is true whenever it is demanded, and for other kinds than `leadsTo` nothing disturbs it. */
+  | { readonly kind: 'neverPending' }
+  /** A `step` property is true of every action that runs take, whatever the states before and after it. */
+  | { readonly kind: 'noRiskyAction' }
+  /** These instances of a `forEach` demand nothing in any run. */
+  | { readonly kind: 'idleInstances'; readonly names: readonly string[] }
+  /** A violation needs more nodes of a role than the `max` of its inputs can start. */
+  | { readonly kind: 'scarceInputs'; readonly role: string; readonly max: number }
   /** The two sides of a comparison are the same code. */
   | { readonly kind: 'selfComparison'; readonly name: string }
   /** The operations of a type were invoked, and never got a result. */
@@ -36,8 +44,10 @@ export type PropertyUntested =
   | { readonly kind: 'restlessTimer'; readonly name: string }
   /** After some state, steps that take no time repeat for ever, so nothing that is due later happens. */
   | { readonly kind: 'timelock' }
-  /** The `when` of an input was never true, or its machine never takes it. */
+  /** The machine of an input never takes it; or its `when` was never true, and the input could violate the property. */
   | { readonly kind: 'idleInput'; readonly name: string }
+  /** The `when` of an input was never true, and the input is not known to matter to the property. */
+  | { readonly kind: 'disabledInput'; readonly role: string; readonly name: string }
   /** A machine has been in a state that waits for an input, but no guard has ever let it pass. */
   | { readonly kind: 'refusedInput'; readonly name: string }
   /** A timer fires, and never changes or sends anything. With `isRetry`, it targets its own state without re-entering it. */

@@ -33,6 +33,25 @@ export const propertyCaveats: Rows<PropertyAssumption, PropertyUntested> = {
     outcome: 'vacuous',
   },
   condition: { note: () => l10n.t('a condition was never true'), outcome: 'vacuous' },
+  neverPending: {
+    note: () => l10n.t('its goal is never pending'),
+    warning: (_, property) =>
+      `In no state does ${property} still wait for its goal. Check that the goal is the one that you mean, and that an input or a fault disturbs it.`,
+    outcome: 'vacuous',
+  },
+  noRiskyAction: {
+    note: () => l10n.t('no step that it is about occurs'),
+    warning: (_, property) =>
+      `${property} is true of every action that a run takes, whatever the nodes do. Declare the fault or the input that it is about.`,
+    outcome: 'vacuous',
+  },
+  idleInstances: { note: ({ names }) => l10n.t('a premise never occurs for {0}', names.join(', ')) },
+  scarceInputs: {
+    note: ({ role, max }) => l10n.t('inputs start at most {0} of the nodes of {1}', String(max), role),
+    warning: ({ role, max }, property) =>
+      `It takes more than ${plural(max, 'node')} of ${role} to violate ${property}, but the \`max\` of an input counts for the whole role. Raise it.`,
+    outcome: 'vacuous',
+  },
   selfComparison: { note: ({ name }) => l10n.t('compares “{0}” with itself', name), outcome: 'vacuous' },
   openPremise: {
     note: () => l10n.t('not decided whether its premise occurs'),
@@ -149,6 +168,7 @@ export const propertyCaveats: Rows<PropertyAssumption, PropertyUntested> = {
   idleNode: { note: ({ name }) => l10n.t('{0} never runs its machine', name) },
   typeError: { note: () => l10n.t('the property has a type error'), outcome: 'vacuous' },
   idleInput: { note: ({ name }) => l10n.t('the input “{0}” never happens', name), outcome: 'vacuous' },
+  disabledInput: { note: ({ name }) => l10n.t('the input “{0}” never happens', name) },
   refusedInput: { note: ({ name }) => l10n.t('a guard always refuses the input “{0}”', name) },
   idleTimer: {
     note: ({ name, isRetry }) =>

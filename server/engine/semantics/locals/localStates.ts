@@ -233,15 +233,23 @@ export class LocalStates {
     for (const step of this.#afterRestart) if (step) yield step
   }
 
-  /** The cached steps that have an effect, each with the local state before it, and the message that causes it. */
-  *origins(): Iterable<{ readonly local: number; readonly envelope?: number; readonly step: Step }> {
-    const each = (local: number, cached: Step | undefined, envelope?: number) =>
-      (cached?.outcomes?.steps ?? (cached ? [cached] : [])).map((step) => ({ local, envelope, step }))
+  /** The cached steps that have an effect, each with the local state before it, and the message or input that causes it. */
+  *origins(): Iterable<{
+    readonly local: number
+    readonly envelope?: number
+    readonly input?: number
+    readonly step: Step
+  }> {
+    const each = (local: number, cached: Step | undefined, cause?: { envelope: number } | { input: number }) =>
+      (cached?.outcomes?.steps ?? (cached ? [cached] : [])).map((step) => ({ local, ...cause, step }))
     for (const [local, envelope, known] of this.#onMessage.entries())
-      if (known !== ignored) yield* each(local, this.#steps[known - 1], envelope)
-    for (const byLocal of [this.#onTimers, this.#onTimer, this.#onRipeTimers, this.#onInput])
+      if (known !== ignored) yield* each(local, this.#steps[known - 1], { envelope })
+    for (const byLocal of [this.#onTimers, this.#onTimer, this.#onRipeTimers])
       for (const [local, steps = []] of byLocal.entries()) for (const step of steps) yield* each(local, step)
-    for (const [local, inputs = []] of this.#onInputs.entries()) for (const { step } of inputs) yield* each(local, step)
+    for (const [local, steps = []] of this.#onInput.entries())
+      for (const [input, step] of steps.entries()) yield* each(local, step, { input })
+    for (const [local, inputs = []] of this.#onInputs.entries())
+      for (const { input, step } of inputs) yield* each(local, step, { input })
     for (const [local, step] of this.#afterRestart.entries()) yield* each(local, step)
   }
 

@@ -39,6 +39,10 @@ export interface SubExpression {
   readonly result?: true
   /** For a variable: the index of its initialiser in the function's `rows`. */
   readonly declared?: number
+  /** For an `if`: whether each branch is the literal `true`. A literal has no row. */
+  readonly isTrue?: readonly boolean[]
+  /** For a call: the name of its callback, unless that is written in place. */
+  readonly callback?: string
 }
 
 /**

@@ -1,7 +1,7 @@
 /** What the handlers and services of a check have done in real runs: their results, and the code that never ran. */
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
-import { isAlarm, keysReadBy } from '../../../audits/vacuity/keys.js'
+import { keysReadBy } from '../../../audits/vacuity/keys.js'
 import type { CheckReport, FunctionReport, UnrunLines } from '../../../common/report/report.js'
 import type { Untested } from '../../../common/report/untested.js'
 import { numberIn } from '../../../common/util/collections.js'
@@ -75,9 +75,9 @@ export class FunctionRuns {
     const found = holding.map((name): [string, Untested[]] => {
       if (areAllIdle) return [name, idle]
       const property = propertyOf(protocol, name)
-      const keys = property ? keysReadBy(property, model).keys : []
+      const { keys = [], alarms } = property ? keysReadBy(property, model) : {}
       const isAbout = (test: typeof writes) => (each: Statement) =>
-        keys.some((key) => test(each, key, property!) && !isAlarm(key, property!, model))
+        keys.some((key) => test(each, key, property!) && !alarms?.has(key))
       const [isWrite, isRetry] = [isAbout(writes), isAbout(repeatsWrite)]
       // That code never runs is a fact only after a complete search.
       const notes = (this.#isComplete ? functions : []).flatMap(({ role, returned, threw }): Untested[] => {

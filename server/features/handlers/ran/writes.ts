@@ -2,7 +2,8 @@
 
 import type { Protocol } from '../../../../protocols/model/index.js'
 import { asyncTraitsOf } from '../../../../protocols/model/roles/asyncRoles.js'
-import { assignedIn, type Key } from '../../../audits/vacuity/keys.js'
+import { assignedIn } from '../../../audits/vacuity/keys.js'
+import type { Key } from '../../../audits/vacuity/trials.js'
 import { type AnyFunction, nodesIn, wordsIn } from '../../../engine/code/functions.js'
 import { type AnyNode, descendantsOf, stringOf } from '../../../engine/code/syntax.js'
 import { actionsOf } from '../../../engine/confinement/index.js'

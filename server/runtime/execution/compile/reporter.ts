@@ -240,6 +240,7 @@ class Reporter {
 
   #conditional(node: ts.ConditionalExpression, place: Place): ts.Expression {
     const row = this.#row(node, 'if', place)
+    this.rows[row].isTrue = [node.whenTrue, node.whenFalse].map(({ kind }) => kind === ts.SyntaxKind.TrueKeyword)
     const part = this.#part(place, row)
     const copy = this.#factory.updateConditionalExpression(
       node,
@@ -283,7 +284,9 @@ class Reporter {
     if (isLiteralFunction(argument) && isOrdinary(argument)) {
       return this.#method('e', [number, this.#function(argument, { parent: row, owner: row })])
     }
-    return alsoNamed && ts.isIdentifier(argument) ? this.#method('n', [number, argument]) : this.#within(argument, part)
+    if (!alsoNamed || !ts.isIdentifier(argument)) return this.#within(argument, part)
+    this.rows[row].callback ??= argument.text
+    return this.#method('n', [number, argument])
   }
 
   #part = ({ owner }: Place, parent: number): Place => ({ parent, owner })

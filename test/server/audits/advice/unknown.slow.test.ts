@@ -109,9 +109,7 @@ interface Case {
 const cases: Record<string, Case> = {
   'the limit on states': {
     report: () => checked(wheels, { ...safety, states: 40 }),
-    says: [
-      /^No violation in 40 states, to depth \d+\. The state limit was reached\.\n.*\nSet `states: 100_000`/,
-    ],
+    says: [/^No violation in 40 states, to depth \d+\. The state limit was reached\.\n.*\nSet `states: 100_000`/],
     next: () => checked(wheels, { ...safety, states: 100_000 }),
   },
   'the limit on time': {

@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { assign } from 'xstate'
 import { type Machines, protocol } from '../../../../protocols/model/index.js'
 import { check } from '../../../../server/engine/checker/index.js'
-import { type Claim, events, node } from '../../../trap.js'
+import { type Claim, node } from '../../../trap.js'
 
 const client = {
   context: { isInside: false, visits: 0 },
@@ -21,13 +21,13 @@ const client = {
   },
 } as const
 
-/** Only one client ever enters. */
+/** Only the first client ever enters. */
 async function notesOn(claim: Claim, count: number) {
   const { properties } = await check(
     protocol<Machines, string>({
       name: 'A lock',
       nodes: { a: node(client as never, { count }) },
-      inputs: { a: events(1, 'enter') },
+      inputs: { a: [{ event: { type: 'enter' }, max: 2, when: (_, { node }) => Object(node).id === 'a1' }] },
       properties: (kinds) => ({ claim: claim(kinds as never) }),
     }),
   )

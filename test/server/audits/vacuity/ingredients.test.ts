@@ -16,7 +16,7 @@ const waiting = (guard: (given: never) => boolean = () => false) => {
       served: {},
     },
   })
-  return { nodes: { buyer: { machine, count: 2 } }, inputs: { buyer: pay } }
+  return { nodes: { buyer: { machine, count: 2 } }, inputs: { buyer: [{ ...pay[0], max: 2 }] } }
 }
 
 const isOneServed = ({ buyer }: AnyView) => buyer.filter((node) => node.matches('served')).length <= 1

@@ -31,7 +31,7 @@ test('a property that reads nothing of the state is vacuous', async () => {
           () => true,
           ({ buyer }) => !buyer[0].matches('paying'),
         ),
-        'of the action': step((_before, _after, action) => action.type !== 'crash'),
+        'of the action': step((_before, _after, action) => action.type !== 'deliver'),
         careful: always((state) => {
           try {
             return state.buyer[0].up
