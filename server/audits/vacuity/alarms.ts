@@ -5,7 +5,6 @@
 import { distinctBy, getOrMake } from '../../common/util/collections.js'
 import { unlessThrown } from '../../common/util/errors.js'
 import { pure, tryBriefly } from '../../engine/confinement/index.js'
-import type { KnownProperty } from '../../engine/properties/index.js'
 import type { Model } from '../../engine/semantics/index.js'
 import { literalsOf } from './literals.js'
 import { type Cell, type Change, isTable, isWithin, type Key, type Trials } from './trials.js'
@@ -36,7 +35,6 @@ export class Alarms {
 
   /** @param keys those that the property reads */
   constructor(
-    readonly property: KnownProperty,
     readonly trials: Trials,
     readonly keys: readonly Key[],
   ) {
@@ -163,7 +161,7 @@ export class Alarms {
   #knownLiterals: unknown[] | undefined
 
   get #literals(): unknown[] {
-    return (this.#knownLiterals ??= [...literalsOf(this.property)]
+    return (this.#knownLiterals ??= [...literalsOf(this.trials.property)]
       .filter((each) => isText(each) || typeof each === 'number')
       .slice(0, maxLiterals))
   }

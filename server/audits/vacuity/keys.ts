@@ -41,7 +41,7 @@ export function keysReadBy(property: KnownProperty, model: Model): KeysRead {
     })
   const named = roles.flatMap(([role]) => fieldsIn(firstStatesOf(role, model)[0]?.context, { role, path: [] }))
   if (named.length === 0) return { keys: [] }
-  const trials = new Trials(property.predicate, property.kind === 'step', model)
+  const trials = new Trials(property, model)
   const reads = distinctBy(
     trials.plain.flatMap((each) => each.reads),
     ({ role, path, isWhole }) => `${role} ${isWhole} ${path}`,
@@ -49,7 +49,7 @@ export function keysReadBy(property: KnownProperty, model: Model): KeysRead {
   const keys = innermost(named.filter((key) => reads.some((read) => isWithin(read, key))))
   const values = [...innermost(reads), ...reads.filter(({ isWhole }) => isWhole)]
   const readsMore = trials.plain.some(({ others }) => others.length > 0)
-  return { keys, ...(!readsMore && { values }), alarms: new Alarms(property, trials, keys) }
+  return { keys, ...(!readsMore && { values }), alarms: new Alarms(trials, keys) }
 }
 
 const innermost = (keys: readonly Key[]): Key[] =>

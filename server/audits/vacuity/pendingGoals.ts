@@ -30,7 +30,7 @@ export function disturbanceOf(name: string, property: KnownProperty, search: Sea
   const { model } = search
   const hasGoal = property.judges === 'states' || property.kind === 'settles'
   if (!hasGoal || !property.demand || ['once', 'each'].includes(property.demand) || prefixOf(model.protocol)) return []
-  const [change] = changeFor(keysReadBy({ ...property, demand: undefined } as KnownProperty, model), search)
+  const [change] = changeFor(keysReadBy({ ...property, demand: undefined } as never, model), search)
   const members = membersReadBy([property])
   const roles = Object.keys(model.protocol.nodes)
   const read = members.has('messages') ? [] : roles.filter((role) => members.has(role))

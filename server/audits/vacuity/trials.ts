@@ -5,7 +5,9 @@ import type { AnyFunction } from '../../engine/code/functions.js'
 import { isObject, isPlainObject } from '../../engine/code/objects.js'
 import { mirror } from '../../engine/code/traps.js'
 import { pure, tryBriefly } from '../../engine/confinement/index.js'
+import type { KnownProperty } from '../../engine/properties/index.js'
 import type { Model } from '../../engine/semantics/index.js'
+import { functionsOf } from '../../engine/traces/index.js'
 import { sampleActions } from './actions.js'
 import { sampleStates } from './watchReads.js'
 
@@ -52,13 +54,13 @@ export class Trials {
   readonly plain: readonly (Trial & { readonly sample: Sample })[]
 
   constructor(
-    readonly predicate: AnyFunction,
-    isOfSteps: boolean,
+    readonly property: KnownProperty & { readonly predicate: AnyFunction },
     readonly model: Model,
   ) {
-    const tryAll = () => samplesOf(model, isOfSteps).map((sample) => ({ ...this.run(sample, []), sample }))
+    const tryAll = () =>
+      samplesOf(model, property.kind === 'step').map((sample) => ({ ...this.run(sample, []), sample }))
     // A function that writes would remember states that no run has.
-    this.plain = (!writesOutside(predicate) && pure(() => tryBriefly(tryAll))) || []
+    this.plain = (!functionsOf(property).some(([, own]) => writesOutside(own)) && pure(() => tryBriefly(tryAll))) || []
   }
 
   /** Call it inside `pure`. @param changes are made in the last state of the sample */
@@ -66,7 +68,7 @@ export class Trials {
     const log: Log = { reads: [], others: [] }
     const state = this.#watched(after ?? first, changes, log)
     const given = after ? [this.#watched(first, [], log), state, action] : [state]
-    const holds = unlessThrown(() => Boolean(Reflect.apply(this.predicate, undefined, given)))
+    const holds = unlessThrown(() => Boolean(Reflect.apply(this.property.predicate, undefined, given)))
     return { holds, reads: [...log.reads], others: [...log.others], state }
   }
 
