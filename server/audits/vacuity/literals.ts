@@ -22,7 +22,8 @@ export function literalsAt({ value, parts, code: { maker } }: Vertex): unknown[]
   return [...parts.map((part) => part.value), ...written]
 }
 
-export function literalsIn(roots: readonly unknown[]): Set<unknown> {
+export function literalsOf(property: KnownProperty): Set<unknown> {
+  const roots = functionsOf(property).map(([, own]) => own)
   const found = new Set<unknown>()
   visitReached(roots, (vertex) => {
     for (const each of literalsAt(vertex)) found.add(each)
@@ -30,9 +31,6 @@ export function literalsIn(roots: readonly unknown[]): Set<unknown> {
   })
   return found
 }
-
-export const literalsOf = (property: KnownProperty): Set<unknown> =>
-  literalsIn(functionsOf(property).map(([, own]) => own))
 
 /** The code by which a machine writes and sends, whether it is inline or named. The name of an action is no value. */
 export const actingCodeOf = (machine: AnyStateMachine): unknown[] => [

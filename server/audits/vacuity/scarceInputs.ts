@@ -16,7 +16,7 @@ export function scarceInputs(property: KnownProperty, search: Search): Untested[
   // These searches do not keep all local steps.
   if (search.storage || search.distributedResult) return []
   const roles = Object.keys(inputs).filter((role) =>
-    inputs[role].some(({ max }) => Number(max) < (nodes[role].count ?? 1)),
+    inputs[role].some(({ max }) => max !== 0 && Number(max) < (nodes[role].count ?? 1)),
   )
   if (roles.length === 0 || writesOutside(property.predicate)) return []
   const range = anyRange(model, literalsOf(property))
