@@ -1,5 +1,6 @@
 /** Lets the analyses recognise what stands in for the application around a machine. */
 import { defer, unwind } from '../../../protocols/model/cleanups.js'
+import { resumeClock, stopClock } from './analysisTime.js'
 
 /** The stand-ins for `localStorage` and `sessionStorage`, with these names. */
 export const storageNames = new Map<unknown, string>()
@@ -43,9 +44,9 @@ export const isInspecting = (): boolean => inspections > 0
 
 /** Runs an analysis. If it reaches a placeholder through the getter of an export, that does not count as a use. */
 export function inspect<T>(analyse: () => T): T {
-  inspections++
+  if (inspections++ === 0) stopClock()
   const level = defer(() => {
-    inspections--
+    if (--inspections === 0) resumeClock()
   })
   try {
     return analyse()

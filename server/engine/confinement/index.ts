@@ -7,7 +7,7 @@ export { inTask } from './effects/microtasks.js'
 export { consultedBy, decidersOf, readBy, startersOf } from './effects/sharedState.js'
 export { isSkipped } from './effects/skipped.js'
 export { type AnyStateNode, type AnyTransition, actionsOf, stateNodes, transitionsOf } from './effects/stateNodes.js'
-export { endlessAt, forgetEndlessCall, watchedCalls } from './endlessCalls.js'
+export { endlessAt, watchedCalls } from './endlessCalls.js'
 export {
   atOnce,
   type Hurriable,

@@ -5,7 +5,7 @@ import { defer, unwind } from '../../../protocols/model/cleanups.js'
 import { ProtocolError } from '../../../protocols/model/refusal.js'
 import { unlessThrown } from '../../common/util/errors.js'
 import { commandHooks } from '../code/inspector.js'
-import { type StepStart, watchedCall } from './endlessCalls.js'
+import { type CallOfNode, watchedCall } from './endlessCalls.js'
 import { swap } from './patches.js'
 
 /** The present moment, in milliseconds. The argument marks these calls as not the user's: see values/keptSources.ts. */
@@ -36,9 +36,9 @@ let runner: { readonly context: Context; readonly script: Script } | undefined
 
 export const hasTimeout = (): boolean => isTimed
 
-/** Marks a step of a machine or the evaluation of a predicate, for {@link TimedOut.isStuck}. @param input of a step */
-export function asUserCode<T>(work: () => T, input?: StepStart): T {
-  if (!isTimed) return watchedCall(work, input, briefly)
+/** Marks a step of a machine or the evaluation of a predicate, for {@link TimedOut.isStuck}. */
+export function asUserCode<T>(work: () => T, call?: CallOfNode): T {
+  if (!isTimed) return watchedCall(work, call, briefly)
   if (calledAt > 0) return work()
   calledAt = now()
   try {

@@ -30,7 +30,7 @@ export function failureIn(
   const [node] = failedNodes(state, property?.kind === 'noUnhandledError' ? property.errors?.except : undefined)
   if (!node) return undefined
   if (isEndlessStep(node.error)) {
-    const place = placeOf(endlessAt)
+    const place = placeOf(endlessAt.get(node.id))
     return {
       text: `${node.id} hangs in an endless loop: ${node.error.message}${place ? ` It was first stopped at ${place.text}.` : ''}`,
       ...(place?.at && { thrownAt: place.at, thrownAtText: place.text }),

@@ -31,13 +31,19 @@ export function makerOf(value: AnyFunction, closure?: Closure): Maker {
     if (isDescribed(value) || exportedName(value)) return engine
     const { scopes, script = '' } = closure ?? closuresOfCheck().of(value)
     if (scopes.some(isOurBundle)) return engine
-    const url = urlOf(script)
-    if (url.startsWith('node:') || isOfYarn(script)) return { kind: 'host', name: url }
-    const name = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(url)?.[1]
-    if (isOfEngine(url) || name === 'xstate' || name === 'protocol-notebook') return engine
-    return name ? { kind: 'package', name } : { kind: 'user', name: url }
+    return isOfYarn(script) ? { kind: 'host', name: urlOf(script) } : makerOfScript(urlOf(script))
   })
 }
 
+/** @param url or the path of the script's file */
+export function makerOfScript(url: string): Maker {
+  if (url.startsWith('node:')) return { kind: 'host', name: url }
+  const name = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(url.replaceAll('\\', '/'))?.[1]
+  if (isOfEngine(url) || name === 'xstate' || name === 'protocol-notebook') return engine
+  return name ? { kind: 'package', name } : { kind: 'user', name: url }
+}
+
+export const isAuthors = ({ kind }: Maker): boolean => kind === 'user' || kind === 'package'
+
 /** Is a function the code of the user, or of a package? */
-export const isOfAuthor = (value: AnyFunction): boolean => ['user', 'package'].includes(makerOf(value).kind)
+export const isOfAuthor = (value: AnyFunction): boolean => isAuthors(makerOf(value))

@@ -231,7 +231,7 @@ export class LocalStepper {
   start(input: unknown, survived?: object): LocalStep {
     const start = (durable: object | undefined) => {
       try {
-        return asUserCode(() => heedingRefusals(() => this.#start(input, durable)))
+        return this.#asUserCode(() => heedingRefusals(() => this.#start(input, durable)), undefined, [input, durable])
       } catch (error) {
         const before = () => this.machine.resolveState({ value: {}, context: this.freshContext(input, durable) })
         return this.#hung(error, before, [])
@@ -296,12 +296,18 @@ export class LocalStepper {
       return treeOf(snapshot) || snapshot._nodes.some(({ always }) => always?.some(isOpen)) ? undefined : false
     }
     // A guard that reads a child needs the live actor.
-    return treeOf(snapshot)?.actors.length ? undefined : unlessThrown(() => asUserCode(answer))
+    return treeOf(snapshot)?.actors.length ? undefined : unlessThrown(() => this.#asUserCode(answer, snapshot, event))
+  }
+
+  /** @param more what the work depends on, besides the snapshot */
+  #asUserCode<T>(work: () => T, snapshot: AnyMachineSnapshot | undefined, more: object): T {
+    const inputs = () => [snapshot && [snapshot.value, dataIn(snapshot)], more, this.time]
+    return asUserCode(work, { machine: this.machine, node: this.node.id, inputs })
   }
 
   #heedingStep(given: StepInput, fired: Timer | undefined): LocalStep {
     try {
-      return asUserCode(() => this.#heeding(given, fired), given)
+      return this.#asUserCode(() => this.#heeding(given, fired), given.snapshot, [given.event, given.timers])
     } catch (error) {
       return this.#hung(error, () => given.snapshot, given.timers)
     }

@@ -8,6 +8,7 @@ import type { AnyFunction } from '../../../engine/code/functions.js'
 import { Closures } from '../../../engine/code/graph/closures.js'
 import { CodeGraph } from '../../../engine/code/graph/graph.js'
 import { pointingTo } from '../../../engine/code/graph/summary.js'
+import { inspect } from '../../../engine/code/standIns.js'
 import { type Differences, OutsideState } from '../../../engine/confinement/outside/outsideState.js'
 import { ClientSearch, realClientError } from '../../../engine/confinement/outside/realClients.js'
 import { ImpureError } from '../../../engine/confinement/values/purity.js'
@@ -138,7 +139,7 @@ export function watching<T>(code: UserCode, work: (watched?: WatchedCode) => T):
   const sources = sourcesOfNode()
   if (!sources) return work()
   const ofRole = getOrMake(watchedCodes, sources.names.prefixes, () => new Map<UserCode, WatchedCode>())
-  const watched = getOrMake(ofRole, code, () => new WatchedCode(code))
+  const watched = getOrMake(ofRole, code, () => inspect(() => new WatchedCode(code)))
   latest.set(code, watched)
   try {
     return noticingReads(watched.missingGlobals, () => work(watched))

@@ -4,7 +4,7 @@ import type { ReadFile } from '../../../common/editor/messages.js'
 import type { CellOutput } from '../../../common/report/output.js'
 import { createPool } from '../../../common/threads/pool.js'
 import { OpenRequests } from '../../../common/util/openRequests.js'
-import { forgetEndlessCall, inTask } from '../../../engine/confinement/index.js'
+import { inTask } from '../../../engine/confinement/index.js'
 import { Modules } from '../modules/modules.js'
 import type { Exports } from '../modules/packages.js'
 import { isXStateBundled } from '../modules/projectXState.js'
@@ -133,7 +133,6 @@ export class CellServer {
   async #evaluate({ cell, trial, isLast, bugs = [] }: ToKernel & { type: 'run' }): Promise<void> {
     const { id, declaredLast } = cell
     this.#counterexamples.recall(id, bugs)
-    forgetEndlessCall()
     const run = this.#begin(cell, trial)
     const files = new Map<string, ReadFile>()
     let outcome: CellOutcome

@@ -22,11 +22,11 @@ export const graceMs = {
   max: 600_000,
 }
 
-const giveUpKey = 'protocol-notebook.giveUp'
+const callsKey = 'protocol-notebook.watchedCalls'
 
 // Source of the watchdog thread. It is a string, because the thread needs nothing else from the kernel's bundle.
 const watch = `
-const { parentPort, workerData: { parent, limit, overheadBytes, text, graceMs, userCalls, maxCallSeconds, giveUpKey } } = require('node:worker_threads')
+const { parentPort, workerData: { parent, limit, overheadBytes, text, graceMs, userCalls, isClockDue, maxCallSeconds, callsKey } } = require('node:worker_threads')
 const { rmSync, writeSync } = require('node:fs')
 let paths = []
 let isWorking = false
@@ -49,38 +49,50 @@ function kill(isFull) {
   if (isFull) try { writeSync(2, text) } catch {}
   process.kill(process.pid, 'SIGKILL')
 }
-function endCall(call) {
+// CPU time, so that neither a busy computer nor a breakpoint makes a call look endless.
+const cpuSeconds = () => process.cpuUsage().user / 1e6
+// A pause is expensive, so it comes a little late, when the time is most likely up.
+const after = (seconds) => cpuSeconds() + seconds + 0.5
+let call, pauseAt, isPausing
+function pauseCall(call) {
   const session = new (require('node:inspector').Session)()
   session.connectToMainThread()
-  let pausing, isRestarted
-  session.on('Debugger.paused', ({ params: { callFrames, hitBreakpoints } }) => {
-    clearTimeout(pausing)
+  isPausing = true
+  const pausedAt = cpuSeconds()
+  let phase = 'asking'
+  const resume = (secondsLeft = 0) => {
+    session.disconnect()
+    isPausing = false
+    pauseAt = after(secondsLeft)
+  }
+  const evaluate = ({ callFrameId }, code, then) => {
+    const expression = 'globalThis[Symbol.for("' + callsKey + '")].' + code
+    session.post('Debugger.evaluateOnCallFrame', { callFrameId, expression }, then)
+  }
+  session.on('Debugger.paused', ({ params: { callFrames, reason } }) => {
     const frame = callFrames.find(({ functionName }) => functionName === 'restartableCall')
-    if (isRestarted || userCalls[0] !== call || !frame?.canBeRestarted) return session.disconnect()
-    const [{ location, callFrameId }] = callFrames
-    // V8 restarts a frame only from a breakpoint. From another pause, it does nothing or crashes.
-    if (!hitBreakpoints?.length) {
-      session.post('Debugger.setBreakpoint', { location })
-      session.post('Debugger.resume')
-      // The code may not get to that place again.
-      return void (pausing = setTimeout(() => session.post('Debugger.pause'), 100))
-    }
-    isRestarted = true
-    const expression = 'globalThis[Symbol.for("' + giveUpKey + '")](new Error().stack)'
-    session.post('Debugger.evaluateOnCallFrame', { callFrameId, expression })
+    if (phase === 'restarted' || userCalls[0] !== call || !frame) return resume()
+    if (phase === 'asking')
+      return evaluate(frame, 'secondsLeft(' + pausedAt + ')', (_, answer) => {
+        const secondsLeft = answer?.result.value ?? maxCallSeconds
+        if (secondsLeft > 0) return resume(secondsLeft)
+        phase = 'stepping'
+        session.post('Debugger.stepInto')
+      })
+    // V8 restarts a frame only after a step or from a breakpoint. From another pause, it does nothing or crashes.
+    if (reason !== 'step' || !frame.canBeRestarted) return resume()
+    phase = 'restarted'
+    evaluate(frame, 'giveUp(new Error().stack)')
     session.post('Debugger.restartFrame', { callFrameId: frame.callFrameId, mode: 'StepInto' })
   })
   session.post('Debugger.enable')
   session.post('Debugger.pause')
 }
-// CPU time, so that neither a busy computer nor a breakpoint makes a call look endless.
-let call, calledAt
 function watchCall() {
-  const seconds = process.cpuUsage().user / 1e6
-  if (userCalls[0] !== call) [call, calledAt] = [userCalls[0], seconds]
-  if (!(call & 1) || seconds < calledAt + maxCallSeconds) return
-  calledAt = seconds
-  endCall(call)
+  isClockDue[0] = 1
+  if (isPausing) return
+  if (userCalls[0] !== call) [call, pauseAt] = [userCalls[0], after(maxCallSeconds)]
+  if (call & 1 && cpuSeconds() >= pauseAt) pauseCall(call)
 }
 setInterval(() => {
   watchCall()
@@ -107,9 +119,9 @@ export function startWatchdog(
   parent: number,
   memoryLimitBytes: number,
   onFull: () => void,
-  { giveUp, maxCallSeconds, userCalls }: typeof watchedCalls,
+  { userCalls, isClockDue, maxCallSeconds, ...calls }: typeof watchedCalls,
 ): (message: FromKernel) => void {
-  Object.assign(globalThis, { [Symbol.for(giveUpKey)]: giveUp })
+  Object.assign(globalThis, { [Symbol.for(callsKey)]: calls })
   const worker = new Worker(watch, {
     eval: true,
     // Without the project's preloaded modules, for which its heap is too small.
@@ -122,8 +134,9 @@ export function startWatchdog(
       text: `${memoryExceeded}\n`,
       graceMs,
       userCalls,
+      isClockDue,
       maxCallSeconds,
-      giveUpKey,
+      callsKey,
     },
     resourceLimits: { maxOldGenerationSizeMb: 16, maxYoungGenerationSizeMb: 4, stackSizeMb: 1 },
   })

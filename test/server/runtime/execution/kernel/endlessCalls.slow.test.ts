@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
 import { test } from 'node:test'
+import { fileURLToPath } from 'node:url'
 import { longTest } from '../../../../effort.js'
 import { Recording } from '../recording.js'
 
@@ -23,8 +25,13 @@ await check(protocol({
   }) }),
 }))`
 
-for (const [index, loop] of ['while (true) {}', 'while (context.charges < 1) { Math.max(1, 2) }'].entries())
-  (index === 0 ? test : longTest)(`${loop} in an action is shown with its line and its run`, async (context) => {
+const loops = [
+  'while (true) {}',
+  'for (let i = context.charges; ; i = (i + 1) % 3) if (i === 3) break',
+  'while (context.charges < 1) { Math.max(1, 2) }',
+]
+for (const [index, loop] of loops.entries())
+  (index < 2 ? test : longTest)(`${loop} in an action is shown with its line and its run`, async (context) => {
     const notebook = new Recording(context)
     notebook.edit([checking(loop)])
     await notebook.run()
@@ -44,4 +51,36 @@ longTest('an endless loop in a property is an error at its line', async (context
   const [{ message, frames }] = notebook.errors
   assert.match(message, /"few" failed: its code has not returned after 3 s/)
   assert.equal(frames[0].position?.line, 15)
+})
+
+test('a slow step is not endless, although the same code has been in an earlier check', async (context) => {
+  const notebook = new Recording(context)
+  notebook.edit([
+    `import { check, protocol } from 'protocol-notebook'
+import { assign, createMachine } from 'xstate'
+const work = (rounds: number) => { let x = 1; for (let i = 0; i < rounds; i++) x = (x + i) % 1000003; return x }
+for (const rounds of [Infinity, 1e8]) {
+  const machine = createMachine({ context: { n: 0 }, on: { go: { actions: assign({ n: () => work(rounds) }) } } })
+  await check(protocol({
+    name: 'Work',
+    nodes: { node: { machine } },
+    inputs: { node: [{ event: { type: 'go' }, max: 1 }] },
+    properties: ({ noUnhandledError }) => ({ ends: noUnhandledError() }),
+  }), { expect: { ends: rounds === Infinity ? 'violated' : 'holds' } })
+}`,
+  ])
+  await notebook.run()
+  assert.deepEqual(
+    notebook.reports.map(({ verdict }) => verdict),
+    ['violated', 'holds'],
+  )
+})
+
+test("only the user's code counts, and only on its own thread", () => {
+  const script = fileURLToPath(new URL('longCalls.js', import.meta.url))
+  assert.deepEqual(JSON.parse(execFileSync(process.execPath, [script], { encoding: 'utf8' })), {
+    afterAnalysis: 'returns',
+    besideBusyThread: 'returns',
+    endless: 'its code has not returned after 3 s',
+  })
 })
