@@ -1,15 +1,14 @@
 /** Carries the renaming of a name or a file into the notebooks that import it, whether they are open or not. */
-import { dirname, extname, join, relative, sep } from 'node:path'
 import type { FileOperationRegistrationOptions, FileRename } from 'vscode-languageserver/node'
 import { filePath } from '../../common/editor/fileAddress.js'
 import { unlessThrown } from '../../common/util/errors.js'
 import { parseCell } from '../../runtime/language/cells.js'
 import { fileKey } from '../../runtime/language/fileKey.js'
-import { specifierOf } from '../../runtime/language/imports.js'
+import { specifiersIn } from '../../runtime/language/imports.js'
 import type { Edit } from '../../runtime/language/lint/rule.js'
 import { type Occurrence, written } from '../../runtime/language/machines/names/occurrences.js'
 import { partOfNotebook } from '../../runtime/language/notebookFile.js'
-import { findImport } from '../../runtime/language/project/findImport.js'
+import { type Move, movedSpecifier } from '../../runtime/language/project/movedSpecifier.js'
 import type { NotebookEdits } from './edits.js'
 import { imports } from './importers.js'
 import type { Machines } from './machines.js'
@@ -97,30 +96,17 @@ export function register({ connection, machines, edits }: Server): void {
 
 /** The relative imports of a notebook that would lead elsewhere once the notebook or its files have moved. */
 function movedImports(machines: Machines, notebook: string, renames: readonly FileRename[]): Edit[] {
-  const moved = (path: string): string => {
-    for (const { oldUri, newUri } of renames) {
-      const below = relative(filePath(oldUri)!, path)
-      if (below.split(sep)[0] !== '..') return join(filePath(newUri)!, below)
-    }
-    return path
-  }
-  const from = filePath(notebook)!
+  const moves = renames.map(({ oldUri, newUri }): Move => [filePath(oldUri)!, filePath(newUri)!])
   return machines
     .cellsOf(notebook)
     .map(parseCell)
     .flatMap(({ id: source, tree }) =>
-      tree.statements.flatMap((statement) => {
-        const literal = specifierOf(statement)
-        if (!literal?.text.startsWith('.')) return []
-        const specifier = partOfNotebook(literal.text)?.notebook ?? literal.text
-        const found = findImport(specifier, from)
-        if (found.kind !== 'file' || (moved(found.path) === found.path && moved(from) === from)) return []
-        const path = relative(dirname(moved(from)), moved(found.path)).replaceAll(sep, '/')
-        // `./lamp.js` and `./lamp` both stand for `lamp.ts`.
-        const ending = extname(path) === extname(found.path) ? extname(specifier) : extname(path)
-        const text = `${path.startsWith('../') ? '' : './'}${path.slice(0, -extname(path).length)}${ending}`
-        const start = literal.getStart() + 1
-        return text === specifier ? [] : { source, start, end: start + specifier.length, text }
+      specifiersIn(tree).flatMap((literal) => {
+        const specifier = movedSpecifier(literal.text, filePath(notebook)!, moves)
+        if (specifier === literal.text) return []
+        const [start, end] = [literal.getStart() + 1, literal.end - 1]
+        const special = new RegExp(`[\\\\${tree.text[end]}]${tree.text[end] === '`' ? '|\\$(?={)' : ''}`, 'g')
+        return { source, start, end, text: specifier.replace(special, '\\$&') }
       }),
     )
 }

@@ -1,5 +1,6 @@
 /** Reads the statements `import ... from` and `export ... from`. */
 import ts from 'typescript'
+import { bySyntax, nodesIn } from './syntax.js'
 
 type ListedName = ts.ImportSpecifier | ts.ExportSpecifier
 
@@ -7,6 +8,22 @@ type ListedName = ts.ImportSpecifier | ts.ExportSpecifier
 export function specifierOf(node: ts.Node): ts.StringLiteral | undefined {
   const specifier = ts.isImportDeclaration(node) || ts.isExportDeclaration(node) ? node.moduleSpecifier : undefined
   return specifier && ts.isStringLiteral(specifier) ? specifier : undefined
+}
+
+/** All strings that name a module, also in `import()` and in types. */
+export const specifiersIn = bySyntax((tree: ts.SourceFile): ts.StringLiteralLike[] =>
+  nodesIn(tree)
+    .flatMap((node) => moduleNameIn(node) ?? [])
+    .filter(ts.isStringLiteralLike)
+    .filter(({ text }) => text !== ''),
+)
+
+function moduleNameIn(node: ts.Node): ts.Node | undefined {
+  if (ts.isImportTypeNode(node) && ts.isLiteralTypeNode(node.argument)) return node.argument.literal
+  if (ts.isCallExpression(node) && node.expression.kind === ts.SyntaxKind.ImportKeyword) return node.arguments[0]
+  if (ts.isExternalModuleReference(node)) return node.expression
+  // In a script, `declare module` declares a new module. Searching the disk for it is slow, and in vain.
+  return ts.isModuleDeclaration(node) && ts.isExternalModule(node.getSourceFile()) ? node.name : specifierOf(node)
 }
 
 /** The names between the braces of an import or an export; `undefined` if the node has no such list. */

@@ -1,10 +1,9 @@
 /** The files of a notebook that TypeScript cannot take from the disk, or that may change, and what their imports mean. */
 import { posix } from 'node:path'
-import ts from 'typescript'
+import type ts from 'typescript'
 import type { ModuleResolutionEntry } from 'typescript-native/sync'
 import { fileKey } from '../fileKey.js'
-import { specifierOf } from '../imports.js'
-import { bySyntax, nodesIn } from '../syntax.js'
+import { specifiersIn } from '../imports.js'
 import { referencedTypes } from './environment.js'
 
 export interface Sources {
@@ -44,21 +43,6 @@ export function sourcesFrom(roots: readonly string[], project: Project): Sources
     }
   }
   return { roots, trees, installed: [...paths].filter((path) => !trees.has(path)), imports: [...imports.values()] }
-}
-
-const specifiersIn = bySyntax((tree: ts.SourceFile): ts.StringLiteralLike[] =>
-  nodesIn(tree)
-    .flatMap((node) => moduleNameIn(node) ?? [])
-    .filter(ts.isStringLiteralLike)
-    .filter(({ text }) => text !== ''),
-)
-
-function moduleNameIn(node: ts.Node): ts.Node | undefined {
-  if (ts.isImportTypeNode(node) && ts.isLiteralTypeNode(node.argument)) return node.argument.literal
-  if (ts.isCallExpression(node) && node.expression.kind === ts.SyntaxKind.ImportKeyword) return node.arguments[0]
-  if (ts.isExternalModuleReference(node)) return node.expression
-  // In a script, `declare module` declares a new module. Searching the disk for it is slow, and in vain.
-  return ts.isModuleDeclaration(node) && ts.isExternalModule(node.getSourceFile()) ? node.name : specifierOf(node)
 }
 
 /** Texts of the files that are open in editors, saved or not. */

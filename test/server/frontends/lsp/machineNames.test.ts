@@ -390,6 +390,7 @@ test('renames a state in a closed notebook that imports this one, and its import
 export const bulb = createMachine({ initial: 'dark', states: { dark: {}, bright: {} } })`
   const hall = fenced(`import { protocol } from 'protocol-notebook'
 import { bulb } from './bulb.protocol.md'
+await import("./bulb.protocol.md")
 protocol({ name: 'p', nodes: { bulb: { machine: bulb } }, properties: ({ always }) => ({ p: always(({ bulb }) => bulb[0].matches('bright')) }) })`)
   await writeFile(join(editor.folder, 'bulb.protocol.md'), fenced('// first', machine))
   await writeFile(join(editor.folder, 'hall.protocol.md'), hall)
@@ -406,6 +407,9 @@ protocol({ name: 'p', nodes: { bulb: { machine: bulb } }, properties: ({ always 
     await inHall('textDocument/rename', { textDocument: { uri: notebook.cell(1) }, position, newName: 'lit' }),
     hall.replace('bright', 'lit'),
   )
-  const files = [{ oldUri: notebook.uri, newUri: notebook.uri.replace('bulb.', 'parts/lamp.') }]
-  assert.equal(await inHall('workspace/willRenameFiles', { files }), hall.replace('./bulb.', './parts/lamp.'))
+  const files = [{ oldUri: notebook.uri, newUri: notebook.uri.replace('bulb.', "Bob's/lamp.") }]
+  assert.equal(
+    await inHall('workspace/willRenameFiles', { files }),
+    hall.replace('./bulb.', "./Bob\\'s/lamp.").replace('./bulb.', "./Bob's/lamp."),
+  )
 })
