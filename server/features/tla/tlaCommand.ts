@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { number } from '../../common/util/amounts.js'
 import { printable } from '../../common/util/printable.js'
 import type { CommandLineOptions } from '../../frontends/terminal/commands.js'
+import { Inputs } from '../../frontends/terminal/dependencies/inputs.js'
 import { pollSignals } from '../../frontends/terminal/ending/ending.js'
 import { killable } from '../../frontends/terminal/ending/processEnding.js'
 import { makeFolder, writeWhole } from '../../runtime/execution/files.js'
@@ -32,6 +33,9 @@ export async function writeTla(
     { path: join(folder, `${name}.tla`), content: text, isOwn: isModule },
     { path: join(folder, `${name}.cfg`), content: config, isOwn: isConfig },
   ]
+  const inputs = new Inputs([file])
+  const read = outputs.find(({ path }) => inputs.has(path))
+  if (read) throw new Error(`This command reads ${read.path}; name another folder with --folder.`)
   const foreign = outputs.find(({ path, isOwn }) => isForeign(path, isOwn))
   if (foreign) throw new Error(foreignText(foreign.path, 'name another folder with --folder'))
   makeFolder(folder)

@@ -70,6 +70,20 @@ test('no report replaces a file that the notebook imports, under any of its name
   }
 })
 
+test('no report replaces a file that the notebook reads, even by a computed path', async (context) => {
+  const { at, notebook, read } = copyOf(context, 'report-overwrites')
+  const report = (file: string) => run(notebook, `--reporter=text=${at(file)}`)
+  writeFileSync(at('notes.txt'), 'mine')
+  assert.equal((await report('notes.txt')).code, 0)
+  const reading = "readFileSync('named.sql'); readFileSync(['computed', 'sql'].join('.'))"
+  appendFileSync(notebook, `\n\`\`\`ts protocol\nimport { readFileSync } from 'node:fs'\n${reading}\n\`\`\`\n`)
+  const schemas = { 'named.sql': '', 'computed.sql': '-- See README.md: 1 table\ncreate table a ()' }
+  for (const [file, text] of Object.entries(schemas)) writeFileSync(at(file), text)
+  for (const [file, text] of Object.entries(schemas))
+    assert.deepEqual([(await report(file)).code, read(file)], [2, text])
+  assert.equal((await report('notes.txt')).code, 0, 'an earlier report')
+})
+
 test('a reporter replaces its earlier report, and no handwritten file', async (context) => {
   const { at, notebook, read } = copyOf(context, 'report-overwrites', violated)
   const names = ['json', 'document', 'junit', 'github', 'markdown', 'sarif', 'html']

@@ -7,7 +7,13 @@ import type { ReporterChoice, Reporters } from '../ending/reporting.js'
 import { isDocument } from '../exporting/documentMark.js'
 
 export const coreReporters = {
-  text: { sharesOutput: true },
+  text: {
+    sharesOutput: true,
+    // Cells print what they like, but some line is the place of a result, a notebook's summary, or our own message.
+    isOwn: matching(
+      /^(?!(?:--|#|\/\/|\*) )\S.*\.(?:md|markdown)(?::\d+$|:\d+:\d+: |: (?:\d+|no) \w)|^protocol-notebook: | in \d+ notebooks?$/im,
+    ),
+  },
   json: {
     text: ({ document }) => `${printableJson(document, 2)}\n`,
     isOwn: matching(/^{\s*"version": ?1,\s*"notebooks":/),

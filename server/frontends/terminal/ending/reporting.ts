@@ -8,7 +8,7 @@ import { dirname } from 'node:path'
 import { isRegular, isSameFile, makeFolder } from '../../../runtime/execution/files.js'
 import { foreignText, isForeign, type Recogniser } from '../../../runtime/execution/ownFiles.js'
 import type { CommandLineOptions } from '../commands.js'
-import { inputTest } from '../dependencies/inputs.js'
+import { Inputs } from '../dependencies/inputs.js'
 import type { Examined, ExaminedNotebook } from '../findings/finding.js'
 import { readNotebook } from '../notebookFile.js'
 import { type ExitCode, type FinishedNotebook, type RunError, worstOf } from '../result.js'
@@ -47,8 +47,8 @@ interface Reporter {
   text?(run: FinishedRun, options: CommandLineOptions, file?: string): string | Promise<string>
   /** What it adds to the summary of a pipeline's step. */
   summary?(run: FinishedRun, maxBytes: number): Promise<string>
-  /** Recognises the files that it may replace. A log has no fixed form, so it replaces any file but an input. */
-  readonly isOwn?: Recogniser
+  /** Recognises the files that it may replace. A log also replaces any other file that is certainly no input. */
+  readonly isOwn: Recogniser
   /** True if it can share the standard output. A document has to stand alone. */
   readonly sharesOutput?: boolean
 }
@@ -242,15 +242,16 @@ export class Reporting {
  * @returns the reason if one of the files must not be overwritten
  */
 export function refusalOf(reporters: readonly ReporterChoice[], inputs: readonly string[]): string | undefined {
-  const isInput = inputTest(inputs)
-  for (const [index, { file, isOwn }] of reporters.entries()) {
+  const read = new Inputs(inputs)
+  for (const [index, { file, isOwn, text }] of reporters.entries()) {
     if (file === undefined) continue
     const isSame = (other: ReporterChoice) => other.file !== undefined && isSameFile(other.file, file)
     if (reporters.slice(0, index).some(isSame)) return `Two reports cannot have the same file ${file}.`
-    if (isInput(file)) return `This command reads ${file}; write the report into another file.`
+    if (read.has(file)) return `This command reads ${file}; write the report into another file.`
     if (isRegular(file) && typeof readNotebook(file) !== 'string')
       return `${file} is a notebook; write the report into another file.`
-    if (isOwn && isForeign(file, isOwn)) return foreignText(file, 'write the report into another file')
+    if (isForeign(file, isOwn) && (text || !read.areKnown))
+      return foreignText(file, 'write the report into another file')
   }
   return undefined
 }

@@ -4,7 +4,7 @@ import { basename } from 'node:path'
 import type { NotebookExport } from '../../../common/editor/notebookExport.js'
 import { writeWhole } from '../../../runtime/execution/files.js'
 import type { Drawing } from '../../../runtime/execution/traceFiles.js'
-import { inputTest } from '../dependencies/inputs.js'
+import { Inputs } from '../dependencies/inputs.js'
 import { readNotebook } from '../notebookFile.js'
 import { forExport } from './cells.js'
 import { chartsIn } from './charts.js'
@@ -20,7 +20,7 @@ export async function writeExport(given: NotebookExport, drawing: Drawing): Prom
   const { format, notebook, file } = given
   if (file === notebook || /\.protocol\.md$/i.test(file) || typeof readNotebook(file) !== 'string')
     throw new Error(`${basename(file)} is the name of a notebook. Choose another name.`)
-  if (inputTest([notebook])(file)) throw new Error(`The notebook reads ${basename(file)}. Choose another name.`)
+  if (new Inputs([notebook]).has(file)) throw new Error(`The notebook reads ${basename(file)}. Choose another name.`)
   const asked = { ...given, cells: forExport(given.cells, given) }
   if (format === 'html') return writePage(asked, drawing)
   writeWhole(file, markedDocument(await documentOf([asked], file, drawing)))

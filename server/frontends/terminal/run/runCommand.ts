@@ -6,7 +6,7 @@ import { writeTraces } from '../../../runtime/execution/traceFiles.js'
 import type { SimulateCommand } from '../arguments/coreRows.js'
 import { chosenNotebooks, inShard } from '../chosenNotebooks.js'
 import type { CommandLineOptions, Runner } from '../commands.js'
-import { inputTest } from '../dependencies/inputs.js'
+import { Inputs } from '../dependencies/inputs.js'
 import { Failure, failedStop, stopOf, unexpected, until } from '../ending/ending.js'
 import { Reporting } from '../ending/reporting.js'
 import { resultsOf } from '../findings/closing.js'
@@ -24,7 +24,7 @@ export async function run(command: NotebooksCommand, options: CommandLineOptions
   const [all, refusal] = typeof chosen === 'string' ? [[], chosen] : [chosen]
   const [files, shards] = command.type === 'run' ? [inShard(all, command.shard), shardsOf(command, all)] : [all]
   const noneRun = () => files.map((file) => notRun(file, failedStop))
-  const inputs = command.type === 'adding' ? [...files, ...(command.inputs ?? [])] : files
+  const inputs = command.type === 'adding' ? [...all, ...(command.inputs ?? [])] : all
   if (!reporting.open(inputs, refusal)) return reporting.end(resultsOf(noneRun(), 2, options, { shards }))
   // Only the setup can throw here: a notebook's errors are recorded in its own result.
   const notebooks = await runNotebooks(files, command, options, reporting).catch((error) => {
@@ -40,7 +40,7 @@ export async function run(command: NotebooksCommand, options: CommandLineOptions
   if (command.traces && !ending?.hurry.aborted) {
     try {
       const results = notebooks.map(({ result }) => result)
-      const written = await until(ending?.hurry, tracesIn(results, inputs, command.traces, options))
+      const written = await until(ending?.hurry, tracesIn(results, new Inputs(inputs), command.traces, options))
       for (const file of written ?? []) for (const text of reporting.texts) text.line(file)
     } catch (error) {
       reporting.fail(new Failure('WriteError', `The traces cannot be written: ${(error as Error).message}`))
@@ -59,7 +59,7 @@ export const simulate: Runner<SimulateCommand> = (command, options) =>
 /** Writes the traces of all reports. @returns paths of the files */
 async function tracesIn(
   notebooks: readonly NotebookResult[],
-  inputs: readonly string[],
+  inputs: Inputs,
   traces: NonNullable<NotebooksCommand['traces']>,
   { viewerPath, chartWorkerPath }: CommandLineOptions,
 ): Promise<readonly string[]> {
@@ -68,10 +68,8 @@ async function tracesIn(
     const reports = notebooks.flatMap(({ file, checks, frontiers, doubts = [], simulations }) =>
       withoutLocalPaths([...checks, ...frontiers, ...doubts, ...simulations], file),
     )
-    return await writeTraces(
-      reports,
-      { ...traces, viewerPath, layout: (asked) => charts.layout(asked) },
-      inputTest(inputs),
+    return await writeTraces(reports, { ...traces, viewerPath, layout: (asked) => charts.layout(asked) }, (file) =>
+      inputs.has(file),
     )
   } finally {
     charts.dispose()

@@ -13,6 +13,7 @@ import { githubText } from '../../../../server/features/reporters/github.js'
 import { junitText } from '../../../../server/features/reporters/junit.js'
 import { markdownText } from '../../../../server/features/reporters/markdown.js'
 import { sarifText } from '../../../../server/features/reporters/sarif.js'
+import { coreReporters } from '../../../../server/frontends/terminal/arguments/reporters.js'
 import { interruption } from '../../../../server/frontends/terminal/ending/ending.js'
 import { refusalOf } from '../../../../server/frontends/terminal/ending/reporting.js'
 import { findingOfError } from '../../../../server/frontends/terminal/findings/claims.js'
@@ -181,8 +182,14 @@ test('a report never replaces a notebook, and is not written twice', async (cont
   const [notebook = '', other = '', report = ''] = ['a.md', 'b.md', 'one'].map((name) => join(folder, name))
   const text = '```ts protocol\n1\n```\n'
   writeFileSync(notebook, text)
-  assert.match(refusalOf([{ name: 'text', file: notebook }], [other]) ?? '', /a\.md is a notebook/)
-  assert.match(refusalOf([{ name: 'text', file: other }], [other]) ?? '', /This command reads .*b\.md/)
+  assert.match(
+    refusalOf([{ ...coreReporters.text, name: 'text', file: notebook }], [other]) ?? '',
+    /a\.md is a notebook/,
+  )
+  assert.match(
+    refusalOf([{ ...coreReporters.text, name: 'text', file: other }], [other]) ?? '',
+    /This command reads .*b\.md/,
+  )
   assert.equal(readFileSync(notebook, 'utf8'), text)
   const twice = await run('run', other, '--reporter', `junit=${report}`, '--reporter', `sarif=${report}`)
   assert.deepEqual([twice.code, twice.out], [2, ''])
