@@ -153,7 +153,7 @@ export type { Estimate } from './common/report/estimate.js'
 export type { EnabledAction, Exploration, Moment, PropertyValue } from './common/report/exploring/exploring.js'
 export type { Breaking, Budgets, FrontierProperty, FrontierReport } from './common/report/frontier.js'
 export type { HistoryModel } from './common/report/historyModels.js'
-export type { LogEntry, LogFormat, OperationEvent, SeenNode, SystemLog } from './common/report/log.js'
+export type { LogEntry, LogFormat, LoggedTime, OperationEvent, SeenNode, SystemLog } from './common/report/log.js'
 export type {
   CheckProgress,
   CheckReport,

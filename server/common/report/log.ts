@@ -13,20 +13,26 @@ export interface SeenNode {
   readonly context?: { readonly [key: string]: JsonValue }
 }
 
+/** The time of an event on the system's own clock. */
+export interface LoggedTime {
+  /** In milliseconds. A date is exact to the microsecond. */
+  readonly time?: number
+  /** The nanoseconds of a date that follow that microsecond, up to 999. Absent if there are none. */
+  readonly nanoseconds?: number
+}
+
 /** The call or the answer of a client's operation. An operation without an answer may still take effect. */
-export type OperationEvent = {
+export type OperationEvent = LoggedTime & {
   /** Client that called the operation. It does one operation after the other. */
   readonly process: string
-  /** Time on the system's own clock, in milliseconds. */
-  readonly time?: number
 } & (
-  | { readonly type: 'invoke'; readonly operation: JsonValue }
-  /** `fail`: the operation had no effect. `info`: it may still take effect. A logged `ok` is read as `respond`. */
-  | { readonly type: 'respond' | 'fail' | 'info'; readonly result?: JsonValue }
-)
+    | { readonly type: 'invoke'; readonly operation: JsonValue }
+    /** `fail`: the operation had no effect. `info`: it may still take effect. A logged `ok` is read as `respond`. */
+    | { readonly type: 'respond' | 'fail' | 'info'; readonly result?: JsonValue }
+  )
 
 /** One entry of a system's log. */
-export interface LogEntry {
+export interface LogEntry extends LoggedTime {
   /** Place of the entry in its file: `line 7`, `state 3`, `span 12`. */
   readonly place: string
   /**
@@ -38,8 +44,6 @@ export interface LogEntry {
   readonly text: string
   /** Other fields of the entry, under the names that the log gives them. */
   readonly fields: { readonly [name: string]: JsonValue }
-  /** Time of the event on the system's own clock, in milliseconds. */
-  readonly time?: number
   /**
    * The entry as a step for `replay` and `conforms`, if the log contains such steps:
    * `{ deliver, from, to, state, context }`.

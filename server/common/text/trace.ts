@@ -3,13 +3,13 @@
 import { pictureAfter } from '../report/trace/presentState.js'
 import { isAlwaysShown, isNeedless, storyOf } from '../report/trace/shownSteps.js'
 import type { Trace, TraceStep } from '../report/trace/trace.js'
-import { moment, plural } from '../util/amounts.js'
+import { plural } from '../util/amounts.js'
 import { failedCallText } from '../wording/trace/awaits.js'
 import { causeLines } from '../wording/trace/deviations.js'
 import { lengthText, type ShownStep } from '../wording/trace/mergedTicks.js'
 import { idleText, remarksOf } from '../wording/trace/reason.js'
 import { skippedIn } from '../wording/trace/skippedActions.js'
-import { loopTexts, refusalText, shortestText } from '../wording/trace/traceTexts.js'
+import { loopTexts, momentIn, refusalText, shortestText } from '../wording/trace/traceTexts.js'
 import { changesText, eventText, nodeChangesTexts } from '../wording/values.js'
 import { columnsOf, cut, toLeft } from './columns.js'
 import { conditionLines } from './conditions.js'
@@ -89,7 +89,7 @@ function listLines(trace: Trace, all: readonly TraceRow[], layout: Layout, isWho
     const number = rowNumbers(trace, row).padStart(width)
     if (row.folded) return [layout.style.dim(`${number}  ${row.folded}`)]
     const isIdle = isNeedless(row.step) && !storyOf(trace)
-    return isIdle ? idleLines(trace, all, index, width, layout) : stepLines(row.step, number, layout)
+    return isIdle ? idleLines(trace, all, index, width, layout) : stepLines(trace, row.step, number, layout)
   }
   const steps = all.map((row, index) => [...rulesBefore(trace, row).map(rule), ...linesOf(row, index)])
   const first = isWhole || storyOf(trace) ? 0 : firstShown(steps)
@@ -154,7 +154,7 @@ function idleLines(
   return wrap(text, width, `${number}  `, ' '.repeat(margin + 4)).map(style.dim)
 }
 
-function stepLines(step: TraceStep, number: string, { style, width }: Layout): string[] {
+function stepLines(trace: Trace, step: TraceStep, number: string, { style, width }: Layout): string[] {
   const hang = ' '.repeat(number.length + 4)
   const changes = nodeChangesTexts(step.changes, shortText)
   if (step.watcher && step.watcherChanges) {
@@ -167,7 +167,7 @@ function stepLines(step: TraceStep, number: string, { style, width }: Layout): s
     .filter((line) => !step.text.endsWith(line))
   const skipped = skippedIn(step).map(({ text }) => `effect (not run): ${cut(text, valueWidth)}`)
   const refusal = step.refusal ? [refusalText(step)] : []
-  const at = step.time === undefined ? '' : ` (at ${moment(step.time)})`
+  const at = step.time === undefined ? '' : ` (at ${momentIn(trace, step.time)})`
   return [
     ...wrap(`${step.text}${at}`, width, `${number}  `, hang),
     ...[...(step.failedCalls ?? []).map(failedCallText), ...refusal, ...changes, ...skipped, ...sent]

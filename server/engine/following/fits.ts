@@ -92,6 +92,9 @@ export const fitsEvent = (pattern: EventPattern, event: { readonly type: string 
 /** Matches a value against a pattern. Plain objects in the pattern may omit keys; all other values must be equal. */
 function fitsValue(pattern: unknown, value: unknown): boolean {
   if (Object.is(pattern, value)) return true
+  // A log has an integer beyond 2^53 as a bigint, even if a number was written.
+  if (typeof value === 'number' && typeof pattern === 'bigint')
+    return String(pattern) === String(value) || (Number.isInteger(value) && pattern === BigInt(value))
   // JSON has `NaN` and the infinities as strings, and `-0` as 0.
   if (typeof value === 'number') return pattern === (Number.isFinite(value) ? value : String(value))
   if (opaqueName(value) !== undefined || (isRecord(value) && instanceOf(value))) return fitsSpecial(pattern, value)

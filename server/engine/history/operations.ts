@@ -6,6 +6,8 @@ export type HistoryEvent = {
   readonly process: string
   /** Time of the event, in any unit. Times are only for readers, but must not decrease. */
   readonly time?: number
+  /** In a log: orders the events that have the same `time`. */
+  readonly nanoseconds?: number
 } & (
   | { readonly type: 'invoke'; readonly operation: unknown }
   /**

@@ -1,6 +1,7 @@
 /** Pairs the invocations and responses in a log into operations. */
 import { about } from '../../../protocols/model/errorSubject.js'
 import { type Outcome, ProtocolError, type SequentialSpec } from '../../../protocols/model/index.js'
+import { compareTimes } from '../../common/exchange/logs/times.js'
 import { checkEventType, type HistoryEvent, type Operation } from '../../engine/history/index.js'
 
 /** The call or the answer of an operation, with its place in the log. */
@@ -62,7 +63,7 @@ export function operationsOfLog(events: readonly LoggedEvent[], byTime: boolean,
 function joined(events: readonly LoggedEvent[], file: string | undefined): Joined[] {
   const all: Joined[] = []
   const open = new Map<string, Joined>()
-  const free = new Map<string, number>()
+  const free = new Map<string, HistoryEvent>()
   for (const [index, { event, place }] of events.entries()) {
     const { process, type } = event
     const where = () => (file === undefined ? `${place} of the run` : `${file}, ${place}`)
@@ -90,16 +91,13 @@ function joined(events: readonly LoggedEvent[], file: string | undefined): Joine
  * Picks a process name for an operation that is recorded in a single entry. Overlapping operations get different names,
  * because a process is sequential.
  *
- * @param free time at which each process is free again
+ * @param free the event after which each process is free again
  */
-function freeProcess(
-  free: Map<string, number>,
-  { process, time: from }: HistoryEvent,
-  { time: to }: HistoryEvent,
-): string {
-  if (from === undefined || to === undefined) return process
+function freeProcess(free: Map<string, HistoryEvent>, from: HistoryEvent, to: HistoryEvent): string {
+  const { process } = from
+  if (from.time === undefined || to.time === undefined) return process
   let name = process
-  for (let number = 2; (free.get(name) ?? from) > from; number++) name = `${process} (${number})`
+  for (let number = 2; compareTimes(free.get(name) ?? from, from) > 0; number++) name = `${process} (${number})`
   free.set(name, to)
   return name
 }
@@ -110,7 +108,7 @@ function momentsOf(events: readonly LoggedEvent[], byTime: boolean): readonly nu
   if (!byTime || events.some(({ event }) => event.time === undefined)) return indices
   const rank = ({ event }: LoggedEvent) => Number(event.type !== 'invoke')
   const order = indices.sort(
-    (a, b) => events[a].event.time! - events[b].event.time! || rank(events[a]) - rank(events[b]) || a - b,
+    (a, b) => compareTimes(events[a].event, events[b].event) || rank(events[a]) - rank(events[b]) || a - b,
   )
   const moments: number[] = []
   for (const [moment, event] of order.entries()) moments[event] = moment

@@ -2,12 +2,11 @@
 
 import { useMemo } from 'preact/hooks'
 import type { Trace, TraceStep } from '../../../../server/common/report/trace/trace.js'
-import { moment } from '../../../../server/common/util/amounts.js'
 import { l10n } from '../../../../server/common/util/l10n.js'
 import { awaitLine, awaitsOf } from '../../../../server/common/wording/trace/awaits.js'
 import { happeningText } from '../../../../server/common/wording/trace/happening.js'
 import { startOf, stateAfter, stepOf } from '../../../../server/common/wording/trace/stepNumbers.js'
-import { loopTexts } from '../../../../server/common/wording/trace/traceTexts.js'
+import { loopTexts, momentIn } from '../../../../server/common/wording/trace/traceTexts.js'
 import { Code } from '../../report/Code.js'
 import { PictureView } from '../picture/PictureView.js'
 import { orderText } from '../reading/orderText.js'
@@ -67,7 +66,7 @@ function Position({ viewer: { reading, view, row, step } }: { viewer: Viewer }) 
   return (
     <>
       <b>{step === 0 ? startOf(trace) : stepOf(trace, slot.said?.step ?? step)}</b>{' '}
-      {time !== undefined && <span class="pn-muted">{moment(time)}</span>}
+      {time !== undefined && <span class="pn-muted">{momentIn(trace, time)}</span>}
       {repeats && <span class="pn-kind">{repeats}</span>}
       <span class="pn-happening">
         {step > 0 &&

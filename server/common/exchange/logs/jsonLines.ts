@@ -7,8 +7,9 @@ import type { JsonValue } from '../../util/json.js'
 import { isObject } from '../../wording/values.js'
 import { checkEntries, checkLevels } from './limits.js'
 import { LogError, parsed } from './logError.js'
+import { textAt } from './logJson.js'
 import { entryOfOperation, operationEventIn } from './operations.js'
-import { millisecondsOf } from './times.js'
+import { timeAt } from './times.js'
 import { faultIn, readWords, usesWords } from './words.js'
 
 const hostNames = ['host', 'node', 'server', 'service', 'process', 'instance', 'hostname', 'logger']
@@ -44,11 +45,8 @@ function entryIn(value: unknown, file: string, place: string, calling: Set<strin
   if (!isObject(value))
     throw new LogError(file, place, 'an entry must be an object, such as { "deliver": "vote", "to": "server1" }.')
   const event = operationEventIn(value, calling)
-  if (event) {
-    const { time } = event
-    return { place, ...entryOfOperation(event), causes: [], ...(time !== undefined && { time }) }
-  }
-  return usesWords(value) ? inWords(value, file, place) : foreignEntry(unfolded(value), file, place)
+  if (event) return { place, ...entryOfOperation(event), causes: [], ...timeAt(value, 'time') }
+  return usesWords(value) ? inWords(value, file, place) : foreignEntry(value, file, place)
 }
 
 /**
@@ -70,22 +68,16 @@ function unfolded(value: Readonly<Record<string, unknown>>): Readonly<Record<str
 function inWords(value: Readonly<Record<string, unknown>>, file: string, place: string): LogEntry {
   const fault = faultIn(value)
   if (fault) throw new LogError(file, place, fault)
-  const time = timeNames.map((name) => millisecondsOf(value[name])).find((found) => found !== undefined)
-  return {
-    place,
-    ...readWords(value as { [word: string]: JsonValue }),
-    causes: [],
-    ...(time !== undefined && { time }),
-  }
+  const time = timeNames.map((name) => timeAt(value, name)).find(Boolean)
+  return { place, ...readWords(value as { [word: string]: JsonValue }), causes: [], ...time }
 }
 
-function foreignEntry(value: Readonly<Record<string, unknown>>, file: string, place: string): LogEntry {
-  const find = (names: readonly string[], fits: (found: unknown) => boolean) =>
-    names.find((name) => name in value && fits(value[name]))
-  const isText = (found: unknown) => typeof found === 'string' || typeof found === 'number'
-  const text = find(textNames, isText)
+function foreignEntry(written: Readonly<Record<string, unknown>>, file: string, place: string): LogEntry {
+  const value = unfolded(written)
+  const find = (names: readonly string[]) => names.find((name) => textAt(value, name) !== undefined)
+  const text = find(textNames)
   // Fall back to `name`, the logger's name in pino and bunyan, unless that field already serves as the message.
-  const host = find(hostNames, isText) ?? (text === 'name' ? undefined : find(['name'], isText))
+  const host = find(hostNames) ?? (text === 'name' ? undefined : find(['name']))
   if (host === undefined) {
     const names = Object.keys(value).slice(0, 8).join(', ')
     throw new LogError(
@@ -94,7 +86,7 @@ function foreignEntry(value: Readonly<Record<string, unknown>>, file: string, pl
       `the entry does not name its node. Use the fields of \`replay\` (deliver, timer, at, ...), or add one of ${hostNames.slice(0, 4).join(', ')}. The entry has ${names || 'no fields'}.`,
     )
   }
-  const time = find(timeNames, (found) => millisecondsOf(found) !== undefined)
+  const time = timeNames.find((name) => timeAt(written, name))
   const used = new Set([host, text, time])
   const fields = Object.fromEntries(Object.entries(value).filter(([name]) => !used.has(name))) as LogEntry['fields']
   const { state, context } = fields
@@ -104,11 +96,11 @@ function foreignEntry(value: Readonly<Record<string, unknown>>, file: string, pl
   }
   return {
     place,
-    host: String(value[host]),
-    text: text === undefined ? JSON.stringify(fields) : String(value[text]),
+    host: textAt(value, host)!,
+    text: text === undefined ? JSON.stringify(fields) : textAt(value, text)!,
     fields,
     causes: [],
-    seen: Object.keys(seen).length > 0 ? { [String(value[host])]: seen } : {},
-    ...(time !== undefined && { time: millisecondsOf(value[time]) }),
+    seen: Object.keys(seen).length > 0 ? { [textAt(value, host)!]: seen } : {},
+    ...(time && timeAt(written, time)),
   }
 }

@@ -1,3 +1,5 @@
+import { parseLogJson } from './logJson.js'
+
 /** Fault in a log, with its place in the file. */
 export class LogError extends Error {
   override readonly name = 'LogError'
@@ -7,10 +9,14 @@ export class LogError extends Error {
   }
 }
 
-/** Parses JSON. @param line in the file where the text begins, from 1 @throws LogError if the text is no JSON */
-export function parsed(text: string, file: string, line = 1): unknown {
+/**
+ * Parses JSON as {@link parseLogJson} does.
+ * @param line in the file where the text begins, from 1
+ * @throws LogError if the text is no JSON
+ */
+export function parsed(text: string, file: string, line = 1, largeInteger?: (digits: string) => unknown): unknown {
   try {
-    return JSON.parse(text)
+    return parseLogJson(text, largeInteger)
   } catch (error) {
     const { message } = error as Error
     const isIncomplete = /end of JSON|Unterminated|Expected .* at the end|after .* at position (\d+)$/.test(message)

@@ -1,12 +1,20 @@
 /** Converts a log to a trace for the viewer. The trace has only what the log says about hosts, messages and states. */
 
 import { kindsWithNode } from '../../report/actionKinds.js'
-import { type LogEntry, type LogReport, logFormatNames, type SeenNode, type SystemLog } from '../../report/log.js'
+import {
+  type LogEntry,
+  type LoggedTime,
+  type LogReport,
+  logFormatNames,
+  type SeenNode,
+  type SystemLog,
+} from '../../report/log.js'
 import { nodeAction } from '../../report/trace/actions.js'
 import { changesBetween } from '../../report/trace/changes.js'
 import type { NodeState, Trace, TraceAction, TraceMessage, TraceStep } from '../../report/trace/trace.js'
 import { plural } from '../../util/amounts.js'
 import type { JsonValue } from '../../util/json.js'
+import { compareTimes } from './times.js'
 
 /** Maximum number of entries that are shown, because nobody reads more. */
 const maxEntries = 2000
@@ -38,7 +46,7 @@ function logTraceOf({ file, format, entries, missing = {}, warnings = [], shownF
     for (const [host, , became] of changed) now[host] = became
     messages.passed(sent, hostsOf(entry))
     return {
-      ...(entry.time !== undefined && { time: sinceZero(entry.time, zero) }),
+      ...(entry.time !== undefined && { time: sinceZero(entry, zero) }),
       action,
       text: `${entry.step || !entry.host ? '' : `${entry.host}: `}${entry.text} (${entry.place})`,
       nodes: Object.fromEntries(changed.map(([host, , became]) => [host, became])),
@@ -63,17 +71,19 @@ function logTraceOf({ file, format, entries, missing = {}, warnings = [], shownF
   }
 }
 
-/** The origin of a log's times: its earliest date, or 0 if its times are already relative, as in a simulation. */
-function zeroOf(entries: readonly LogEntry[]): number {
-  const earliest = entries.reduce((least, { time = least }) => Math.min(least, time), Number.POSITIVE_INFINITY)
-  return earliest >= firstDateMs && Number.isFinite(earliest) ? earliest : 0
+/** The origin of a log's times: its earliest date; `undefined` if its times are already relative, as in a simulation. */
+function zeroOf(entries: readonly LogEntry[]): LoggedTime | undefined {
+  const timed = entries.filter(({ time }) => time !== undefined)
+  const earliest = timed.reduce((least, entry) => (compareTimes(entry, least) < 0 ? entry : least), timed[0])
+  return (earliest?.time ?? 0) >= firstDateMs ? earliest : undefined
 }
 
 /** Times from this value on (a day in 1973) are taken as Unix timestamps, and smaller ones as relative times. */
 const firstDateMs = 1e11
 
-/** Milliseconds since `zero`, rounded to microseconds, because the difference of two dates is no more precise. */
-const sinceZero = (time: number, zero: number): number => (zero === 0 ? time : Math.round((time - zero) * 1000) / 1000)
+/** Milliseconds since `zero`. The difference of two dates is rounded to microseconds, because it is no more precise. */
+const sinceZero = ({ time = 0, nanoseconds = 0 }: LoggedTime, zero: LoggedTime | undefined): number =>
+  zero ? (Math.round((time - zero.time!) * 1000) * 1000 + nanoseconds - (zero.nanoseconds ?? 0)) / 1e6 : time
 
 const textOf = (
   format: SystemLog['format'],

@@ -2,7 +2,8 @@
 import type { LogEntry, OperationEvent } from '../../report/log.js'
 import type { JsonValue } from '../../util/json.js'
 import { operationText, valueText } from '../../wording/values.js'
-import { millisecondsOf } from './times.js'
+import { textAt } from './logJson.js'
+import { timeAt } from './times.js'
 
 type Fields = Readonly<Record<string, unknown>>
 
@@ -13,13 +14,11 @@ type Fields = Readonly<Record<string, unknown>>
  * @param calling processes with an open call, which this function keeps up to date. Only their `ok`, `fail` and `info`
  * end an operation, because logs also use these words for messages and levels.
  */
-export function operationEventIn(
-  { process, type, ...fields }: Fields,
-  calling: Set<string>,
-): OperationEvent | undefined {
-  if (typeof process !== 'string' && typeof process !== 'number') return undefined
-  const time = millisecondsOf(fields.time)
-  const event = { process: String(process).normalize(), ...(time !== undefined && { time }) }
+export function operationEventIn(fields: Fields, calling: Set<string>): OperationEvent | undefined {
+  const { type } = fields
+  const process = textAt(fields, 'process')
+  if (process === undefined) return undefined
+  const event = { process: process.normalize(), ...timeAt(fields, 'time') }
   if (type === 'invoke' && 'operation' in fields) {
     calling.add(event.process)
     return { ...event, type, operation: fields.operation as JsonValue }

@@ -6,7 +6,7 @@ import type { LogEntry, SeenNode } from '../../report/log.js'
 import type { JsonValue } from '../../util/json.js'
 import { chosenText, nodeOf, stepText } from '../../wording/steps.js'
 import { isObject } from '../../wording/values.js'
-import { millisecondsOf } from './times.js'
+import { timeAt } from './times.js'
 
 type Words = { readonly [word: string]: JsonValue }
 
@@ -72,13 +72,10 @@ export function usesWords(value: Readonly<Record<string, unknown>>): boolean {
   const said = Object.keys(happenings).filter((word) => word in value && happenings[word](value[word]))
   if (said.some((word) => !common.includes(word))) return true
   const hasPlace =
-    isName(value.at) &&
-    ('state' in value || 'context' in value || ('text' in value && millisecondsOf(value.at) === undefined))
+    isName(value.at) && ('state' in value || 'context' in value || ('text' in value && !timeAt(value, 'at')))
   if (said.length === 0 && !hasPlace) return false
   const others = Object.keys(value).filter((field) => !known.has(field))
-  return (
-    others.length === 0 || (millisecondsOf(value.at) === undefined && !others.some((field) => foreignNode.test(field)))
-  )
+  return others.length === 0 || (!timeAt(value, 'at') && !others.some((field) => foreignNode.test(field)))
 }
 
 /** What is wrong with an entry in the step format; `undefined` if it is valid. */

@@ -1,7 +1,7 @@
 /** Texts about a trace as a whole: its title, its length and its loop. */
 import { walked } from '../../report/exploring/exploring.js'
 import type { Trace, TraceStep } from '../../report/trace/trace.js'
-import { number } from '../../util/amounts.js'
+import { exactMoment, moment, number } from '../../util/amounts.js'
 import { l10n } from '../../util/l10n.js'
 import { lengthText } from './mergedTicks.js'
 
@@ -76,3 +76,7 @@ export const refusalText = (step: TraceStep): string =>
 /** For a diagram: the condition of the named rule, at its step. */
 export const conditionTexts = ({ rules: [rule] = [] }: Trace, step: number): string[] =>
   rule?.step === step && rule.note ? [l10n.t('because {0}', rule.note.replace(/`(context\.)?/g, ''))] : []
+
+/** The time of a step. A recorded one keeps all its digits, because calls in a real system are microseconds apart. */
+export const momentIn = ({ purpose }: Trace, time: number): string =>
+  purpose === 'record' ? exactMoment(time) : moment(time)

@@ -118,10 +118,10 @@ function nameOf(process: unknown): string {
   return numbered.test(String(process)) ? `process ${process}` : String(process)
 }
 
-/** @throws Error if reading JSON has rounded an integer in the value */
+/** @throws Error if reading JSON may have rounded an integer in the value, such as `1.2e18` */
 function exact(value: unknown): unknown {
   if (Number.isInteger(value) && !Number.isSafeInteger(value))
-    throw new Error('an integer above 2^53 would be rounded. Write it as a string.')
+    throw new Error('an integer above 2^53 would be rounded. Write it without a point or an exponent.')
   if (typeof value === 'object' && value !== null) Object.values(value).forEach(exact)
   return value
 }

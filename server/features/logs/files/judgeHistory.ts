@@ -92,9 +92,12 @@ export async function judgeHistory(file: string, options: HistoryOptions): Promi
   const judge = (): Judgement => {
     if ('checker' in model) return judgeByKey(model.checker, operations, failed)
     const spec = model.specFor(operations.map(({ result }) => result))
-    return consistency === 'strictlySerializable' && !hasInvocations
-      ? { violation: violationIn('serializable', spec, operations, failed), undecided: noRealTime }
-      : { violation: violationIn(consistency, spec, operations, failed) }
+    const lacksTime = consistency === 'strictlySerializable' && !hasInvocations
+    const isObserved = operations.some((one) => one.responded !== undefined && isObservation(one.operation))
+    return {
+      violation: violationIn(lacksTime ? 'serializable' : consistency, spec, operations, failed),
+      undecided: !isObserved ? 'No read succeeded.' : lacksTime ? noRealTime : undefined,
+    }
   }
   let judgement: Judgement = {}
   const found = violatedConsistency(property, kind, name, () => {
@@ -178,6 +181,10 @@ function initialHint(
   if (earlier.some((one) => keyOf(one) === keyOf(blamed))) return ''
   return ` If the ${model} does not start with ${model === 'counter' ? 0 : 'nil'}, set the option initial (--initial).`
 }
+
+/** Does the answer to an operation, or to a transaction, say something about the state? That of a `cas` or a lock does. */
+const isObservation = (operation: unknown): boolean =>
+  [operation].flat().some((part) => !['write', 'put', 'append'].includes(Object(part).type))
 
 const noRealTime =
   'They are serializable, but without invocations their order in real time is unknown. Set the option consistency to serializable.'

@@ -4,6 +4,7 @@
  */
 
 import { LogError } from '../../../common/exchange/logs/logError.js'
+import { parseLogJson } from '../../../common/exchange/logs/logJson.js'
 import { readWords, usesWords } from '../../../common/exchange/logs/words.js'
 import type { LogEntry, SeenNode } from '../../../common/report/log.js'
 import { getOrMake } from '../../../common/util/collections.js'
@@ -109,7 +110,7 @@ function functionIn(value: JsonValue): (readonly [string, JsonValue])[] | undefi
 /** Parses the `replay` step in a state's metadata; `undefined` if there is none. */
 function wordsIn(text: unknown): unknown {
   // If it is not JSON, another program wrote this metadata.
-  return typeof text === 'string' ? unlessThrown(() => JSON.parse(text)) : undefined
+  return typeof text === 'string' ? unlessThrown(() => parseLogJson(text)) : undefined
 }
 
 /** Name of the action that led to a state; `undefined` if no variable records it. */

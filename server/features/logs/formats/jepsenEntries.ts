@@ -151,7 +151,7 @@ export class JepsenEntries {
       return []
     }
     if (/^\{\s*"/.test(text)) {
-      const fields = parsed(text, this.file, line) as JepsenEntry['fields']
+      const fields = parsed(text, this.file, line, BigInt) as JepsenEntry['fields']
       checkLevels(fields, this.file, `line ${line}`)
       return [{ line, fields }]
     }

@@ -6,10 +6,12 @@
 
 import { checkEntries } from '../../../common/exchange/logs/limits.js'
 import { LogError, parsed } from '../../../common/exchange/logs/logError.js'
+import { parseLogJson } from '../../../common/exchange/logs/logJson.js'
 import { entryOfOperation, operationEventIn } from '../../../common/exchange/logs/operations.js'
+import { dateOf } from '../../../common/exchange/logs/times.js'
 import { readWords, usesWords } from '../../../common/exchange/logs/words.js'
 import { entryAttribute } from '../../../common/exchange/otlp.js'
-import type { LogEntry, OperationEvent } from '../../../common/report/log.js'
+import type { LogEntry, LoggedTime, OperationEvent } from '../../../common/report/log.js'
 import type { JsonValue } from '../../../common/util/json.js'
 import { isObject } from '../../../common/wording/values.js'
 import { causalOrder } from './order.js'
@@ -62,14 +64,15 @@ export function otlpEntriesIn(documents: readonly OtlpDocument[], file: string, 
   const order = causalOrder(byTime.length, (entry) => causes[entry])
   if (!order) throw new LogError(file, '', 'some spans are parents of themselves.')
   const placeOf = new Map(order.map((record, index) => [record, index]))
-  const start = growing ? 0n : (byTime.find(({ nanoseconds }) => nanoseconds !== undefined)?.nanoseconds ?? 0n)
+  const start = byTime.find(({ nanoseconds }) => nanoseconds !== undefined)?.nanoseconds ?? 0n
+  const loggedTime = (moment: bigint | undefined): LoggedTime | undefined =>
+    moment === undefined ? undefined : growing ? dateOf(moment) : { time: Number(moment - start) / 1e6 }
   return order.map((index) => {
     const { host, place, name, attributes, nanoseconds, end, hasFailed = false } = byTime[index]
     const remoteCauses = causes[index]
       .filter((cause) => byTime[cause].host !== host)
       .map((cause) => placeOf.get(cause)!)
-    const millisecondsAt = (moment: bigint) => Number(moment - start) / 1e6
-    const time = nanoseconds === undefined ? {} : { time: millisecondsAt(nanoseconds) }
+    const time = loggedTime(nanoseconds)
     const { [entryAttribute]: entry, ...fields } = attributes
     const words = typeof entry === 'string' ? parsed(entry, file) : undefined
     // The attribute holds only our own words, so there `ok`, `fail` and `info` always end an operation.
@@ -77,15 +80,7 @@ export function otlpEntriesIn(documents: readonly OtlpDocument[], file: string, 
     if (event) return { place, ...entryOfOperation({ ...event, ...time }), causes: remoteCauses, ...time }
     const described = { text: name, fields, causes: remoteCauses, ...time }
     if (isObject(words) && usesWords(words)) return { place, ...readWords(words as Attributes), ...described }
-    const span = {
-      host,
-      place,
-      attributes,
-      hasFailed,
-      ...(time.time !== undefined && { start: time.time }),
-      ...(end !== undefined && { end: millisecondsAt(end) }),
-    }
-    const operations = operationOf(span, file)
+    const operations = operationOf({ host, place, attributes, hasFailed, start: time, end: loggedTime(end) }, file)
     return { place, host, ...described, seen: {}, ...(operations && { operations }) }
   })
 }
@@ -231,9 +226,8 @@ function timeOf(field: Fields, place: string, wrong: Wrong): bigint | undefined 
 const attributeNames = { operation: 'protocol.operation', result: 'protocol.result', process: 'protocol.process' }
 
 export interface OperationSpan extends Pick<Recorded, 'host' | 'place' | 'attributes'> {
-  /** Times of the start and the end, in milliseconds. */
-  readonly start?: number
-  readonly end?: number
+  readonly start: LoggedTime | undefined
+  readonly end: LoggedTime | undefined
   /** True if the span failed, in which case the operation may or may not have taken effect. */
   readonly hasFailed: boolean
 }
@@ -246,19 +240,18 @@ function operationOf(span: OperationSpan, file: string): readonly OperationEvent
   const { host, attributes, start, end, hasFailed } = span
   if (!(attributeNames.operation in attributes)) return undefined
   const process = textOf(attributes[attributeNames.process]) || host
-  const at = (time: number | undefined) => ({ process, ...(time !== undefined && { time }) })
-  const call = { ...at(start), type: 'invoke' as const, operation: valueIn(attributeNames.operation, span, file) }
+  const call = { process, ...start, type: 'invoke' as const, operation: valueIn(attributeNames.operation, span, file) }
   if (hasFailed || end === undefined) return [call]
   const hasResult = attributeNames.result in attributes
   const result = hasResult && { result: valueIn(attributeNames.result, span, file) }
-  return [call, { ...at(end), type: 'respond', ...result }]
+  return [call, { process, ...end, type: 'respond', ...result }]
 }
 
 function valueIn(name: string, { attributes, place }: OperationSpan, file: string): JsonValue {
   const value = attributes[name]
   if (typeof value !== 'string') return value
   try {
-    return JSON.parse(value)
+    return parseLogJson(value) as JsonValue
   } catch {
     throw new LogError(
       file,
@@ -271,12 +264,13 @@ function valueIn(name: string, { attributes, place }: OperationSpan, file: strin
 type Fields = Readonly<Record<string, unknown>>
 
 /**
- * A whole number of 64 bits, written as text, as a JSON number (whose last digits are lost beyond 2^53), or in two
- * halves of 32 bits. `undefined` if the value is none of these.
+ * A whole number of 64 bits, written as text, as a JSON number, or in two halves of 32 bits.
+ * `undefined` if the value is none of these.
  */
 function numberOf(value: unknown): bigint | undefined {
   if (typeof value === 'string') return /^-?\d+$/.test(value) ? BigInt(value) : undefined
   if (typeof value === 'number') return Number.isInteger(value) ? BigInt(value) : undefined
+  if (isObject(value) && '$bigint' in value) return numberOf(value.$bigint)
   if (!isObject(value) || !Number.isInteger(value.low) || !Number.isInteger(value.high)) return undefined
   return (BigInt(value.high as number) << 32n) | BigInt.asUintN(32, BigInt(value.low as number))
 }
@@ -305,9 +299,14 @@ function anyValue(value: Fields): JsonValue {
     return Array.isArray(values) ? values.filter(isObject).map(anyValue) : []
   }
   if (isObject(value.kvlistValue)) return attributesOf(value.kvlistValue.values)
+  if (isObject(value.doubleValue)) return Number(value.doubleValue.$bigint)
   return (value.stringValue ?? value.boolValue ?? value.doubleValue ?? value.bytesValue ?? null) as JsonValue
 }
 
 /** Text of a value in one line; `''` if there is no value. */
 const textOf = (value: unknown): string =>
-  value === undefined || value === null ? '' : typeof value === 'string' ? value : JSON.stringify(value)
+  value === undefined || value === null
+    ? ''
+    : typeof value === 'string'
+      ? value
+      : (Object(value).$bigint ?? JSON.stringify(value))

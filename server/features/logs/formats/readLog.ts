@@ -3,6 +3,7 @@
 import { jsonEntriesIn, jsonLinesIn } from '../../../common/exchange/logs/jsonLines.js'
 import { checkBytes, checkLevels, memoryPerByteOfStates } from '../../../common/exchange/logs/limits.js'
 import { LogError, parsed } from '../../../common/exchange/logs/logError.js'
+import { parseLogJson } from '../../../common/exchange/logs/logJson.js'
 import type { LogEntry, LogFormat, SystemLog } from '../../../common/report/log.js'
 import { shortened } from '../../../common/util/amounts.js'
 import { unlessThrown } from '../../../common/util/errors.js'
@@ -58,7 +59,7 @@ function ofText(text: string, file: string, options: ShivizOptions): Found {
 function ofJson(text: string, file: string): Found {
   const lines = text.split('\n')
   const first = lines.findIndex((line) => line.trim() !== '')
-  const begins: unknown = unlessThrown(() => JSON.parse(lines[first]))
+  const begins: unknown = unlessThrown(() => parseLogJson(lines[first]))
   // If the first line is not complete JSON, parse the whole text as one document.
   if (begins === undefined) {
     const whole = parsed(text, file)

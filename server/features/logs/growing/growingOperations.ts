@@ -1,5 +1,6 @@
 /** Checks the operations of a live log against the protocol's consistency models. */
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
+import { compareTimes } from '../../../common/exchange/logs/times.js'
 import type { PropertyReport } from '../../../common/report/report.js'
 import { checkEventType, type HistoryEvent } from '../../../engine/history/index.js'
 import { propertiesOf } from '../../../engine/properties/index.js'
@@ -107,10 +108,10 @@ export class GrowingOperations {
     }
     const last = this.#held.findLastIndex(({ read }) => read <= until)
     if (last < 0) return
-    const due = this.#held.slice(0, last + 1).reduce((most, { event }) => Math.max(most, event.time!), 0)
+    const due = this.#held.slice(0, last + 1).reduce((a, b) => (compareTimes(a.event, b.event) < 0 ? b : a))
     const rank = ({ event }: Held) => Number(event.type !== 'invoke')
-    const sorted = this.#held.toSorted((a, b) => a.event.time! - b.event.time! || rank(a) - rank(b))
-    const count = sorted.findIndex(({ event }) => event.time! > due)
+    const sorted = this.#held.toSorted((a, b) => compareTimes(a.event, b.event) || rank(a) - rank(b))
+    const count = sorted.findIndex(({ event }) => compareTimes(event, due.event) > 0)
     const released = count < 0 ? sorted : sorted.slice(0, count)
     const isReleased = new Set(released)
     this.#held = this.#held.filter((held) => !isReleased.has(held))

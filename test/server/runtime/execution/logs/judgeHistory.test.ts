@@ -112,10 +112,7 @@ test('a malformed history is refused with its line', async () => {
   await assert.rejects(judged(maps(done(0, 'write', 1, 'done'))), /line 2: unknown type "done"/)
   await assert.rejects(judged(maps(done(0, 'add', 1))), /line 1: the model has no operation "add"/)
   await assert.rejects(judged(maps(done(0, 'write', 1)).slice(0, -1)), /line 2: this entry has no end/)
-  await assert.rejects(
-    judged(JSON.stringify({ type: 'invoke', f: 'write', value: 2 ** 60 })),
-    /line 1: an integer above/,
-  )
+  await assert.rejects(judged('{"type": "invoke", "f": "write", "value": 1.2e18}'), /line 1: an integer above/)
   await assert.rejects(judged(map([0, 'ok', 'read', 1])), /line 1: process 0 has no open operation/)
   await assert.rejects(judged('started at noon'), /found no operation/)
 })
@@ -313,4 +310,33 @@ test('a conflict of many operations prints its last ones', async () => {
     [lines.length, lines[1], lines.at(-1)],
     [18, 'After 5,984 earlier operations, which --json lists:', 'h:6000: process 1 calls read()'],
   )
+})
+
+test('JSON keeps the digits of a 64-bit integer', async () => {
+  const json = ([process, type, f, value]: Row) =>
+    `{"process": ${process}, "type": "${type}", "f": "${f}", "value": ${value}}`
+  const reading = (value: string) =>
+    judged([...done(0, 'write', '1815000000000000001'), ...done(1, 'read', null, 'ok', value)].map(json).join('\n'))
+  assert.equal((await reading('1815000000000000001')).verdict, 'holds')
+  assert.equal((await reading('1815000000000000002')).verdict, 'violated')
+})
+
+test('a history is unknown until a read succeeds', async () => {
+  const entry = (type: string, f: string, value: string) =>
+    `{:process 0, :type :${type}, :f :${f}, :key 1, :value ${value}}`
+  for (const [model, write, written, read, asked, answer] of [
+    ['register', 'write', '1', 'read', 'nil', '1'],
+    ['cas-register', 'write', '1', 'cas', '[1 2]', '[1 2]'],
+    ['kv', 'append', '"a"', 'get', 'nil', '"a"'],
+    ['rw-register', 'txn', '[[:w 1 1]]', 'txn', '[[:r 1 nil]]', '[[:r 1 1]]'],
+    ['list-append', 'txn', '[[:append 1 1]]', 'txn', '[[:r 1 nil]]', '[[:r 1 [1]]]'],
+  ] as const) {
+    const before = [entry('invoke', write, written), entry('ok', write, written), entry('invoke', read, asked)]
+    const ending = (end: string) => judged([...before, entry(end, read, answer)].join('\n'), { model })
+    assert.equal((await ending('ok')).verdict, 'holds', model)
+    for (const end of ['fail', 'info']) {
+      const { verdict, text } = await ending(end)
+      assert.deepEqual([verdict, text.endsWith('No read succeeded.')], ['unknown', true], model)
+    }
+  }
 })
