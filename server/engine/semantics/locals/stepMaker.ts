@@ -13,14 +13,13 @@ import { rulesOf } from '../../confinement/effects/effectRules.js'
 import { type Items, itemsIn, withItems } from '../../confinement/effects/storedItems.js'
 import type { Canonical } from '../../confinement/values/canonical.js'
 import { strictCopyOf } from '../../confinement/values/inPlace/copies.js'
-import { clockReads } from '../../confinement/values/nodeClock.js'
 import { type CanonicalValues, NotPlainError } from '../../confinement/values/values.js'
 import { aliasingIn, withAliasing, withCopies } from '../actors/changeable.js'
 import { floorsIn, withCarriedCalls, withFloors, withoutCounters } from '../actors/names.js'
 import { refuseRefsIn } from '../actors/refs.js'
 import { treeOf } from '../actors/tree.js'
 import { firstOutcome } from '../choices/everyOutcome.js'
-import { beginRun, forgetRuns, isOnTape } from '../choices/tape.js'
+import { beginRun, forgetRuns } from '../choices/tape.js'
 import type { Coverage } from '../coverage.js'
 import { aliasedContext, savedWithAliases } from '../environment/durableAliases.js'
 import {
@@ -46,7 +45,6 @@ import { IdentityChecks, occasionOf, type Source } from './identityChecks.js'
 import type { LocalState, LocalStateTable } from './localStateTable.js'
 import type { Node } from './nodes.js'
 import { AllEffects, type Effects, failureOf, nothingElse, Step } from './steps.js'
-import { TimelessSteps } from './timelessSteps.js'
 
 /** Conditions under which a node starts. */
 interface Start {
@@ -75,8 +73,6 @@ export class StepMaker {
   /** Effects of an event that a local state ignores. */
   readonly #ignoring: Effects
   readonly #identities: IdentityChecks
-  /** Only in a timed model. */
-  readonly #timeless: TimelessSteps | undefined
 
   constructor(
     readonly table: LocalStateTable,
@@ -91,7 +87,6 @@ export class StepMaker {
     this.coverage = table.coverage
     this.#nodeNumbers = new Map(envelopes.ids.map((id, node) => [id, node]))
     this.effects = new AllEffects(table.values)
-    if (table.timerLists.clock && TimelessSteps.isOn) this.#timeless = new TimelessSteps(table, this.effects)
     this.#ignoring = this.effects.of({ ...nothingElse, handled: false, silent: true })
     this.#identities = new IdentityChecks(table, runs, {
       record: (before, step) => this.#record(this.all[before].node, before, step),
@@ -105,9 +100,9 @@ export class StepMaker {
     this.#isSimulation = true
   }
 
-  /** An estimate for the effects of steps, and for the steps that are cached without timers. */
+  /** An estimate for the effects of steps. */
   get bytes(): number {
-    return 400 * this.effects.count + (this.#timeless?.bytes ?? 0)
+    return 400 * this.effects.count
   }
 
   /** Step of a node on a message. If the node is down, the message must be a `boot` or `retire` order. */
@@ -285,16 +280,7 @@ export class StepMaker {
   #react(local: number, event: EventObject, source: Source): Step {
     const { node, chart } = this.all[local]
     if (isIgnored(chart, event, source)) return this.#ignore(local)
-    const timeless = this.runs.repeats && !isOnTape() ? this.#timeless : undefined
-    const known = timeless?.find(local, event, source)
-    if (known) {
-      this.runs.counts()
-      return known
-    }
-    const reads = clockReads()
-    const step = this.nodes[node].stepper.inPlace!.take(() => this.#reaction(local, event, source), forgetRuns)
-    if (clockReads() === reads) timeless?.learn(local, event, source, step)
-    return step
+    return this.nodes[node].stepper.inPlace!.take(() => this.#reaction(local, event, source), forgetRuns)
   }
 
   #reaction(local: number, event: EventObject, source: Source): Step {
@@ -350,7 +336,6 @@ export class StepMaker {
     const outputs = this.outputs(node, step)
     const clock = this.turned(before === undefined ? start.clock : this.#clockOf(before), step.turned)
     const { list, pending } = this.arranged(node, step.timers, clock)
-    this.#timeless?.noteRun(node, step, { list, pending })
     const input = before === undefined ? this.#remembered(node, start.input) : this.all[before].shape.input
     const next = this.table.up(node, step.snapshot, list, survivors, input)
     const timers = timerChange(before === undefined ? 0 : this.all[before].timers.length, pending)

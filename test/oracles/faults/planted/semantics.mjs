@@ -58,13 +58,6 @@ export const semantics = {
     trap: 'test/server/engine/confinement/values/aliasing.test.ts',
     test: 'passes no obligation',
   },
-  oneOrderCancelsForAll: {
-    file: 'server/engine/semantics/locals/timelessSteps.ts',
-    replace: 'others.some((other) => other !== retiming)',
-    by: 'false',
-    trap: 'test/server/engine/semantics/timelessSteps.test.ts',
-    test: 'whether the timer x is cancelled',
-  },
   lastPartitionIsMissing: {
     file: 'server/engine/semantics/successors.ts',
     replace: 'number <= partitions.length',

@@ -1,5 +1,5 @@
 /** Traps for timers, time and the outcomes of actors. */
-import { cancel, fromCallback, fromPromise, raise } from 'xstate'
+import { assign, cancel, fromCallback, fromPromise, raise } from 'xstate'
 import { partiallySynchronous, send, synchronous, uniform } from '../../../../../protocols/model/index.js'
 import { type Actions, events, hears, isIn, node, recorder, sender, trap } from '../../../../trap.js'
 
@@ -146,3 +146,32 @@ trap('a callback sends any of its events', {
   },
   possible: isIn('done'),
 })
+
+const adding = (id: string) => assign({ ids: ({ context }) => new Set([...context.ids, id]) })
+
+// The first `stop` finds no timer, so both orders of the Set lead to the same state.
+for (const id of ['x', 'y'])
+  trap(`the order of a Set decides whether the timer ${id} is cancelled`, {
+    nodes: {
+      a: node({
+        context: { ids: new Set() },
+        initial: 'empty',
+        states: {
+          empty: { on: { x: { target: 'x', actions: adding('x') }, y: { target: 'y', actions: adding('y') } } },
+          x: { on: { y: { target: 'full', actions: adding('y') } } },
+          y: { on: { x: { target: 'full', actions: adding('x') } } },
+          full: {
+            on: {
+              set: { actions: raise({ type: 'ring' }, { id, delay: 10 }) },
+              stop: { target: 'stopped', actions: cancel(({ context }) => [...context.ids][0]) },
+            },
+          },
+          stopped: { on: { ring: 'rung' } },
+          rung: {},
+        },
+      }),
+    },
+    inputs: { a: events(1, 'x', 'y', 'set', 'stop') },
+    timing: synchronous({ delta: 10 }),
+    possible: isIn('rung'),
+  })
