@@ -1,10 +1,9 @@
 import { clamp } from 'es-toolkit'
-import { withGrowth } from '../audits/advice/nextSteps.js'
 import type { Growing } from '../common/report/estimate.js'
 import type { CheckReport } from '../common/report/report.js'
 import type { Attempt } from '../engine/checker/attempts/attempt.js'
 import { maxGrowthProbeTurns } from '../engine/checker/attempts/growthProbe.js'
-import { type CheckStatus, Strategy } from '../engine/checker/attempts/portfolio/strategy.js'
+import { type CheckStatus, type Measurements, Strategy } from '../engine/checker/attempts/portfolio/strategy.js'
 import { portionsOf } from '../engine/checker/attempts/thresholds.js'
 import { isResourceLimit } from '../engine/checker/limits.js'
 import { isUnlimited, withoutCopies, workOf } from '../engine/search/index.js'
@@ -14,7 +13,6 @@ const portionsAfterLimit = { min: 4, max: 32 }
 
 /** Runs the growth probe, which gives no verdicts but tells the other strategies which values keep growing. */
 export class GrowthProbing extends Strategy {
-  readonly verdicts = {}
   #isUrgent = false
 
   static override isRuledOut({ turns }: Attempt): boolean {
@@ -42,22 +40,22 @@ export class GrowthProbing extends Strategy {
     return evidence.probe.step(clock, thresholds.portion)
   }
 
-  /** Adds the growing values to a report as the cause of its limit, unless the limit was simply very low. */
-  override async merge(report: CheckReport): Promise<CheckReport> {
+  /** The growing values that have caused a report's limit, unless the limit was simply very low. */
+  override async finish(report: CheckReport): Promise<Measurements | undefined> {
     const { evidence, clock, thresholds, options, isMain, isSpeculative } = this.attempt
     const { limits, statistics } = report
     const hitLimit = report.growing
       ? limits.length > 0
       : limits.some(isResourceLimit) && statistics.distinct >= thresholds.first
     const isShownToUser = isMain && !isSpeculative && !options.untilViolation
-    if (!isShownToUser || !(hitLimit || (options.signal?.aborted && limits.length > 0))) return report
+    if (!isShownToUser || !(hitLimit || (options.signal?.aborted && limits.length > 0))) return undefined
     const { probe } = evidence
     const portions = clamp(portionsOf(workOf(statistics), thresholds), portionsAfterLimit.min, portionsAfterLimit.max)
     await probe.catchUp(clock, portions * thresholds.portion, thresholds.portion)
     await probe.run(clock, (finder) => finder.findBacklog())
     const probed = [...probe.rises.growing, ...(probe.finder?.backlog ? [probe.finder.backlog] : [])]
     const [first, ...others] = withoutCopies(mergeGrowth(report.growing, probed), probe.rises.copies)
-    return first ? withGrowth(report, { ...first, ...(others.length > 0 && { others }) }) : report
+    return first && { growing: { ...first, ...(others.length > 0 && { others }) } }
   }
 }
 

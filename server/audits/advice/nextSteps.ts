@@ -1,11 +1,12 @@
 /** What to try after a search has run out of states, time or memory. */
+
 import { ProtocolError } from '../../../protocols/model/index.js'
-import type { Growing } from '../../common/report/estimate.js'
 import type { Hint } from '../../common/report/hints.js'
 import { traitsOf } from '../../common/report/propertyKinds.js'
 import type { CheckReport, LimitReport } from '../../common/report/report.js'
 import { unlessThrown } from '../../common/util/errors.js'
 import type { FinishedSearch } from '../../engine/checker/audit.js'
+import { withBound, withoutBound } from '../../engine/checker/growthAdvice.js'
 import { isResourceLimit } from '../../engine/checker/limits.js'
 import {
   type CheckOptions,
@@ -51,34 +52,6 @@ export function withAdvice(
     large: limits.length > 0 || isComplete ? ended.large : undefined,
     growing: limits.length > 0 ? growing : undefined,
   }
-}
-
-/** Adds growth that was found after the search. It refutes an estimate of the rest, and the advice to raise a limit. */
-export function withGrowth({ estimate: _, ...report }: CheckReport, found: Growing): CheckReport {
-  if (report.growing) return { ...report, growing: found }
-  const open = Object.values(report.properties).filter(({ verdict, text }) => verdict === 'unknown' && text)
-  const hidesLiveness = open.every(({ kind }) => traitsOf(kind).decidedBy === 'path')
-  const limits = report.limits.map((limit) => (hidesLiveness ? withoutBound(limit, found) : withBound(limit, found)))
-  return { ...report, growing: { ...found, ...(hidesLiveness && { hidesLiveness }) }, limits }
-}
-
-/** Advises a bound instead of more time or a higher limit, if the state space is infinite or seems to be. */
-function withBound(limit: LimitReport, growing: Growing | undefined): LimitReport {
-  if (!growing || limit.limit === 'fingerprints') return limit
-  if (growing.endless) return { ...limit, advice: 'Add a bound: without one, the search cannot finish.' }
-  return isOfTime(limit) ? { ...limit, advice: 'Add a bound: without one, the search may never finish.' } : limit
-}
-
-const isOfTime = ({ limit }: LimitReport): boolean => limit === 'seconds' || limit === 'cancelled'
-
-/** For liveness properties: a bound cuts the endless runs that decide them. */
-function withoutBound(limit: LimitReport, growing: Growing | undefined): LimitReport {
-  const { limit: name, value } = limit
-  if (growing?.endless && name !== 'fingerprints')
-    return { ...limit, advice: 'No higher limit lets the search finish.' }
-  if (growing && isOfTime(limit)) return { ...limit, advice: 'The search may never finish.' }
-  if (name === 'memory') return { ...limit, advice: 'To go on, check fewer nodes, or lower the budgets.' }
-  return name === 'states' || name === 'inFlight' ? { ...limit, advice: `Raise \`${name}\` above ${value}.` } : limit
 }
 
 /** Adds hints to the first limit on states, time or memory, or else to the last one. */

@@ -21,6 +21,9 @@ const nothing = {
   parsedFunctions: 0,
   inspectorCalls: 0,
   simulatedEvents: 0,
+  /** Runs that the gate has taken again in the declared protocol, and those of them that it has rejected. */
+  judgedRuns: 0,
+  rejectedRuns: 0,
 }
 
 export type WorkDone = typeof nothing

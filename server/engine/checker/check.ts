@@ -99,12 +99,13 @@ async function searchAndAudit(first: FirstAttempt, helpers: CheckHelpers): Promi
   for (const { trace } of earlier?.bugs.values() ?? []) if (trace) await inTask(() => earlier!.replay(trace))
   let report = await checkFirst({ ...first, audits }, helpers)
   await refuseLateEvents()
+  if (helpers.workerTask) return report
   // Audits are skipped only if an interrupt's grace period has run out.
   if (isLateFor(signal)) report = noteInterruption(report)
   if (!untilViolation) {
     for (const audit of audits) report = (await audit.conclude?.(report)) ?? report
-    report = applyCaveats(report)
   }
+  report = await first.gate.pass(untilViolation ? report : applyCaveats(report), { ...first, isMain: true })
   report = withCoverageOfTraces(earlier?.addTo(report) ?? report)
   return folded ? { ...report, repeated: true } : report
 }

@@ -41,13 +41,17 @@ export {
 } from './leastPaths.js'
 export type { Limits } from './limits.js'
 export { blindSpotsOf, hasInstantSteps } from './liveness/blindSpots.js'
-export type { DeadEnd, StateOfNode } from './liveness/deadEnds.js'
+export { type DeadEnd, needsExit, type StateOfNode } from './liveness/deadEnds.js'
 export { type FairGraph, LabelLevel } from './liveness/fairGraph.js'
 export { defaultFairness, type FairKind, FairLabels } from './liveness/fairLabels.js'
 export { FairPaths } from './liveness/fairPaths.js'
+export { areRoundsFair } from './liveness/fairRounds.js'
+export { dependsOnChance, type LivenessGoal } from './liveness/goals.js'
 export { type FairViolation, Liveness } from './liveness/liveness.js'
 export { FairnessObligations } from './liveness/obligations.js'
+export { GoalTracker } from './liveness/pendingGoals.js'
 export { hasRandomDelays } from './liveness/stateRandomChoices.js'
+export { isFaultFree } from './liveness/traps.js'
 export { isOneValue, type ViolatingPaths, violatingPathsOf } from './liveness/violatingPaths.js'
 export { networkGrows, networksPerConfiguration, nodeWithDeadLetters } from './networkGrowth.js'
 export {
@@ -76,6 +80,7 @@ export { type RecordedEdges, type SearchCounts, type ShownRun, workOf } from './
 export { isLivenessIn, mayPend, planOf, type SearchOptions } from './plan.js'
 export { type Advisor, estimateOf, Progress, progressIntervalMs, progressOf } from './progress.js'
 export { Random } from './random.js'
+export { lossesMatter, refusePartialOrder } from './reductions/partialOrder.js'
 export {
   mayReorderSends,
   multiNodeRoles,
@@ -88,6 +93,7 @@ export { shorterLists } from './shorterLists.js'
 export { stepFactsOf } from './stepFacts.js'
 export { collectGarbage, TableStore } from './storage/tableStore.js'
 export { markTemporary, tryToRemove, watchTemporaryFiles } from './storage/temporaryFiles.js'
+export { SendOrderMatters } from './symmetry/refusal.js'
 export { actionBetween, envelopesIn, isOneOf, pairIn, pairOf, pathTo } from './vectorPairs.js'
 
 /** Loads the growth probe on demand, because short checks make no random runs. */

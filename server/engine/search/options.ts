@@ -107,7 +107,7 @@ export interface CheckOptions<P extends string = string, State = unknown> extend
    * - `priority`: walks in which the node with the highest random priority acts, which finds rare orders of events with
    *   a known probability.
    * - `hunt`: interleaved random searches, for violations in spaces that are too large to finish: walks that
-   *   draw their own rates and cut nodes off, rounds within groups of nodes, and a search through new steps.
+   *   draw their own rates and cut nodes off, and a search through new steps.
    *   It ends at the first violation. `statistics.hunt` of the report says what it has covered.
    *
    * The last three can find violations, and states that satisfy a `reachable` property; all other properties are `unknown`.

@@ -52,7 +52,7 @@ export interface SearchOptions extends CheckOptions {
   /** True for a bug-finding search that is interleaved with another search. */
   readonly takesTurns?: true
   /** The kind of random search. Default: `novelty`. `deviations` enumerates its runs, so it cannot sample states. */
-  readonly member?: 'randomRuns' | 'rounds' | 'novelty' | 'persuasion' | 'deviations'
+  readonly member?: 'randomRuns' | 'novelty' | 'persuasion' | 'deviations'
   /** Runs that a random search tries first: traces, or random runs from another model of the same protocol. */
   readonly firstRuns?: readonly (Trace | ProposedRun)[] | undefined
   /** The part of `seconds` that earlier searches of the check have used up. */

@@ -13,6 +13,16 @@ export interface Loosened extends Protocol {
 
 export const isLoosened = ({ without }: Loosened): boolean => without !== undefined
 
+/** Why a protocol's timing or FIFO order cannot be dropped; `undefined` if it can, or if the protocol has none. */
+export const whyNotDroppable = {
+  timing: ({ timing }: Protocol): string | undefined =>
+    timing.kind !== 'asynchronous' && timing.skew !== undefined ? 'machines may read clocks (`skew`)' : undefined,
+  fifo({ network, capacity }: Protocol): string | undefined {
+    if (network.connections) return 'connections need `fifo`'
+    return capacity && network.order === 'fifo' ? 'what a full queue rejects depends on `fifo`' : undefined
+  },
+}
+
 export class ViewDiffers extends ProtocolError {
   constructor(readonly part: 'messages' | 'stabilised') {
     super(`\`${part}\` is not the same in the declared model`)

@@ -2,11 +2,11 @@
  * Iterative deepening: checks the protocol under ever wider bounds. Each is an ordinary check, so it adds no
  * assumption. The author did not choose the bound, though, so a property that holds within it stays `unknown`.
  */
+
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import { type Hint, missesBug, type TriedBound } from '../../common/report/hints.js'
 import { traitsOf } from '../../common/report/propertyKinds.js'
 import type { CheckReport } from '../../common/report/report.js'
-import { withHints } from '../../common/report/withHints.js'
 import { unlessThrown } from '../../common/util/errors.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
 import {
@@ -16,8 +16,9 @@ import {
   Strategy,
 } from '../../engine/checker/attempts/portfolio/strategy.js'
 import { portionsOf } from '../../engine/checker/attempts/thresholds.js'
-import { acceptsTrialTraces, trialHint, trialOf, withRunsOf } from '../../engine/checker/attempts/trialRuns.js'
+import { acceptsTrialTraces, counterexampleOf, trialHint, trialOf } from '../../engine/checker/attempts/trialRuns.js'
 import type { Turns } from '../../engine/checker/attempts/turns.js'
+import type { Evidence } from '../../engine/checker/gate/evidence.js'
 import { inTask } from '../../engine/confinement/index.js'
 import { baselineOf, declaredNames } from '../../engine/properties/index.js'
 import type { BoundedVariant } from '../../engine/search/growth/valueBounds.js'
@@ -48,7 +49,7 @@ interface BoundedCheck {
 const portions = { lastBound: 50, beforeProbe: 8, probe: 4, afterLimit: 4, mostAfterLimit: 128 }
 
 /** The strategies that are switched off in a bounded trial, because the unbounded check already runs them. */
-const bugFindingStrategies = ['mishaps', 'randomRuns', 'rounds', 'novelty', 'persuasion']
+const bugFindingStrategies = ['mishaps', 'randomRuns', 'persuasion']
 
 export abstract class BoundDeepening extends Strategy {
   /** Whether this strategy skips each property for which another strategy already suggests a bound. */
@@ -78,9 +79,10 @@ export abstract class BoundDeepening extends Strategy {
   /** Recomputes the bounds from new evidence. @returns whether the previous bounds are outdated */
   protected update?(): Promise<boolean>
 
-  /** The violations found under a bound. A bound only removes runs, so they also violate the declared protocol. */
-  get verdicts(): CheckReport['properties'] {
-    return Object.fromEntries([...this.#violationReports].map(([name, report]) => [name, report.properties[name]]))
+  /** The violations found under a bound. */
+  override get evidence(): Evidence[] {
+    if (!acceptsTrialTraces(this.attempt)) return []
+    return [...this.#widestTrials].flatMap(([name, { turns }]) => counterexampleOf(turns, name))
   }
 
   /** An exhaustive or depth-first check without a time limit tries bounds only after its search hits a limit. */
@@ -93,7 +95,8 @@ export abstract class BoundDeepening extends Strategy {
 
   override hintsOn(name: string): Hint[] {
     const trial = this.#widestTrials.get(name)
-    if (!trial || this.#violationReports.has(name) || this.#excludesFoundRun(trial)) return []
+    const isViolated = this.evidence.some(({ property }) => property === name)
+    if (!trial || isViolated || this.#excludesFoundRun(trial)) return []
     const { bound, turns } = trial
     const hint = trialHint(turns.report!, name, bound.code)!
     const { anyMessages } = turns.report!.properties[name]
@@ -132,12 +135,8 @@ export abstract class BoundDeepening extends Strategy {
     }
   }
 
-  override merge(report: CheckReport): CheckReport {
+  override finish(report: CheckReport): undefined {
     this.#hasTraceFor = (name) => report.properties[name]?.trace !== undefined
-    return withRunsOf(
-      withHints(report, (name) => this.hintsOn(name)),
-      this.#violationReports,
-    )
   }
 
   get #checkableProperties(): string[] {
@@ -154,12 +153,6 @@ export abstract class BoundDeepening extends Strategy {
         hint.kind === 'tried' && !missesBug(hint) && !(own && hint.code.includes(own.bound.code))
       return !own?.turns.report?.properties[name].trace && !(this.isFallback && hintsOn(name).some(suggestsBound))
     })
-  }
-
-  get #violationReports(): Map<string, CheckReport> {
-    const reports = [...this.#widestTrials].map(([name, { turns }]) => [name, turns.report!] as const)
-    const isViolated = ([name, { properties }]: (typeof reports)[number]) => properties[name].verdict === 'violated'
-    return new Map(acceptsTrialTraces(this.attempt) ? reports.filter(isViolated) : [])
   }
 
   /** Whether the bound excludes a violation or witness that the main check has found. */

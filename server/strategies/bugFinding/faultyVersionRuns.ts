@@ -7,7 +7,6 @@ import type { Hint } from '../../common/report/hints.js'
 import { traitsOf } from '../../common/report/propertyKinds.js'
 import type { CheckReport } from '../../common/report/report.js'
 import type { Trace } from '../../common/report/trace/trace.js'
-import { withHints } from '../../common/report/withHints.js'
 import { sumOf } from '../../common/util/collections.js'
 import { type Attempt, withOnlyProperties } from '../../engine/checker/attempts/attempt.js'
 import type { EarlierBugs } from '../../engine/checker/attempts/earlierBugs.js'
@@ -47,7 +46,6 @@ interface ViolationCount {
 
 export class FaultyVersionRuns extends Strategy {
   override readonly turns: Batch[] = []
-  readonly verdicts = {}
   readonly #earlier: EarlierBugs
   readonly #faulty: Protocol
   readonly #runCounts = new Map<string, ViolationCount>()
@@ -145,10 +143,6 @@ export class FaultyVersionRuns extends Strategy {
     const maxWork =
       (this.#isConfirming ? stopThresholds.most : stopThresholds.afterLimit) * this.attempt.thresholds.portion
     return { maxWork, isOpen, isWanted: () => this.#propertiesToSample.some(isOpen) }
-  }
-
-  override merge(report: CheckReport): CheckReport {
-    return withHints(report, (name) => this.hintsOn(name))
   }
 
   /** Takes random runs for one portion of work, or until a violation has to be confirmed. Yields often. */

@@ -1,24 +1,21 @@
-/** The notes with which a report explains what the delay-bounded search has covered. */
+/** The strategies that look for runs, and prove nothing: random runs, and the delay-bounded search. */
 
-import { mapValues } from 'es-toolkit'
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import { traitsOf } from '../../common/report/propertyKinds.js'
-import { joinRandomSearches } from '../../common/report/randomSearch.js'
-import type { CheckReport, PropertyReport } from '../../common/report/report.js'
+import type { CheckReport } from '../../common/report/report.js'
 import type { Trace } from '../../common/report/trace/trace.js'
-import { foundAssumptions, withAssumptions } from '../../common/wording/assumptions.js'
-import { coveredText } from '../../common/wording/randomSearch.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
-import { mergeVerdicts, verdictsWithTrace, withCoverageOf } from '../../engine/checker/attempts/merge.js'
+import { verdictsWithTrace } from '../../engine/checker/attempts/merge.js'
 import { isDistributed } from '../../engine/checker/attempts/portfolio/profile.js'
 import {
   type CheckStatus,
   type KnownResults,
   type LastTurns,
+  type Measurements,
   Strategy,
   type StrategyCoverage,
 } from '../../engine/checker/attempts/portfolio/strategy.js'
 import { unfinishedOrNewTurns } from '../../engine/checker/attempts/turns.js'
+import { type Evidence, runsOf } from '../../engine/checker/gate/evidence.js'
 import { type Incident, restartFor } from '../../engine/confinement/index.js'
 import { awaitedNames, propertiesOf } from '../../engine/properties/index.js'
 import { mayHaveLimit } from '../../engine/search/growth/limits.js'
@@ -27,6 +24,7 @@ import { Batch, type BatchPlan } from './batch.js'
 import { areRunsRuledOut, hasTinyStateLimit, shiftsStates } from './shared.js'
 import { BatchesAhead } from './threads/batchesAhead.js'
 
+/** The notes with which a report explains what the delay-bounded search has covered. */
 const deviationNotes = [
   'A deviation is a declared fault, a late message, an isolated node, a premature timeout or an untimely input. A cut splits the network in two.',
   'Horizon: unless a time is given, each run was followed until it repeated itself or came to rest. A pending goal is awaited for three times the longest timer, and at least 200 timeouts.',
@@ -72,12 +70,15 @@ abstract class BugSearch extends Strategy {
     return this.turns.flatMap(({ report }) => report?.suspicions ?? [])
   }
 
-  get verdicts(): CheckReport['properties'] {
-    return Object.assign({}, ...this.turns.map(({ report }) => report && verdictsWithTrace(report)))
+  override get evidence(): Evidence[] {
+    return this.turns.flatMap(runsOf).map((run) => {
+      const { raised } = run.found.trace!
+      return { ...run, isGuess: raised !== undefined && mayHaveLimit(this.attempt.protocol, raised) }
+    })
   }
 
-  override isGuess({ trace }: PropertyReport): boolean {
-    return trace?.raised !== undefined && mayHaveLimit(this.attempt.protocol, trace.raised)
+  #hasRunFor(name: string): boolean {
+    return this.turns.some(({ report }) => report?.properties[name]?.trace)
   }
 
   appliesTo({ profile: { levels, states, isSample }, awaits }: CheckStatus): boolean {
@@ -94,8 +95,9 @@ abstract class BugSearch extends Strategy {
   get #checkableProperties(): readonly string[] {
     const isOver = this.turns.some((search) => search.report && !hasRun(search.report) && !search.hasUsedBudget)
     if (isOver || this.#hasFailed) return []
+    const findsLoops = this.member === 'randomRuns' || this.member === 'deviations'
     return propertiesOf(this.attempt.protocol).flatMap(([name, { demand, decidedBy }]) =>
-      demand === 'possible' || (decidedBy === 'path' && !this.coverage) ? [] : name,
+      demand === 'possible' || (decidedBy === 'path' && !findsLoops) ? [] : name,
     )
   }
 
@@ -135,7 +137,7 @@ abstract class BugSearch extends Strategy {
     const givesScope = this.member === (isDistributed(model) ? 'deviations' : 'randomRuns')
     const isRandomOnly = options.order === 'hunt'
     if (!checksFix && !isRandomOnly && (!givesScope || statistics.distinct < thresholds.few)) return undefined
-    const isOpen = (name: string) => properties[name]?.verdict === 'unknown' && !this.verdicts[name]
+    const isOpen = (name: string) => properties[name]?.verdict === 'unknown' && !this.#hasRunFor(name)
     const isWanted = () =>
       this.#checkableProperties.some((name) => isOpen(name) && awaitedNames(this.attempt.protocol).includes(name))
     const usualWork = isRandomOnly
@@ -144,41 +146,14 @@ abstract class BugSearch extends Strategy {
     return { maxWork: checksFix ? portionsAfterLimit.ofFix * thresholds.portion : usualWork, isOpen, isWanted }
   }
 
-  override merge(searched: CheckReport, isDecisive: boolean): CheckReport {
+  override finish(): Measurements {
     this.#batchesAhead?.end()
-    const report = searched.statistics.hunt ? this.#withRunStatistics(searched, isDecisive) : searched
-    this.attempt.evidence.isRounded ||= this.turns.some(({ attempt }) => attempt.evidence.isRounded)
-    // A loop with rising counters rests on extrapolation, so a `holds` from a complete search overrules it.
-    const isRefuted = (name: string) =>
-      this.verdicts[name].trace!.raised && report.properties[name]?.verdict === 'holds'
-    const runs = Object.entries(this.verdicts).filter(([name]) => !report.properties[name]?.trace && !isRefuted(name))
-    if (runs.length === 0) return report
-    const merged = mergeVerdicts(this.#withCoverage(report), Object.fromEntries(runs))
-    const isOpen = awaitedNames(this.attempt.protocol).some((name) => merged.properties[name].verdict === 'unknown')
-    // Drop the advice about the search's limits once every property has a verdict.
-    return isOpen ? merged : { ...merged, limits: [], estimate: undefined, large: undefined, growing: undefined }
-  }
-
-  /** Adds this search's runs to the statistics of a report, which with `order: 'hunt'` counts all random searches. */
-  #withRunStatistics(report: CheckReport, isDecisive: boolean): CheckReport {
-    const first = { ...report.statistics.hunt!, ...(this.#batchesAhead && { threads: this.#batchesAhead.threads }) }
-    const search = this.turns.flatMap(({ covered }) => covered ?? []).reduce(joinRandomSearches, first)
-    const properties = mapValues(report.properties, (found) => {
-      const isGoal = traitsOf(found.kind).isGoal === true
-      return found.text === coveredText(isGoal, first) ? { ...found, text: coveredText(isGoal, search) } : found
-    })
-    const limits = isDecisive ? [] : report.limits
-    return this.#withCoverage({ ...report, properties, limits, statistics: { ...report.statistics, hunt: search } })
-  }
-
-  #withCoverage(report: CheckReport): CheckReport {
-    const own = this.turns.flatMap((each) => each.report ?? [])
-    return withAssumptions(own.reduce(withCoverageOf, report), own.flatMap(foundAssumptions))
+    return { samples: this.turns.flatMap(({ covered }) => covered ?? []), threads: this.#batchesAhead?.threads }
   }
 
   get #pendingCounterexamples(): Trace[] {
     const all = (this.member === 'randomRuns' && this.attempt.earlier?.suspectRuns) || []
-    return all.filter((run) => !this.#replayedCounterexamples.has(run) && !this.verdicts[run.property])
+    return all.filter((run) => !this.#replayedCounterexamples.has(run) && !this.#hasRunFor(run.property))
   }
 
   #nextBatchPlan(isOpen: KnownResults['isOpen']): BatchPlan {
@@ -219,14 +194,11 @@ const hasRun = (report: CheckReport): boolean => Object.keys(verdictsWithTrace(r
 
 /** The strategy of stateless random runs, which finds deep bugs that an exhaustive search never reaches. */
 export class RandomRuns extends BugSearch {
-  readonly member = 'randomRuns'
-
-  static override isRuledOut(attempt: Attempt): boolean {
-    return areRunsRuledOut(attempt) || shiftsStates(attempt.protocol)
-  }
+  /** Where states are shifted between two steps, a run has to go through stored states. */
+  readonly member = shiftsStates(this.attempt.protocol) ? 'novelty' : 'randomRuns'
 
   override coverage(): StrategyCoverage {
-    return this.runsCovered
+    return this.member === 'novelty' ? { established: [], suspicions: [] } : this.runsCovered
   }
 }
 
@@ -250,14 +222,6 @@ export class Deviations extends BugSearch {
       ? { ...covered, notes: deviationNotes }
       : covered
   }
-}
-
-export class QuorumRounds extends BugSearch {
-  readonly member = 'rounds'
-}
-
-export class NoveltySearch extends BugSearch {
-  readonly member = 'novelty'
 }
 
 export class ByzantineSearch extends BugSearch {

@@ -1,18 +1,18 @@
 /** The strategy that runs a search in macro steps alongside a large full search. */
+
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../common/report/report.js'
-import { foundAssumptions, withAssumptions } from '../../common/wording/assumptions.js'
 import {
   type Attempt,
   deriveAttempt,
   executionOptions,
+  followUp,
   withOnlyProperties,
 } from '../../engine/checker/attempts/attempt.js'
 import { emptyObservations, unfinished } from '../../engine/checker/attempts/evidence.js'
 import { lookBeyondBound } from '../../engine/checker/attempts/followUps/beyondBound.js'
 import { isStrategyLocalError } from '../../engine/checker/attempts/ignorableErrors.js'
-import { mergeVerdicts, noteReductions, verdictsWithTrace } from '../../engine/checker/attempts/merge.js'
-import { withVerdictsOf } from '../../engine/checker/attempts/otherChecks.js'
+import { verdictsWithTrace } from '../../engine/checker/attempts/merge.js'
 import {
   areNodesFinite,
   doMessagesGrow,
@@ -21,7 +21,7 @@ import {
 } from '../../engine/checker/attempts/portfolio/profile.js'
 import { type CheckStatus, type KnownResults, Strategy } from '../../engine/checker/attempts/portfolio/strategy.js'
 import { Turns, unfinishedOrNewTurns } from '../../engine/checker/attempts/turns.js'
-import { inTask } from '../../engine/confinement/index.js'
+import { type Evidence, proofsOf, runsOf } from '../../engine/checker/gate/evidence.js'
 import { isImplied, type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
 import {
   defaultMemory,
@@ -54,13 +54,6 @@ function symmetriesOf({ protocol, options: { reductions }, thresholds }: Attempt
   return [...symmetryCandidates(protocol).filter(paysOff), []]
 }
 
-/** Copies from the reduced search which declared faults never happen, which an incomplete search cannot know. */
-function withImpossibleFaults(report: CheckReport, { impossibleFaults, assumed = [] }: CheckReport): CheckReport {
-  if (!impossibleFaults || report.statistics.complete) return report
-  const named = assumed.filter(({ kind }) => kind === 'impossibleFault')
-  return withAssumptions({ ...report, impossibleFaults }, named)
-}
-
 /**
  * Why each kind of search cannot check a property, as a clause. Liveness has its own search, because it allows only
  * dropping dead messages. A search that drops only messages to dead nodes checks both safety and liveness.
@@ -81,12 +74,12 @@ async function searchInMacroSteps(attempt: Attempt): Promise<CheckReport> {
   // User code may read `messages` as late as the writing of the report, so test for a refusal after the search too.
   const searched = await checker.search(attempt).catch((error) => Promise.reject(task.refusal ?? error))
   if (task.refusal) throw task.refusal
-  const report = await inTask(() => lookBeyondBound(searched, attempt))
+  const report = await followUp(searched, attempt, [lookBeyondBound])
   const sought = Object.keys(verdictsWithTrace(report))
   if (sought.length === 0 || options.threads === 1 || clock.secondsLeft === 0) return report
   const again = { options: { task: new MacroTask(false, sought), threads: 1 }, turns: undefined }
   const repeated = deriveAttempt(attempt, { ...again, evidence: emptyObservations(protocol), shownAs: 'macroSteps' })
-  return mergeVerdicts(report, verdictsWithTrace(await searchInMacroSteps(repeated)))
+  return { ...report, properties: { ...report.properties, ...verdictsWithTrace(await searchInMacroSteps(repeated)) } }
 }
 
 /** Checks safety in far fewer states than the full search, but finds no shortest run and no true state count. */
@@ -113,10 +106,10 @@ export class MacroSteps extends Strategy {
   }
 
   /** The violations and witnesses found or, if the reduced search was complete, the verdicts of all its properties. */
-  get verdicts(): CheckReport['properties'] {
-    if (!this.#reducedReport) return {}
-    const { statistics, limits, properties } = this.#reducedReport
-    return statistics.complete && limits.length === 0 ? properties : verdictsWithTrace(this.#reducedReport)
+  override get evidence(): Evidence[] {
+    const search = this.turns.at(-1)
+    const isComplete = search?.report?.statistics.complete && search.report.limits.length === 0
+    return [...runsOf(search), ...(isComplete ? proofsOf(search, { looksBeyondBound: true }) : [])]
   }
 
   appliesTo({ search: { model }, profile, awaits }: CheckStatus): boolean {
@@ -148,29 +141,8 @@ export class MacroSteps extends Strategy {
     ).runTurn()
   }
 
-  override merge(full: CheckReport, isReplaced: boolean): CheckReport {
+  override finish(): undefined {
     if (this.#reducedReport?.limits.length) this.#noteObstacle(unfinished, this.#checkableProperties)
-    const isOpen = (name: string) => full.properties[name].verdict === 'unknown'
-    const found = Object.fromEntries(Object.entries(this.verdicts).filter(([name]) => isOpen(name)))
-    const { evidence } = this.attempt
-    evidence.checkedBeyondBound = [...(evidence.checkedBeyondBound ?? []), ...Object.keys(found)]
-    if (Object.keys(found).length === 0) return full
-    const reduced = this.#reducedReport!
-    // Pass on the reduced search's evidence, which alone shows whether its verdicts need finer clock ticks.
-    const own = this.turns.at(-1)!.attempt.evidence
-    evidence.hasTies ||= own.hasTies
-    evidence.isRounded ||= own.isRounded
-    const { isRelative, isStrict, outlines, grain } = own
-    if (isRelative) Object.assign(evidence, { isRelative, isStrict, outlines, grain })
-    const merged = mergeVerdicts(
-      withVerdictsOf(full, [{ without: [], names: Object.keys(found), report: reduced }], isOpen),
-      found,
-    )
-    if (!isReplaced) return withImpossibleFaults(merged, reduced)
-    const { properties, warnings } = merged
-    const replaced = { ...reduced, limits: [], properties, warnings }
-    const fullAbove = full.statistics.distinct
-    return noteReductions(mergeVerdicts(withAssumptions(replaced, foundAssumptions(full)), {}), { fullAbove })
   }
 
   get #reducedReport(): CheckReport | undefined {

@@ -1,12 +1,12 @@
-/** One over-approximating search (message sets, links or proofs), and which verdicts carry over to the protocol. */
+/** One over-approximating search (message sets, links or proofs), and its evidence. */
+
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../common/report/report.js'
-import { foundAssumptions, withAssumptions } from '../../common/wording/assumptions.js'
 import { type Attempt, deriveAttempt, withOnlyProperties } from '../../engine/checker/attempts/attempt.js'
-import { mergeVerdicts } from '../../engine/checker/attempts/merge.js'
 import type { LastTurns } from '../../engine/checker/attempts/portfolio/strategy.js'
 import { Turns } from '../../engine/checker/attempts/turns.js'
-import { alsoHoldsText, moreMessagesText } from '../../engine/checker/sentences.js'
+import { type Evidence, proofsOf, runsOf } from '../../engine/checker/gate/evidence.js'
+import { moreMessagesText } from '../../engine/checker/sentences.js'
 import { TimedOut } from '../../engine/confinement/index.js'
 import { isImplied } from '../../engine/properties/index.js'
 import { MessageBound, type SearchOptions, workOf } from '../../engine/search/index.js'
@@ -39,48 +39,27 @@ export class CoveringAttempt {
     )
   }
 
-  get verdicts(): CheckReport['properties'] {
+  get evidence(): Evidence[] {
     const { abandoned, mayHaveMissedStates } = this.options.task
-    const { report } = this.turns
     // Reports omit an unknown implied property, so `holds` would pass the check although a node may fail.
     const mayFail = [...abandoned].some((name) => isImplied(this.attempt.protocol.properties[name]))
-    const coversAll = report?.statistics.complete && !mayFail && !mayHaveMissedStates
-    // The first read of a message's contents by `within` may come after the limit on messages was lifted.
-    const areRunsValid =
-      !this.#liftedBound || !(this.#liftedBound.hasReadContents || this.attempt.evidence.borders.read === 'contents')
-    return Object.fromEntries(
-      Object.entries(report?.properties ?? {}).filter(([name, { trace, proof }]) =>
-        trace ? areRunsValid : proof || (coversAll && !abandoned.has(name)),
-      ),
-    )
+    const coversAll = this.turns.report?.statistics.complete && !mayFail && !mayHaveMissedStates
+    const proofs = proofsOf(this.turns, { anyMessages: true })
+    return [
+      ...this.#runs,
+      ...proofs.filter(({ property, found }) => found.proof || (coversAll && !abandoned.has(property))),
+    ]
   }
 
-  /** See `Strategy.merge`. @param decided the subset of {@link verdicts} to merge into `report` */
-  merge(report: CheckReport, isReplaced: boolean, decided = this.verdicts): CheckReport {
-    // A trace to a node's error may have been lost in a restart, or lie outside `within`. Then report no `holds`.
-    const mayFail = Object.entries(this.attempt.protocol.properties).some(
-      ([name, property]) => isImplied(property) && !decided[name] && report.properties[name].verdict === 'unknown',
-    )
-    const verdicts = Object.entries(decided).filter(([, { trace }]) => trace || !mayFail)
-    if (verdicts.length === 0) return report
-    const own = this.turns.report!
-    const properties = { ...report.properties }
-    for (const [name, found] of verdicts) {
-      const known = properties[name]
-      const addsInformation =
-        found.verdict !== 'unknown' || (known.verdict === 'unknown' && !report.statistics.complete)
-      if (known.trace || !addsInformation) continue
-      const isBeyond = found.trace && this.#liftedBound
-      const text = isBeyond
-        ? `${found.text} ${moreMessagesText}`
-        : known.verdict === 'holds'
-          ? `${known.text} ${alsoHoldsText}`
-          : found.text
-      properties[name] = { ...found, text, ...((isBeyond || !found.trace) && { anyMessages: true }) }
-    }
-    const shown = isReplaced ? { ...own, limits: [], properties } : report
-    const hasOthers = isReplaced && Object.keys(properties).some((name) => !own.properties[name])
-    return mergeVerdicts(withAssumptions(shown, foundAssumptions(hasOthers ? report : own)), properties)
+  get #runs(): Evidence[] {
+    const runs = runsOf(this.turns)
+    if (!this.#liftedBound) return runs
+    // The first read of a message's contents by `within` may come after the limit on messages was lifted.
+    if (this.#liftedBound.hasReadContents || this.attempt.evidence.borders.read === 'contents') return []
+    return runs.map(({ found, ...run }) => ({
+      ...run,
+      found: { ...found, text: `${found.text} ${moreMessagesText}`, anyMessages: true },
+    }))
   }
 }
 

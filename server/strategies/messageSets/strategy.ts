@@ -1,7 +1,13 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../common/report/report.js'
 import { obstacleText } from '../../common/wording/caveats/phrases.js'
-import type { Attempt } from '../../engine/checker/attempts/attempt.js'
+import {
+  obstacleToProofs,
+  obstacleToSets,
+  propertiesForSetsOrLinks,
+  scopeOfSets,
+} from '../../engine/checker/anyMessages.js'
+import { type Attempt, withOnlyProperties } from '../../engine/checker/attempts/attempt.js'
 import { unfinished } from '../../engine/checker/attempts/evidence.js'
 import { isFound } from '../../engine/checker/attempts/portfolio/profile.js'
 import {
@@ -10,12 +16,12 @@ import {
   type LastTurns,
   Strategy,
 } from '../../engine/checker/attempts/portfolio/strategy.js'
+import type { Evidence } from '../../engine/checker/gate/evidence.js'
 import { pure } from '../../engine/confinement/index.js'
 import { awaitedNames } from '../../engine/properties/index.js'
 import { defaultMemory, doValuesRise, optionForAllStates } from '../../engine/search/index.js'
 import { CoveringAttempt, noteFailure, turnsWithoutBound } from './coveringAttempt.js'
-import { noteObstaclesToProofs } from './proofs/scope.js'
-import { needsSetSearch, noteSharedObstacle, obstacleToSets, propertiesForSetsOrLinks, scopeOfSets } from './scope.js'
+import { needsSetSearch, noteSharedObstacle } from './scope.js'
 import { SetTask } from './task.js'
 
 /** Checks safety for any number of messages. This search may be finite where the full one is not, and vice versa. */
@@ -31,13 +37,13 @@ export class MessageSets extends Strategy {
     return obstacle !== undefined
   }
 
-  get verdicts(): CheckReport['properties'] {
-    return this.#setSearch?.verdicts ?? {}
+  override get evidence(): Evidence[] {
+    return this.#setSearch?.evidence ?? []
   }
 
-  override hasRun(name: string): boolean {
+  override isAboutToShow(name: string): boolean {
     const search = this.#setSearch?.turns.search
-    return search ? isFound(search, name) : super.hasRun(name)
+    return search !== undefined && isFound(search, name)
   }
 
   appliesTo({ profile, awaits }: CheckStatus): boolean {
@@ -55,7 +61,8 @@ export class MessageSets extends Strategy {
     const awaited = awaitedNames(turns.attempt.protocol).filter((name) => !options.task.abandoned.has(name))
     // This search's traces are reported only once it ends, so stop it if no property still needs a verdict.
     const hasOnlyRuns =
-      names.some((name) => this.hasRun(name)) && awaited.every((name) => !isOpen(name) || this.hasRun(name))
+      names.some((name) => this.isAboutToShow(name)) &&
+      awaited.every((name) => !isOpen(name) || this.isAboutToShow(name))
     await (hasOnlyRuns ? turns.stop() : turns.runTurn())
   }
 
@@ -63,12 +70,8 @@ export class MessageSets extends Strategy {
     return turnsWithoutBound(this.attempt, report, () => (this.#setSearch?.turns.hasEnded ? [] : this.#propertyNames))
   }
 
-  override merge(report: CheckReport, isDecisive: boolean): CheckReport {
-    if (report.limits.length > 0 && !isDecisive) this.#noteObstacles()
-    return this.#setSearch?.merge(report, isDecisive) ?? report
-  }
-
-  #noteObstacles(): void {
+  override finish(report: CheckReport): undefined {
+    if (report.limits.length === 0) return
     const { attempt } = this
     const { protocol, options } = attempt
     const { obstacles } = attempt.evidence
@@ -78,7 +81,10 @@ export class MessageSets extends Strategy {
       Object.keys(protocol.properties).filter((name) => !scope.includes(name))
     obstacles.note('messageSets', obstacleText('property'), beyond(pure(() => propertiesForSetsOrLinks(protocol))))
     obstacles.note('proofs', obstacleText('property'), beyond(this.#propertyNames))
-    noteObstaclesToProofs(protocol, obstacles)
+    for (const name of Object.keys(protocol.properties)) {
+      const obstacle = obstacleToProofs(withOnlyProperties(protocol, [name]))
+      if (obstacle) obstacles.note('proofs', obstacle, [name])
+    }
     if (!this.#setSearch) return
     const { abandoned, mayHaveMissedStates } = this.#setSearch.options.task
     noteSharedObstacle(attempt, 'the property depends on the messages in flight, or on the action of a step', [

@@ -16,11 +16,11 @@
  * set, the enabled action that leads to the conflict joins the set, and the analysis restarts.
  */
 
+import { lossesMatter, refusePartialOrder } from '../../engine/search/reductions/partialOrder.js'
 import { savesTooLittle } from '../../engine/search/reductions/refusal.js'
 import { ActionKind, type Model, mayHit, slot } from '../../engine/semantics/index.js'
 import { ConflictAnalysis, type LocalEvent, type NodeAction, type StateRegion } from './conflictAnalysis.js'
 import { LocalActions } from './localActions.js'
-import { lossesMatter, refusePartialOrder } from './refusal.js'
 
 /**
  * Limits on {@link ConflictAnalysis.effort}: `once` for one analysis, and in total `first` plus `more` for each reduced

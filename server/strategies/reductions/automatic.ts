@@ -1,17 +1,22 @@
 /** Strategies that try a reduction which the author did not ask for, alongside a large full search. */
+
 import { ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../common/report/report.js'
-import { foundAssumptions, withAssumptions } from '../../common/wording/assumptions.js'
 import { type Attempt, deriveAttempt } from '../../engine/checker/attempts/attempt.js'
 import { unfinished } from '../../engine/checker/attempts/evidence.js'
-import { mergeVerdicts, noteReductions, verdictsWithTrace } from '../../engine/checker/attempts/merge.js'
 import { doMessagesGrow } from '../../engine/checker/attempts/portfolio/profile.js'
-import { type CheckStatus, type LastTurns, Strategy } from '../../engine/checker/attempts/portfolio/strategy.js'
+import {
+  type CheckStatus,
+  type LastTurns,
+  type Measurements,
+  Strategy,
+} from '../../engine/checker/attempts/portfolio/strategy.js'
+import { refusalText, searchReduced, whyNoReduction } from '../../engine/checker/attempts/reductions/refusals.js'
 import { Turns, unfinishedOrNewTurns } from '../../engine/checker/attempts/turns.js'
+import { type Evidence, proofsOf, runsOf } from '../../engine/checker/gate/evidence.js'
 import { restartFor } from '../../engine/confinement/index.js'
 import { defaultMemory, doValuesRise, ReductionRefused, type Reductions, workOf } from '../../engine/search/index.js'
 import { renamingsOf, symmetryCandidates } from '../../engine/search/symmetry/candidates.js'
-import { refusalText, searchReduced, whyNoReduction } from './refusals.js'
 
 /** A search with a reduction. That may prove unsound at any state, so the full search continues alongside it. */
 abstract class ReducedSearch extends Strategy {
@@ -31,8 +36,9 @@ abstract class ReducedSearch extends Strategy {
     return true
   }
 
-  get verdicts(): CheckReport['properties'] {
-    return this.replacesFullSearch ? this.#reducedReport!.properties : {}
+  override get evidence(): Evidence[] {
+    const search = this.turns.at(-1)
+    return [...runsOf(search), ...(this.replacesFullSearch ? proofsOf(search, {}) : [])]
   }
 
   /** A reduced search replaces the full search only if it hit no limit; otherwise it may have covered less. */
@@ -63,16 +69,9 @@ abstract class ReducedSearch extends Strategy {
     return { maxWork: 2.2 * workOf(statistics), isWanted, isOpen: () => true }
   }
 
-  override merge(searched: CheckReport): CheckReport {
-    const refused = [...new Set([...(searched.statistics.reductions?.refused ?? []), ...this.#refusals])]
-    const full = this.#refusals.length > 0 ? noteReductions(searched, { refused }) : searched
-    const reduced = this.#reducedReport
-    if (reduced?.limits.length) this.attempt.evidence.obstacles.note(this.reduction, unfinished)
-    if (!reduced || full.limits.length === 0) return full
-    // Prefer the traces of the full search, which are at least as short as those of the reduced search.
-    const runs = { ...verdictsWithTrace(reduced), ...verdictsWithTrace(full) }
-    if (reduced.limits.length > 0) return mergeVerdicts(withAssumptions(full, foundAssumptions(reduced)), runs)
-    return noteReductions(mergeVerdicts(reduced, runs), { fullAbove: full.statistics.distinct, refused })
+  override finish(): Measurements {
+    if (this.#reducedReport?.limits.length) this.attempt.evidence.obstacles.note(this.reduction, unfinished)
+    return { refusedReductions: this.#refusals }
   }
 
   get #reducedReport(): CheckReport | undefined {

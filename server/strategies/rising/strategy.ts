@@ -3,6 +3,7 @@
  * suffices for safety, but truncates every endless election. So this strategy starts only for liveness properties, and
  * then checks the other properties too.
  */
+
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport, PropertyReport } from '../../common/report/report.js'
 import { listed } from '../../common/util/amounts.js'
@@ -10,12 +11,7 @@ import { type Attempt, withOnlyProperties } from '../../engine/checker/attempts/
 import { unfinished } from '../../engine/checker/attempts/evidence.js'
 import { variantOf } from '../../engine/checker/attempts/extraSearches.js'
 import { GrowthProbe } from '../../engine/checker/attempts/growthProbe.js'
-import { isUnknownIn, mergeVerdicts } from '../../engine/checker/attempts/merge.js'
-import {
-  type CheckedVariant,
-  withVariantStatistics,
-  withVerdictsOf,
-} from '../../engine/checker/attempts/otherChecks.js'
+import { isUnknownIn } from '../../engine/checker/attempts/merge.js'
 import { growthOf, isFound, statesAfter } from '../../engine/checker/attempts/portfolio/profile.js'
 import {
   type CheckStatus,
@@ -24,6 +20,7 @@ import {
   Strategy,
 } from '../../engine/checker/attempts/portfolio/strategy.js'
 import { Turns, unfinishedOrNewTurns } from '../../engine/checker/attempts/turns.js'
+import { type Evidence, type ProofGuarantees, proofsOf, runsOf } from '../../engine/checker/gate/evidence.js'
 import { probedText, violatedWithoutBoundText, withoutBoundText } from '../../engine/checker/sentences.js'
 import { pure } from '../../engine/confinement/index.js'
 import { awaitedNames, propertiesOf } from '../../engine/properties/index.js'
@@ -66,7 +63,7 @@ export class RelativeCounters extends Strategy {
   #ignoresWithin = false
   /** Properties that depend on the absolute values of the counters, so that this strategy cannot check them. */
   readonly #refusedNames = new Set<string>()
-  readonly #checkedVariants: CheckedVariant[] = []
+  readonly #evidence: Evidence[] = []
 
   static override isRuledOut({ protocol, options, turns, evidence }: Attempt): boolean {
     if (turns || obstacleInOptions(options) || !propertiesOf(protocol).some(([, { demand }]) => demand)) return true
@@ -88,13 +85,8 @@ export class RelativeCounters extends Strategy {
     return super.mayFinish && !(size && size.states > few && statesAfter(size, lookaheadLevels) > large)
   }
 
-  get verdicts(): CheckReport['properties'] {
-    return Object.assign({}, ...this.#checkedVariants.map(({ report }) => report.properties))
-  }
-
-  override isGuess({ trace }: PropertyReport): boolean {
-    const { keys } = countersOf(this.turns.at(-1)!)
-    return Boolean(trace?.raised ?? trace?.trap) && mayHaveLimit(this.attempt.protocol, keys)
+  override get evidence(): Evidence[] {
+    return this.#evidence
   }
 
   appliesTo({ search, awaits }: CheckStatus): boolean {
@@ -112,7 +104,7 @@ export class RelativeCounters extends Strategy {
     const turns = unfinishedOrNewTurns(this.turns, () => this.#startSearch(this.#propertyNames.filter(isOpen)))
     await turns.runTurn()
     if (!turns.report) return
-    this.#keepVerdicts(turns)
+    this.#keepEvidence(turns)
     const mayWiden = turns.report.statistics.complete && countersOf(turns).gaps!.hasCut
     this.#hasEnded = !(mayWiden && this.#guesses.doubleGapWidth())
   }
@@ -121,7 +113,8 @@ export class RelativeCounters extends Strategy {
     const { evidence, thresholds, protocol, options } = this.attempt
     const { model } = evidence.borders
     const { statistics, limits, bounds = [] } = report
-    const isOpen = (name: string) => isUnknownIn(report, name) && !this.verdicts[name]
+    const isOpen = (name: string) =>
+      isUnknownIn(report, name) && !this.#evidence.some(({ property }) => property === name)
     const isWanted = () => this.#propertyNames.some((name) => isOpen(name) && isLivenessIn(model!, name))
     if (!model || limits.some(({ limit }) => limit === 'seconds' || limit === 'cancelled')) return undefined
     if (statistics.complete) {
@@ -137,16 +130,11 @@ export class RelativeCounters extends Strategy {
     return { maxWork, isOpen, isWanted: () => isWanted() && isProgressing() }
   }
 
-  override merge(report: CheckReport): CheckReport {
+  override finish(): undefined {
     const last = this.turns.at(-1)
     // A search that was stopped early may still have found counterexamples or witnesses.
-    if (last?.isStopped && last.report) this.#keepVerdicts(last)
+    if (last?.isStopped && last.report) this.#keepEvidence(last)
     if (last) this.attempt.evidence.obstacles.note('growing', unfinished)
-    const isUnknown = (name: string) => isUnknownIn(report, name)
-    if (this.#ignoresWithin) return withVerdictsBeyondBound(report, this.#checkedVariants, isUnknown)
-    const merged = withVerdictsOf(report, this.#checkedVariants, isUnknown)
-    const isDecided = !awaitedNames(this.attempt.protocol).some((name) => isUnknownIn(merged, name))
-    return merged !== report && isDecided ? withVariantStatistics(merged, this.#checkedVariants) : merged
   }
 
   get #propertyNames(): string[] {
@@ -195,18 +183,20 @@ export class RelativeCounters extends Strategy {
     return true
   }
 
-  /** Keeps those verdicts of a search that are valid for the declared protocol. */
-  #keepVerdicts(turns: Turns): void {
-    const { report, attempt } = turns
-    const { gaps, guess } = countersOf(turns)
+  #keepEvidence(turns: Turns): void {
+    const { gaps, guess, keys } = countersOf(turns)
     if (guess?.untaken)
       this.attempt.evidence.obstacles.note('growing', `${guess.untaken}, but may be with a larger counter`)
     const isProof = !gaps!.hasCut && !guess?.untaken
-    const isTrue = ({ verdict, trace }: PropertyReport) => verdict !== 'unknown' && (trace !== undefined || isProof)
-    const verdicts = Object.entries(report!.properties).filter(([, found]) => isTrue(found))
-    const properties = Object.fromEntries(verdicts.map(([name, found]) => [name, withCaveat(found, attempt.protocol)]))
-    const names = Object.keys(attempt.protocol.properties).filter((name) => name in properties)
-    this.#checkedVariants.push({ without: [], names, report: { ...report!, properties } })
+    const guarantees = { shiftsCounters: true, rulesOutErrors: true, ignoresWithin: this.#ignoresWithin } as const
+    const proofs = isProof ? proofsOf(turns, guarantees).filter(({ found }) => found.verdict !== 'unknown') : []
+    const runs = runsOf(turns).map(({ found, ...run }) => ({
+      ...run,
+      found: withCaveat(found, turns.attempt.protocol),
+      isGuess: Boolean(found.trace!.raised ?? found.trace!.trap) && mayHaveLimit(this.attempt.protocol, keys),
+    }))
+    const all = [...runs, ...proofs]
+    this.#evidence.push(...(this.#ignoresWithin ? all.flatMap((each) => beyondBound(each, guarantees)) : all))
   }
 }
 
@@ -228,22 +218,13 @@ function showsRisingCounters(search: Search): boolean {
   return search.model.protocol.growing!.apart === undefined && most - least >= minDivergingGap
 }
 
-/** Merges verdicts found without `within`. A `holds` carries over, but a counterexample would have to stay inside. */
-function withVerdictsBeyondBound(
-  report: CheckReport,
-  all: readonly CheckedVariant[],
-  isUnknown: (name: string) => boolean,
-): CheckReport {
-  const found = all.flatMap(({ names, report: own }) => names.map((name) => [name, own.properties[name]] as const))
-  const isHolding = (name: string) =>
-    found.some(([other, { verdict, trace }]) => other === name && verdict === 'holds' && !trace)
-  const merged = withVerdictsOf(report, all, (name) => isUnknown(name) && isHolding(name))
-  const reworded = found.flatMap(([name, { verdict, trace }]): [string, PropertyReport][] => {
-    const known = merged.properties[name]
-    if (!isUnknown(name)) return []
-    if (isHolding(name)) return [[name, { ...known, text: `${known.text} ${withoutBoundText}` }]]
-    if (verdict !== 'violated' || !trace) return []
-    return [[name, { ...known, text: violatedWithoutBoundText, hints: [{ kind: 'violatedWithoutBound' }] }]]
-  })
-  return mergeVerdicts(merged, Object.fromEntries(reworded))
+/** What evidence that was found without `within` says. A `holds` carries over, but a run would have to stay inside. */
+function beyondBound(evidence: Evidence, guarantees: ProofGuarantees): Evidence[] {
+  const { kind, verdict, text, trace } = evidence.found
+  if (verdict === 'holds' && !trace)
+    return [{ ...evidence, found: { ...evidence.found, text: `${text} ${withoutBoundText}` } }]
+  if (verdict !== 'violated' || !trace) return []
+  const hints = [{ kind: 'violatedWithoutBound' }] as const
+  const found = { kind, verdict: 'unknown', text: violatedWithoutBoundText, hints, asExpected: false } as const
+  return [{ ...evidence, found, guarantees }]
 }

@@ -1,4 +1,5 @@
 /** Checks simpler variants of a protocol. A property that holds alone, or with more runs, holds in the original too. */
+
 import { subjectOf } from '../../../protocols/model/errorSubject.js'
 import { ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../common/report/report.js'
@@ -6,14 +7,6 @@ import { type Attempt, withOnlyProperties } from '../../engine/checker/attempts/
 import { unfinished } from '../../engine/checker/attempts/evidence.js'
 import { variantOf } from '../../engine/checker/attempts/extraSearches.js'
 import { isUnknownIn } from '../../engine/checker/attempts/merge.js'
-import {
-  type CheckedVariant,
-  isFinal,
-  type ProtocolVariant,
-  verdictsOf,
-  withVariantStatistics,
-  withVerdictsOf,
-} from '../../engine/checker/attempts/otherChecks.js'
 import { doMessagesGrow } from '../../engine/checker/attempts/portfolio/profile.js'
 import {
   type CheckStatus,
@@ -22,6 +15,7 @@ import {
   Strategy,
 } from '../../engine/checker/attempts/portfolio/strategy.js'
 import { Turns } from '../../engine/checker/attempts/turns.js'
+import { type Evidence, proofsOf, runsOf } from '../../engine/checker/gate/evidence.js'
 import { withoutText } from '../../engine/checker/sentences.js'
 import { TimedOut } from '../../engine/confinement/index.js'
 import { awaitedNames } from '../../engine/properties/index.js'
@@ -35,7 +29,7 @@ import {
   workOf,
 } from '../../engine/search/index.js'
 import { type Model, ViewDiffers } from '../../engine/semantics/index.js'
-import { loosened, mayHaveVariants, variantsOf } from './variants.js'
+import { loosened, mayHaveVariants, type ProtocolVariant, variantsOf } from './variants.js'
 
 /** Up to this much work, in portions, the full search may well finish, so variants wait unless messages pile up. */
 const shortSearchPortions = 100
@@ -46,7 +40,6 @@ interface StartedVariant extends ProtocolVariant {
 
 export class Variants extends Strategy {
   override readonly proves = true
-  override readonly rulesOutErrors = true
   #plannedVariants: ProtocolVariant[] | undefined
   readonly #startedVariants: StartedVariant[] = []
 
@@ -61,10 +54,17 @@ export class Variants extends Strategy {
     return this.#runningVariants.length === 0 || this.#runningVariants.some(({ turns }) => turns.mayFinish)
   }
 
-  get verdicts(): CheckReport['properties'] {
-    const finalOf = (checked: CheckedVariant) =>
-      Object.entries(verdictsOf(checked)).filter(([name]) => isFinal(checked, name))
-    return Object.fromEntries(this.#checkedVariants.flatMap(finalOf))
+  /** A variant with other properties may have longer runs, and one with a bound on messages says less. */
+  override get evidence(): Evidence[] {
+    return this.#startedVariants.flatMap((variant) => {
+      const { without, turns } = variant
+      const proofs = proofsOf(turns, { without, rulesOutErrors: !hasError(variant) })
+      const all = [
+        ...(without.length > 0 ? [] : runsOf(turns)),
+        ...proofs.filter(({ found }) => found.verdict !== 'unknown'),
+      ]
+      return all.map((each) => ({ ...each, isFallback: each.found.verdict !== 'holds' || isMessageBounded(each) }))
+    })
   }
 
   appliesTo({ search, profile, awaits }: CheckStatus): boolean {
@@ -84,33 +84,21 @@ export class Variants extends Strategy {
   override lastTurns(report: CheckReport): LastTurns | undefined {
     const { evidence, thresholds, protocol } = this.attempt
     const { model } = evidence.borders
-    const isOpen = (name: string) =>
-      this.#needsVerdict(report, name) && !this.#checkedVariants.some((each) => verdictsOf(each)[name])
+    // If a complete search has seen a violation just beyond the bound, no proof counts.
+    const isInDoubt = (name: string) => report.statistics.complete && evidence.borders.has('violated', name)
+    const isAnswered = (name: string) =>
+      this.evidence.some(({ property, guarantees }) => property === name && guarantees?.rulesOutErrors !== false)
+    const isOpen = (name: string) => isUnknownIn(report, name) && !isInDoubt(name) && !isAnswered(name)
     const isOver = report.limits.some(({ limit }) => limit === 'seconds' || limit === 'cancelled')
     if (isOver || !model || !awaitedNames(protocol).some(isOpen)) return undefined
     const maxWork = 10 * thresholds.portion + 2 * workOf(report.statistics)
     return { maxWork, isOpen, isWanted: () => this.#checkablePropertiesOf(model).some(isOpen) }
   }
 
-  override merge(report: CheckReport): CheckReport {
-    const all = this.#checkedVariants
-    for (const checked of all)
-      for (const name of checked.names) this.#noteObstacle(checked, whyVariantGaveNoVerdict(checked, name), [name])
-    const merged = withVerdictsOf(report, all, (name) => this.#needsVerdict(report, name))
-    const isDecided = awaitedNames(this.attempt.protocol).every((name) => merged.properties[name].verdict !== 'unknown')
-    return merged !== report && isDecided ? withVariantStatistics(merged, all) : merged
-  }
-
-  /** Whether a variant may supply the verdict: not if a complete search found a violation just beyond the bound. */
-  #needsVerdict(report: CheckReport, name: string): boolean {
-    const isInDoubt = report.statistics.complete && this.attempt.evidence.borders.has('violated', name)
-    return isUnknownIn(report, name) && !isInDoubt
-  }
-
-  get #checkedVariants(): CheckedVariant[] {
-    return this.#startedVariants.flatMap(({ without, names, turns: { report } }) =>
-      report ? { without, names, report } : [],
-    )
+  override finish(): undefined {
+    for (const variant of this.#startedVariants)
+      for (const name of variant.turns.report ? variant.names : [])
+        this.#noteObstacle(variant, whyVariantGaveNoVerdict(variant, name), [name])
   }
 
   get #runningVariants(): StartedVariant[] {
@@ -168,8 +156,15 @@ export class Variants extends Strategy {
   }
 }
 
-function whyVariantGaveNoVerdict({ without, report }: CheckedVariant, name: string): string {
-  if (report.properties[name].verdict === 'violated') return `it is violated ${withoutText(without)}`
-  const hasError = Object.values(report.properties).some(({ kind, trace }) => kind === 'noUnhandledError' && trace)
-  return hasError ? `a node may fail ${withoutText(without)}` : unfinished
+/** A report has the implied `noUnhandledError` only if that is violated. */
+const hasError = ({ names, turns: { report } }: StartedVariant): boolean =>
+  Object.keys(report?.properties ?? {}).some((name) => !names.includes(name))
+
+const isMessageBounded = ({ property, source }: Evidence): boolean =>
+  source.report.assumed?.some((each) => each.kind === 'messageBound' && each.properties.includes(property)) ?? false
+
+function whyVariantGaveNoVerdict(variant: StartedVariant, name: string): string {
+  const { without, turns } = variant
+  if (turns.report!.properties[name].verdict === 'violated') return `it is violated ${withoutText(without)}`
+  return hasError(variant) ? `a node may fail ${withoutText(without)}` : unfinished
 }

@@ -1,10 +1,16 @@
 /** Variants of a protocol in which a safety property may be easier to check. A `holds` there holds in the original. */
 import { asynchronous, type Protocol } from '../../../protocols/model/index.js'
 import type { Restriction } from '../../common/report/report.js'
-import type { ProtocolVariant } from '../../engine/checker/attempts/otherChecks.js'
 import { type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
 import { mayPend, unprepared } from '../../engine/search/index.js'
-import { type Loosened, type Model, type Prefixed, prefixOf } from '../../engine/semantics/index.js'
+import { type Loosened, type Model, type Prefixed, prefixOf, whyNotDroppable } from '../../engine/semantics/index.js'
+
+export interface ProtocolVariant {
+  /** The declared restrictions that the variant drops. */
+  readonly without: readonly Restriction[]
+  /** The names of the properties that are checked together on this variant. */
+  readonly names: readonly string[]
+}
 
 /** Whether a property only reads states or steps. It then adds nothing to a state, and rules out few searches. */
 const isPlain = ({ decidedBy, judges }: KnownProperty): boolean => decidedBy === 'state' || judges === 'steps'
@@ -32,16 +38,6 @@ export function variantsOf(model: Model): ProtocolVariant[] {
 export const mayHaveVariants = (protocol: Protocol): boolean =>
   droppableRestrictionSets(protocol).length > 0 ||
   (propertiesOf(protocol).length > 1 && !propertiesOf(protocol).every(([, property]) => isPlain(property)))
-
-/** Why a protocol's timing or FIFO order cannot be dropped; `undefined` if it can, or if the protocol has none. */
-export const whyNotDroppable = {
-  timing: ({ timing }: Protocol): string | undefined =>
-    timing.kind !== 'asynchronous' && timing.skew !== undefined ? 'machines may read clocks (`skew`)' : undefined,
-  fifo({ network, capacity }: Protocol): string | undefined {
-    if (network.connections) return 'connections need `fifo`'
-    return capacity && network.order === 'fifo' ? 'what a full queue rejects depends on `fifo`' : undefined
-  },
-}
 
 /** The sets of restrictions to drop. Each includes any `from` prefix, whose steps a looser model may not allow. */
 function droppableRestrictionSets(protocol: Protocol): Restriction[][] {

@@ -16,6 +16,7 @@ import { compiledSteps } from './planted/compiledSteps.mjs'
 import { deviations } from './planted/deviations.mjs'
 import { fixes } from './planted/fixes.mjs'
 import { forEach } from './planted/forEach.mjs'
+import { gate } from './planted/gate.mjs'
 import { handlers } from './planted/handlers.mjs'
 import { liveness } from './planted/liveness.mjs'
 import { liveRuns } from './planted/liveRuns.mjs'
@@ -37,6 +38,7 @@ const areas = {
   ownedContexts,
   fixes,
   forEach,
+  gate,
   handlers,
   liveness,
   liveRuns,

@@ -139,8 +139,8 @@ export const goodWeather: Law = {
     if (!plain) return undefined
     const search = choice % 2 ? 'mishaps' : 'runs'
     const allowed = spec.isElection && spec.data.holds === 'term' ? workForRisingTerms : work[search]
-    // A check has no random runs beside `apart`, but it has these two.
-    const other = { member: choice & 2 ? 'rounds' : 'novelty' } as const
+    // A check has no random runs beside `apart`, but it has this search.
+    const other = { member: 'novelty' } as const
     const options = { ...(search === 'runs' && shiftsStates(protocol) ? other : searchesForBugs[search]), seed: choice }
     const traces: Trace[] = []
     // A search ends at its first violation. Then the next one looks for the other properties.

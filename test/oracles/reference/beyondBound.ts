@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import type { Protocol } from '../../../protocols/model/index.js'
 import type { CheckReport, PropertyReport } from '../../../server/common/report/report.js'
 import type { Trace } from '../../../server/common/report/trace/trace.js'
-import { mergeVerdicts } from '../../../server/engine/checker/attempts/merge.js'
+import { reportFrom } from '../../../server/engine/checker/gate/draft.js'
 import { mayPend } from './judging/monitors.js'
 import { followed, replay } from './replay.js'
 import { viewOf } from './view.js'
@@ -48,5 +48,7 @@ export function withinBound(protocol: Protocol, report: CheckReport): CheckRepor
     assert.ok(isOnlyCounted, 'before its last step, a counterexample exceeds nothing but the number of messages')
     return taken
   })
-  return before.length === 0 ? report : mergeVerdicts(report, Object.fromEntries(before))
+  return before.length === 0
+    ? report
+    : reportFrom({ ...report, properties: { ...report.properties, ...Object.fromEntries(before) } }, undefined)
 }

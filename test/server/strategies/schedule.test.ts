@@ -39,7 +39,7 @@ test('the full search goes alone at first, unless that can show nothing new or w
 })
 
 test('random runs go alone for their head start, which is longer in a growing model', () => {
-  const others = { mishaps: 0, rounds: 0, novelty: 0 }
+  const others = { mishaps: 0, persuasion: 200 }
   assert.equal(next(profileOf(2, { values: 'endless' }), { randomRuns: 20, ...others }), 'randomRuns')
   assert.equal(next(profileOf(2, { values: 'endless' }), { randomRuns: 30, ...others }), 'mishaps')
   assert.equal(next(profileOf(5), { randomRuns: 2, ...others }), 'randomRuns')

@@ -3,10 +3,10 @@ import { mapValues } from 'es-toolkit'
 import type { CheckReport, PropertyReport } from '../../../common/report/report.js'
 import { outcomeOfCaveat, untestedFields, warningOf } from '../../../common/wording/caveats.js'
 import { scopeNotes } from '../../../common/wording/scope.js'
-import { mergeVerdicts } from './merge.js'
+import type { Draft } from '../gate/draft.js'
 
-export function applyCaveats(found: CheckReport): CheckReport {
-  const { warnings = [], ...report } = mergeVerdicts(found, mapValues(found.properties, applyCaveatsTo))
+export function applyCaveats({ warnings = [], ...found }: CheckReport): Draft {
+  const report = { ...found, properties: mapValues(found.properties, applyCaveatsTo) }
   // Drop each warning that already appears as the advice of an `unknown` verdict.
   const advice = Object.values(report.properties).flatMap(({ hints = [] }) =>
     hints.flatMap((hint) => (hint.kind === 'untried' ? (hint.advice ?? []) : [])),

@@ -1,10 +1,13 @@
 /** One protocol variant, plus everything needed to search it. A check derives further attempts from the first. */
+
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import type { CheckReport, SearchKind } from '../../../common/report/report.js'
 import type { Pool } from '../../../common/threads/pool.js'
-import { type OrderRead, type ShortHorizon, TimedOut } from '../../confinement/index.js'
+import { inTask, type OrderRead, type ShortHorizon, TimedOut } from '../../confinement/index.js'
 import type { Search, SearchOptions } from '../../search/index.js'
 import type { Audit } from '../audit.js'
+import type { Draft } from '../gate/draft.js'
+import type { Gate } from '../gate/gate.js'
 import { AttemptClock } from './clock.js'
 import type { EarlierBugs } from './earlierBugs.js'
 import { emptyObservations, type ModelObservations } from './evidence.js'
@@ -22,6 +25,7 @@ export interface Attempt {
   readonly thresholds: Thresholds
   readonly clock: AttemptClock
   readonly checker: Checker
+  readonly gate: Gate
   readonly audits: readonly SearchingAudit[]
   readonly earlier?: EarlierBugs | undefined
   /** Worker threads that can load the declared protocol. The whole check shares them, and terminates them. */
@@ -45,7 +49,14 @@ export interface Checker {
 }
 
 /** A post-processing step for a report. After its first `await`, the step must run machines inside `inTask`. */
-export type FollowUp = (report: CheckReport, attempt: Attempt) => CheckReport | Promise<CheckReport>
+export type FollowUp = (report: CheckReport, attempt: Attempt) => Draft | Promise<Draft>
+
+/** Applies follow-ups in order. The draft of each passes the gate. */
+export async function followUp(first: Draft, attempt: Attempt, followUps: readonly FollowUp[]): Promise<CheckReport> {
+  let report = await attempt.gate.pass(first, attempt)
+  for (const next of followUps) report = await attempt.gate.pass(await inTask(() => next(report, attempt)), attempt)
+  return report
+}
 
 /** An audit that may run extra searches after the main search has ended. */
 export interface SearchingAudit extends Audit {

@@ -9,6 +9,7 @@ import { clockOf, isLoosened } from '../../semantics/index.js'
 import { loadTraceWriter, placeOf } from '../../traces/index.js'
 import { examineWith } from '../audit.js'
 import { hasSeenAllBounds, withBounds } from '../bounds.js'
+import type { Draft } from '../gate/draft.js'
 import { limitsReached } from '../limits.js'
 import { reportOf } from '../report.js'
 import { shownRuns } from '../shownRuns.js'
@@ -16,7 +17,7 @@ import { withStalls } from '../stalls.js'
 import type { Attempt } from './attempt.js'
 import { recordObservations } from './evidence.js'
 import type { LivenessPasses } from './livenessPasses.js'
-import { mergeVerdicts, namesDecidedWithoutTrace, noteUntested } from './merge.js'
+import { namesDecidedWithoutTrace, noteUntested } from './merge.js'
 import { shortHorizonText, withHorizonAdvice } from './shortHorizon.js'
 
 /**
@@ -50,14 +51,13 @@ export async function concludeSearch(
   }
   if (search.findings.length > 0 || search.schedule.stuck) await loadTraceWriter()
   const finished = { search, options, ended: early, seconds }
-  const found = paths.addEarlyVerdicts(
-    await hurriedBy(options.signal, reportOf(finished, liveness, runs, attempt.audits)),
-  )
+  const proposed = await hurriedBy(options.signal, reportOf(finished, liveness, runs, attempt.audits))
+  const found = await attempt.gate.pass(paths.addEarlyVerdicts(proposed), attempt)
   await recordObservations(attempt.evidence, runner, found, speculate)
   if (!isUnseen && !options.task?.overapproximates && !isLoosened(attempt.protocol))
     await unlessInterrupted(options.signal, examineWith(attempt.audits, search, found))
   const bounded = hasSeenAllBounds(search)
-    ? await withScannedBounds(found, runner)
+    ? await attempt.gate.pass(await withScannedBounds(found, runner), attempt)
     : await hurriedBy(options.signal, withStalls(found, search))
   const blindSpots = isUnseen ? undefined : await unlessInterrupted(options.signal, blindSpotsOf(search, found))
   const report = withPremises(noteUntested(bounded, blindSpots ?? []), attempt, search.isRelative)
@@ -73,7 +73,7 @@ async function sizeAdviceOn(runner: SearchRunner): Promise<Advisor['latest'] | u
 }
 
 /** Adds the bounds that truncated the search. The scan for them is cheap and essential, so no limit stops it. */
-async function withScannedBounds(report: CheckReport, { search, options }: SearchRunner): Promise<CheckReport> {
+async function withScannedBounds(report: CheckReport, { search, options }: SearchRunner): Promise<Draft> {
   const mayCut = search.outside > 0
   const facts = await unlessInterrupted(options.signal, search.border.scanCuts(search, mayCut))
   if (facts || !mayCut) return withBounds(report, search, options, [search.border.cutFacts])
@@ -83,7 +83,7 @@ async function withScannedBounds(report: CheckReport, { search, options }: Searc
     { kind: report.properties[name].kind, verdict: 'unknown', text },
   ])
   const limits = limitsReached(search, options, 'cancelled')
-  return mergeVerdicts({ ...report, limits }, Object.fromEntries(open))
+  return { ...report, limits, properties: { ...report.properties, ...Object.fromEntries(open) } }
 }
 
 /** Lists the search's assumptions in the report. @param isRelative true if it merged shifted times or counters */

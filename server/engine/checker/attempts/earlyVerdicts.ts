@@ -3,6 +3,7 @@
  * computes steps, which would disturb the search's ids and work counts, so a second search finds the counterexample
  * again.
  */
+
 import { mapValues, omit } from 'es-toolkit'
 import type { Hint } from '../../../common/report/hints.js'
 import { traitsOf } from '../../../common/report/propertyKinds.js'
@@ -10,11 +11,12 @@ import type { CheckProgress, CheckReport, PropertyReport } from '../../../common
 import { now } from '../../confinement/index.js'
 import { awaitedNames, declaredNames } from '../../properties/index.js'
 import { defaultMemory, type Search, type SearchRunner, unprepared, workOf } from '../../search/index.js'
+import type { Draft } from '../gate/draft.js'
 import { type Attempt, forProtocol, withOnlyProperties } from './attempt.js'
 import { areTracesFinal, isAbsenceFinal } from './finality.js'
 import { isIgnorableError } from './ignorableErrors.js'
 import type { LivenessPasses } from './livenessPasses.js'
-import { isUnknownIn, mergeVerdicts } from './merge.js'
+import { isUnknownIn } from './merge.js'
 import type { Portfolio } from './portfolio/portfolio.js'
 import { isFound } from './portfolio/profile.js'
 
@@ -126,7 +128,9 @@ export class EarlyVerdicts {
     this.#hasDoneMinimumWork ||= work + portfolio.work >= minTurnsBeforePublishing * attempt.thresholds.portion
     if (!areTracesFinal(attempt, search)) return
     this.#suspectedStalls = portfolio.suspicions.filter(({ steps }) => steps.length <= maxEarlyTraceSteps)
-    this.#recordVerdicts({ ...portfolio.finalVerdicts, ...paths.violations })
+    this.#recordVerdicts(portfolio.finalVerdicts)
+    for (const [name, found] of Object.entries(paths.violations))
+      if (!(await attempt.gate.faultOf(found.trace!, attempt.protocol))) this.#recordVerdicts({ [name]: found })
     for (const { property } of search.findings) {
       const position = this.#progressAtFinding.get(property) ?? { work, levels: search.levelEnds.length }
       this.#progressAtFinding.set(property, position)
@@ -148,15 +152,14 @@ export class EarlyVerdicts {
   }
 
   /** Copies the traces published so far into the report of an interrupted check, which could not rebuild them. */
-  restore(report: CheckReport): CheckReport {
+  restore(report: CheckReport): Draft {
     const isPoorer = (name: string) => {
       const { trace } = report.properties[name] ?? {}
       return isUnknownIn(report, name) || (trace && !trace.cone && this.#verdicts[name].trace?.cone)
     }
     const lost = Object.entries(this.#verdicts).filter(([name, { trace }]) => trace && isPoorer(name))
-    return this.first.options.signal?.aborted && lost.length > 0
-      ? mergeVerdicts(report, Object.fromEntries(lost))
-      : report
+    if (!this.first.options.signal?.aborted) return report
+    return { ...report, properties: { ...report.properties, ...Object.fromEntries(lost) } }
   }
 
   async #addFinding(

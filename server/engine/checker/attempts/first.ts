@@ -1,10 +1,12 @@
 /** Builds the first attempt of a check from the user's protocol and options. */
+
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import type { CheckReport } from '../../../common/report/report.js'
 import { inTask } from '../../confinement/index.js'
 import { baselineOf } from '../../properties/index.js'
 import { incidentsOf, prepared, type SearchOptions, unprepared } from '../../search/index.js'
 import { refuseUnknownOrder } from '../../semantics/index.js'
+import { Gate } from '../gate/gate.js'
 import { forProtocol, withOnlyProperties } from './attempt.js'
 import { checkInPhases, checkTopLevel } from './phases.js'
 import { type CheckHelpers, type FirstAttempt, Searches } from './searches.js'
@@ -33,20 +35,21 @@ export function firstAttempt(given: Protocol, options: SearchOptions, thresholds
       ...(typeof reductions === 'object' && { askedFor: reductions }),
     },
     thresholds,
+    gate: new Gate(declared, options.signal),
     audits: [],
     premises: { ignoredOrders: { collections: false, keys: [] }, datesMatter: false },
   }
 }
 
 /** Runs the first attempt, after checking the properties' baseline protocol and replaying the `from` steps. */
-export function checkFirst(asked: FirstAttempt, helpers: CheckHelpers): Promise<CheckReport> {
+export async function checkFirst(asked: FirstAttempt, helpers: CheckHelpers): Promise<CheckReport> {
   const searches = new Searches(helpers, checkInPhases)
   const search = async (changes?: SearchOptions) => {
     const first = { ...asked, options: { ...asked.options, ...changes } }
     return searches.begin(asked.options.from ? await withFromPrefix(first) : first, helpers.workerTask ?? checkTopLevel)
   }
   const baseline = baselineOf(asked.protocol.properties)
-  return baseline ? baseline.check(asked.protocol, asked.options, search) : search()
+  return baseline ? asked.gate.pass(await baseline.check(asked.protocol, asked.options, search), asked) : search()
 }
 
 /** Replays the `from` steps. Replaying runs the machines, so their side effects must already be intercepted. */

@@ -17,9 +17,9 @@ import {
   workOf,
 } from '../../search/index.js'
 import { loadTraceWriter } from '../../traces/index.js'
+import type { Draft } from '../gate/draft.js'
 import { violationsIn } from '../report.js'
 import type { Attempt } from './attempt.js'
-import { mergeVerdicts } from './merge.js'
 import { stateGrowthBetweenPauses } from './turns.js'
 
 /** All early liveness passes together cover at most this fraction of the search's expected number of states. */
@@ -100,13 +100,13 @@ export class LivenessPasses {
   }
 
   /** Adds to the report the violations that only an early pass found. */
-  addEarlyVerdicts(report: CheckReport): CheckReport {
+  addEarlyVerdicts(report: CheckReport): Draft {
     const early = Object.entries(this.violations).filter(([name]) => !report.properties[name].trace)
     invariant(
       early.every(([name]) => report.properties[name].verdict !== 'holds'),
       'a violation in the first states is also one in all states',
     )
-    return early.length > 0 ? mergeVerdicts(report, Object.fromEntries(early)) : report
+    return { ...report, properties: { ...report.properties, ...Object.fromEntries(early) } }
   }
 }
 

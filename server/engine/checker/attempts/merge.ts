@@ -1,31 +1,6 @@
-/** Merges the results of several attempts into one report. */
-import { isAsExpected } from '../../../common/report/outcome.js'
+/** Reads and annotates the reports of searches. Only the gate changes their overall verdict. */
 import type { CheckReport, PropertyReport, ReductionReport } from '../../../common/report/report.js'
 import type { Untested } from '../../../common/report/untested.js'
-import { overallVerdict } from '../report.js'
-
-/**
- * Merges verdicts from other attempts into a report, and recomputes its overall verdict. Expectations are kept.
- *
- * @param found verdicts by property; `undefined` removes a property
- */
-export function mergeVerdicts(
-  report: CheckReport,
-  found: Readonly<Record<string, Omit<PropertyReport, 'asExpected'> | undefined>>,
-): CheckReport {
-  const properties: Record<string, PropertyReport> = {}
-  for (const [name, property] of Object.entries({ ...report.properties, ...found })) {
-    if (!property) continue
-    const { expected } = report.properties[name] ?? property
-    const asExpected = isAsExpected(property, expected)
-    properties[name] = { ...property, ...(expected && { expected }), asExpected }
-  }
-  const { complete } = report.statistics
-  const all = Object.values(properties)
-  const verdicts = all.map(({ verdict }) => verdict)
-  const asExpected = all.length > 0 ? all.every((each) => each.asExpected) : complete
-  return { ...report, properties, verdict: overallVerdict(verdicts, complete), asExpected }
-}
 
 /** Keeps only the coverage gaps that both reports share, so that no step of a trace is listed as never taken. */
 export function withCoverageOf(report: CheckReport, { vacuity: other }: CheckReport): CheckReport {

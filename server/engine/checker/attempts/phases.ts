@@ -1,26 +1,25 @@
 /** Runs a check, from its first search to its report. See docs/internals/search.md. */
 import type { CheckReport } from '../../../common/report/report.js'
 import { strategies } from '../../../strategies/index.js'
-import { ignoreMessageBound } from '../../../strategies/messageSets/ignoreMessageBound.js'
-import { noteMessageBound } from '../../../strategies/messageSets/noteMessageBound.js'
-import { withNamedReductions } from '../../../strategies/reductions/named.js'
-import { sayWhy } from '../../../strategies/sayWhy.js'
-import { inTask } from '../../confinement/index.js'
-import { type Attempt, type FollowUp, unlessReportUnread } from './attempt.js'
+import { type Attempt, type FollowUp, followUp, unlessReportUnread } from './attempt.js'
 import { lookBeyondBound } from './followUps/beyondBound.js'
 import { searchForErrorsAfterGoals } from './followUps/beyondGoals.js'
 import { attachRunToError, showEveryFailure } from './followUps/failureRuns.js'
 import { refineTick } from './followUps/finerTicks.js'
+import { ignoreMessageBound } from './followUps/ignoreMessageBound.js'
 import { recheckRandomDelays, recheckRounding } from './followUps/lessRounding.js'
+import { noteMessageBound } from './followUps/noteMessageBound.js'
 import { reuseIds } from './followUps/reuseIds.js'
+import { sayWhy } from './followUps/sayWhy.js'
 import { Portfolio } from './portfolio/portfolio.js'
+import { withNamedReductions } from './reductions/named.js'
 import { hideImpliedErrorProperty, restartCheck, restartWithSampledStarts } from './restarts.js'
 import type { Searches } from './searches.js'
 
 /**
  * 1. The full search runs. If an assumption fails in any phase, the search or the check restarts.
- * 2. While the full search pauses, the portfolio gives turns to the strategies. Then it adds their verdicts.
- * 3. The report passes through the follow-ups.
+ * 2. While the full search pauses, the portfolio gives turns to the strategies. Then it adds their evidence.
+ * 3. The report passes through the follow-ups, and after each through the gate.
  *
  * @param before see `Checker.check`
  */
@@ -44,12 +43,12 @@ export async function checkInPhases(searches: Searches, attempt: Attempt, before
   try {
     const fullSearch = (own: Attempt) => searches.run(own, portfolio)
     const searched = await withNamedReductions(attempt, fullSearch)
-    const report = await followUp(searched, attempt, followUps.slice(0, before && followUps.indexOf(before)))
+    const report = await timedFollowUp(searched, attempt, followUps.slice(0, before && followUps.indexOf(before)))
     return portfolio.annotate(report)
   } catch (error) {
     await portfolio.stop()
     if (before) throw error
-    return followUp(await restartCheck(error, attempt), attempt, [hideImpliedErrorProperty])
+    return timedFollowUp(await restartCheck(error, attempt), attempt, [hideImpliedErrorProperty])
   }
 }
 
@@ -62,16 +61,19 @@ export async function checkTopLevel(attempt: Attempt): Promise<CheckReport> {
   ]
   return attempt.checker
     .check(attempt)
-    .then((report) => followUp(report, attempt, followUps))
+    .then((report) => timedFollowUp(report, attempt, followUps))
     .catch((error) => restartWithSampledStarts(error, attempt))
     .catch((error) => attachRunToError(error, attempt))
 }
 
-async function followUp(first: CheckReport, attempt: Attempt, followUps: readonly FollowUp[]): Promise<CheckReport> {
+async function timedFollowUp(
+  first: CheckReport,
+  attempt: Attempt,
+  followUps: readonly FollowUp[],
+): Promise<CheckReport> {
   // The report of a resumed search also counts the time of earlier checks.
   const earlierSeconds = Math.max(0, first.statistics.seconds - attempt.clock.ownSeconds)
-  let report = first
-  for (const next of followUps) report = await inTask(() => next(report, attempt))
+  const report = await followUp(first, attempt, followUps)
   const seconds = Math.max(report.statistics.seconds, earlierSeconds + attempt.clock.ownSeconds)
   return { ...report, statistics: { ...report.statistics, seconds } }
 }

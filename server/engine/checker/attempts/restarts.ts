@@ -1,4 +1,5 @@
 /** Restarts a search, or the whole check, when one of its optimistic assumptions fails. */
+import { omit } from 'es-toolkit'
 import type { CheckReport } from '../../../common/report/report.js'
 import { restartFor, TimedOut } from '../../confinement/index.js'
 import { impliedName } from '../../properties/index.js'
@@ -6,7 +7,6 @@ import { incidentsOf, mayRunAtRandom, prepared, unprepared } from '../../search/
 import { TickTooLong, TooManyStarts } from '../../semantics/index.js'
 import { type Attempt, type FollowUp, restartWith } from './attempt.js'
 import { decideWithReusedIds } from './followUps/reuseIds.js'
-import { mergeVerdicts } from './merge.js'
 import { forgottenOrdersOf, ordersOf } from './orders.js'
 
 /** Restarts the check if a search needs a feature that was switched off (an `Incident`). Rethrows other errors. */
@@ -25,7 +25,7 @@ export function restartCheck(error: unknown, attempt: Attempt): Promise<CheckRep
 export const hideImpliedErrorProperty: FollowUp = (report, { declared }) => {
   const name = impliedName(declared)
   const isShown = name === undefined || report.properties[name]?.verdict === 'violated'
-  return isShown ? report : mergeVerdicts(report, { [name]: undefined })
+  return isShown ? report : { ...report, properties: omit(report.properties, [name]) }
 }
 
 /**

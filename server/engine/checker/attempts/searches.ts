@@ -1,4 +1,4 @@
-/** Runs the searches of one check, and holds what they share: progress, the checkpoint and the proved properties. */
+/** Runs the searches of one check, and holds what they share: progress and the checkpoint. */
 import { loadAdvisor } from '../../../audits/index.js'
 import type { CheckReport, LimitReport } from '../../../common/report/report.js'
 import { extensions } from '../../../strategies/extensions.js'
@@ -9,7 +9,6 @@ import type { Attempt, Checker, FollowUp } from './attempt.js'
 import { AttemptClock } from './clock.js'
 import { concludeSearch, withPremises } from './conclusion.js'
 import { EarlyVerdicts } from './earlyVerdicts.js'
-import { HoldsVerdictLedger } from './earned.js'
 import { LivenessPasses } from './livenessPasses.js'
 import { forgottenOrdersOf } from './orders.js'
 import type { Portfolio } from './portfolio/portfolio.js'
@@ -58,7 +57,6 @@ const maxRetries = 4
 export class Searches {
   /** The checkpoint of a finished search, which is kept until the searches with finer ticks have ended. */
   #keptCheckpoint: SearchRunner['checkpoint']
-  readonly #holdsLedger = new HoldsVerdictLedger()
   readonly #progress = new CombinedProgress()
   /** Set only if the check has a `progress` callback. */
   #earlyVerdicts: EarlyVerdicts | undefined
@@ -80,10 +78,10 @@ export class Searches {
       )
     this.#progress.early = this.#earlyVerdicts
     const report = await this.#progress.withHeartbeat(first, () => (work ?? checker.search)(first))
-    this.#holdsLedger.assertCovers(report, declared)
+    given.gate.ledger.assertCovers(report, declared)
     if (!report.limits.some(({ limit }) => resumableLimits.includes(limit))) await this.#keptCheckpoint?.remove()
     this.#addWarnings(this.#keptCheckpoint?.warnings ?? [])
-    return this.#earlyVerdicts?.restore(report) ?? report
+    return this.#earlyVerdicts ? given.gate.pass(this.#earlyVerdicts.restore(report), first) : report
   }
 
   /** Runs a search, restarting it whenever an assumption fails. @param portfolio runs while the search pauses */
@@ -94,7 +92,7 @@ export class Searches {
       const begun = searched
       try {
         const report = await this.#searchOnce(searched, options, portfolio)
-        this.#holdsLedger.add(report, searched.declared)
+        searched.gate.ledger.add(report, searched.declared)
         return report
       } catch (error) {
         const again =
@@ -116,11 +114,10 @@ export class Searches {
     const cluster = options.cluster && (await this.helpers.cluster?.())
     // Bug-finding searches merge few states, so ignoring orders would cost more than it saves.
     const forgotten = options.takesTurns ? undefined : forgottenOrdersOf(protocol, premises.ignoredOrders)
-    if (cluster)
-      return withPremises(
-        await cluster.run({ ...attempt, options }, forgotten, clock.stopwatch.startedAtMs, warnings),
-        attempt,
-      )
+    if (cluster) {
+      const report = await cluster.run({ ...attempt, options }, forgotten, clock.stopwatch.startedAtMs, warnings)
+      return attempt.gate.pass(withPremises(report, attempt), attempt)
+    }
     const growing = premises.shortHorizon && unboundedTimeReport(protocol, premises.shortHorizon)
     const runner = await SearchRunner.begin(
       extensions,

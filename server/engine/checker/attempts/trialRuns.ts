@@ -1,16 +1,16 @@
 /** Trial checks of smaller models, which a report can suggest to the user. No `holds` depends on them. */
+
 import type { Protocol } from '../../../../protocols/model/index.js'
 import type { Hint } from '../../../common/report/hints.js'
 import { traitsOf } from '../../../common/report/propertyKinds.js'
 import type { CheckReport } from '../../../common/report/report.js'
-import { foundAssumptions, withAssumptions } from '../../../common/wording/assumptions.js'
 import { distanceText } from '../../../common/wording/trace/reason.js'
 import { neverTaken } from '../../../common/wording/transitions.js'
 import { optionForAllStates, prepared, type SearchOptions } from '../../search/index.js'
+import { type Evidence, runsOf } from '../gate/evidence.js'
 import { type Attempt, withOnlyProperties } from './attempt.js'
 import { variantOf } from './extraSearches.js'
 import { isIgnorableError } from './ignorableErrors.js'
-import { mergeVerdicts, withCoverageOf } from './merge.js'
 import { Turns } from './turns.js'
 
 /** Creates a check of a smaller model that runs in turns. @param declared the smaller model */
@@ -46,27 +46,13 @@ export function acceptsTrialTraces({ options, thresholds }: Attempt): boolean {
   return depth === undefined && inFlight === undefined && states >= thresholds.few && !optionForAllStates(options)
 }
 
-/**
- * Adds the counterexamples that trials found under a tighter bound. A bound only removes runs, so they are valid for
- * the declared machines, network, timing and faults.
- *
- * @param trials the trials' reports, keyed by the property that each violated
- */
-export function withRunsOf(report: CheckReport, trials: ReadonlyMap<string, CheckReport>): CheckReport {
-  const open = [...trials].filter(([name]) => report.properties[name]?.verdict === 'unknown')
-  const merged = open.reduce((all, [name, trial]) => withTrialCounterexample(all, trial, name), report)
-  const isOpen = Object.values(merged.properties).some(({ verdict }) => verdict === 'unknown')
-  // Advice about a search's limits is useless once all its properties have a verdict.
-  return open.length === 0 || isOpen
-    ? merged
-    : { ...merged, limits: [], estimate: undefined, large: undefined, growing: undefined }
-}
-
-function withTrialCounterexample(report: CheckReport, trial: CheckReport, name: string): CheckReport {
-  const found = trial.properties[name]
-  // The trace need not be the shortest: a shorter one may lie outside the trial's bound.
+/** A trial's counterexample, as a proposal for the check itself. A shorter one may lie outside the trial's bound. */
+export function counterexampleOf(trial: Turns, name: string): Evidence[] {
+  const run = runsOf(trial).find(({ property, found }) => property === name && found.verdict === 'violated')
+  if (!run) return []
+  const { found } = run
   const { least: _, ...trace } = { ...found.trace!, shortest: false }
-  const text = found.text.replace(distanceText(found.trace!), distanceText(trace))
-  const covered = withAssumptions(withCoverageOf(report, trial), foundAssumptions(trial))
-  return mergeVerdicts(covered, { [name]: { ...found, text, trace } })
+  return [
+    { ...run, found: { ...found, text: found.text.replace(distanceText(found.trace!), distanceText(trace)), trace } },
+  ]
 }

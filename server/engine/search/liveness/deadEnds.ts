@@ -69,7 +69,7 @@ export function* findDeadEnds(
 }
 
 /** False for parallel regions and for states without siblings, which can be left only together with their parent. */
-const needsExit = (state: AnyStateNode): boolean =>
+export const needsExit = (state: AnyStateNode): boolean =>
   state.parent?.type === 'compound' &&
   state.type !== 'final' &&
   state.type !== 'history' &&

@@ -2,7 +2,7 @@
 import { instancesOf } from '../../../../protocols/model/forEach.js'
 import type { Fairness } from '../../../../protocols/model/index.js'
 import { fairnessFor, propertiesOf } from '../../properties/index.js'
-import { ActionKind, type Model } from '../../semantics/index.js'
+import { ActionKind, anyTime, type Model, type Step } from '../../semantics/index.js'
 import type { StateTest } from './fairGraph.js'
 import { FairLabels } from './fairLabels.js'
 import { type ViolatingPaths, violatingPathsOf } from './violatingPaths.js'
@@ -72,6 +72,13 @@ export function isPendingAfter(
   const { among, entered, visiting } = forbidden
   if (visiting) return wasPending || hasChanged || visiting(state)
   return among(state) && (wasPending || !entered || entered(state))
+}
+
+/** Whether a step made a random choice, or a random delay decides whether a timer fires in the configuration after it. */
+export function dependsOnChance({ nodes, localStates }: Model, step: Step | undefined, after: Int32Array): boolean {
+  const timers = nodes.flatMap((_, node) => localStates.all[after[node]].timers)
+  const isOpen = timers.some(({ left }) => left?.earliest === 0 && left.latest > 0 && left.latest !== anyTime)
+  return isOpen || (step?.choices?.some(({ isChance }) => isChance) ?? false)
 }
 
 /** The actions, other than deliveries and timers, that the goal's fairness assumptions force when enabled. */

@@ -1,7 +1,7 @@
 /** Tracks which liveness goals are pending along a run. */
 
+import type { JudgedStates } from '../../properties/index.js'
 import type { VectorPair } from '../../semantics/index.js'
-import type { Search } from '../search.js'
 import { goalsOf, isPendingAfter, type LivenessGoal } from './goals.js'
 
 /** The indices of the goals that are pending. */
@@ -14,7 +14,7 @@ export class GoalTracker {
   readsMessages = false
   #currentState: VectorPair
 
-  constructor(readonly search: Search) {
+  constructor(readonly search: JudgedStates) {
     const { model, judge } = search
     const holds = (name: string, predicate: (state: never) => boolean) => {
       const test = judge.predicate(name, predicate)

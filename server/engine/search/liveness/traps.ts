@@ -1,5 +1,7 @@
 /** Checks `alwaysPossible`. A trap is a state from which no fault-free path leads to the goal. */
+
 import { maxFailuresOf } from '../../../../protocols/model/roles/asyncRoles.js'
+import type { ReplayableStates } from '../../properties/index.js'
 import {
   ActionKind,
   actorOf,
@@ -138,39 +140,48 @@ export class FaultFreeGraph extends StateGraph {
     const found = []
     for (let edge = this.expand(state) - 1; edge >= 0; edge--) {
       const action = this.actionAt(edge)
-      if (isFault(action.kind) || this.#isOptionalDelivery(state, action)) continue
-      if (this.#isActorFailure(state, action) || this.#choosesFault(state, action)) continue
-      found.push({ action, target: this.targets[edge] })
+      if (isFaultFree(this.search, state, action)) found.push({ action, target: this.targets[edge] })
     }
     return found
   }
+}
 
-  #isOptionalDelivery(state: number, { kind, a, b }: CodedAction): boolean {
-    if (kind !== ActionKind.deliver) return false
-    const { model, successors } = this.search
-    const { from, to, arrived } = model.envelopes.all[a]
-    if (!model.envelopes.overlaps(from, to)) return arrived
-    this.search.load(state)
-    return model.mailboxes.isOptional(successors.network[to], indexIn(b))
-  }
+type LoadableStates = Pick<ReplayableStates, 'model' | 'successors' | 'load'>
 
-  #isActorFailure(state: number, { kind, a, b }: CodedAction): boolean {
-    const { model, successors } = this.search
-    if (kind !== ActionKind.timer || !model.nodes[a].stepper.logics?.areUsed) return false
-    this.search.load(state)
-    return isFailure(model.localStates.all[successors.configuration[a]].timers[indexIn(b)])
-  }
+/** Whether an action of a state may be a part of a way out of a trap. */
+export const isFaultFree = (states: LoadableStates, state: number, action: CodedAction): boolean =>
+  !(
+    isFault(action.kind) ||
+    isOptionalDelivery(states, state, action) ||
+    isActorFailure(states, state, action) ||
+    hasChosenFault(states, state, action)
+  )
 
-  #choosesFault(state: number, action: CodedAction): boolean {
-    // Outcome 0 of a step is never a fault.
-    if (outcomeIn(action.b) === 0) return false
-    const { model, successors } = this.search
-    const node = actorOf(model, action.kind, action.a)
-    const role = model.protocol.nodes[model.nodes[node].role]
-    if (!maxFailuresOf(role) && !model.nodes[node].kind.isFault) return false
-    this.search.load(state)
-    const before = successors.configuration.slice()
-    const step = findStep(successors, action, (found) => found)
-    return choosesFault(model, before, action, step)
-  }
+function isOptionalDelivery(states: LoadableStates, state: number, { kind, a, b }: CodedAction): boolean {
+  if (kind !== ActionKind.deliver) return false
+  const { model, successors } = states
+  const { from, to, arrived } = model.envelopes.all[a]
+  if (!model.envelopes.overlaps(from, to)) return arrived
+  states.load(state)
+  return model.mailboxes.isOptional(successors.network[to], indexIn(b))
+}
+
+function isActorFailure(states: LoadableStates, state: number, { kind, a, b }: CodedAction): boolean {
+  const { model, successors } = states
+  if (kind !== ActionKind.timer || !model.nodes[a].stepper.logics?.areUsed) return false
+  states.load(state)
+  return isFailure(model.localStates.all[successors.configuration[a]].timers[indexIn(b)])
+}
+
+function hasChosenFault(states: LoadableStates, state: number, action: CodedAction): boolean {
+  // Outcome 0 of a step is never a fault.
+  if (outcomeIn(action.b) === 0) return false
+  const { model, successors } = states
+  const node = actorOf(model, action.kind, action.a)
+  const role = model.protocol.nodes[model.nodes[node].role]
+  if (!maxFailuresOf(role) && !model.nodes[node].kind.isFault) return false
+  states.load(state)
+  const before = successors.configuration.slice()
+  const step = findStep(successors, action, (found) => found)
+  return choosesFault(model, before, action, step)
 }

@@ -8,7 +8,6 @@ import type { CheckReport } from '../../../common/report/report.js'
 import type { Untested } from '../../../common/report/untested.js'
 import { plural } from '../../../common/util/amounts.js'
 import { sumOf } from '../../../common/util/collections.js'
-import { mergeVerdicts } from '../../../engine/checker/attempts/merge.js'
 import { now, Slices } from '../../../engine/confinement/index.js'
 import type { Baseline, BaselineLimits } from '../../../engine/properties/baseline.js'
 import { progressIntervalMs, type SearchOptions } from '../../../engine/search/index.js'
@@ -91,7 +90,7 @@ async function afterSerialOrders(
     const changes = { spentSeconds: spentSeconds(), checkpoint: undefined, cluster: undefined, threads: 1 }
     const { properties } = await apartFromExpiries(protocol, () => search(changes))
     const plainer = expiring.filter((name) => properties[name].trace).map((name) => [name, properties[name]])
-    return mergeVerdicts(report, Object.fromEntries(plainer))
+    return { ...report, properties: { ...report.properties, ...Object.fromEntries(plainer) } }
   }
   // A checkpoint would take the outcomes for judged.
   const report = await search({ spentSeconds: spentSeconds(), checkpoint: undefined })
@@ -100,5 +99,5 @@ async function afterSerialOrders(
   const undecided = Object.entries<object>(protocol.properties)
     .filter(([name, property]) => serialOf(property) && report.properties[name]?.verdict === 'holds')
     .map(([name]) => [name, { kind: 'quiescent', verdict: 'unknown', text }])
-  return mergeVerdicts(report, Object.fromEntries(undecided))
+  return { ...report, properties: { ...report.properties, ...Object.fromEntries(undecided) } }
 }

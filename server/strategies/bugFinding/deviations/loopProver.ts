@@ -7,13 +7,12 @@ import { unlessThrown } from '../../../common/util/errors.js'
 import { numbersIn, objectsIn } from '../../../engine/code/digest.js'
 import { loopRoundsToRun } from '../../../engine/search/growth/limits.js'
 import { LabelLevel } from '../../../engine/search/liveness/fairGraph.js'
-import type { LivenessGoal } from '../../../engine/search/liveness/goals.js'
+import { dependsOnChance, type LivenessGoal } from '../../../engine/search/liveness/goals.js'
 import { FairnessObligations } from '../../../engine/search/liveness/obligations.js'
 import type { Recurrence } from '../../../engine/search/parts.js'
 import { newStepWork } from '../../../engine/search/schedules/slices.js'
 import {
   actorOf,
-  anyTime,
   type CodedAction,
   copyInto,
   copyOf,
@@ -137,17 +136,10 @@ export class LoopProver {
       this.#boundReadsMessages ||= search.judge.insideWith(id, configuration, network) === undefined
       return search.judge.inside(id, configuration, network)
     }
-    const dependsOnChance =
-      goal.fairness.chance === 'fair' && round.slice(1).some((each) => this.#dependsOnChance(each))
-    return !dependsOnChance && round.every(isInside) && goals.isViolatedByLoop(goal, round)
-  }
-
-  /** Whether the step made a random choice, or a random delay decides whether a timer fires next. */
-  #dependsOnChance({ step, configuration }: LoopState): boolean {
-    const { nodes, localStates } = this.#model
-    const timers = nodes.flatMap((_, node) => localStates.all[configuration[node]].timers)
-    const isOpen = timers.some(({ left }) => left?.earliest === 0 && left.latest > 0 && left.latest !== anyTime)
-    return isOpen || (step?.choices?.some(({ isChance }) => isChance) ?? false)
+    const isUnlucky =
+      goal.fairness.chance === 'fair' &&
+      round.slice(1).some(({ step, configuration }) => dependsOnChance(this.#model, step, configuration))
+    return !isUnlucky && round.every(isInside) && goals.isViolatedByLoop(goal, round)
   }
 
   #mayIgnoreBacklogs(backlogs: Backlogs, round: LoopRound): boolean {

@@ -18,7 +18,7 @@ import {
   type VectorPair,
 } from '../../../engine/semantics/index.js'
 import { byzantineMessageGroups } from '../deviations/disturbances.js'
-import { GroupWalk } from './groupWalk.js'
+import { OrdinarySteps } from './ordinarySteps.js'
 import type { StoredStep, Walker, WalkerContext } from './walker.js'
 
 /** Values drawn per run: the attempts per receiver, the lies tried per attempt, and the share of ordinary steps. */
@@ -37,7 +37,7 @@ interface ByzantineMessageTrial {
 export class ByzantineWalker implements Walker {
   readonly name = 'lies with an effect'
   readonly #receivers: readonly number[]
-  readonly #groupWalk: GroupWalk
+  readonly #ordinarySteps: OrdinarySteps
   #currentRun!: { readonly trials: number; readonly ordinary: number; moves: number }
   #actionQueue: CodedAction[] = []
   #stateId = 0
@@ -46,14 +46,13 @@ export class ByzantineWalker implements Walker {
 
   constructor(readonly context: WalkerContext) {
     this.#receivers = [...new Set(context.model.lies.map(({ to }) => to))]
-    this.#groupWalk = new GroupWalk(context)
+    this.#ordinarySteps = new OrdinarySteps(context)
   }
 
   begin(): number {
     const { context } = this
     const { random, model, expander } = context
-    this.#groupWalk.regroup(({ length }) => length)
-    this.#stateId = this.#groupWalk.begin(minTimeouts)
+    this.#stateId = this.#ordinarySteps.begin(minTimeouts)
     this.#currentRun = {
       trials: random.oneOf(runParameters.trials),
       ordinary: random.oneOf(runParameters.ordinary),
@@ -71,8 +70,8 @@ export class ByzantineWalker implements Walker {
     const { context } = this
     if (this.#actionQueue.length === 0) {
       if (context.random.unit() < this.#currentRun.ordinary) {
-        this.#groupWalk.load(state)
-        if (!this.#groupWalk.deliver()) this.#groupWalk.beginRound(({ kind }) => kind !== ActionKind.byzantine)
+        this.#ordinarySteps.load(state)
+        if (!this.#ordinarySteps.deliver()) this.#ordinarySteps.beginRound()
         return
       }
       this.#currentRun.moves--

@@ -15,7 +15,6 @@ import { StuckRuns } from '../deviations/stuckRuns.js'
 import { ByzantineWalker } from './byzantineWalker.js'
 import { Milestones } from './milestones.js'
 import { NoveltyWalker } from './noveltyWalker.js'
-import { QuorumRoundWalker } from './quorumRoundWalker.js'
 import { StatelessWalker } from './statelessWalker.js'
 import { type StoredStep, unstoredStepWork, type Walker, type WalkerContext } from './walker.js'
 
@@ -75,9 +74,7 @@ export class RandomSearch implements Schedule {
       this.stuck = new StuckRuns(new RunStepper(context))
       this.#statelessWalker = new StatelessWalker(context, this.stuck, seed, milestones, firstRuns)
     }
-    this.#walker =
-      this.#statelessWalker ??
-      new (member === 'rounds' ? QuorumRoundWalker : member === 'novelty' ? NoveltyWalker : ByzantineWalker)(context)
+    this.#walker = this.#statelessWalker ?? new (member === 'novelty' ? NoveltyWalker : ByzantineWalker)(context)
   }
 
   get depth(): number {

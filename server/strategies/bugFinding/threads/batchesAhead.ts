@@ -3,12 +3,13 @@
  * such a batch, it replays the turns and counts their work as its own, so its result does not depend on the threads.
  */
 import os from 'node:os'
+import { omit } from 'es-toolkit'
 import type { Established } from '../../../common/report/established.js'
 import type { RandomSearchReport } from '../../../common/report/randomSearch.js'
 import type { Channel } from '../../../common/threads/channel.js'
 import type { Pool } from '../../../common/threads/pool.js'
 import type { Attempt } from '../../../engine/checker/attempts/attempt.js'
-import { mergeVerdicts, verdictsWithTrace } from '../../../engine/checker/attempts/merge.js'
+import { verdictsWithTrace } from '../../../engine/checker/attempts/merge.js'
 import { Batch, type BatchPlan } from '../batch.js'
 import { type BatchEnd, type BatchState, type BatchTask, taskOf } from './batchTask.js'
 
@@ -157,9 +158,9 @@ class RecordedBatch extends Batch {
     const end = violated.length + suspected.length > 0 && (await recording.end)
     if (!end) return
     const later = Object.keys(verdictsWithTrace(end.report)).filter((name) => !violated.includes(name))
-    const report = mergeVerdicts(end.report, Object.fromEntries(later.map((name) => [name, undefined])))
-    const suspicions = report.suspicions?.filter(({ property }) => suspected.includes(property!))
-    this.#adoptResult({ ...end, report: { ...report, suspicions } })
+    const properties = omit(end.report.properties, later)
+    const suspicions = end.report.suspicions?.filter(({ property }) => suspected.includes(property!))
+    this.#adoptResult({ ...end, report: { ...end.report, properties, suspicions } })
   }
 
   #adoptResult({ report, hasUsedBudget, isRounded }: BatchEnd): void {

@@ -3,6 +3,7 @@
 import { traitsOf } from '../../../common/report/propertyKinds.js'
 import type { CheckReport } from '../../../common/report/report.js'
 import { obstacleText } from '../../../common/wording/caveats/phrases.js'
+import { obstacleToLinks, scopeOfLinks } from '../../../engine/checker/anyMessages.js'
 import type { Attempt } from '../../../engine/checker/attempts/attempt.js'
 import { unfinished } from '../../../engine/checker/attempts/evidence.js'
 import { isStrategyLocalError } from '../../../engine/checker/attempts/ignorableErrors.js'
@@ -13,12 +14,13 @@ import {
   type LastTurns,
   Strategy,
 } from '../../../engine/checker/attempts/portfolio/strategy.js'
+import type { Evidence } from '../../../engine/checker/gate/evidence.js'
 import { inTask } from '../../../engine/confinement/index.js'
 import { isImplied } from '../../../engine/properties/index.js'
 import { GrowthDetector } from '../../../engine/search/growth/growth.js'
 import { defaultMemory, optionForAllStates } from '../../../engine/search/index.js'
 import { CoveringAttempt, noteFailure, turnsWithoutBound } from '../coveringAttempt.js'
-import { needsUnboundedNetworkSearch, obstacleToLinks, scopeOfLinks } from '../scope.js'
+import { needsUnboundedNetworkSearch } from '../scope.js'
 import { LinkTask, precisions } from '../task.js'
 
 /** The link search keeps its states in the JavaScript heap, which is smaller than a check's memory limit. */
@@ -39,8 +41,10 @@ export class Links extends Strategy {
     return obstacle !== undefined
   }
 
-  get verdicts(): CheckReport['properties'] {
-    return Object.assign({}, ...this.#attempts.map((each) => this.#verdictsOf(each)))
+  override get evidence(): Evidence[] {
+    const isFinal = ({ found: { kind, verdict } }: Evidence) =>
+      verdict !== 'unknown' || this.#isLastResort || !traitsOf(kind).demand
+    return this.#attempts.flatMap(({ evidence }) => evidence).filter(isFinal)
   }
 
   /** Skips the properties that the cheaper message-set search is still checking. */
@@ -70,19 +74,8 @@ export class Links extends Strategy {
     return turnsWithoutBound(this.attempt, report, () => this.#propertyNames)
   }
 
-  override merge(report: CheckReport, isDecisive: boolean): CheckReport {
-    if (report.limits.length > 0 && !isDecisive) this.#noteObstacles()
-    const shown = this.#attempts.findLast((each) => Object.keys(this.#verdictsOf(each)).length > 0)
-    return this.#attempts.reduce(
-      (all, each) => each.merge(all, isDecisive && each === shown, this.#verdictsOf(each)),
-      report,
-    )
-  }
-
-  #verdictsOf({ verdicts }: CoveringAttempt): CheckReport['properties'] {
-    const isFinal = ({ kind, verdict }: CheckReport['properties'][string]) =>
-      verdict !== 'unknown' || this.#isLastResort || !traitsOf(kind).demand
-    return Object.fromEntries(Object.entries(verdicts).filter(([, verdict]) => isFinal(verdict)))
+  override finish(report: CheckReport): undefined {
+    if (report.limits.length > 0) this.#noteObstacles()
   }
 
   get #propertyNames(): readonly string[] {

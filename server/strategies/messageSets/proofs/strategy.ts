@@ -1,5 +1,5 @@
 import type { CheckReport } from '../../../common/report/report.js'
-import { foundAssumptions, withAssumptions } from '../../../common/wording/assumptions.js'
+import { obstacleToProofs, obstacleToSets, scopeOfSets } from '../../../engine/checker/anyMessages.js'
 import { type Attempt, withOnlyProperties } from '../../../engine/checker/attempts/attempt.js'
 import { unfinished } from '../../../engine/checker/attempts/evidence.js'
 import { isStrategyLocalError } from '../../../engine/checker/attempts/ignorableErrors.js'
@@ -10,11 +10,11 @@ import {
   type LastTurns,
   Strategy,
 } from '../../../engine/checker/attempts/portfolio/strategy.js'
+import type { Evidence } from '../../../engine/checker/gate/evidence.js'
 import { pure, TimedOut } from '../../../engine/confinement/index.js'
 import { defaultMemory, doValuesRise } from '../../../engine/search/index.js'
 import { CoveringAttempt, turnsWithoutBound } from '../coveringAttempt.js'
-import { needsSetSearch, obstacleToSets, scopeOfSets } from '../scope.js'
-import { obstacleToProofs } from './scope.js'
+import { needsSetSearch } from '../scope.js'
 import { ProofTask } from './task.js'
 import { BoundFailure } from './work.js'
 
@@ -32,9 +32,8 @@ export class Proofs extends Strategy {
     return obstacleToSets(protocol, options) !== undefined
   }
 
-  get verdicts(): CheckReport['properties'] {
-    const all = Object.entries(this.#proofSearch?.verdicts ?? {})
-    return Object.fromEntries(all.filter(([, { trace, proof }]) => trace || proof))
+  override get evidence(): Evidence[] {
+    return this.#proofSearch?.evidence.filter(({ found }) => found.trace || found.proof) ?? []
   }
 
   appliesTo({ profile, totalWork, awaits }: CheckStatus): boolean {
@@ -55,17 +54,11 @@ export class Proofs extends Strategy {
     return last && last.maxWork >= this.#workBeforeStart ? last : undefined
   }
 
-  override merge(report: CheckReport, isDecisive: boolean): CheckReport {
-    if (!this.#proofSearch) return report
+  override finish(): undefined {
+    if (!this.#proofSearch) return
     const { obstacles } = this.attempt.evidence
     for (const [name, { message }] of this.#task.failures) obstacles.note('proofs', decapitalised(message), [name])
     obstacles.note('proofs', unfinished, this.#proofSearch.names)
-    const merged = this.#proofSearch.merge(report, isDecisive, this.verdicts)
-    if (merged === report || !isDecisive) return merged
-    // A proof visits no states, so keep the state counts of the full search.
-    const { distinct, generated, depth, configurations } = report.statistics
-    const statistics = { ...merged.statistics, distinct, generated, depth, configurations }
-    return withAssumptions({ ...merged, statistics }, foundAssumptions(report))
   }
 
   get #workBeforeStart(): number {

@@ -109,8 +109,8 @@ export const liveness = {
   },
   holdsDespiteCutGap: {
     file: 'server/strategies/rising/strategy.ts',
-    replace: '(trace !== undefined || isProof)',
-    by: 'true',
+    replace: 'const proofs = isProof ?',
+    by: 'const proofs = true ?',
     trap: 'test/server/engine/checker/risingCounters.slow.test.ts',
     test: 'a narrow gap that a node can use up does not stand for wider ones',
   },

@@ -129,14 +129,14 @@ export const reductions = {
     test: 'does not make do',
   },
   deadLettersHideTies: {
-    file: 'server/strategies/macroSteps/strategy.ts',
+    file: 'server/engine/checker/gate/withEvidence.ts',
     replace: 'evidence.hasTies ||= own.hasTies',
     by: '',
     trap: 'test/server/strategies/reductions/deadLetters.test.ts',
     test: 'timers that tie',
   },
   deadLettersHideTheGrain: {
-    file: 'server/strategies/macroSteps/strategy.ts',
+    file: 'server/engine/checker/gate/withEvidence.ts',
     replace: '{ isRelative, isStrict, outlines, grain })',
     by: '{ isRelative })',
     trap: 'test/server/strategies/reductions/deadLetters.test.ts',
@@ -183,13 +183,6 @@ export const reductions = {
     by: 'isRepeated',
     trap: 'test/server/strategies/messageSets/setTraps.test.ts',
     test: 'a message that is sent twice',
-  },
-  looserViolationCounts: {
-    file: 'server/engine/checker/attempts/otherChecks.ts',
-    replace: "decided.filter(([, { verdict }]) => verdict === 'holds')",
-    by: 'decided',
-    trap: 'test/server/engine/checker/attemptTraps.test.ts',
-    test: 'a violation in a looser model is none',
   },
   gapClosedEntirely: {
     file: 'server/engine/semantics/timers/relativeTimes.ts',

@@ -1,4 +1,5 @@
 /** The laws that compare two ways to search. */
+import { strategies } from '../../../../server/strategies/index.js'
 import { testLaw } from './testLaw.js'
 
 testLaw('neutralOptions', { compared: 51, timeLimited: 17 })
@@ -16,3 +17,4 @@ testLaw('scheduler', {
   growing: 8,
   'both searches for bugs': 1,
 })
+testLaw('eachStrategy', { compared: 100, ...Object.fromEntries(strategies.map(({ name }) => [name, 3])) })

@@ -1,8 +1,8 @@
 /** The reference searches with one tick. A check goes on with finer ones, and may then change its verdicts. */
 import type { Protocol } from '../../../../protocols/model/index.js'
 import type { CheckReport, PropertyReport } from '../../../../server/common/report/report.js'
-import { mergeVerdicts } from '../../../../server/engine/checker/attempts/merge.js'
 import { type CheckOptions, check } from '../../../../server/engine/checker/check.js'
+import { reportFrom } from '../../../../server/engine/checker/gate/draft.js'
 import { finerRandomDelayText } from '../../../../server/engine/checker/sentences.js'
 import { withinBound } from '../beyondBound.js'
 import { replay } from '../replay.js'
@@ -19,7 +19,9 @@ function withOwnDraws(protocol: Protocol, report: CheckReport): CheckReport {
       if (trace) replay({ ...protocol, timing: { ...protocol.timing, tick: trace.tick } } as Protocol, trace)
       return [name, { kind, verdict: 'violated', text: finerRandomDelayText }]
     })
-  return before.length > 0 ? mergeVerdicts(report, Object.fromEntries(before)) : report
+  return before.length > 0
+    ? reportFrom({ ...report, properties: { ...report.properties, ...Object.fromEntries(before) } }, undefined)
+    : report
 }
 
 /** Takes back the `unknown` of a complete search whose protocol looks like a slip. The reference judges only runs. */
@@ -27,7 +29,9 @@ function asSearched(report: CheckReport): CheckReport {
   const before = Object.entries(report.properties)
     .filter(([, { hints = [] }]) => hints.some(({ kind }) => kind === 'untried'))
     .map(([name, { kind }]) => [name, { kind, verdict: 'holds', text: '' }])
-  return before.length > 0 ? mergeVerdicts(report, Object.fromEntries(before)) : report
+  return before.length > 0
+    ? reportFrom({ ...report, properties: { ...report.properties, ...Object.fromEntries(before) } }, undefined)
+    : report
 }
 
 /** The report of a check as it was before finer ticks were tried. The reference replays the runs that these found. */
@@ -44,5 +48,8 @@ export async function checkInOwnTicks(protocol: Protocol, options: CheckOptions)
     name,
     { kind, verdict: kind === 'reachable' ? 'violated' : 'holds', text: '' },
   ])
-  return { ...mergeVerdicts(report, Object.fromEntries(before)), limits: [] }
+  return {
+    ...reportFrom({ ...report, properties: { ...report.properties, ...Object.fromEntries(before) } }, undefined),
+    limits: [],
+  }
 }

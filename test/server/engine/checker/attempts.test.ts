@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createMachine } from 'xstate'
 import { protocol } from '../../../../protocols/model/index.js'
-import { mergeVerdicts } from '../../../../server/engine/checker/attempts/merge.js'
+import { reportFrom } from '../../../../server/engine/checker/gate/draft.js'
 import { check } from '../../../../server/engine/checker/index.js'
 import { optionNamesFor } from '../../../../server/engine/search/index.js'
 
@@ -20,7 +20,7 @@ test('a verdict of another attempt decides the check, and is compared with what 
   })
   const cut = await check(timer, { depth: 1, expect: { waits: 'violated' } })
   assert.deepEqual([cut.verdict, cut.asExpected], ['unknown', false])
-  const merged = mergeVerdicts(cut, (await check(timer)).properties)
+  const merged = reportFrom({ ...cut, properties: (await check(timer)).properties }, { waits: 'violated' })
   assert.deepEqual([merged.verdict, merged.asExpected], ['violated', true])
-  assert.equal(mergeVerdicts(cut, { waits: undefined }).verdict, 'unknown')
+  assert.equal(reportFrom({ ...cut, properties: {} }, undefined).verdict, 'unknown')
 })

@@ -262,7 +262,7 @@ const echoing = protocol({
 }) as unknown as Protocol
 
 for (const isSystematic of [false, true]) {
-  const options = { order: 'hunt', takesTurns: true, member: isSystematic ? 'deviations' : 'rounds' } as const
+  const options = { order: 'hunt', takesTurns: true, member: isSystematic ? 'deviations' : 'novelty' } as const
   const name = isSystematic ? 'the search of all deviations' : 'a random search'
 
   test(`${name} reads the clock after each step, and leaves a run whose queues explode`, () => {
@@ -271,7 +271,7 @@ for (const isSystematic of [false, true]) {
         const model = new Model(withOnlyProperties(echoing, [property]))
         const search = searchOf(model, options, planOf(model, options))
         let most = 0
-        // In rounds, every run explodes, so a few of them are enough.
+        // At random, every run explodes, so a few of them are enough.
         const maxGenerated = isSystematic ? 20_000 : 4000
         for (let hasEnded = false; !hasEnded && search.generated < maxGenerated && search.schedule.work! < 8_000_000;) {
           const [{ visits }, { computed }] = [model.values, model.localStates]

@@ -8,4 +8,4 @@ export const checkAt = (sizes: Partial<Thresholds>, protocol: Protocol, options:
   checkWith({ thresholds: { ...thresholds, ...sizes } }, protocol, options)
 
 /** The names of the strategies that search at random. */
-export const randomSearches = ['randomRuns', 'rounds', 'novelty', 'persuasion']
+export const randomSearches = ['randomRuns', 'persuasion']

@@ -1,6 +1,7 @@
 /** The verdict that each kind of search gives by itself, for a protocol with one property. */
 import { nodesOf, type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import type { Verdict } from '../../../../server/common/report/report.js'
+import { obstacleToProofs, obstacleToSets, scopeOfSets } from '../../../../server/engine/checker/anyMessages.js'
 import { type CheckOptions, check } from '../../../../server/engine/checker/index.js'
 import { ForgottenOrders, inTask, pure, restartFor } from '../../../../server/engine/confinement/index.js'
 import { propertiesOf } from '../../../../server/engine/properties/index.js'
@@ -8,10 +9,8 @@ import { planOf, prepared, type Reductions, type Search } from '../../../../serv
 import { Model } from '../../../../server/engine/semantics/index.js'
 import { fitsMacroSteps, obstacleToMacroSteps } from '../../../../server/strategies/macroSteps/scope.js'
 import { MacroStepsRefused } from '../../../../server/strategies/macroSteps/task.js'
-import { obstacleToProofs } from '../../../../server/strategies/messageSets/proofs/scope.js'
 import { proofSearch } from '../../../../server/strategies/messageSets/proofs/search.js'
 import { ProofTask } from '../../../../server/strategies/messageSets/proofs/task.js'
-import { obstacleToSets, scopeOfSets } from '../../../../server/strategies/messageSets/scope.js'
 import { searchedSets } from '../../strategies/messageSets/searchedSets.js'
 import { searchedInMacroSteps } from '../../strategies/reductions/macroSearches.js'
 import { inAnyOrder } from '../../strategies/reductions/reducedSearches.js'

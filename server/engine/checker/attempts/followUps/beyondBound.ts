@@ -1,7 +1,7 @@
 /** Adds to a report the violations that lie just beyond its bound. */
 
 import { guaranteesOf } from '../../../../common/report/guarantees.js'
-import type { CheckReport, PropertyReport } from '../../../../common/report/report.js'
+import type { CheckReport } from '../../../../common/report/report.js'
 import { withAssumptions } from '../../../../common/wording/assumptions.js'
 import { distanceText } from '../../../../common/wording/trace/reason.js'
 import { type Hurriable, hurriedBy, pure, substitutionsOf } from '../../../confinement/index.js'
@@ -10,10 +10,11 @@ import { assertPrepared, BeyondSearch, type BeyondTask, type RunBeyond, stepFact
 import { Model } from '../../../semantics/index.js'
 import { loadTraceWriter, traceWriter } from '../../../traces/index.js'
 import { hitsChildLimit } from '../../bounds.js'
+import type { Draft, DraftVerdict } from '../../gate/draft.js'
 import { moreMessagesText, roundingText, sentenceOf } from '../../sentences.js'
 import { type Attempt, unlessTimedOut } from '../attempt.js'
 import type { OutsideBoundFindings } from '../evidence.js'
-import { mergeVerdicts, noteInterruption } from '../merge.js'
+import { noteInterruption } from '../merge.js'
 
 /** State budgets of the search beyond the bound: `min` plus `share` times the check's state count, up to `max`. */
 const stateBudgets = {
@@ -27,10 +28,7 @@ const stateBudgets = {
 }
 
 /** Searches for violations in the states just outside the bound. @throws Restart if the check must restart */
-export async function lookBeyondBound(
-  report: CheckReport,
-  { evidence, options, clock }: Attempt,
-): Promise<CheckReport> {
+export async function lookBeyondBound(report: CheckReport, { evidence, options, clock }: Attempt): Promise<Draft> {
   const { borders, checkedBeyondBound = [] } = evidence
   if (!borders.protocol.within || report.statistics.outside === 0) return report
   const task = beyondTaskOf(report, borders, checkedBeyondBound)
@@ -42,13 +40,16 @@ export async function lookBeyondBound(
 
   const { runs, isComplete } = search
   if (runs.length > 0) await loadTraceWriter()
-  let judged = withAssumptions(options.signal?.aborted ? noteInterruption(report) : report, substitutionsOf(model))
-  for (const run of runs) judged = await hurriedBy(options.signal, withViolatingRun(judged, run))
-  const open = isComplete ? [] : task.sought.filter((name) => judged.properties[name]?.verdict === 'holds')
-  return mergeVerdicts(judged, Object.fromEntries(open.map((name) => [name, unknownAtBound(judged.properties[name])])))
+  const noted = withAssumptions(options.signal?.aborted ? noteInterruption(report) : report, substitutionsOf(model))
+  const properties: Record<string, DraftVerdict> = { ...noted.properties }
+  for (const run of runs)
+    properties[run.shown.finding.property] = await hurriedBy(options.signal, verdictOf(run, report))
+  for (const name of isComplete ? [] : task.sought)
+    if (properties[name]?.verdict === 'holds') properties[name] = unknownAtBound(properties[name])
+  return { ...noted, properties }
 }
 
-function unknownAtBound({ kind, bounds }: PropertyReport): Omit<PropertyReport, 'asExpected'> {
+function unknownAtBound({ kind, bounds }: DraftVerdict): DraftVerdict {
   const text =
     'No run inside the bound violates it, but a step that leaves the bound may. The search for such a run did not finish.'
   return { kind, verdict: 'unknown', text, ...(bounds && { bounds }), hints: [{ kind: 'border' }] }
@@ -89,19 +90,15 @@ const exceededBoundNotes: Record<RunBeyond['exceeds'], string> = {
   children: 'This run has more live children than the default `max`.',
 }
 
-function* withViolatingRun(report: CheckReport, { shown, exceeds }: RunBeyond): Hurriable<CheckReport> {
+function* verdictOf({ shown, exceeds }: RunBeyond, report: CheckReport): Hurriable<DraftVerdict> {
   const { run, finding } = shown
-  const { property } = finding
   const trace = yield* traceWriter().traceOfRun(shown, 'violation', sentenceOf(run, finding))
   const rounding = roundingText({ model: run.model, stepFacts: stepFactsOf(run.model) })
-  const { kind } = report.properties[property]
-  return mergeVerdicts(report, {
-    [property]: {
-      kind,
-      verdict: 'violated',
-      text: `${trace.text}${distanceText(trace)}${rounding} ${exceededBoundNotes[exceeds]}`,
-      trace,
-      ...(exceeds === 'messages' && { anyMessages: true }),
-    },
-  })
+  return {
+    kind: report.properties[finding.property].kind,
+    verdict: 'violated',
+    text: `${trace.text}${distanceText(trace)}${rounding} ${exceededBoundNotes[exceeds]}`,
+    trace,
+    ...(exceeds === 'messages' && { anyMessages: true }),
+  }
 }

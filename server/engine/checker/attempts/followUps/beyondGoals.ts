@@ -2,8 +2,8 @@ import type { CheckReport } from '../../../../common/report/report.js'
 import { foundAssumptions, withAssumptions } from '../../../../common/wording/assumptions.js'
 import { impliedName, withImpliedProperty } from '../../../properties/index.js'
 import { prepared } from '../../../search/index.js'
-import { deriveAttempt, type FollowUp, forProtocol, unlessTimedOut, withOnlyProperties } from '../attempt.js'
-import { mergeVerdicts, noteUntested } from '../merge.js'
+import { deriveAttempt, type FollowUp, followUp, forProtocol, unlessTimedOut, withOnlyProperties } from '../attempt.js'
+import { noteUntested } from '../merge.js'
 
 /** State limit of the extra search for unhandled errors, because the model may be infinite. */
 const maxStates = 20_000
@@ -25,10 +25,12 @@ export const searchForErrorsAfterGoals =
     const options = { states: Math.min(attempt.options.states ?? maxStates, maxStates), threads: 1 }
     const changes = { declared, ...forProtocol(prepared(declared, declared, [])), options, isSpeculative: true }
     const own = deriveAttempt(attempt, changes, ['depth', 'inFlight', 'seconds', 'memory', 'signal'])
-    const second = await unlessTimedOut(own.checker.check(own).then((found) => withoutTightBound(found, own)))
+    const second = await unlessTimedOut(
+      own.checker.check(own).then((found) => followUp(found, own, [withoutTightBound])),
+    )
     if (!second) return withPartialSearch(report, report)
     const joined = withAssumptions(report, foundAssumptions(second))
-    if (second.verdict === 'violated') return mergeVerdicts(joined, second.properties)
+    if (second.verdict === 'violated') return { ...joined, properties: { ...joined.properties, ...second.properties } }
     return second.verdict === 'holds' ? joined : withPartialSearch(joined, second)
   }
 

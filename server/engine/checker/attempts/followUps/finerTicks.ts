@@ -24,7 +24,7 @@ import {
   withOnlyProperties,
 } from '../attempt.js'
 import { emptyObservations, type ModelObservations } from '../evidence.js'
-import { mergeVerdicts, namesDecidedWithoutTrace } from '../merge.js'
+import { namesDecidedWithoutTrace } from '../merge.js'
 
 /** An optional search with a finer tick is made only if it is expected to have at most this many states. */
 const maxOptionalSearchStates = 5000
@@ -60,7 +60,7 @@ export const refineTick: FollowUp = (searched, attempt) => {
     const known = searched.properties[name]
     return [name, { ...known, text: `${known.text} ${probedText(protocol)}` }] as const
   })
-  const report = mergeVerdicts(searched, Object.fromEntries(qualified))
+  const report = { ...searched, properties: { ...searched.properties, ...Object.fromEntries(qualified) } }
   if (!evidence.hasTies && evidence.grain === undefined) return report
   return new TickRefinement(attempt, report, clockOf(protocol)!.tick).decide()
 }
@@ -116,8 +116,8 @@ class TickRefinement {
         limits = cut?.limits ?? []
       }
     }
-    const merged = mergeVerdicts({ ...report, limits: [...report.limits, ...limits] }, this.#changedVerdicts)
-    return withAssumptions(merged, this.#assumptions)
+    const properties = { ...report.properties, ...this.#changedVerdicts }
+    return withAssumptions({ ...report, properties, limits: [...report.limits, ...limits] }, this.#assumptions)
   }
 
   async #checkVariant(variant: Protocol, names: readonly string[], grain: number | undefined, maxStates?: number) {

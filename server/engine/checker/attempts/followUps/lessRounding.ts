@@ -17,7 +17,7 @@ import {
   forProtocol,
   withOnlyProperties,
 } from '../attempt.js'
-import { mergeVerdicts, noteUntested } from '../merge.js'
+import { noteUntested } from '../merge.js'
 import { finerTickOptions } from './finerTicks.js'
 
 /** Largest factor by which the tick is refined. A limit is needed because a real run survives every refinement. */
@@ -42,7 +42,7 @@ export const recheckRounding: FollowUp = async (first, attempt) => {
         text: `${text} ${roundedAwayText(tick)}`,
         ...(trace && { trace: { tick, ...trace } }),
       }
-      report = withAssumptions(mergeVerdicts(report, { [name]: refuted }), [
+      report = withAssumptions({ ...report, properties: { ...report.properties, [name]: refuted } }, [
         ...foundAssumptions(found),
         { kind: 'finerTick', tick },
       ])
@@ -108,6 +108,6 @@ export const recheckRandomDelays: FollowUp = async (first, attempt) => {
     const text = isFinest ? `${found.text} This is with \`tick: ${tick}\`, ${finerRandomDelayText}.` : found.text
     return [[name, { ...found, text, ...(found.trace && { trace: { tick, ...found.trace } }) }] as const]
   })
-  const merged = mergeVerdicts(first, Object.fromEntries(verdicts))
-  return withAssumptions(merged, [...foundAssumptions(finer), { kind: 'finerTick', tick }])
+  const properties = { ...first.properties, ...Object.fromEntries(verdicts) }
+  return withAssumptions({ ...first, properties }, [...foundAssumptions(finer), { kind: 'finerTick', tick }])
 }

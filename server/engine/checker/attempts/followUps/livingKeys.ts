@@ -4,7 +4,7 @@ import { hasSetExpiry, propertiesOf, withLivingKeys } from '../../../properties/
 import { unprepared } from '../../../search/index.js'
 import { type Attempt, type SearchingAudit, withOnlyProperties } from '../attempt.js'
 import { checkVariant } from '../extraSearches.js'
-import { mergeVerdicts, namesDecidedWithoutTrace, noteUntested, verdictsWithTrace } from '../merge.js'
+import { namesDecidedWithoutTrace, noteUntested, verdictsWithTrace } from '../merge.js'
 
 /** Minimum state limit of the extra, unreduced search. So few states cost little next to a reduced check. */
 const minStateLimit = 250_000
@@ -40,7 +40,7 @@ async function checkQuiescenceBeforeExpiry(attempt: Attempt, report: CheckReport
     return verdict === 'unknown' || (verdict === 'holds' && dependOnExpiry.has(name))
   })
   return noteUntested(
-    mergeVerdicts(report, Object.fromEntries(shown)),
+    { ...report, properties: { ...report.properties, ...Object.fromEntries(shown) } },
     open.map((name) => [name, [{ kind: 'openLivingKeys' }]]),
   )
 }

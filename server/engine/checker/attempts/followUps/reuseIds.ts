@@ -4,6 +4,7 @@
  * `unknown`, and only its liveness counterexamples are shown. It proves nothing if id values are read: see idProbe.ts.
  */
 
+import { pick } from 'es-toolkit'
 import type { Assumption } from '../../../../common/report/assumptions.js'
 import { traitsOf } from '../../../../common/report/propertyKinds.js'
 import type { CheckReport, LimitReport } from '../../../../common/report/report.js'
@@ -13,7 +14,7 @@ import { incidentsOf, prepared, type SearchOptions, unprepared } from '../../../
 import { withWarnings } from '../../report.js'
 import { withReadsIdsExplanation } from '../../sentences.js'
 import { type Attempt, type FollowUp, restartWith, withOnlyProperties } from '../attempt.js'
-import { mergeVerdicts, namesDecidedWithoutTrace, verdictsWithTrace } from '../merge.js'
+import { namesDecidedWithoutTrace, verdictsWithTrace } from '../merge.js'
 
 /** State limit of the first search with fresh ids, before reuse is tried. */
 const initialFreshIdStates = 1000
@@ -38,8 +39,7 @@ export const reuseIds: FollowUp = async (report, attempt) => {
   // A truncated search may still have verdicts, from a proof or from another strategy.
   const kept = namesDecidedWithoutTrace(report).filter((name) => decided.properties[name]?.verdict === 'unknown')
   if (kept.length === 0) return decided
-  const verdicts = Object.fromEntries(kept.map((name) => [name, report.properties[name]]))
-  return mergeVerdicts(withAssumptions(decided, foundAssumptions(report)), verdicts)
+  return withVerdictsFrom(report, decided, pick(report.properties, kept))
 }
 
 /** Combines searches with fresh and reused ids. @param known the report of an earlier search with fresh ids */
@@ -66,14 +66,14 @@ export async function decideWithReusedIds(
 
   const reused = await search([])
   if (areFreshIdsEnough(fresh, reused)) return fresh
-  if (!assumes(reused, 'reusedIds')) return withTracesFrom(fresh, reused)
+  if (!assumes(reused, 'reusedIds')) return withVerdictsFrom(fresh, reused)
   const maxStates = freshIdStatesAfterReuse(reused)
   if (!known && !hasHitResourceLimit(reused) && maxStates > initialFreshIdStates) {
-    fresh = withTracesFrom(fresh, await searchFresh(maxStates))
+    fresh = withVerdictsFrom(fresh, await searchFresh(maxStates))
     if (areFreshIdsEnough(fresh, reused)) return fresh
   }
 
-  let report = withTracesFrom(fresh, reused)
+  let report = withVerdictsFrom(fresh, reused)
   const time = () => ({ seconds: seconds && Math.max(attempt.clock.secondsLeft!, minTimeShareForConfirming * seconds) })
   const unproved = propertiesDependingOnIds(report)
   report = withReuseCaveat(report, unproved)
@@ -88,8 +88,7 @@ export async function decideWithReusedIds(
   if (unconfirmed.length === 0) return warnOfReuse(report, reused)
   const confirmed = await search(['freshIds'], { ...aside, ...time(), complete: false }, unconfirmed)
   const limits = report.limits.length > 0 ? report.limits : confirmed.limits
-  const assuming = withAssumptions({ ...report, limits }, foundAssumptions(confirmed))
-  return warnOfReuse(mergeVerdicts(assuming, confirmed.properties), reused)
+  return warnOfReuse(withVerdictsFrom(confirmed, { ...report, limits }, confirmed.properties), reused)
 }
 
 /** The properties that a search with reused ids cannot prove, because they or a guard read the values of ids. */
@@ -108,7 +107,7 @@ function withReuseCaveat(report: CheckReport, except: readonly string[]): CheckR
     name,
     { ...report.properties[name], text: `${report.properties[name].text} ${note}` },
   ])
-  return mergeVerdicts(report, Object.fromEntries(noted))
+  return { ...report, properties: { ...report.properties, ...Object.fromEntries(noted) } }
 }
 
 /** Replaces the verdicts of the named properties with the verdicts of a search with fresh ids. */
@@ -119,7 +118,7 @@ function withFreshIdVerdicts(report: CheckReport, fresh: CheckReport, names: rea
     return [name, own.verdict === 'unknown' ? withReadsIdsExplanation(own) : own]
   })
   const limits = report.limits.length > 0 ? report.limits : fresh.limits
-  return mergeVerdicts(withAssumptions({ ...report, limits }, foundAssumptions(fresh)), Object.fromEntries(verdicts))
+  return withVerdictsFrom(fresh, { ...report, limits }, Object.fromEntries(verdicts))
 }
 
 /** Warns about each trace found only with reused ids, because a brief report shows no assumptions next to a trace. */
@@ -134,8 +133,9 @@ function warnOfReuse(report: CheckReport, reused: CheckReport): CheckReport {
   return withWarnings(report, new Set(warnings))
 }
 
-const withTracesFrom = (other: CheckReport, report: CheckReport): CheckReport =>
-  mergeVerdicts(withAssumptions(report, foundAssumptions(other)), verdictsWithTrace(other))
+/** Takes over verdicts from the search with the other kind of ids, with its assumptions. Default: those with a run. */
+const withVerdictsFrom = (other: CheckReport, report: CheckReport, verdicts = verdictsWithTrace(other)): CheckReport =>
+  withAssumptions({ ...report, properties: { ...report.properties, ...verdicts } }, foundAssumptions(other))
 
 const assumes = ({ assumed = [] }: CheckReport, wanted: Assumption['kind']): boolean =>
   assumed.some(({ kind }) => kind === wanted)

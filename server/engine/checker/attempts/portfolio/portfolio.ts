@@ -1,21 +1,25 @@
-/** Runs an attempt's alternative search strategies in turns while its full search pauses, and collects verdicts. */
+/** Runs an attempt's alternative search strategies in turns while its full search pauses, and collects evidence. */
 
 import { type Established, joinEstablished } from '../../../../common/report/established.js'
 import type { Growing } from '../../../../common/report/estimate.js'
 import { bestFirst, type Hint } from '../../../../common/report/hints.js'
 import type { CheckReport, PropertyReport } from '../../../../common/report/report.js'
+import { withHints } from '../../../../common/report/withHints.js'
 import { sumOf } from '../../../../common/util/collections.js'
 import { inTask } from '../../../confinement/index.js'
 import { awaitedNames } from '../../../properties/index.js'
 import { doValuesRise, optionForAllStates, type Search, withoutCopies } from '../../../search/index.js'
+import { acceptedAmong, type Evidence } from '../../gate/evidence.js'
+import { withEvidence } from '../../gate/withEvidence.js'
 import { withSuspicions } from '../../stalls.js'
 import type { Attempt } from '../attempt.js'
-import { isUnknownIn, mergeVerdicts } from '../merge.js'
+import { isUnknownIn } from '../merge.js'
 import { type PauseHandler, stateGrowthBetweenPauses } from '../turns.js'
 import { endedAfterViolation, InfiniteModelCutoff, mayProve } from './infiniteCutoff.js'
+import { withMeasurements } from './measurements.js'
 import { isFound, observeSearch, type SearchObservations } from './profile.js'
 import { finishingFactor, isFinishing, isWithinHeadStart, nextTurn, type PortfolioEntry } from './schedule.js'
-import { decidingStrategyAmong, isFinal, type PausedSearch } from './settling.js'
+import { decidingStrategyAmong, isFinal, type PausedSearch, replacementBy, settledBy } from './settling.js'
 import type { CheckStatus, Strategy, StrategyCoverage, StrategyRow } from './strategy.js'
 
 export class Portfolio implements PauseHandler {
@@ -32,7 +36,7 @@ export class Portfolio implements PauseHandler {
   /** The exhaustive search, and what was observed about it when it last paused. */
   #lastPause: { readonly search: Search; readonly attempt: Attempt; readonly signs: SearchObservations } | undefined
   #workWhenNearEnd: number | undefined
-  /** The strategy whose verdicts made the rest of the full search unnecessary. */
+  /** The strategy whose evidence made the rest of the full search unnecessary. */
   #decidingStrategy: PortfolioEntry | undefined
 
   constructor(
@@ -91,13 +95,25 @@ export class Portfolio implements PauseHandler {
     const { strategy } = entry
     if (!this.#mayContinue || !(await inTask(() => strategy.appliesTo(this.status)))) return false
     await inTask(() => strategy.step(this.status))
-    for (const [name, found] of Object.entries(strategy.verdicts))
-      if (!this.finalVerdicts[name] && isFinal(found, entry, this.#pausedSearch)) this.finalVerdicts[name] = found
+    await this.#collect(entry)
+    for (const each of settledBy(entry))
+      if (isFinal(each, entry, this.#pausedSearch)) this.finalVerdicts[each.property] ??= each.found
     await this.afterTurn?.()
     return true
   }
 
-  /** Adds the verdicts of the strategies that search the protocol itself, rather than a variant of it. */
+  /** Passes a strategy's proposals through the gate. */
+  async #collect(entry: PortfolioEntry): Promise<void> {
+    const { strategy } = entry
+    const { gate, protocol } = this.attempt
+    entry.evidence = await acceptedAmong(strategy.evidence, this.attempt)
+    const suspicions: StrategyCoverage['suspicions'][number][] = []
+    for (const each of strategy.coverage?.().suspicions ?? [])
+      if (!(await gate.faultOf(each, protocol, true))) suspicions.push(each)
+    entry.suspicions = suspicions
+  }
+
+  /** Adds the evidence of the strategies that search the protocol itself, rather than a variant of it. */
   addSearches(report: CheckReport): Promise<CheckReport> {
     return this.#finishStrategies(report, (row) => !row.checksVariants)
   }
@@ -114,7 +130,7 @@ export class Portfolio implements PauseHandler {
     // A report that comes from the searches with reused ids already has `established`, which takes precedence.
     return withSuspicions(
       established ? { established: notes.length > 0 ? { ...established, notes } : established, ...report } : report,
-      this.#strategyCoverage.flatMap(({ suspicions }) => suspicions),
+      this.#suspicions,
     )
   }
 
@@ -133,7 +149,10 @@ export class Portfolio implements PauseHandler {
       mayGiveUp: this.#cutoff.mayGiveUp,
       isOpen,
       awaits: (names) => names.some((name) => awaited.includes(name) && isOpen(name)),
-      hasRun: (name) => isFound(search, name) || this.#strategies.some((each) => each.hasRun(name)),
+      hasRun: (name) =>
+        isFound(search, name) ||
+        this.#settled.some(({ property, found }) => property === name && found.trace) ||
+        this.#strategies.some((each) => each.isAboutToShow?.(name)),
       hintsOn: (name) => this.hintsOn(name),
     }
   }
@@ -163,8 +182,7 @@ export class Portfolio implements PauseHandler {
 
   /** Runs that seem to make no progress towards a liveness goal, at most one per property without a verdict. */
   get suspicions(): StrategyCoverage['suspicions'] {
-    const all = this.#strategyCoverage.flatMap(({ suspicions }) => suspicions)
-    return this.open.flatMap((name) => all.find(({ property }) => property === name) ?? [])
+    return this.open.flatMap((name) => this.#suspicions.find(({ property }) => property === name) ?? [])
   }
 
   /** The properties that still need a verdict before the check can end. Empty until the search first pauses. */
@@ -173,7 +191,7 @@ export class Portfolio implements PauseHandler {
   }
 
   hasVerdictOn(name: string): boolean {
-    return this.#strategies.some(({ verdicts }) => verdicts[name])
+    return this.#settled.some(({ property }) => property === name)
   }
 
   hintsOn(name: string): Hint[] {
@@ -185,7 +203,9 @@ export class Portfolio implements PauseHandler {
     const rows = this.rows.filter(({ name }) => !this.attempt.thresholds.idle.includes(name))
     const classes = await Promise.all(rows.map((row) => row.load()))
     this.#entries = classes.flatMap((Loaded, at) =>
-      Loaded.isRuledOut(this.attempt) ? [] : { row: rows[at], strategy: new Loaded(this.attempt) },
+      Loaded.isRuledOut(this.attempt)
+        ? []
+        : { row: rows[at], strategy: new Loaded(this.attempt), evidence: [], suspicions: [] },
     )
     return this.#entries
   }
@@ -193,15 +213,28 @@ export class Portfolio implements PauseHandler {
   async #finishStrategies(searched: CheckReport, isDue: (row: StrategyRow) => boolean): Promise<CheckReport> {
     if (!this.#entries && !isInconclusive(searched, this.attempt)) return searched
     let report = searched
-    for (const { strategy } of (await this.#loadStrategies()).filter(({ row }) => isDue(row))) {
+    for (const entry of (await this.#loadStrategies()).filter(({ row }) => isDue(row))) {
+      const { strategy } = entry
       const last = this.hasGivenUp ? undefined : await inTask(() => strategy.lastTurns?.(report))
       const isDueTurn = () => (strategy.work < last!.maxWork || strategy.isUrgent) && last!.isWanted()
       while (last && this.#mayContinue && (await inTask(isDueTurn))) await inTask(() => strategy.step(last))
       await this.stop([strategy])
-      const merged = await inTask(() => strategy.merge?.(report, strategy === this.#decidingStrategy?.strategy))
-      report = merged ?? withVerdicts(report, strategy)
+      const measured = await inTask(() => strategy.finish?.(report))
+      await this.#collect(entry)
+      report = this.#withContributionOf(entry, measured ? withMeasurements(report, measured, strategy) : report)
     }
     return report
+  }
+
+  #withContributionOf(entry: PortfolioEntry, report: CheckReport): CheckReport {
+    const { row, strategy, evidence } = entry
+    const contribution = {
+      evidence,
+      isDecisive: entry === this.#decidingStrategy,
+      isOfVariants: row.checksVariants === true,
+      replacement: report.limits.length > 0 ? replacementBy(entry) : undefined,
+    }
+    return withHints(withEvidence(report, contribution, this.attempt), (name) => strategy.hintsOn?.(name) ?? [])
   }
 
   applicable(): Promise<PortfolioEntry[]> {
@@ -220,6 +253,14 @@ export class Portfolio implements PauseHandler {
     return (this.#entries ?? []).map(({ strategy }) => strategy)
   }
 
+  get #settled(): Evidence[] {
+    return (this.#entries ?? []).flatMap(settledBy)
+  }
+
+  get #suspicions(): StrategyCoverage['suspicions'] {
+    return (this.#entries ?? []).flatMap(({ suspicions }) => suspicions)
+  }
+
   get #strategyCoverage(): StrategyCoverage[] {
     return this.#strategies.flatMap((each) => each.coverage?.() ?? [])
   }
@@ -236,11 +277,6 @@ export class Portfolio implements PauseHandler {
   get #mayContinue(): boolean {
     return this.attempt.clock.hasTime && !this.attempt.turns?.isStopped
   }
-}
-
-function withVerdicts(report: CheckReport, { verdicts }: Strategy): CheckReport {
-  const news = Object.entries(verdicts).filter(([name]) => isUnknownIn(report, name))
-  return news.length > 0 ? mergeVerdicts(report, Object.fromEntries(news)) : report
 }
 
 /** True if a limit or a bound truncated the search, or if a required verdict is still `unknown`. */

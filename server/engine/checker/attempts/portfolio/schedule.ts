@@ -1,8 +1,10 @@
 /** Picks the search that gets the next turn. Work is counted, not timed, so verdicts do not depend on the host. */
+
 import { minBy } from 'es-toolkit'
+import type { Evidence } from '../../gate/evidence.js'
 import type { Attempt } from '../attempt.js'
 import { doMessagesGrow, isGrowing, type ModelProfile } from './profile.js'
-import type { Strategy, StrategyRow } from './strategy.js'
+import type { Strategy, StrategyCoverage, StrategyRow } from './strategy.js'
 
 /** Turns that the full search runs alone, for [finite, growing] models, so small ones get shortest traces. */
 const fullSearchHeadStart = [4, 1]
@@ -38,6 +40,9 @@ export const isFinishing = (profile: ModelProfile, attempt: Attempt): boolean =>
 export interface PortfolioEntry {
   readonly row: StrategyRow
   readonly strategy: Strategy
+  /** Those of the strategy's proposals that the gate has accepted. */
+  evidence: readonly Evidence[]
+  suspicions: StrategyCoverage['suspicions']
 }
 
 /**

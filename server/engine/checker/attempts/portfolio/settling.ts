@@ -1,7 +1,9 @@
 /** Decides when the strategies' verdicts are final, and when they make the rest of the full search unnecessary. */
+
 import type { PropertyReport } from '../../../../common/report/report.js'
 import { awaitedNames, isImplied } from '../../../properties/index.js'
 import { doValuesRise, type Search, workOf } from '../../../search/index.js'
+import type { Evidence } from '../../gate/evidence.js'
 import { stepCountAfterPrefix } from '../../sentences.js'
 import type { Attempt } from '../attempt.js'
 import { isAbsenceFinal } from '../finality.js'
@@ -24,21 +26,25 @@ const maxTurnsToFindShorterTrace = 10
 /** If a strategy's lasso has more steps than this, the full search continues in order to find a shorter lasso. */
 const maxAcceptedLassoSteps = 100
 
+/** The evidence that the other searches need not improve on. */
+export const settledBy = ({ evidence }: PortfolioEntry): Evidence[] => evidence.filter(({ isFallback }) => !isFallback)
+
 /** True if a strategy's verdict is final, in that no later search can overturn it. */
-export function isFinal(found: PropertyReport, { row, strategy }: PortfolioEntry, pause: PausedSearch): boolean {
+export function isFinal({ found, source, isGuess }: Evidence, entry: PortfolioEntry, pause: PausedSearch): boolean {
+  const { row, strategy } = entry
   const { attempt } = pause
   const { verdict, trace } = found
   if (!trace)
     return verdict !== 'unknown' && !strategy.shiftsCounters && isAbsenceFinal(attempt, found, row.checksVariants)
-  if (strategy.turns.some((turns) => turns.attempt.evidence.isRounded)) return false
+  if (source.attempt.evidence.isRounded) return false
   // A run with more messages than the bound allows is dropped if `within` turns out to read their contents.
   if (strategy.proves && attempt.evidence.borders.read !== undefined) return false
   // A complete search may refute a loop with rising counters, which is only conjectured to repeat.
   if (trace.raised && (attempt.protocol.within || mayFinish(pause))) return false
-  return !(strategy.isGuess?.(found) && mayFinish(pause))
+  return !(isGuess && mayFinish(pause))
 }
 
-/** Finds a strategy whose verdicts make the full search unnecessary. @param last the strategy that ran last */
+/** Finds a strategy whose evidence makes the full search unnecessary. @param last the strategy that ran last */
 export function decidingStrategyAmong(
   entries: readonly PortfolioEntry[],
   last: PortfolioEntry | undefined,
@@ -47,26 +53,34 @@ export function decidingStrategyAmong(
   const { search, attempt } = pause
   const { properties } = attempt.protocol
   const awaited = awaitedNames(attempt.protocol)
-  const firmVerdictsOf = ({ strategy }: PortfolioEntry) =>
-    Object.entries(strategy.verdicts).filter(([, found]) => !(strategy.isGuess?.(found) && mayFinish(pause)))
-  const firm = entries.flatMap(firmVerdictsOf)
+  const firmEvidenceOf = (entry: PortfolioEntry) =>
+    settledBy(entry).filter(({ isGuess }) => !(isGuess && mayFinish(pause)))
+  const [all, firm] = [entries.flatMap(settledBy), entries.flatMap(firmEvidenceOf)]
   const isSettled = (name: string) =>
-    isFound(search, name) || firm.some(([other, found]) => other === name && isShortEnough(found, pause))
-  const hasRun = (name: string) => isFound(search, name) || entries.some((each) => each.strategy.verdicts[name]?.trace)
+    isFound(search, name) || firm.some(({ property, found }) => property === name && isShortEnough(found, pause))
+  const hasRun = (name: string) =>
+    isFound(search, name) || all.some(({ property, found }) => property === name && found.trace)
   const decides = (entry: PortfolioEntry) => {
-    if (entry.strategy.replacesFullSearch) return true
-    const own = firmVerdictsOf(entry).filter(([name]) => !isFound(search, name))
+    if (replacementBy(entry)) return true
+    const own = firmEvidenceOf(entry).filter(({ property }) => !isFound(search, property))
     const endsAtViolation = attempt.options.untilViolation || (search.sampled && !search.complete)
-    if (endsAtViolation && own.some(([, { verdict }]) => verdict === 'violated')) return true
-    if (!own.some(([name]) => isSettled(name)) || !awaited.every(isSettled)) return false
+    if (endsAtViolation && own.some(({ found }) => found.verdict === 'violated')) return true
+    if (!own.some(({ property }) => isSettled(property)) || !awaited.every(isSettled)) return false
     // Reports omit an unknown `noUnhandledError`, so ending with a `holds` would hide that a node may throw.
     const implied = Object.keys(properties).filter((name) => isImplied(properties[name]))
-    return implied.every(isSettled) || entry.strategy.rulesOutErrors || awaited.every(hasRun)
+    return implied.every(isSettled) || own.some(({ guarantees }) => guarantees?.rulesOutErrors) || awaited.every(hasRun)
   }
   // The report shows the deciding strategy's statistics, so prefer one whose search was complete.
   const deciders = [...(last ? [last] : []), ...entries].filter(decides)
-  const isComplete = ({ strategy }: PortfolioEntry) => Object.values(strategy.verdicts).some(({ trace }) => !trace)
+  const isComplete = (entry: PortfolioEntry) => settledBy(entry).some(({ guarantees }) => guarantees)
   return deciders.find(isComplete) ?? deciders.find(({ strategy }) => strategy.proves) ?? deciders[0]
+}
+
+/** The search that takes the place of the full search. The gate must have accepted each of its verdicts. */
+export function replacementBy({ strategy, evidence }: PortfolioEntry): Evidence['source'] | undefined {
+  const { attempt, report } = strategy.turns.at(-1) ?? {}
+  const isAccepted = strategy.replacesFullSearch && evidence.length === strategy.evidence.length
+  return isAccepted && attempt && report ? { attempt, report } : undefined
 }
 
 /** True if the full search may still finish cheaply, which rules out exponential growth and growing networks. */

@@ -1,10 +1,13 @@
 /** The portfolio's interface to a strategy: a search that may decide properties sooner than the full search. */
 
 import type { Established } from '../../../../common/report/established.js'
+import type { Growing } from '../../../../common/report/estimate.js'
 import type { Hint } from '../../../../common/report/hints.js'
-import type { CheckReport, PropertyReport } from '../../../../common/report/report.js'
+import type { RandomSearchReport } from '../../../../common/report/randomSearch.js'
+import type { CheckReport } from '../../../../common/report/report.js'
 import { sumOf } from '../../../../common/util/collections.js'
 import type { Search } from '../../../search/index.js'
+import type { Evidence } from '../../gate/evidence.js'
 import type { Attempt } from '../attempt.js'
 import type { Turns } from '../turns.js'
 import type { ModelProfile } from './profile.js'
@@ -18,7 +21,7 @@ export interface StrategyRow {
   readonly headStart?: readonly [finite: number, growing: number]
   /** Multiplies the weight when the check compares a fix with a faulty version. */
   readonly forFixes?: number
-  /** True if the strategy runs whole checks of protocol variants, whose verdicts need no post-processing. */
+  /** True if the strategy runs whole checks of protocol variants, whose evidence needs no post-processing. */
   readonly checksVariants?: true
   /** True if the strategy also runs in a random search (`order: 'hunt'`). */
   readonly isRandom?: true
@@ -54,7 +57,7 @@ export interface LastTurns extends KnownResults {
   isWanted(): boolean
 }
 
-/** Base class of the portfolio's strategies. A subclass only has to implement the three abstract members. */
+/** Base class of the portfolio's strategies. A subclass only has to implement the two abstract members. */
 export abstract class Strategy {
   /** True if the protocol or the options rule this strategy out. The reason may go to `evidence.obstacles`. */
   static isRuledOut(_attempt: Attempt): boolean {
@@ -72,7 +75,11 @@ export abstract class Strategy {
   abstract appliesTo(status: CheckStatus): boolean
   /** Does one turn of work. After its first `await`, this method must run machines inside `inTask`. */
   abstract step(known: KnownResults): Promise<void>
-  abstract get verdicts(): CheckReport['properties']
+
+  /** The runs and proofs that the strategy proposes. The gate decides which of them count. */
+  get evidence(): readonly Evidence[] {
+    return []
+  }
 
   /** The work done so far, in the units of `workOf`. */
   get work(): number {
@@ -89,33 +96,37 @@ export abstract class Strategy {
     return this.turns.every(({ hasEnded, mayFinish }) => hasEnded || mayFinish)
   }
 
-  /** True if the strategy's report should replace the report of the full search, whatever its verdicts are. */
+  /** True if the strategy's last search has covered all that the full search would, whatever its verdicts are. */
   get replacesFullSearch(): boolean {
     return false
   }
 
-  /** True if the strategy has found a counterexample or witness for the property, even if not yet in `verdicts`. */
-  hasRun(name: string): boolean {
-    return this.verdicts[name]?.trace !== undefined
-  }
-
-  /** True if the verdict depends on a conjecture about counters, which a search of concrete states may refute. */
-  isGuess?(verdict: PropertyReport): boolean
+  /** True if the strategy has found a counterexample or witness for the property that is not yet in `evidence`. */
+  isAboutToShow?(name: string): boolean
   /** True if the strategy merges states whose counters differ only by a common offset. */
   readonly shiftsCounters?: true
-  /** True if each `holds` verdict of the strategy also implies that no node throws. */
-  readonly rulesOutErrors?: true
   /** The classes of runs that the strategy has covered without reaching a verdict. */
   coverage?(): StrategyCoverage
   /** Hints for the report about a property that stays unknown. */
   hintsOn?(name: string): readonly Hint[]
   lastTurns?(report: CheckReport): LastTurns | undefined
   /**
-   * Merges the strategy's verdicts into the report. By default, they replace each `unknown` verdict.
+   * Called after the strategy's last turn. It notes in `evidence.obstacles` what has kept it from a verdict.
    *
-   * @param isDecisive true if the full search was stopped because this strategy decided everything
+   * @param report what is known without this strategy
    */
-  merge?(report: CheckReport, isDecisive: boolean): CheckReport | Promise<CheckReport>
+  finish?(report: CheckReport): Measurements | undefined | Promise<Measurements | undefined>
+}
+
+/** What a strategy has found out apart from verdicts. */
+export interface Measurements {
+  /** Its random runs. With `order: 'hunt'`, the report counts those of all strategies. */
+  readonly samples?: readonly RandomSearchReport[]
+  readonly threads?: number | undefined
+  /** Why it could not use a reduction, in sentences. */
+  readonly refusedReductions?: readonly string[]
+  /** The values that keep growing, as the cause of a limit. */
+  readonly growing?: Growing
 }
 
 export interface StrategyCoverage {

@@ -101,7 +101,7 @@ test('a random search without a violation is unknown, and says what it has cover
     hunt.members.reduce((sum, { runs }) => sum + runs, 0),
     hunt.runs,
   )
-  assert.equal(hunt.members.length, 3)
+  assert.equal(hunt.members.length, 2)
   assert.match(report.properties.consistent.text, new RegExp(`found on ${hunt.runs.toLocaleString('en')} runs`))
 })
 

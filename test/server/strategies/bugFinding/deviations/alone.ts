@@ -1,4 +1,5 @@
 /** Runs a search for bugs as a check does, but alone, and without swallowing its errors. */
+
 import type { Protocol } from '../../../../../protocols/model/index.js'
 import { auditsOf } from '../../../../../server/audits/index.js'
 import type { CheckReport } from '../../../../../server/common/report/report.js'
@@ -8,6 +9,7 @@ import { emptyObservations } from '../../../../../server/engine/checker/attempts
 import { checkInPhases } from '../../../../../server/engine/checker/attempts/phases.js'
 import { Searches } from '../../../../../server/engine/checker/attempts/searches.js'
 import { thresholds } from '../../../../../server/engine/checker/attempts/thresholds.js'
+import { Gate } from '../../../../../server/engine/checker/gate/gate.js'
 import { holdingPatches, type Incident, restartFor } from '../../../../../server/engine/confinement/index.js'
 import { prepared, type SearchOptions } from '../../../../../server/engine/search/index.js'
 
@@ -48,6 +50,7 @@ export const searchAlone = (declared: Protocol, options: SearchOptions, work: nu
       options: { order: 'hunt', takesTurns: true, seconds: Number.POSITIVE_INFINITY, ...options },
       turns: new OneTurn(work),
       thresholds,
+      gate: new Gate(declared, options.signal),
       audits: auditsOf(declared, false),
       premises: { ignoredOrders: { collections: false, keys: [] }, datesMatter: false },
       evidence: emptyObservations(protocol),

@@ -1,6 +1,7 @@
 /** Compares the search for proofs with the search of all states. */
 import assert from 'node:assert/strict'
 import type { Protocol } from '../../../../../protocols/model/index.js'
+import { obstacleToProofs } from '../../../../../server/engine/checker/anyMessages.js'
 import { withOnlyProperties } from '../../../../../server/engine/checker/attempts/attempt.js'
 import { declaredNames } from '../../../../../server/engine/properties/implied.js'
 import { directSearch } from '../../../../../server/engine/search/assemble.js'
@@ -10,7 +11,6 @@ import { checkProof } from '../../../../../server/strategies/messageSets/proofs/
 import { GoalSolver } from '../../../../../server/strategies/messageSets/proofs/goalSolver.js'
 import { neg, type Proof } from '../../../../../server/strategies/messageSets/proofs/proof.js'
 import { findGenerators, renamingsOf } from '../../../../../server/strategies/messageSets/proofs/renamings.js'
-import { obstacleToProofs } from '../../../../../server/strategies/messageSets/proofs/scope.js'
 import type { Prover } from '../../../../../server/strategies/messageSets/proofs/search.js'
 import { isMessage } from '../../../../../server/strategies/messageSets/proofs/tables/tables.js'
 import { boundOnEachNode } from './drawnTables.js'

@@ -5,17 +5,10 @@ import { type EnabledAction, isCause, isTimeout, type StoredStep, type WalkerCon
 /** The step limit of a run is this number, times the number of nodes, times the run's budget of timeouts. */
 const stepsPerNode = 8
 
-export const majorityOf = (nodes: readonly number[]): number => (nodes.length >> 1) + 1
-
-/**
- * A walk in which only a group of nodes acts at a time. Messages from and to the others stay in flight. The budget of
- * timeouts rises over the runs.
- */
-export class GroupWalk {
-  readonly #nodesByRole: readonly (readonly number[])[]
+/** Takes the steps of a walk at random: deliveries first, and then a timeout, input or fault. */
+export class OrdinarySteps {
   readonly #actionLister: ActionLister
-  #groupNodes = new Set<number>()
-  /** The messages that the group has received from a `set` network. Each is redelivered only if it is sent again. */
+  /** The messages that were received from a `set` network. Each is redelivered only if it is sent again. */
   readonly #receivedMessageIds = new Set<number>()
   #runCount = 0
   #timeoutsLeft = 0
@@ -23,18 +16,12 @@ export class GroupWalk {
 
   constructor(readonly context: WalkerContext) {
     this.#actionLister = new ActionLister(context)
-    const roles = context.model.nodes.map(({ role }) => role)
-    this.#nodesByRole = [...new Set(roles)].map((role) => [...roles.keys()].filter((node) => roles[node] === role))
   }
 
-  /** All enabled actions of the loaded state, including those of nodes outside the group. */
-  get enabled(): readonly EnabledAction[] {
-    return this.#actionLister.all()
-  }
-
-  /** Begins a run with a new budget of timeouts. @returns the id of the run's first state */
+  /** Begins a run with a budget of timeouts, which rises over the runs. @returns the id of the run's first state */
   begin(minTimeouts: number): number {
     const { model, random, maxSteps } = this.context
+    this.#receivedMessageIds.clear()
     this.#timeoutsLeft = minTimeouts - 1 + luby(++this.#runCount) + random.below(2)
     this.#stepsLeft = Math.min(maxSteps, stepsPerNode * model.nodes.length * this.#timeoutsLeft)
     return this.context.start()
@@ -55,48 +42,30 @@ export class GroupWalk {
     return taken.state
   }
 
-  /**
-   * Draws the next group.
-   *
-   * @param sizeOf how many of the nodes of a role belong to it
-   * @param avoidsLast true if it overlaps the last group as little as possible
-   */
-  regroup(sizeOf: (nodes: readonly number[]) => number, avoidsLast = false): void {
-    const group = this.#nodesByRole.flatMap((nodes) => {
-      const order = this.context.random.shuffled(nodes.length).map((index) => nodes[index])
-      if (avoidsLast)
-        order.sort((one, other) => Number(this.#groupNodes.has(one)) - Number(this.#groupNodes.has(other)))
-      return order.slice(0, sizeOf(nodes))
-    })
-    this.#groupNodes = new Set(group)
-    this.#receivedMessageIds.clear()
-  }
-
-  /** Delivers a random message between two nodes of the group. @returns `false` if none can be delivered */
-  deliver(admits: (delivery: EnabledAction) => boolean = () => true): boolean {
+  /** Delivers a random message. @returns `false` if none can be delivered */
+  deliver(): boolean {
     const { model, random, expander } = this.context
     const { mailboxes, envelopes } = model
     const due: [node: number, position: number][] = []
-    for (const node of this.#groupNodes) {
-      const mailbox = expander.search.successors.network[node]
+    for (const [node, mailbox] of expander.search.successors.network.entries()) {
       for (let position = 0; position < mailboxes.count(mailbox); position++) {
-        const { from, content } = envelopes.all[mailboxes.at(mailbox, position)]
-        if (!this.#groupNodes.has(from) || !mailboxes.deliverable(mailbox, position)) continue
-        if (!this.#receivedMessageIds.has(content)) due.push([node, position])
+        const { content } = envelopes.all[mailboxes.at(mailbox, position)]
+        if (mailboxes.deliverable(mailbox, position) && !this.#receivedMessageIds.has(content))
+          due.push([node, position])
       }
     }
     while (due.length > 0) {
       const [message] = due.splice(random.below(due.length), 1)
       const delivery = uniformly(random, this.#actionLister.deliveries(...message))
-      if (delivery && admits(delivery) && this.#actionLister.take(delivery)) return true
+      if (delivery && this.#actionLister.take(delivery)) return true
     }
     return false
   }
 
-  /** Takes a random action of the group other than a delivery. @returns `false` if none is enabled */
-  beginRound(admits: (action: EnabledAction) => boolean = () => true): boolean {
+  /** Takes a random action other than a delivery or a Byzantine message, if one is enabled. */
+  beginRound(): void {
     const { model, random } = this.context
-    const actions = this.enabled.filter((action) => this.#mayBeginRound(action) && admits(action))
+    const actions = this.#actionLister.all().filter((action) => this.#mayBeginRound(action))
     while (actions.length > 0) {
       // Prefer actions that follow from earlier ones, such as restarts, to a new timeout, input or fault.
       const consequences = actions.filter((action) => !isCause(model, action))
@@ -105,14 +74,13 @@ export class GroupWalk {
       const kind = uniformly(random, [...new Set(preferred.map(({ kind }) => kind))])
       const ofKind = preferred.filter((action) => action.kind === kind)
       const chosen = uniformly(random, ofKind)!
-      if (this.#actionLister.take(chosen)) return true
+      if (this.#actionLister.take(chosen)) return
       actions.splice(actions.indexOf(chosen), 1)
     }
-    return false
   }
 
-  #mayBeginRound({ kind, node, step }: EnabledAction): boolean {
-    if (kind === ActionKind.deliver || (node >= 0 && !this.#groupNodes.has(node))) return false
+  #mayBeginRound({ kind, step }: EnabledAction): boolean {
+    if (kind === ActionKind.deliver || kind === ActionKind.byzantine) return false
     return this.#timeoutsLeft > 0 || !isTimeout(this.context.model, kind, step)
   }
 }

@@ -1,18 +1,18 @@
 /** The full search, with the reductions that the author has named. */
-import { ProtocolError } from '../../../protocols/model/index.js'
-import type { CheckReport } from '../../common/report/report.js'
-import { listed } from '../../common/util/amounts.js'
+import { ProtocolError } from '../../../../../protocols/model/index.js'
+import type { CheckReport } from '../../../../common/report/report.js'
+import { listed } from '../../../../common/util/amounts.js'
+import { restartFor, TimedOut } from '../../../confinement/index.js'
 import {
-  type Attempt,
-  catchProtocolError,
-  deriveAttempt,
-  withOnlyProperties,
-} from '../../engine/checker/attempts/attempt.js'
-import { mergeVerdicts, noteReductions, verdictsWithTrace } from '../../engine/checker/attempts/merge.js'
-import { restartFor, TimedOut } from '../../engine/confinement/index.js'
-import { mayReorderSends, ReductionRefused, type Reductions, type SearchOptions } from '../../engine/search/index.js'
-import { SendOrderMatters } from '../../engine/search/symmetry/refusal.js'
-import { midStepOf, withMidStep } from '../../engine/semantics/index.js'
+  mayReorderSends,
+  ReductionRefused,
+  type Reductions,
+  type SearchOptions,
+  SendOrderMatters,
+} from '../../../search/index.js'
+import { midStepOf, withMidStep } from '../../../semantics/index.js'
+import { type Attempt, catchProtocolError, deriveAttempt, withOnlyProperties } from '../attempt.js'
+import { noteReductions, verdictsWithTrace } from '../merge.js'
 import { whyNoReduction } from './refusals.js'
 import { verify } from './verify.js'
 
@@ -81,7 +81,7 @@ async function searchInAnySendOrder(attempt: Attempt, reductions: Reductions): P
   let report = await search({ protocol: withOnlyProperties(protocol, names), options: asymmetric })
   if (!hasFailed && names.length < Object.keys(larger.properties).length) {
     const limits = larger.limits.length > 0 ? larger.limits : report.limits
-    report = mergeVerdicts({ ...larger, limits }, report.properties)
+    report = { ...larger, limits, properties: { ...larger.properties, ...report.properties } }
   }
   const note = `The reduction \`symmetry\` is not used for ${listed(names.map((name) => `"${name}"`))}: with \`midStep\`, a run depends on the order of sending.`
   return noteReductions(report, { refused: [...(report.statistics.reductions?.refused ?? []), note] })

@@ -3,18 +3,16 @@
  * servers, `messages.length <= 3` forbids every broadcast. So the check restarts without that bound.
  */
 
-import type { BoundReport } from '../../common/report/bounds.js'
-import type { CheckReport, PropertyReport } from '../../common/report/report.js'
-import { foundAssumptions, withAssumptions } from '../../common/wording/assumptions.js'
-import { type Attempt, type FollowUp, restartWith, withOnlyProperties } from '../../engine/checker/attempts/attempt.js'
-import { mergeVerdicts } from '../../engine/checker/attempts/merge.js'
-import { hasManyNodes } from '../../engine/checker/attempts/portfolio/profile.js'
-import { alwaysCutsText } from '../../engine/checker/bounds.js'
-import { withWarnings } from '../../engine/checker/report.js'
-import { moreMessagesText } from '../../engine/checker/sentences.js'
-import { incidentsOf, MessageBound, prepared, unprepared, withoutCount } from '../../engine/search/index.js'
-import { obstacleToProofs } from './proofs/scope.js'
-import { obstacleToSets } from './scope.js'
+import type { BoundReport } from '../../../../common/report/bounds.js'
+import type { CheckReport, PropertyReport } from '../../../../common/report/report.js'
+import { foundAssumptions, withAssumptions } from '../../../../common/wording/assumptions.js'
+import { incidentsOf, MessageBound, prepared, unprepared, withoutCount } from '../../../search/index.js'
+import { obstacleToProofs, obstacleToSets } from '../../anyMessages.js'
+import { alwaysCutsText } from '../../bounds.js'
+import { withWarnings } from '../../report.js'
+import { moreMessagesText } from '../../sentences.js'
+import { type Attempt, type FollowUp, restartWith, withOnlyProperties } from '../attempt.js'
+import { hasManyNodes } from '../portfolio/profile.js'
 
 /**
  * Default state limits, since the state space may be infinite without the bound. Inductive proofs settle many models
@@ -34,9 +32,9 @@ export const ignoreMessageBound: FollowUp = async (report, attempt) => {
     const isKept = known && (known.trace || (found.verdict === 'unknown' && !tooTightBound(known)))
     return isKept ? [] : [[name, withAnyMessages(name, found, wider, cuts)] as const]
   })
-  const shown = withAssumptions({ ...wider, properties: report.properties }, foundAssumptions(report))
+  const properties = { ...report.properties, ...Object.fromEntries(verdicts) }
   const warning = `${cuts}, so the check has ignored it. Raise it, or remove it.`
-  return withWarnings(mergeVerdicts(shown, Object.fromEntries(verdicts)), new Set([warning]))
+  return withWarnings(withAssumptions({ ...wider, properties }, foundAssumptions(report)), new Set([warning]))
 }
 
 const tooTightBound = ({ bounds }: { readonly bounds?: readonly BoundReport[] }): BoundReport | undefined =>
@@ -71,6 +69,7 @@ function markUnknown(report: CheckReport, text: string): CheckReport {
   const open = Object.entries(report.properties).filter(([, each]) => tooTightBound(each) && each.verdict !== 'unknown')
   const verdicts = open.map(([name, each]) => [name, { ...each, verdict: 'unknown', text }] as const)
   const assumed = report.assumed?.filter(({ kind }) => kind !== 'messageBound')
-  const merged = mergeVerdicts(withAssumptions({ ...report, assumed }, []), Object.fromEntries(verdicts))
-  return open.length > 0 ? merged : withWarnings(merged, new Set([text]))
+  const properties = { ...report.properties, ...Object.fromEntries(verdicts) }
+  const marked = withAssumptions({ ...report, properties, assumed }, [])
+  return open.length > 0 ? marked : withWarnings(marked, new Set([text]))
 }

@@ -1,14 +1,13 @@
 /** Explains in a report with `unknown` verdicts why each stronger search was not used, so the author can act. */
 
-import { ProtocolError } from '../../protocols/model/index.js'
-import { type StrongerSearch, searchNames } from '../common/report/obstacles.js'
-import type { CheckReport } from '../common/report/report.js'
-import type { Attempt } from '../engine/checker/attempts/attempt.js'
-import { isResourceLimit } from '../engine/checker/limits.js'
-import { declaredNames } from '../engine/properties/index.js'
-import { multiNodeRoles, planOf, ReductionRefused } from '../engine/search/index.js'
-import { lossesMatter, refusePartialOrder } from './partialOrder/refusal.js'
-import { whyNotDroppable } from './variants/variants.js'
+import { ProtocolError } from '../../../../../protocols/model/index.js'
+import { type StrongerSearch, searchNames } from '../../../../common/report/obstacles.js'
+import type { CheckReport } from '../../../../common/report/report.js'
+import { declaredNames } from '../../../properties/index.js'
+import { lossesMatter, multiNodeRoles, planOf, ReductionRefused, refusePartialOrder } from '../../../search/index.js'
+import { whyNotDroppable } from '../../../semantics/index.js'
+import { isResourceLimit } from '../../limits.js'
+import type { Attempt } from '../attempt.js'
 
 export function sayWhy(report: CheckReport, attempt: Attempt): CheckReport {
   if (attempt.turns) return report

@@ -1,9 +1,9 @@
 /** `reductions: 'verify'`: compares the verdicts of a small instance with and without reductions. */
-import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import type { CheckReport } from '../../common/report/report.js'
-import { type Attempt, deriveAttempt } from '../../engine/checker/attempts/attempt.js'
-import { mergeVerdicts, noteReductions, verdictsWithTrace } from '../../engine/checker/attempts/merge.js'
-import { multiNodeRoles, type Reductions } from '../../engine/search/index.js'
+import { type Protocol, ProtocolError } from '../../../../../protocols/model/index.js'
+import type { CheckReport } from '../../../../common/report/report.js'
+import { multiNodeRoles, type Reductions } from '../../../search/index.js'
+import { type Attempt, deriveAttempt } from '../attempt.js'
+import { noteReductions, verdictsWithTrace } from '../merge.js'
 import { refusalText, searchReduced } from './refusals.js'
 
 /**
@@ -35,11 +35,16 @@ export async function verify(attempt: Attempt, full: CheckReport): Promise<Check
   if (roles && ordered) await reduceBy({ symmetry: roles, partialOrder: true })
   const { distinct, generated } = full.statistics
   // Counterexamples come from the check without reductions, because it also looks for the fewest faults.
-  return noteReductions(mergeVerdicts(symmetric ?? ordered ?? full, verdictsWithTrace(full)), {
-    ...(ordered && { partialOrder: partialOrderOf(ordered) }),
-    full: { distinct, generated },
-    ...(refused.size > 0 && { refused: [...refused] }),
-  })
+  const shown = symmetric ?? ordered ?? full
+  const properties = { ...shown.properties, ...verdictsWithTrace(full) }
+  return noteReductions(
+    { ...shown, properties },
+    {
+      ...(ordered && { partialOrder: partialOrderOf(ordered) }),
+      full: { distinct, generated },
+      ...(refused.size > 0 && { refused: [...refused] }),
+    },
+  )
 }
 
 function compare(protocol: Protocol, full: CheckReport, reduced: CheckReport): void {

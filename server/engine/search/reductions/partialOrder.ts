@@ -1,7 +1,7 @@
 /** Protocol features that rule out partial-order reduction. A separate module, so hints need not load the search. */
-import type { Faults } from '../../../protocols/model/index.js'
-import { maxNodes, ReductionRefused } from '../../engine/search/reductions/refusal.js'
-import type { Model } from '../../engine/semantics/index.js'
+import type { Faults } from '../../../../protocols/model/index.js'
+import type { Model } from '../../semantics/index.js'
+import { maxNodes, ReductionRefused } from './refusal.js'
 
 /** Why a fault rules out the reduction; `false` if persistent sets support it. */
 const refusedFaults: Record<keyof Faults, string | false> = {

@@ -1,10 +1,10 @@
 /** Why a search cannot use a reduction. */
-import type { Protocol } from '../../../protocols/model/index.js'
-import type { CheckReport } from '../../common/report/report.js'
-import type { Attempt } from '../../engine/checker/attempts/attempt.js'
-import { restartFor, TimedOut } from '../../engine/confinement/index.js'
-import { propertiesOf } from '../../engine/properties/index.js'
-import { type CheckOptions, ReductionRefused } from '../../engine/search/index.js'
+import type { Protocol } from '../../../../../protocols/model/index.js'
+import type { CheckReport } from '../../../../common/report/report.js'
+import { restartFor, TimedOut } from '../../../confinement/index.js'
+import { propertiesOf } from '../../../properties/index.js'
+import { type CheckOptions, ReductionRefused } from '../../../search/index.js'
+import type { Attempt } from '../attempt.js'
 
 /** Why the options or properties rule out all reductions, whatever the machines do. */
 export function whyNoReduction(protocol: Protocol, { order, storage, checkpoint }: CheckOptions): string | undefined {

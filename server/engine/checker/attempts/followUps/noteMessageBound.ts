@@ -1,13 +1,12 @@
-import type { AnyMessagesObstacle } from '../../common/report/assumptions.js'
-import { appendTo } from '../../common/util/collections.js'
-import { withAssumptions } from '../../common/wording/assumptions.js'
-import { attemptText } from '../../common/wording/caveats/phrases.js'
-import type { FollowUp } from '../../engine/checker/attempts/attempt.js'
-import { mergeVerdicts } from '../../engine/checker/attempts/merge.js'
-import { alsoHoldsText } from '../../engine/checker/sentences.js'
-import { pure } from '../../engine/confinement/index.js'
-import { isImplied, propertiesOf } from '../../engine/properties/index.js'
-import { obstacleToLinks, propertiesForSetsOrLinks } from './scope.js'
+import type { AnyMessagesObstacle } from '../../../../common/report/assumptions.js'
+import { appendTo } from '../../../../common/util/collections.js'
+import { withAssumptions } from '../../../../common/wording/assumptions.js'
+import { attemptText } from '../../../../common/wording/caveats/phrases.js'
+import { pure } from '../../../confinement/index.js'
+import { isImplied, propertiesOf } from '../../../properties/index.js'
+import { obstacleToLinks, propertiesForSetsOrLinks } from '../../anyMessages.js'
+import { alsoHoldsText } from '../../sentences.js'
+import type { FollowUp } from '../attempt.js'
 
 /** For each property that holds under a bound on messages, reports whether it also holds without that bound. */
 export const noteMessageBound: FollowUp = (report, { protocol, options, evidence }) => {
@@ -34,7 +33,7 @@ export const noteMessageBound: FollowUp = (report, { protocol, options, evidence
     appendTo(bounded, notTried, name)
   }
   return withAssumptions(
-    mergeVerdicts(report, properties),
+    { ...report, properties },
     [...bounded].map(([notTried, names]) => ({ kind: 'messageBound', properties: names, notTried })),
   )
 }
