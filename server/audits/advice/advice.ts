@@ -5,19 +5,22 @@ import { type Obstacle, searchNames } from '../../common/report/obstacles.js'
 import type { CheckReport } from '../../common/report/report.js'
 import { listed, number } from '../../common/util/amounts.js'
 import { quoted } from '../../common/wording/caveats/phrases.js'
-import type { Audit } from '../../engine/checker/audit.js'
+import type { SearchingAudit } from '../../engine/checker/attempts/attempt.js'
 import { isResourceLimit } from '../../engine/checker/limits.js'
 import type { Model } from '../../engine/semantics/index.js'
 import { placeIn } from '../../engine/traces/index.js'
+import { Vacuity } from '../vacuity/vacuity.js'
 import { withAdvice } from './nextSteps.js'
 
-export const advice: Audit = {
+export const advice: SearchingAudit = {
   read: (finished) => ({
     annotate(report) {
       const warnings = [...(report.warnings ?? []), ...orderWarnings(finished.search.model)]
       return { ...withAdvice(report, finished), ...(warnings.length > 0 && { warnings }) }
     },
   }),
+  // A smaller model is no advice if a property is vacuous in it.
+  ofTrial: (smaller) => new Vacuity(smaller),
   conclude: withLimitAdvice,
 }
 

@@ -24,14 +24,23 @@ export interface TriedBound {
   readonly needed?: { readonly [name: string]: number }
   /** Is the bug of that version known to lie inside the bound? `undefined` if there is no earlier version. */
   readonly includesBug?: boolean
+  /** Set if it leaves no room for anything to go wrong, or makes a property vacuous. It is then not offered. */
+  readonly isTooNarrow?: true
 }
 
-/** Is it a bound under which a faulty version might hold too? */
-export const missesBug = (hint: Hint): boolean => hint.kind === 'tried' && hint.triedBound?.includesBug === false
+/** 0 for a bound that may be offered, 1 if it is only evidence, and 2 if a faulty version might hold under it too. */
+function weaknessOf(hint: Hint): number {
+  const { includesBug, isTooNarrow } = (hint.kind === 'tried' && hint.triedBound) || {}
+  return includesBug === false ? 2 : isTooNarrow ? 1 : 0
+}
 
-/** A report shows the first hint of each kind, so a bound that misses the bug comes last. */
+/** Is it a smaller model that a report recommends? */
+export const isOffered = (hint: Hint): hint is Hint & { kind: 'tried' } =>
+  hint.kind === 'tried' && weaknessOf(hint) === 0
+
+/** A report shows the first hint of each kind. */
 export const bestFirst = (hints: readonly Hint[]): Hint[] =>
-  hints.toSorted((one, other) => Number(missesBug(one)) - Number(missesBug(other)))
+  hints.toSorted((one, other) => weaknessOf(one) - weaknessOf(other))
 
 /** Something that nodes of a role do: they enter a state, or change a key of their context. */
 export type Work = { readonly role: string } & ({ readonly state: string } | { readonly key: string })

@@ -1,7 +1,7 @@
 /** Adds to a report the bounds that truncated its search. */
 import { type BoundReport, joinBounds } from '../../common/report/bounds.js'
 import type { CheckReport, PropertyReport } from '../../common/report/report.js'
-import { listed, plural } from '../../common/util/amounts.js'
+import { listed } from '../../common/util/amounts.js'
 import {
   boundsAlwaysExceeded,
   type CheckOptions,
@@ -61,14 +61,9 @@ function boundsText(bounds: readonly BoundReport[]): string {
   return [`Only runs with ${listed(texts)} were checked.`, ...cutting].join(' ')
 }
 
-const maxNamedTransitions = 3
-
 /** Names the transitions that never stay inside a bound, as a sentence without a full stop. */
-export function alwaysCutsText({ text, alwaysCuts = [] }: BoundReport): string {
-  const named = alwaysCuts.slice(0, maxNamedTransitions).map((name) => `“${name}”`)
-  const others = alwaysCuts.length - named.length
-  return `The bound \`${text}\` cuts ${listed(others > 0 ? [...named, plural(others, 'other transition')] : named)} every time`
-}
+export const alwaysCutsText = ({ text, alwaysCuts = [] }: BoundReport): string =>
+  `The bound \`${text}\` cuts ${listed(alwaysCuts.map((name) => `“${name}”`))} every time`
 
 /** True if the limit on the number of spawned child actors (`max`) truncated the search. */
 export const hitsChildLimit = ({ assumed = [] }: CheckReport): boolean =>

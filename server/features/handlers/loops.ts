@@ -6,7 +6,7 @@ import type { CheckReport, LimitReport } from '../../common/report/report.js'
 import { withHints } from '../../common/report/withHints.js'
 import { shortened } from '../../common/util/amounts.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
-import { trialHint, trialOf } from '../../engine/checker/attempts/trialRuns.js'
+import { hasVacuousProperty, trialHint, trialOf } from '../../engine/checker/attempts/trialRuns.js'
 import { isResourceLimit } from '../../engine/checker/limits.js'
 import { baselineOf, declaredNames } from '../../engine/properties/index.js'
 import { graceAfter } from '../../engine/search/index.js'
@@ -31,7 +31,8 @@ export async function tryWithoutSleeps(report: CheckReport, attempt: Attempt): P
   while (!turns.hasEnded && turns.work < maxPortions * thresholds.portion) await turns.runTurn()
   const trial = turns.report
   await turns.stop()
-  return trial ? withHints(report, (name) => [trialHint(trial, name, noSleeps.code) ?? []].flat()) : report
+  if (!trial || hasVacuousProperty(trial, attempt)) return report
+  return withHints(report, (name) => [trialHint(trial, name, noSleeps.code) ?? []].flat())
 }
 
 export function withLoopHint(limits: readonly LimitReport[], model: Model): readonly LimitReport[] {

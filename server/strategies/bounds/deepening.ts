@@ -4,19 +4,20 @@
  */
 
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
-import { type Hint, missesBug, type TriedBound } from '../../common/report/hints.js'
+import { type Hint, isOffered, type TriedBound } from '../../common/report/hints.js'
 import { traitsOf } from '../../common/report/propertyKinds.js'
 import type { CheckReport } from '../../common/report/report.js'
 import { unlessThrown } from '../../common/util/errors.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
-import {
-  type CheckStatus,
-  type KnownResults,
-  type LastTurns,
-  Strategy,
-} from '../../engine/checker/attempts/portfolio/strategy.js'
+import { type CheckStatus, type LastTurns, Strategy } from '../../engine/checker/attempts/portfolio/strategy.js'
 import { portionsOf } from '../../engine/checker/attempts/thresholds.js'
-import { acceptsTrialTraces, counterexampleOf, trialHint, trialOf } from '../../engine/checker/attempts/trialRuns.js'
+import {
+  acceptsTrialTraces,
+  counterexampleOf,
+  hasVacuousProperty,
+  trialHint,
+  trialOf,
+} from '../../engine/checker/attempts/trialRuns.js'
 import type { Turns } from '../../engine/checker/attempts/turns.js'
 import type { Evidence } from '../../engine/checker/gate/evidence.js'
 import { inTask } from '../../engine/confinement/index.js'
@@ -103,15 +104,21 @@ export abstract class BoundDeepening extends Strategy {
     const { earlier } = this.attempt
     const checksFix = earlier?.isNamed || earlier?.versionOf(name)
     const needed = this.#oldBugFactsFor(trial, name) ?? (checksFix ? { includesBug: false } : {})
-    const triedBound = { ...bound.facts, ...(anyMessages && { anyMessages }), ...needed }
+    const isTooNarrow = this.#isTooNarrow(trial, name)
+    const triedBound = {
+      ...bound.facts,
+      ...(anyMessages && { anyMessages }),
+      ...needed,
+      ...(isTooNarrow && { isTooNarrow }),
+    }
     return [hint.verdict === 'holds' ? { ...hint, triedBound } : hint]
   }
 
-  async step({ isOpen }: KnownResults): Promise<void> {
+  async step(): Promise<void> {
     const isOutdated = await this.update?.()
     const foundOldBug = await inTask(() => this.#replayOldBug())
     if (isOutdated || foundOldBug) await this.#runningTrial?.turns.stop()
-    if (this.#runningTrial?.turns.hasEnded !== false) this.#runningTrial = this.#startTrial(isOpen)
+    if (this.#runningTrial?.turns.hasEnded !== false) this.#runningTrial = this.#startTrial()
     if (this.#runningTrial) await this.#advanceTrial(this.#runningTrial)
     else this.#hasStoppedDeepening = true
   }
@@ -149,10 +156,16 @@ export abstract class BoundDeepening extends Strategy {
     if (this.#hasStoppedDeepening || (this.#wasLastTrialCostly && !this.#excludesKnownBug)) return []
     return this.#checkableProperties.filter((name) => {
       const own = this.#widestTrials.get(name)
-      const suggestsBound = (hint: Hint) =>
-        hint.kind === 'tried' && !missesBug(hint) && !(own && hint.code.includes(own.bound.code))
+      const suggestsBound = (hint: Hint) => isOffered(hint) && !(own && hint.code.includes(own.bound.code))
       return !own?.turns.report?.properties[name].trace && !(this.isFallback && hintsOn(name).some(suggestsBound))
     })
+  }
+
+  /** The first bound allows no premature timeout, or only a value's first rise, which may suffice for an old bug. */
+  #isTooNarrow(trial: BoundedCheck, name: string): boolean {
+    const { level, bound, turns } = trial
+    const hasRoom = level > 0 || (bound.facts.prematureTimeouts !== 0 && this.#oldBugFactsFor(trial, name)?.includesBug)
+    return !hasRoom || hasVacuousProperty(turns.report!, this.attempt)
   }
 
   /** Whether the bound excludes a violation or witness that the main check has found. */
@@ -182,13 +195,13 @@ export abstract class BoundDeepening extends Strategy {
   }
 
   /** Starts the next trial. A faulty version is checked first: a bound that hides its bug says nothing of the fix. */
-  #startTrial(isOpen: KnownResults['isOpen']): BoundedCheck | undefined {
+  #startTrial(): BoundedCheck | undefined {
     const { declared, thresholds, options } = this.attempt
     const level = this.#boundLevel
     const bound = this.boundAt(level)
     if (!bound) return undefined
     const sought = bound.neededBy ? undefined : this.#oldBugs.nextUnreproducedBug
-    const names = sought?.names ?? this.#checkableProperties.filter((name) => isOpen(name) || this.#hasTraceFor(name))
+    const names = sought?.names ?? this.#checkableProperties
     const version: Protocol = sought?.version ?? declared
     const bounded = unlessThrown(() => version.with(bound.fields), ProtocolError)
     if (!bounded || names.length === 0) return undefined
@@ -240,6 +253,7 @@ export abstract class BoundDeepening extends Strategy {
       return (verdict !== 'violated' || trace) && trialHint(report, name, bound.code)
     }
     for (const name of names.filter(hasAnswer)) this.#widestTrials.set(name, trial)
-    this.#wasLastTrialCostly = turns.work > portions.lastBound * this.attempt.thresholds.portion
+    // The first bound is seldom offered, so the next one is tried whatever it costs.
+    this.#wasLastTrialCostly = level > 0 && turns.work > portions.lastBound * this.attempt.thresholds.portion
   }
 }

@@ -23,10 +23,13 @@ const seconds = { inCi: 10, endless: 120 }
 
 /** "No violation for `token` ≤ 6, with any number of retries. The counterexample needed 2." */
 export function boundEvidence(situation: Situation): Evidence | undefined {
-  const { hint } = situation
+  const { hint, report } = situation
   const { triedBound, untaken = [] } = hint('tried') ?? {}
   if (!triedBound) return undefined
-  const gap = untaken.length > 0 && l10n.t('That leaves out {0}.', l10n.count(untaken.length, 'transition'))
+  // The transitions that the check has taken outside the bound, for example in random runs.
+  const excluded = untaken.filter((name) => !report.vacuity.transitions.includes(name)).map((name) => `“${name}”`)
+  const left = excluded.length > 0 ? listed(excluded) : l10n.count(untaken.length, 'transition')
+  const gap = untaken.length > 0 && l10n.t('That leaves out {0}.', left)
   const isStrong = triedBound.includesBug !== false && !hint('sampled')?.lost
   return {
     text: [scopeText(triedBound), !isBesideBug(situation) && neededText(triedBound), gap].filter(Boolean).join(' '),

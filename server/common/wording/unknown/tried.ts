@@ -1,5 +1,5 @@
 /** The advice that a short check has tried. */
-import { baseName, extendsBound } from '../../report/hints.js'
+import { baseName, extendsBound, isOffered } from '../../report/hints.js'
 import { l10n } from '../../util/l10n.js'
 import { acceptText } from './evidence.js'
 import type { Diagnosis, Situation } from './situation.js'
@@ -15,10 +15,8 @@ export const nextStep = (situation: Situation): Next => triedStep(situation) ?? 
 
 export function triedStep({ hint }: Situation): Next | undefined {
   const found = hint('tried')
-  if (!found || changesKind.test(found.code)) return undefined
+  if (!found || !isOffered(found) || changesKind.test(found.code)) return undefined
   const { code, triedBound } = found
-  // Under such a bound, the faulty version would hold too.
-  if (triedBound?.includesBug === false) return undefined
   return {
     step: extendsBound(code)
       ? l10n.t('Check it `{0}`, where `{1}` is the protocol.', code, baseName)

@@ -61,6 +61,8 @@ export async function followUp(first: Draft, attempt: Attempt, followUps: readon
 /** An audit that may run extra searches after the main search has ended. */
 export interface SearchingAudit extends Audit {
   readonly followUp?: FollowUp
+  /** Creates an audit for a trial of a smaller model, which has its own results. */
+  ofTrial?(smaller: Protocol): SearchingAudit
 }
 
 declare module '../../code/hooks.js' {

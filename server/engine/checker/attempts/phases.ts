@@ -11,6 +11,7 @@ import { recheckRandomDelays, recheckRounding } from './followUps/lessRounding.j
 import { noteMessageBound } from './followUps/noteMessageBound.js'
 import { reuseIds } from './followUps/reuseIds.js'
 import { sayWhy } from './followUps/sayWhy.js'
+import { preferTimelyLoops } from './followUps/timelyLoops.js'
 import { Portfolio } from './portfolio/portfolio.js'
 import { withNamedReductions } from './reductions/named.js'
 import { hideImpliedErrorProperty, restartCheck, restartWithSampledStarts } from './restarts.js'
@@ -57,6 +58,7 @@ export async function checkTopLevel(attempt: Attempt): Promise<CheckReport> {
   const followUps: FollowUp[] = [
     ignoreMessageBound, // A bound on the number of messages cuts a transition every time: restart without it.
     searchForErrorsAfterGoals(ignoreMessageBound), // The check has ended at its last goal: look further for errors.
+    unlessReportUnread(preferTimelyLoops), // A timeout is premature in every round: look for a loop without one.
     ...attempt.audits.flatMap((audit) => audit.followUp ?? []), // Settle what a `holds` has tested.
   ]
   return attempt.checker

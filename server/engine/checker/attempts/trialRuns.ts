@@ -4,11 +4,12 @@ import type { Protocol } from '../../../../protocols/model/index.js'
 import type { Hint } from '../../../common/report/hints.js'
 import { traitsOf } from '../../../common/report/propertyKinds.js'
 import type { CheckReport } from '../../../common/report/report.js'
+import { untestedFields } from '../../../common/wording/caveats.js'
 import { distanceText } from '../../../common/wording/trace/reason.js'
 import { neverTaken } from '../../../common/wording/transitions.js'
 import { optionForAllStates, prepared, type SearchOptions } from '../../search/index.js'
 import { type Evidence, runsOf } from '../gate/evidence.js'
-import { type Attempt, withOnlyProperties } from './attempt.js'
+import { type Attempt, followUp, type SearchingAudit, withOnlyProperties } from './attempt.js'
 import { variantOf } from './extraSearches.js'
 import { isIgnorableError } from './ignorableErrors.js'
 import { Turns } from './turns.js'
@@ -24,10 +25,20 @@ export function trialOf(
   const protocol = prepared(withOnlyProperties(declared, names), declared, [])
   const own = { only: names, threads: 1, storage: 'exact', progress: undefined } as const
   // Keep only the audits' `read` hooks, because the coverage of the smaller model must not count for the original.
-  const audits = attempt.audits.map(({ read }) => ({ read }))
+  const audits = attempt.audits.flatMap(({ read, ofTrial }): SearchingAudit[] =>
+    ofTrial ? [{ read }, ofTrial(declared)] : [{ read }],
+  )
+  const followUps = audits.flatMap((audit) => audit.followUp ?? [])
   const changes = { declared, options: { ...own, ...limits }, thresholds, audits, earlier: undefined }
-  return new Turns(variantOf(attempt, protocol, changes), isIgnorableError, attempt.checker.check)
+  const check = async (trial: Attempt) => followUp(await trial.checker.check(trial), trial, followUps)
+  return new Turns(variantOf(attempt, protocol, changes), isIgnorableError, check)
 }
+
+/** Is some property vacuous in a trial, although the author does not expect that? */
+export const hasVacuousProperty = ({ properties }: CheckReport, { options }: Attempt): boolean =>
+  Object.entries(properties).some(
+    ([name, { untested = [] }]) => untestedFields(untested).mayBeVacuous && options.expect?.[name] !== 'vacuous',
+  )
 
 /** A hint with a trial's verdict, if conclusive. @param code the source of the change that shrinks the model */
 export function trialHint(trial: CheckReport, name: string, code: string): (Hint & { kind: 'tried' }) | undefined {

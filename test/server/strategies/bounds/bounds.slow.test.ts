@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { assign, setup } from 'xstate'
-import { type Message, type Protocol, protocol, reply, send } from '../../../../protocols/model/index.js'
+import { choose, type Message, type Protocol, protocol, reply, send } from '../../../../protocols/model/index.js'
 import type { CheckReport } from '../../../../server/common/report/report.js'
 import { unknownSummaries } from '../../../../server/common/wording/unknown/summary.js'
 import { check } from '../../../../server/engine/checker/index.js'
@@ -87,4 +87,53 @@ test('`prematureTimeouts` needs asynchronous timing', () => {
   const timing = { kind: 'synchronous', delta: 10 } as const
   assert.throws(() => attempts().with({ prematureTimeouts: 1, timing }), /needs asynchronous timing/)
   assert.throws(() => attempts().with({ prematureTimeouts: -1 }), /prematureTimeouts/)
+})
+
+test('`prematureTimeouts: 0` is evidence, but is not offered', async () => {
+  // A second attempt starts a counter that no search can finish.
+  const counting = setup({}).createMachine({
+    context: { count: 0 },
+    initial: 'waiting',
+    states: {
+      waiting: {
+        entry: send('server1', { type: 'ask', attempt: 0 }),
+        after: { 100: 'counting' },
+        on: { done: 'served' },
+      },
+      counting: { on: { count: { actions: assign({ count: ({ context }) => context.count + choose(1, 2) }) } } },
+      served: {},
+    },
+  })
+  const design = attempts().with({
+    nodes: { client: { machine: counting } },
+    inputs: { client: [{ event: { type: 'count' }, max: 'unbounded' }] },
+    properties: ({ always }) => ({ even: always(({ client }) => client[0].context.count !== 0.5) }),
+  }) as unknown as Protocol
+  const report = await check(design, options)
+  const hints = report.properties.even.hints!.filter((hint) => hint.kind === 'tried')
+  assert.ok(hints.find(({ triedBound }) => triedBound?.prematureTimeouts === 0)?.triedBound?.isTooNarrow)
+  assert.doesNotMatch(summaryOf(report).step, /prematureTimeouts: 0/)
+  const timely = { ...report.properties.even, hints: hints.filter(({ code }) => code.includes('Timeouts: 0')) }
+  const { triedBound, code } = summaryOf({ ...report, properties: { even: timely } })
+  assert.match(
+    triedBound!,
+    /^No violation if no timeout is premature\. That leaves out .*“client: counting on count”/,
+  )
+  assert.equal(code, undefined)
+})
+
+test('no bound is offered under which a property is vacuous', async () => {
+  const from = (attempt: number) =>
+    attempts().with({
+      properties: ({ always }) => ({
+        fresh: always(({ client: [{ context }] }) => [0, context.attempt].includes(context.took)),
+        late: always(
+          ({ client }) => client[0].context.attempt >= attempt,
+          ({ client }) => client[0].context.took !== 1,
+        ),
+      }),
+    }) as unknown as Protocol
+  for (const { code } of unknownSummaries(await check(from(500), options))) assert.equal(code, undefined)
+  const { code } = summaryOf(await check(from(2), options))
+  assert.ok((await check(withAdvice(from(2), code!))).asExpected)
 })
