@@ -1,6 +1,7 @@
 /** The strategies that look for runs, and prove nothing: random runs, and the delay-bounded search. */
 
 import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
+import { traitsOf } from '../../common/report/propertyKinds.js'
 import type { CheckReport } from '../../common/report/report.js'
 import type { Trace } from '../../common/report/trace/trace.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
@@ -81,14 +82,21 @@ abstract class BugSearch extends Strategy {
     return this.turns.some(({ report }) => report?.properties[name]?.trace)
   }
 
-  appliesTo({ profile: { levels, states, isSample }, awaits }: CheckStatus): boolean {
+  appliesTo({ profile, awaits }: CheckStatus): boolean {
+    const { levels, states, isSample } = profile
     const { protocol, thresholds } = this.attempt
     // A full search that hardly branches is one long run already, so a bug search adds only liveness loops.
     const isOneRun = states < 2 * levels && propertiesOf(protocol).every(([, { decidedBy }]) => decidedBy !== 'path')
     const isSpent = levels > deepSearch.levels && (isOneRun || this.work >= deepSearch.portions * thresholds.portion)
     // Wait until the full search is past its initial states, because each bug search has to recompute them.
-    const isUseful = (isSample || levels > 1) && !isSpent && !hasTinyStateLimit(this.attempt)
-    return (isUseful || this.isUrgent) && awaits(this.#checkableProperties)
+    const isUseful = (isSample || levels > 1) && !isSpent
+    if (this.isUrgent || !hasTinyStateLimit(this.attempt))
+      return (isUseful || this.isUrgent) && awaits(this.#checkableProperties)
+    // Whatever its limit, the full search cannot close a loop that leaves more messages or larger values behind.
+    const missesLoops = profile.network === 'piling' || profile.hasDeadLetters || doValuesRise(profile)
+    const isLiveness = (name: string) => traitsOf(protocol.properties[name].kind).decidedBy === 'path'
+    const isBrief = this.work < portionsAfterLimit.usual * thresholds.portion
+    return isUseful && missesLoops && isBrief && awaits(this.#checkableProperties.filter(isLiveness))
   }
 
   /** The properties that a single run can violate or witness; liveness properties only if this search finds loops. */
