@@ -13,7 +13,7 @@ import { warmUpLimits } from '../../../server/strategies/macroSteps/warmUpWalks.
 import { checkAt } from '../../server/engine/checker/withThresholds.js'
 import { withStrategies } from '../../server/strategies/withStrategies.js'
 import { electionSpec } from './random/drawElections.js'
-import { protocolSpec } from './random/drawProtocols.js'
+import { drivenSpec, protocolSpec } from './random/drawProtocols.js'
 import { type ProtocolSpec, protocolOf } from './random/protocols.js'
 import { assertSameVerdicts, checked, type Law, limits, unlessRefused } from './support/law.js'
 import { aimedAt } from './support/probes.js'
@@ -64,7 +64,7 @@ const asynchronousSpec = protocolSpec
 const timesCounted = new Map<string, number>()
 
 export const eachStrategy: Law = {
-  protocols: fc.oneof(protocolSpec, asynchronousSpec, asynchronousSpec, electionSpec),
+  protocols: fc.oneof(protocolSpec, asynchronousSpec, asynchronousSpec, electionSpec, drivenSpec),
   async verify({ spec }) {
     // Random invariants mostly fail at once, and then no strategy has anything to do.
     const protocol = protocolOf({ ...spec, properties: [...spec.properties, aimedAt('always', [])] })

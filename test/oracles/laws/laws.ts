@@ -1,8 +1,6 @@
 /** The laws of verdicts, and their trial on the random protocols of a seed. */
 
-import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
-import { workDone } from '../../../server/common/util/workDone.js'
 import { maxTries } from '../../../server/strategies/rising/shiftInvariance.js'
 import { Counts, type Minimums } from '../../seeded.js'
 import { literal } from '../fuzz/source.js'
@@ -143,10 +141,7 @@ export async function tryLaw(name: LawName, seed: number, minimums?: Minimums): 
   const property = fc.property(trials, async (trial) => {
     if (broken && Date.now() - broken.since > shrinkingMs) return
     try {
-      const { rejectedRuns } = workDone
       const what = await outcomeOf(() => law.verify(trial))
-      // The gate keeps a false run out of every report, so no verdict would show the fault of a search or of the gate.
-      assert.equal(workDone.rejectedRuns, rejectedRuns, 'A search has proposed a run that the gate rejects.')
       if (broken) return
       protocols++
       outcomes[what] = (outcomes[what] ?? 0) + 1

@@ -8,7 +8,7 @@ import { checkAt, randomSearches } from '../../server/engine/checker/withThresho
 import { assertRepeats } from '../reference/judging/risingLoops.js'
 import { withTickOf } from './counterexamples.js'
 import { electionSpec } from './random/drawElections.js'
-import { protocolSpec } from './random/drawProtocols.js'
+import { drivenSpec, protocolSpec } from './random/drawProtocols.js'
 import { kinds } from './random/properties.js'
 import { type ProtocolSpec, protocolOf } from './random/protocols.js'
 import { withSlip } from './random/slips.js'
@@ -87,7 +87,11 @@ async function verifyRising(spec: ProtocolSpec): Promise<string | undefined> {
 }
 
 export const scheduler: Law = {
-  protocols: fc.oneof({ weight: 5, arbitrary: usual }, { weight: 1, arbitrary: electionSpec }),
+  protocols: fc.oneof(
+    { weight: 5, arbitrary: usual },
+    { weight: 1, arbitrary: electionSpec },
+    { weight: 1, arbitrary: drivenSpec },
+  ),
   async verify({ spec, choice }) {
     if (spec.isElection) return verifyRising(spec)
     const aimed = await withLateVerdict(withSlip(spec, choice >> 5), choice)

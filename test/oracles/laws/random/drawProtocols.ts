@@ -299,6 +299,29 @@ export const crowdSpec: fc.Arbitrary<ProtocolSpec> = fc
     }
   })
 
+/** Nodes that only inputs keep going. Whether they get stuck depends on the budgets of these inputs alone. */
+export const drivenSpec: fc.Arbitrary<ProtocolSpec> = fc
+  .tuple(crowdSpec, word(3, 4), word(3, 'unbounded', 'unbounded'), word('eventually', 'leadsTo', 'alwaysPossible'))
+  .map(([spec, count, max, kind]) => {
+    const [{ machine, ...role }] = spec.roles
+    const rules = places.map((place, at) => ({
+      ...machine.rules[0],
+      in: place,
+      target: places[(at + 1) % places.length],
+    }))
+    const [first] = spec.properties
+    return {
+      ...spec,
+      roles: [{ ...role, count, machine: { ...machine, rules } }],
+      inputs: [{ ...spec.inputs[0], max }],
+      fairness: { inputs: 'weak' },
+      properties: [
+        { ...first, kind: 'noDeadlock' },
+        { ...first, kind },
+      ],
+    }
+  })
+
 export const handlerSpec: fc.Arbitrary<HandlerSpec> = fc.record({
   body: word(...(Object.keys(bodies) as HandlerSpec['body'][])),
   options: fc.record({

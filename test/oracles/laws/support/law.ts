@@ -1,10 +1,12 @@
 /** What the tests of all laws share: their form, a small check, and the comparison of verdicts. */
+
 import assert from 'node:assert/strict'
 import { isDeepStrictEqual } from 'node:util'
 import type * as fc from 'fast-check'
 import { type Protocol, ProtocolError } from '../../../../protocols/model/index.js'
 import type { CheckReport, PropertyReport } from '../../../../server/common/report/report.js'
 import type { Untested } from '../../../../server/common/report/untested.js'
+import { workDone } from '../../../../server/common/util/workDone.js'
 import { untestedFields } from '../../../../server/common/wording/caveats.js'
 import { type CheckOptions, check } from '../../../../server/engine/checker/index.js'
 import type { ProtocolSpec } from '../random/protocols.js'
@@ -31,8 +33,11 @@ let refusals = 0
 
 /** @returns what a trial has compared; if nothing, `refused` after a refusal, and otherwise `skipped` */
 export async function outcomeOf(trial: () => Promise<string | undefined>): Promise<string> {
-  const before = refusals
-  return (await trial()) || (refusals > before ? 'refused' : 'skipped')
+  const [before, { rejectedRuns }] = [refusals, workDone]
+  const compared = await trial()
+  // The gate keeps a false run out of every report, so no verdict would show this fault of a search or of the gate.
+  assert.equal(workDone.rejectedRuns, rejectedRuns, 'A search has proposed a run that the gate rejects.')
+  return compared || (refusals > before ? 'refused' : 'skipped')
 }
 
 /** An engine lacks an `inTask`, or does not recognise steps that we have written. */
