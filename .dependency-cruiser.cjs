@@ -26,6 +26,7 @@ const leaves = 'server/(features|strategies|audits)'
 const wiring = [
   'server/(api|main|typeServiceWorker)',
   'server/engine/checker/(check|attempts/phases|attempts/searches|attempts/evidence)',
+  'server/tools/simulator/campaign/campaign',
   'server/runtime/execution/kernel/(libraries|tools)',
   'server/frontends/terminal/arguments/table',
 ].map((file) => `^${file}\\.ts$`)

@@ -268,7 +268,7 @@ function suggesting<T extends Untested>(untested: T, name: string, candidates: I
  * @param functions those of the askers. A search may never get to a call that their source shows.
  * @param refuse gets the sentence on a name that no machine has
  */
-function missingStates(
+export function missingStates(
   model: Model,
   isAsker: (name: string) => boolean,
   functions: unknown[],

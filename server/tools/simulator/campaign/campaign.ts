@@ -5,6 +5,7 @@
 
 import os from 'node:os'
 import type { Protocol } from '../../../../protocols/model/index.js'
+import { refuseMissingStates } from '../../../audits/vacuity/simulatedNames.js'
 import type { RunRecord, SimulationProgress, SimulationReport } from '../../../common/report/simulation/simulation.js'
 import { hooks } from '../../../engine/code/hooks.js'
 import { now, pure } from '../../../engine/confinement/index.js'
@@ -104,7 +105,7 @@ export class Campaign {
       const causes = await causesOf(setting, this.options, this.#tally, runners, (property, searched) =>
         this.#reportProgress({ property, searched }),
       )
-      return reportOf(setting, this.#tally, {
+      const report = reportOf(setting, this.#tally, {
         shown,
         causes,
         seconds,
@@ -113,6 +114,8 @@ export class Campaign {
         threads: runners.length,
         coverage: this.#coverage.report(),
       })
+      refuseMissingStates(setting.memory.model, report)
+      return report
     } finally {
       this.#isOver = true
       signal?.removeEventListener('abort', stop)
