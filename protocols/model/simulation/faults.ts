@@ -18,7 +18,7 @@ export type Fault =
    * `afterSends`: the node sends this many more messages, and crashes just before the next, or between two syncs.
    * It needs `faults.crash.midStep: true`. By default, only 0 is allowed, for a crash between two syncs.
    * `losesSent`: whether a random part of the messages that the node has in flight is lost, as far as `faults.crash`
-   * allows. Default: true, but false among `interventions`.
+   * allows. Default: true, except with `afterSends` and among `interventions`, which say themselves what gets through.
    */
   | {
       readonly fault: 'crash'

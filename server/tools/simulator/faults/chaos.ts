@@ -112,7 +112,7 @@ export class ChaosSource {
       // The interrupted step may add a write.
       const left = localStates.crashes(run.steps.interned(node)).length + (waits && nodes[node].storage ? 1 : 0)
       const loss = loses && left > 1 && { survives: which % left }
-      run.inflict({ fault: 'crash', node: id, ...loss, ...(waits && { afterSends }) }, struck)
+      run.inflict({ fault: 'crash', node: id, ...loss, ...(waits && { afterSends, losesSent: true }) }, struck)
     }
     this.#overdue = crash
     crash(afterSends)

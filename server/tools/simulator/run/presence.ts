@@ -27,7 +27,10 @@ export class Presence {
    *
    * @returns index of the state that the crash has left
    */
-  crash(node: number, { survives, losesSent = true }: Extract<Fault, { fault: 'crash' }>): number {
+  crash(
+    node: number,
+    { survives, afterSends, losesSent = afterSends === undefined }: Extract<Fault, { fault: 'crash' }>,
+  ): number {
     const { run } = this
     const local = run.steps.interned(node)
     const { model } = run.memory
