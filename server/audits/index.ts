@@ -9,6 +9,7 @@ import { advice } from './advice/advice.js'
 import type { SizeAdvisor } from './advice/sizeAdvisor.js'
 import { assumptions } from './assumptions.js'
 import { defaults } from './defaults.js'
+import { lostText } from './lostText.js'
 import { tryDisabledInputs } from './vacuity/idleInputs.js'
 import { coverageAudit } from './vacuity/searched.js'
 import { seekTraps } from './vacuity/traps.js'
@@ -28,7 +29,7 @@ export const auditsOf = (protocol: Protocol, isRead: boolean): SearchingAudit[] 
   { followUp: seekTraps },
   { followUp: tryDisabledInputs },
   new Vacuity(protocol),
-  ...(isRead ? [untestedByCheck(protocol)] : []),
+  ...(isRead ? [lostText(protocol), untestedByCheck(protocol)] : []),
   advice,
   defaults(protocol),
 ]
