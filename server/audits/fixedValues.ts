@@ -1,6 +1,6 @@
 /**
  * A verdict that depends on a value which the check has fixed is `unknown`. The assumptions of a report say which
- * values it has fixed, and the code says whether something is decided by them.
+ * values it has fixed. Runs show whether something is decided by ids, and the code says so for the other values.
  */
 import type { AnyStateMachine } from 'xstate'
 import type { Machines, Protocol } from '../../protocols/model/index.js'
@@ -13,9 +13,11 @@ import { type AnyFunction, isFunction, nodesIn, referencesOf } from '../engine/c
 import { visitReached } from '../engine/code/graph/graph.js'
 import { makerOf } from '../engine/code/graph/makers.js'
 import { kindOf } from '../engine/code/nodeKind.js'
+import { rolesIn } from '../engine/code/roles.js'
 import { type AnyNode, type CallExpression, memberOf, nameOf, textOf } from '../engine/code/syntax.js'
 import { spreadOf } from '../engine/code/topLevel.js'
 import { decidersOf, judgesOf, loadedTexts, startersOf } from '../engine/confinement/index.js'
+import { minIntsOfId } from '../engine/semantics/ids/nodeSources.js'
 
 type Fixed = Extract<Untested, { kind: 'fixedValue' }>
 
@@ -27,10 +29,6 @@ export function fixedValuesIn(protocol: Protocol, assumed: readonly Assumption[]
   const found: Fixed[] = []
   const add = (source: Fixed['source'], name: string) => found.push({ kind: 'fixedValue', source, name })
 
-  if (has('ids') || has('randomBytes')) {
-    const isId = (node: AnyNode) => (node.type === 'CallExpression' && code.makesId(node)) || undefined
-    if (decidesBy(code.functions, { kind: 'unique', isSource: isId })) add('id', 'randomUUID()')
-  }
   if (
     has('randomBytes') &&
     code.decidesBy('number', (node) => node.type === 'CallExpression' && drawsInt(node) === 'number')
@@ -52,21 +50,25 @@ export function fixedValuesIn(protocol: Protocol, assumed: readonly Assumption[]
   return found
 }
 
+/** A decision by ids concerns only the property that makes it, or else all properties. */
+export function fixedIdsFor(
+  property: string,
+  { nodes, properties }: Protocol,
+  assumed: readonly Assumption[],
+): Fixed[] {
+  const partsOf = (name: string) => [name, `monitor "${name}"`, `abstract machine of "${name}"`]
+  const ofOthers = Object.keys(properties).flatMap((name) => (name === property ? [] : partsOf(name)))
+  const concerns = (each: Assumption) =>
+    each.kind === 'decidesByIds' && (each.role in nodes || !ofOthers.includes(each.role))
+  return assumed.some(concerns) ? [{ kind: 'fixedValue', source: 'id', name: 'randomUUID()' }] : []
+}
+
 /** The functions of the author that some values lead to. */
 export function functionsOfAuthor(roots: readonly unknown[]): AnyFunction[] {
   const found: AnyFunction[] = []
   visitReached(roots, ({ value }) => void (isFunction(value) && makerOf(value).kind === 'user' && found.push(value)))
   return found
 }
-
-/** The names of the guards and delays of some machines, including the inline ones. */
-export const deciderNamesOf = (machines: readonly AnyStateMachine[]): string[] => [
-  'guard',
-  'delay',
-  ...machines
-    .flatMap(withDescendants)
-    .flatMap(({ implementations: { guards, delays } }) => Object.keys({ ...guards, ...delays })),
-]
 
 /** What a check has run. It is read only on demand, because most checks fix nothing. */
 class Code {
@@ -109,8 +111,8 @@ class Code {
   }
 
   decidesBy(kind: Origin['kind'], isSource: (node: AnyNode) => boolean): boolean {
-    const deciders = deciderNamesOf(this.#roles.map(([, { machine }]) => machine))
-    return decidesBy(this.functions, { kind, isSource: (node) => isSource(node) || undefined, deciders })
+    const roles = rolesIn(this.#roles.map(([, { machine }]) => machine))
+    return decidesBy(this.functions, { kind, isSource: (node) => isSource(node) || undefined, ...roles })
   }
 
   dependsOnTopLevel(isSource: (node: AnyNode, parent: AnyNode) => boolean): boolean {
@@ -119,26 +121,22 @@ class Code {
       referencesOf(user).some(({ name, member }) => names.has(/^(exports|\w+_\d+)$/.test(name) ? member : name))
     return isInProtocol || (names.size > 0 && this.functions.some(isUsedBy))
   }
-
-  /** Ids with the time in them ascend, in a check as in reality, as long as one node makes all of them. */
-  makesId(call: CallExpression): boolean {
-    const name = calleeName(call)
-    if (this.functions.some((each) => each.name === name)) return false
-    if (!/v[167]$/i.test(name)) return /uuid|nanoid|^(v4|randomBytes|createId)$/i.test(name) || drawsInt(call) === 'id'
-    const makers = this.#roles.filter(([role]) =>
-      this.assumed.some((each) => each.kind === 'ids' && each.role === role),
-    )
-    return makers.reduce((sum, [, { count = 1 }]) => sum + count, 0) > 1
-  }
 }
 
 /** A range in which two draws are never equal in practice serves as an id. A small one is tried in full. */
 function drawsInt(call: CallExpression): 'id' | 'number' | undefined {
   const max = call.arguments.at(-1)
   if (calleeName(call) !== 'randomInt' || !max) return undefined
-  const size = max.type === 'Literal' ? Number(max.value) : Number.NaN
+  const size = numberOf(max)
   if (size <= 16) return undefined
-  return size >= 1e9 || [max, Object(max).left].some((part) => part?.operator === '**') ? 'id' : 'number'
+  return size >= minIntsOfId ? 'id' : 'number'
+}
+
+/** The value of an expression such as `2 ** 32 - 1`; `NaN` if it has a variable. */
+function numberOf(node: AnyNode): number {
+  if (node.type !== 'BinaryExpression') return node.type === 'Literal' ? Number(node.value) : Number.NaN
+  const [left, right] = [numberOf(node.left), numberOf(node.right)]
+  return { '**': left ** right, '-': left - right }[node.operator as string] ?? Number.NaN
 }
 
 /** `Math.random().toString(36)` makes an id. */

@@ -8,11 +8,12 @@ import { decidesBy } from '../../engine/code/decisions.js'
 import { type AnyFunction, isFunction, mayContain } from '../../engine/code/functions.js'
 import { parentsIn } from '../../engine/code/graph/summary.js'
 import { isBuiltIn } from '../../engine/code/objects.js'
+import { rolesIn } from '../../engine/code/roles.js'
 import { type AnyNode, assignedBy, memberOf, nameOf, textOf } from '../../engine/code/syntax.js'
 import { decidersOf, readBy, stateNodes } from '../../engine/confinement/index.js'
 import type { KnownProperty } from '../../engine/properties/index.js'
 import type { Logic, Model } from '../../engine/semantics/index.js'
-import { deciderNamesOf, functionsOfAuthor } from '../fixedValues.js'
+import { functionsOfAuthor } from '../fixedValues.js'
 import { silenceIn, undeclaredTwins, unusedEntries } from './actorWarnings.js'
 import { gapsOf } from './exercised.js'
 import { isOfContext } from './vocabulary.js'
@@ -53,7 +54,7 @@ function withDecisiveErrors(top: AnyStateMachine, logics: readonly Logic[]): Log
       return (isRead && nameOf(node) === 'error') || undefined
     }
     const functions = functionsOfAuthor([...handlers, ...decidersOf(top, isBuiltIn)])
-    return decidesBy(functions, { kind: 'any', isSource, deciders: deciderNamesOf([top]) })
+    return decidesBy(functions, { kind: 'any', isSource, ...rolesIn([top]) })
   })
 }
 

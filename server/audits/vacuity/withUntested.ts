@@ -12,7 +12,7 @@ import type { Audit } from '../../engine/checker/audit.js'
 import { kindOf } from '../../engine/code/nodeKind.js'
 import { SharedVariables, stateNodes } from '../../engine/confinement/index.js'
 import { baselineOf, type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
-import { fixedValuesIn } from '../fixedValues.js'
+import { fixedIdsFor, fixedValuesIn } from '../fixedValues.js'
 import { unseenEffects } from './actors.js'
 import { idleCodeOf } from './declared.js'
 import { unnamedAmong } from './unnamedEvents.js'
@@ -48,6 +48,7 @@ function withUntested(protocol: Protocol, report: CheckReport, sharedVariables: 
       ...(baselineOf([property])?.untested(protocol) ?? []),
       ...idleCodeOf(property),
       ...unseenEffects(property, report.assumed ?? []),
+      ...(known.trace ? [] : fixedIdsFor(name, protocol, report.assumed ?? [])),
     ])
     warnings.push(...own.flatMap((each) => warningOf(each, `“${name}”`) ?? []))
     // `asIfSerial` refuses running clocks, so its reader could do nothing about a fixed time.

@@ -4,22 +4,16 @@
  */
 import { type AnyFunction, nodesIn, referencesOf, syntaxOf } from './functions.js'
 import { parentsIn } from './graph/summary.js'
-import { type AnyNode, type CallExpression, memberOf, nameOf, namesOf, stringOf } from './syntax.js'
+import type { Roles } from './roles.js'
+import { type AnyNode, type CallExpression, nameOf, namesOf } from './syntax.js'
 
-export interface Origin {
-  /**
-   * `unique`: an id, which may be tested for equality. `number`: every test counts. `any`: every test of the value or of
-   * a part counts, except whether it is there at all.
-   */
-  readonly kind: 'unique' | 'number' | 'any'
+export interface Origin extends Roles {
+  /** `number`: every test counts. `any`: every test of the value or of a part counts, except whether it is there at all. */
+  readonly kind: 'number' | 'any'
   /** `false` for an expression that is known not to have the value; `undefined` to follow the names. */
   isSource(node: AnyNode, user: AnyFunction): boolean | undefined
-  /** The names of functions whose result decides by itself, such as guards. */
-  readonly deciders?: readonly string[]
 }
 
-const ordering = /^(sort|toSorted|sortBy|orderBy|min|max|minBy|maxBy|localeCompare|compare)$/
-const reading = /^(charCodeAt|codePointAt|parseInt|BigInt|read\w*Int\w*)$/
 const testing = /^(has|get|delete|includes|indexOf|startsWith|endsWith|test|match)$/
 const storing = /^(push|unshift|add|set)$/
 const iterating = /^(map|flatMap|filter|find\w*|some|every|forEach|reduce)$/
@@ -45,7 +39,7 @@ class Flow {
       for (const user of this.functions) {
         // XState passes the result of `params` to a guard.
         const inParams = this.#holders.get('params')
-        if (inParams !== undefined && this.origin.deciders?.includes(user.name))
+        if (inParams !== undefined && this.origin.deciders.has(user))
           this.#assign(Object(syntaxOf(user)).params?.[1], user, inParams)
         for (const node of nodesIn(user)) {
           const isDerived = this.#valueIn(node, user)
@@ -53,7 +47,7 @@ class Flow {
         }
       }
     }
-    return this.origin.deciders?.some((name) => this.#holders.get(name)) ?? false
+    return false
   }
 
   /** @returns `undefined` unless the node has the value; otherwise whether it is derived */
@@ -62,8 +56,6 @@ class Flow {
     if (isSource !== undefined) return isSource ? this.origin.kind === 'number' : undefined
     const parent = parentsIn(user).get(node)
     if (node.type === 'Property') return parent?.type === 'ObjectPattern' ? this.#holders.get(nameOf(node)) : undefined
-    if (node.type === 'CallExpression' && memberOf(node.callee) === 'keys')
-      return this.#holders.get(keysOf(node.arguments[0] ?? Object(node.callee).object))
     const isName = parent && !Object(parent).computed && [Object(parent).key, Object(parent).property].includes(node)
     return isName && Object(parent).value !== node ? undefined : this.#holders.get(this.#keyOf(node, user))
   }
@@ -83,7 +75,7 @@ class Flow {
   }
 
   #assign(target: AnyNode | undefined, user: AnyFunction, isDerived: boolean): false {
-    if (!target || (target.type === 'ObjectPattern' && this.origin.kind === 'unique')) return false
+    if (!target) return false
     if (target.type === 'MemberExpression')
       return target.computed ? this.#assign(target.object, user, isDerived) : this.#hold(nameOf(target), isDerived)
     for (const name of namesOf(target))
@@ -95,15 +87,16 @@ class Flow {
   #follow(node: AnyNode, user: AnyFunction, isDerived: boolean): boolean {
     if (node.type === 'Property') return this.#assign(node.value, user, isDerived)
     const parent = parentsIn(user).get(node)
-    if (!parent) return this.#hold(user.name, isDerived)
-    const isUnique = this.origin.kind === 'unique'
+    if (!parent) {
+      for (const name of [user.name, ...(this.origin.fields.get(user) ?? [])]) this.#hold(name, isDerived)
+      return isDerived && this.origin.deciders.has(user)
+    }
     const onwards = (derived = isDerived) => this.#follow(parent, user, derived)
-    const isTested = !isUnique && isDerived
     if (node.type === 'FunctionDeclaration') return this.#assign(node.id ?? undefined, user, isDerived)
     switch (parent.type) {
       case 'Property':
-        if (parent.value === node) return this.#hold(nameOf(parent), isDerived)
-        return parent.computed && this.#hold(keysOf(parentsIn(user).get(parentsIn(user).get(parent)) ?? node), false)
+        if (parent.value !== node) return parent.computed
+        return this.#hold(nameOf(parent), isDerived) || (isDerived && isDelayOption(parent, user))
       case 'VariableDeclarator':
         return parent.init === node && this.#assign(parent.id, user, isDerived)
       case 'AssignmentExpression':
@@ -115,31 +108,31 @@ class Flow {
       case 'ArrowFunctionExpression':
         return parent.body === node && onwards()
       case 'MemberExpression':
-        if (parent.object !== node) return isUnique ? this.#hold(keysOf(parent.object), false) : true
+        if (parent.object !== node) return true
         if (parent.computed || Object(parentsIn(user).get(parent)).callee === parent) return onwards()
-        return !isUnique && onwards(isPart(nameOf(parent)))
+        return onwards(isPart(nameOf(parent)))
       case 'CallExpression':
       case 'NewExpression':
         return this.#call(parent as CallExpression, node, user, isDerived)
       case 'BinaryExpression': {
         const other = parent.left === node ? parent.right : parent.left
-        if (parent.operator === 'instanceof') return !isUnique && nameOf(other) !== 'Error'
-        if (/^[!=]=/.test(parent.operator)) return isUnique ? stringOf(other)?.length === 1 : !isNullish(other)
-        if (parent.operator === 'in') return !isUnique
+        if (parent.operator === 'instanceof') return nameOf(other) !== 'Error'
+        if (/^[!=]=/.test(parent.operator)) return !isNullish(other)
+        if (parent.operator === 'in') return true
         if (parent.operator === '+') return onwards()
-        return isUnique || /^[<>]=?$/.test(parent.operator) || onwards(true)
+        return /^[<>]=?$/.test(parent.operator) || onwards(true)
       }
       case 'SwitchStatement':
-        return !isUnique
+        return true
       case 'ConditionalExpression':
-        return parent.test === node ? isTested : onwards()
+        return parent.test === node ? isDerived : onwards()
       case 'IfStatement':
       case 'WhileStatement':
-        return isTested
+        return isDerived
       case 'UnaryExpression':
-        return parent.operator === '!' ? isTested : parent.operator === '-' && onwards()
+        return parent.operator === '!' ? isDerived : parent.operator === '-' && onwards()
       case 'LogicalExpression':
-        return parent.operator === '&&' && parent.left === node ? isTested : onwards()
+        return parent.operator === '&&' && parent.left === node ? isDerived : onwards()
       default:
         return (
           /^(Array|Await|Chain|Sequence)Expression$|^(SpreadElement|TemplateLiteral)$/.test(parent.type) && onwards()
@@ -149,15 +142,12 @@ class Flow {
 
   /** @param part the callee or an argument */
   #call(call: CallExpression, part: AnyNode, user: AnyFunction, isDerived: boolean): boolean {
-    const isUnique = this.origin.kind === 'unique'
     const name = calleeName(call)
     const receiver: AnyNode | undefined = Object(call.callee).object
     const at = call.arguments.indexOf(part as never)
-    if (isUnique && (ordering.test(name) || reading.test(name))) return true
-    if (testing.test(name))
-      return isUnique && name === 'get' && at < 0 ? this.#follow(call, user, isDerived) : !isUnique
+    if (testing.test(name)) return true
     if (at >= 0 && receiver && storing.test(name))
-      return name === 'set' && at === 0 ? this.#hold(keysOf(receiver), false) : this.#assign(receiver, user, isDerived)
+      return (name === 'set' && at === 0) || this.#assign(receiver, user, isDerived)
     if (at < 0 && iterating.test(name)) {
       const { params = [] } = Object(call.arguments[0])
       this.#assign(params[Number(name === 'reduce')], user, isDerived)
@@ -182,8 +172,11 @@ class Flow {
 export const calleeName = ({ callee }: CallExpression): string =>
   nameOf(callee.type === 'SequenceExpression' ? callee.expressions.at(-1)! : callee)
 
-/** The holder that stands for the keys of a table. */
-const keysOf = (table: AnyNode): string => `keys of ${nameOf(table)}`
+/** As in `enqueue.raise(event, { delay })`. */
+function isDelayOption(property: AnyNode, user: AnyFunction): boolean {
+  const options = parentsIn(user).get(property)!
+  return nameOf(property) === 'delay' && Object(parentsIn(user).get(options)).arguments?.indexOf(options) > 0
+}
 
 /** Every error has these, so it says nothing that they are there. */
 const isPart = (field: string): boolean => !/^(message|name|stack)$/.test(field)

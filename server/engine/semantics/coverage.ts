@@ -1,4 +1,5 @@
 /** Coverage: the states, transitions, guards and messages that computed steps have used. */
+
 import { type AnyMachineSnapshot, type AnyStateMachine, and, not, or, stateIn } from 'xstate'
 import type { VacuityReport } from '../../common/report/report.js'
 import type { TransitionId } from '../../common/report/trace/trace.js'
@@ -6,11 +7,12 @@ import { getOrMake } from '../../common/util/collections.js'
 import { actorTrigger, anonymousGuard, transitionText as describe, siteText } from '../../common/wording/transitions.js'
 import { kindOf } from '../code/nodeKind.js'
 import { type AnyStateNode, type AnyTransition, stateNodes, transitionsOf } from '../confinement/effects/stateNodes.js'
-import type { Substitutions } from '../confinement/substitutions.js'
+import { Substitutions } from '../confinement/substitutions.js'
 import { isObject } from '../confinement/values/identity/parts.js'
 import { keysIn } from '../confinement/values/orders.js'
 import { running } from '../confinement/values/running.js'
 import { actorsBeyondBound, childNameOf } from './actors/tree.js'
+import { OtherIds } from './ids/otherIds.js'
 
 /** Parts of a protocol that no computed step has used, as texts such as `server: waiting`. */
 export type Gaps = Record<Exclude<keyof VacuityReport, 'neverFalse' | 'antecedents'>, string[]>
@@ -37,6 +39,7 @@ export class Coverage {
   /** The monitors and refinements whose machines have changed, and the consistency models that a stale read would violate. */
   readonly testedObservers = new Set<string>()
   readonly questions = new Questions()
+  readonly otherIds = new OtherIds()
   /** Has a process invoked the operation for whose result it was still waiting? */
   hasRepeatedOperation = false
   /** The inputs whose `when` has been true, as indices of `Model.inputs`. */
@@ -109,6 +112,13 @@ export class Coverage {
         ? []
         : [`${role}: ${guardText(guard)} in ${siteText(transitionId(transition))}`],
     )
+  }
+
+  /** A place for the assumptions about the running property or condition. */
+  substitutionsOfCondition(): Substitutions {
+    const substitutions = new Substitutions()
+    this.propertySubstitutions.set(substitutions, running.property ?? 'a condition')
+    return substitutions
   }
 
   /**

@@ -16,6 +16,7 @@ import { sinceLastCheck } from '../code/perCheck.js'
 import { restartFor } from '../confinement/restart.js'
 import { type Constants, constantsOfFunction, usesAsync } from '../confinement/values/identity/constants.js'
 import { isObject, replaced } from '../confinement/values/identity/parts.js'
+import { IdDecisions } from './ids/idDecisions.js'
 import { IdProbe } from './ids/idProbe.js'
 import { isPlainView, type Views } from './view.js'
 
@@ -42,7 +43,10 @@ export class StateFunction<Outcome> {
   isRunning = false
   readonly #constants: Constants
   readonly #idProbe: IdProbe | undefined
+  readonly #idDecisions: IdDecisions | undefined
   #calls = 0
+  /** What the function has returned last. */
+  #result: unknown
   #usesAsync: boolean | undefined
   #isAsking: boolean | undefined
   /**
@@ -64,11 +68,18 @@ export class StateFunction<Outcome> {
   ) {
     this.#constants = constantsOfFunction(run)
     this.#idProbe = IdProbe.of(views.model)
+    const { coverage, protocol } = views.model
+    // `asIfSerial` compares a state with those of another search, and renames their ids by itself.
+    const isSerial = Object.values(protocol.properties).some(
+      (each) => 'serial' in each && Object(each).predicate === run,
+    )
+    if (!isSerial) this.#idDecisions = new IdDecisions(coverage.otherIds, () => coverage.substitutionsOfCondition())
   }
 
   /** Evaluates the function in one state. */
   at(locals: Int32Array, network: Int32Array): Outcome {
-    if (this.#isHarmless && !this.#idProbe) return this.outcomeOf(this.run(this.views.of(locals, network) as never))
+    if (this.#isHarmless && !this.#idProbe && !this.#idDecisions?.areSought)
+      return this.outcomeOf(this.run(this.views.of(locals, network) as never))
     return this.over([[locals, network]])
   }
 
@@ -76,6 +87,7 @@ export class StateFunction<Outcome> {
   over(states: readonly State[], action?: object): Outcome {
     const views = states.map(([locals, network]) => this.views.of(locals, network))
     const outcome = this.#watched(action ? [...views, action] : views)
+    if (this.#idDecisions?.areSought) this.#seekIdDecisions(views, action, outcome)
     if (this.#idProbe) this.#probeIds(states, views, action, outcome)
     if (this.#isHarmless) return outcome
     for (let turn = 0; turn < this.#turns.length; turn++) {
@@ -96,6 +108,18 @@ export class StateFunction<Outcome> {
       }
     }
     return outcome
+  }
+
+  #seekIdDecisions(views: readonly object[], action: object | undefined, outcome: Outcome): void {
+    // A number stands for a value, which may hold ids.
+    const compared = (result: unknown) => (typeof outcome === 'boolean' ? this.outcomeOf(result) : result)
+    const { contentsRead } = this.views
+    this.#idDecisions!.seek(compared(this.#result), (substitute) => {
+      const made = new Map<object, object>()
+      const kept = getOrMake(this.#withIds, substitute, () => new WeakMap<object, object>())
+      const others = views.map((view) => viewWith(view, substitute, made, kept, withIdsIn, contentsRead))
+      return compared(Reflect.apply(this.run, undefined, action ? [...others, actionWith(action, substitute)] : others))
+    })
   }
 
   #probeIds(states: readonly State[], views: readonly object[], action: object | undefined, outcome: Outcome): void {
@@ -143,9 +167,9 @@ export class StateFunction<Outcome> {
 
   #outcome(args: readonly object[]): Outcome {
     this.isRunning = true
-    const result: unknown = Reflect.apply(this.run, undefined, args)
+    this.#result = Reflect.apply(this.run, undefined, args)
     this.isRunning = false
-    return this.outcomeOf(result)
+    return this.outcomeOf(this.#result)
   }
 
   #watched(args: readonly object[]): Outcome {
@@ -210,6 +234,7 @@ function actionWith(action: object, swap: Swap): object {
  * @param made cache of wrapped node views, so that a node keeps its identity, even across states
  * @param kept the same for plain views, which need not be wrapped again in later evaluations
  * @param more further keys of a node's view to swap
+ * @param swapsMessages false if the function only counts them, because swapping reads their contents
  */
 function viewWith(
   view: object,
@@ -217,6 +242,7 @@ function viewWith(
   made: Map<object, object>,
   kept: WeakMap<object, object>,
   more: readonly string[] = [],
+  swapsMessages = true,
 ): object {
   const nodeWith = (node: { readonly context: object; readonly clock: number }): object => {
     const known = kept.get(node) ?? made.get(node)
@@ -230,6 +256,7 @@ function viewWith(
   return new Proxy(view, {
     get(_, key) {
       const value: unknown = Reflect.get(view, key)
+      if (key === 'messages' && !swapsMessages) return value
       return Array.isArray(value) ? value.map(key === 'messages' ? swap : nodeWith) : value
     },
   })

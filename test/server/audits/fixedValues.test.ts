@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { randomInt, randomUUID } from 'node:crypto'
 import { test } from 'node:test'
-import { type AnyStateMachine, assign, createMachine, fromCallback, fromPromise } from 'xstate'
+import { type AnyStateMachine, assign, createMachine, fromCallback, fromPromise, not, or } from 'xstate'
 import { check, protocol } from '../../../server/api.js'
 
 declare const window: unknown
@@ -50,6 +50,16 @@ test('sorted ids and a drawn delay make the verdict unknown', async () => {
     ),
   ])
     assert.deepEqual(await doubtsAbout(machine), ['unknown', 'fixedValue'])
+})
+
+test('a drawn number decides in the same way, however its functions and keys are named', async () => {
+  const draw = () => randomInt(100)
+  const isHigh = ({ context }: Any) => context.delay
+  const drawing = (guard?: Any) => createMachine({ on: { go: { guard, actions: assign({ delay: draw }) } } })
+  for (const guard of [isHigh, not(isHigh), ({ context }: Any) => !context.delay])
+    assert.deepEqual(await doubtsAbout(drawing(or([() => true, guard]))), ['unknown', 'fixedValue'])
+  for (const machine of [drawing(), doing(assign({ delay: () => randomInt(100) }))])
+    assert.deepEqual(await doubtsAbout(machine), [])
 })
 
 test('a test of a made-up error makes the verdict unknown, wherever it is', async () => {

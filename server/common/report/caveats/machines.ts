@@ -5,6 +5,8 @@ export type MachineAssumption =
   | { kind: 'reusedIds'; role: string }
   /** `role`: the name of a property, or a condition such as `within`. */
   | { kind: 'dependsOnIds'; role: string }
+  /** `role`: a role, the name of a property or its monitor, or a condition such as `within`. */
+  | { kind: 'decidesByIds'; role: string }
   | { kind: 'randomBytes'; role: string }
   | { kind: 'random'; role: string; values: 'distinct' | readonly number[] }
   | { kind: 'roundedDelay'; role: string; names: string[] }

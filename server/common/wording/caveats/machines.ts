@@ -94,6 +94,9 @@ export const machineCaveats: Rows<MachineAssumption, MachineUntested> = {
       text: ({ role }) =>
         `"${role}" depends on the values of ids, so no \`holds\` that it affects rests on reused ones`,
     },
+    decidesByIds: {
+      text: ({ role }) => `ids have one fixed order, although "${role}" gives other results with other ids`,
+    },
     actorBodies: {
       text: ({ role, names, behaviour }) =>
         `${names.length > 1 ? 'each of ' : ''}${quoted(names)} (${role}) ${behaviourText(behaviour)}${paceText(behaviour)} (its body is not run)`,

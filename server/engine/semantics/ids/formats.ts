@@ -12,6 +12,8 @@ export const backInTime = -1
 
 const hexDigits = [...'0123456789abcdef']
 
+const symbolsOf = (format: IdFormat): string[] => ('uuid' in format ? hexDigits : [...new Set(format.alphabet)].sort())
+
 /** The substitute of an id keeps its order among others that differ within this many characters. */
 const orderedChars = 3
 
@@ -20,7 +22,7 @@ const orderedChars = 3
  *   Higher ones are unrelated. Negative ones begin like the id, so that they sort like it, and are otherwise unrelated.
  */
 export function generateId(format: IdFormat, node: number, number: number, variant: number): string {
-  const [symbols, size] = 'uuid' in format ? [hexDigits, 32] : [[...new Set(format.alphabet)].sort(), format.size]
+  const [symbols, size] = [symbolsOf(format), 'uuid' in format ? 32 : format.size]
   const bytesOf = (seed: number) => hashOf(`${node} ${number} ${seed}`, 2 * size)
   const bytes = bytesOf(variant === 1 ? 0 : variant)
   if (variant < 0) bytesOf(0).copy(bytes, 0, 0, 2 * orderedChars)
@@ -41,6 +43,28 @@ export function generateId(format: IdFormat, node: number, number: number, varia
   if (variant !== 1) return withCheckDigits(uuid)
   const lastGroup = generateId(format, node, number, 0).slice(-12)
   return uuid.slice(0, -12) + lastGroup.replace(/./g, (digit) => hexDigits[(hexDigits.indexOf(digit) + 1) % 16])
+}
+
+export const otherIdCount = 16
+
+/**
+ * Another id that the node might have got. Variant 0 reverses the order of random ids, and the others give each
+ * hexadecimal digit every other value. The time-based ids of one node still ascend, but its clock is ahead or behind.
+ */
+export function otherId(id: string, format: IdFormat, node: number, variant: number): string {
+  const symbols = symbolsOf(format)
+  const shift = Math.ceil((variant * symbols.length) / otherIdCount)
+  const moved = (at: number) => (variant === 0 ? symbols.length - 1 - at : (at + shift) % symbols.length)
+  const varied = (text: string) =>
+    text.replace(/./gsu, (each) => (symbols.includes(each) ? symbols[moved(symbols.indexOf(each))] : each))
+  if (!('uuid' in format)) return varied(id)
+  // The digits at 14 and 19 give the version and the layout.
+  const tail = id[19] + varied(id.slice(20))
+  if (format.uuid === 4) return varied(id.slice(0, 14)) + id[14] + varied(id.slice(15, 19)) + tail
+  // Version 1 begins with the lowest bits of its time.
+  const skew = (variant % 2 === 0 ? -node : node) * (format.uuid === 1 ? 2 ** 24 : 1)
+  const head = (Number.parseInt(id.slice(0, 8), 16) + skew) >>> 0
+  return head.toString(16).padStart(8, '0') + id.slice(8, 19) + tail
 }
 
 /** Checkpoints depend on these bytes. They do not come from `node:crypto`, which has no SHAKE in desktop VS Code. */

@@ -5,8 +5,6 @@
  * Monitors need no probe, because an id that is observed has left its node, and never comes again.
  */
 import { getOrMake } from '../../../common/util/collections.js'
-import { Substitutions } from '../../confinement/substitutions.js'
-import { running } from '../../confinement/values/running.js'
 import { floorsOf } from '../actors/callNumbers.js'
 import { treeOf } from '../actors/tree.js'
 import type { Model } from '../model.js'
@@ -46,10 +44,7 @@ export class IdProbe {
     this.#hasFound = !this.#substitutesFor(byNode, 0).every((before, at) =>
       isSameWith([before, anew ? (value) => before(anew[at](value)) : before]),
     )
-    if (!this.#hasFound) return
-    const substitutions = new Substitutions()
-    substitutions.note({ kind: 'dependsOnIds' })
-    this.model.coverage.propertySubstitutions.set(substitutions, running.property ?? 'a condition')
+    if (this.#hasFound) this.model.coverage.substitutionsOfCondition().note({ kind: 'dependsOnIds' })
   }
 
   #in(local: number): readonly Id[] {

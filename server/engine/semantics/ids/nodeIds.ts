@@ -155,6 +155,17 @@ export class NodeIds {
     return floor
   }
 
+  /** Runs the last step again, in which the node gets the same ids, whichever it now seems to hold. */
+  repeating<T>(step: () => T): T {
+    this.#rerun = { variant: 0, from: 0 }
+    return withCleanup(step, () => (this.#rerun = undefined))
+  }
+
+  /** Is the step running again with substitutes of {@link floorAfter}? */
+  get areSubstituted(): boolean {
+    return Boolean(this.#rerun?.variant)
+  }
+
   /** Does the step do with substitutes what it has done with the ids? */
   #isSameWith(variant: number, from: number, ids: readonly Id[], { result, rerun }: Outcome): boolean {
     const substitute = this.substituteFor(ids, variant)

@@ -11,9 +11,10 @@ import { nodeChooser, noteDraw, type SourceOptions, type Sources } from '../../c
 import type { Names } from '../actors/names.js'
 import { anyNumber, givenNumbersOf, isShownNumber, type ShownNumber } from '../choices/randomNumbers.js'
 import { chosenSoFar } from '../choices/tape.js'
-import { distinctRandom, idPrefixOf } from './formats.js'
+import { distinctRandom, idPrefixOf, otherId } from './formats.js'
 import type { IdMode } from './modes.js'
 import { NodeIds } from './nodeIds.js'
+import type { OtherIds } from './otherIds.js'
 
 export interface NodeOptions extends SourceOptions {
   /** The durable keys, if they are synced explicitly, so that a crash may bring back their earlier values. */
@@ -23,6 +24,8 @@ export interface NodeOptions extends SourceOptions {
   /** Are its syncs the only save points? Otherwise the end of each macrostep is one, too. */
   readonly onlyAtSyncs?: boolean
   readonly idMode?: IdMode
+  /** Only in a check. */
+  readonly otherIds?: OtherIds | undefined
   readonly aliases?: Aliases
   readonly inPlace?: InPlace
 }
@@ -32,6 +35,9 @@ export const randomKey = '$random'
 
 /** Without `random`, a check tries each result of a `randomInt` that has at most this many. */
 const maxTriedInts = 16
+
+/** Two results of a `randomInt` with this many are never equal in practice, so they serve as ids. */
+export const minIntsOfId = 1e9
 
 export class NodeSources implements Sources {
   readonly ids: NodeIds
@@ -55,16 +61,23 @@ export class NodeSources implements Sources {
   id(format: IdFormat): string {
     this.substitutions.note({ kind: 'ids' })
     const isNumbered = this.options.idMode === 'numbered'
-    return noteDraw(isNumbered ? this.names.next(idPrefixOf(this.node, this.nodes)) : this.ids.next(format))
+    return noteDraw(isNumbered ? this.names.next(idPrefixOf(this.node, this.nodes)) : this.#next(format))
   }
 
-  bytes(count: number): Buffer {
+  #next(format: IdFormat): string {
+    const id = this.ids.next(format)
+    const others = this.ids.areSubstituted ? undefined : this.options.otherIds
+    return others?.handOut(id, (variant) => otherId(id, format, this.node, variant)) ?? id
+  }
+
+  bytes(count: number, isId = true): Buffer {
     this.substitutions.note({ kind: 'randomBytes' })
-    return Buffer.from(noteDraw(this.ids.next({ alphabet: '0123456789abcdef', size: 2 * count })), 'hex')
+    const format = { alphabet: '0123456789abcdef', size: 2 * count }
+    return Buffer.from(noteDraw(isId ? this.#next(format) : this.ids.next(format)), 'hex')
   }
 
   share(count: number): number {
-    if (count > maxTriedInts) return this.bytes(8).readUIntBE(2, 6) / 2 ** 48
+    if (count > maxTriedInts) return this.bytes(8, count >= minIntsOfId).readUIntBE(2, 6) / 2 ** 48
     return (drawOne(Array.from({ length: count }, (_, index) => index)) + 0.5) / count
   }
 

@@ -145,13 +145,17 @@ export function prepareNodes(protocol: Protocol, coverage: Coverage, values: Can
       isGenerated: kinds[index].isGenerated,
       protocol,
       idMode: idModeOf(protocol),
+      otherIds: modeOf(protocol) === 'check' ? coverage.otherIds : undefined,
       aliases: aliases[role],
       inPlace: inPlace[role],
     }
+    const stepper = new LocalStepper(machines[role], own, ids, logics[role], inPlace[role], sources)
+    // A ready-made store sorts its keys and rows for its own purposes.
+    if (sources.otherIds && !kinds[index].isReadyMade) stepper.watchIds(sources.otherIds)
     return {
       id,
       role,
-      stepper: new LocalStepper(machines[role], own, ids, logics[role], inPlace[role], sources),
+      stepper,
       constants: inPlace[role].constants,
       aliases: aliases[role],
       inputs: choicesOf(input ? input(id, peers, listed) : own),

@@ -2,7 +2,7 @@
 import type { AnyMachineSnapshot } from 'xstate'
 import { raiseFloor } from '../actors/names.js'
 import type { WithRefs } from '../actors/storing.js'
-import { treeOf } from '../actors/tree.js'
+import { type ActorState, treeOf } from '../actors/tree.js'
 import { withSameChoices } from '../choices/tape.js'
 import { idsKey, type Substitute } from '../ids/nodeIds.js'
 import { type NodeSources, randomKey } from '../ids/nodeSources.js'
@@ -51,6 +51,22 @@ export function spentIdsIn(snapshot: AnyMachineSnapshot | undefined): number {
 }
 
 const isDelayedMessage = ({ timer }: Pending): boolean => timer.to !== undefined
+
+/** Like {@link resultOf}, without what is sorted by texts that may be ids: aliases, and the order of actors. */
+export function unsortedResultOf(step: Result): unknown {
+  const tree = treeOf(step.snapshot)
+  const lists = [tree?.children, ...(tree?.actors ?? []).map(({ chart }) => chart?.children)]
+  const placeOf = ({ ref }: ActorState): number[] =>
+    ref.$actor.split('/').map((id) => Math.max(...lists.map((list = []) => list.findIndex(([own]) => own === id))))
+  const actors = tree?.actors.toSorted((one, other) => `${placeOf(one)}`.localeCompare(`${placeOf(other)}`))
+  // A compiled step marks its messages, and may take the place of XState's between two runs.
+  const sent = step.sent.map((message) => ({ ...message, isOwn: false }))
+  return resultOf({
+    ...step,
+    sent,
+    snapshot: { ...step.snapshot, aliasing: undefined, tree: { ...tree, actors } } as never,
+  })
+}
 
 function resultOf({ snapshot, sent, observed, timers, handled, synced, savePoints, turned }: Result): unknown {
   // A machine that fails at its start may have no states.

@@ -46,15 +46,19 @@ import { routed } from '../actors/routing.js'
 import { stored } from '../actors/storing.js'
 import { type Effect, NodeSystem } from '../actors/system.js'
 import { treeOf } from '../actors/tree.js'
+import { withSameChoices } from '../choices/tape.js'
 import { durableAliasingIn, withoutAliasing } from '../environment/durableAliases.js'
 import type { SavePoint } from '../environment/storage.js'
+import { IdDecisions } from '../ids/idDecisions.js'
+import type { Substitute } from '../ids/nodeIds.js'
 import { type NodeOptions, NodeSources } from '../ids/nodeSources.js'
+import type { OtherIds } from '../ids/otherIds.js'
 import { afterTheEnd, type Pending, type Timer } from '../timers/timers.js'
 import { isGuardTrue } from './chart/guards.js'
 import { type Host, type Macrosteps, macrostepsOf } from './chart/macrosteps.js'
 import { checkDelay } from './delays.js'
 import { EndlessStep, endlessReason } from './endlessStep.js'
-import { dataIn, withIdFloor } from './idFloor.js'
+import { dataIn, unsortedResultOf, withIdFloor } from './idFloor.js'
 import type { LocalStep } from './localStep.js'
 import { isRefusal, onlyNodes, origin, repeatedFailure } from './machineError.js'
 import { type Action, runAction } from './runAction.js'
@@ -97,6 +101,7 @@ export class LocalStepper {
   readonly #compiled: Macrosteps | undefined
   readonly #host: Host
   readonly #sources: NodeSources | undefined
+  #idDecisions: IdDecisions | undefined
   /** Last complete snapshot. The machine can read it through `self`. */
   #snapshot: AnyMachineSnapshot | undefined
   /** The node's data at the start of the step. */
@@ -237,9 +242,31 @@ export class LocalStepper {
         return this.#hung(error, before, [])
       }
     }
-    const step = start(survived)
-    if (!this.#sources?.ids.areInUse) return step
-    return withIdFloor(step, undefined, this.#sources, (substitute) => start(substitute(survived)))
+    return this.#probingIds(undefined, survived, start)
+  }
+
+  /**
+   * Takes a step, and takes it again with other ids if it meets any.
+   * @param before the context before the step; `undefined` if the node starts
+   */
+  #probingIds<Given>(before: object | undefined, given: Given, take: (given: Given) => LocalStep): LocalStep {
+    const [sources, decisions] = [this.#sources, this.#idDecisions]
+    const count = decisions?.ids.count
+    const step = take(given)
+    const again = (substitute: Substitute) => take(substitute(given))
+    const result = sources?.ids.areInUse ? withIdFloor(step, before, sources, again) : step
+    if (!decisions?.areSought || step.snapshot.status === 'error') return result
+    if (decisions.ids.count === count && !decisions.ids.areIn(given)) return result
+    decisions.seek(unsortedResultOf(step), (substitute) => {
+      const run = () => withSameChoices(() => again(substitute))
+      return unsortedResultOf(sources ? sources.ids.repeating(run) : run())
+    })
+    return result
+  }
+
+  /** Makes the steps notice whether they decide something by these ids. */
+  watchIds(ids: OtherIds): void {
+    this.#idDecisions = new IdDecisions(ids, () => this.substitutions)
   }
 
   #start(input: unknown, survived: object | undefined): LocalStep {
@@ -267,12 +294,10 @@ export class LocalStepper {
    * @param fired the timer whose event this is, if any
    */
   step(snapshot: AnyMachineSnapshot, event: EventObject, timers: readonly Pending[], fired?: Timer): LocalStep {
-    const step = this.#heedingStep({ snapshot, event, timers }, fired)
-    if (!this.#sources?.ids.areInUse) return step
-    return withIdFloor(step, snapshot.context, this.#sources, (substitute) => {
-      const [data, other, pending, timer] = substitute([dataIn(snapshot), event, timers, fired] as const)
-      return this.#heedingStep({ snapshot: { ...snapshot, ...data }, event: other, timers: pending }, timer)
-    })
+    const given = [dataIn(snapshot), event, timers, fired] as const
+    return this.#probingIds(snapshot.context, given, ([data, event, timers, fired]) =>
+      this.#heedingStep({ snapshot: data === given[0] ? snapshot : { ...snapshot, ...data }, event, timers }, fired),
+    )
   }
 
   /** Like {@link step}, on data that the node owns. Nothing is copied, so the step may change all that it is given. */

@@ -42,7 +42,7 @@ export class Monitor implements Observer {
     readonly values: CanonicalValues,
     readonly coverage: Coverage,
   ) {
-    this.#machine = new PureMachine(`monitor "${property}"`, machine, values, ids)
+    this.#machine = new PureMachine(`monitor "${property}"`, machine, values, ids, coverage.otherIds)
     this.mayPend = stateNodes(this.#machine.machine.root).some(({ tags }) => tags.includes(monitorTags.pending))
     coverage.judging(this.#machine.name, this.#machine.machine, this.#machine.substitutions, true)
     this.initial = this.#intern(this.#machine.start(input))

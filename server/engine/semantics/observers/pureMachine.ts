@@ -9,6 +9,7 @@ import { findingConstants } from '../../confinement/values/instances/opaque.js'
 import { inAnyOrder } from '../../confinement/values/orders.js'
 import type { CanonicalValues } from '../../confinement/values/values.js'
 import { isViolation } from '../coverage.js'
+import type { OtherIds } from '../ids/otherIds.js'
 import { Identities, nothing } from '../locals/identities.js'
 import type { LocalStep } from '../machine/localStep.js'
 import { LocalStepper } from '../machine/localStepper.js'
@@ -50,11 +51,13 @@ export class PureMachine {
     /** Table of canonical values. Long simulations replace it, so that the memory of old values is freed. */
     public values: CanonicalValues,
     ids: readonly string[],
+    otherIds?: OtherIds,
   ) {
     refuseInvoke(name, machine)
     this.#identities = new Identities(constantsOf(machine), new Aliases(), values)
     this.machine = prepareMachine(machine)
     this.#stepper = new LocalStepper(this.machine, { id: name, peers: [], nodes: {} }, ids)
+    if (otherIds) this.#stepper.watchIds(otherIds)
     this.#stepper.time = 'this machine is not a node, so it has no clock: put the time into the event that it observes.'
   }
 

@@ -44,7 +44,7 @@ export class Refinement {
     readonly coverage: Coverage,
   ) {
     const name = `abstract machine of "${property}"`
-    this.#machine = new PureMachine(name, spec, values, ids)
+    this.#machine = new PureMachine(name, spec, values, ids, coverage.otherIds)
     const history = stateNodes(this.#machine.machine.root).find(({ type }) => type === 'history')
     if (history) {
       throw new ProtocolError(
