@@ -64,6 +64,7 @@ export const ownProcess = [
   'server/strategies/rising/turned',
   'server/tools/simulator/ownedContexts',
   'server/tools/simulator/shortSteps',
+  'spelling/spelling',
   'electron/electron',
   'package/fallbackTypes',
   'package/installed',

@@ -71,6 +71,9 @@ export function longParts() {
     ),
     ...parts.map((part) => long({ ...part, entries: [part.name] })),
     ...large.map((name) => long(subjectPart('gallery', 'test/notebooks/gallery/runs.test.ts', name))),
+    ...pinnedIn('results').map((name) =>
+      long(subjectPart('spelling', 'test/oracles/spelling/spelling.long.test.ts', name)),
+    ),
     ...batchesOf(files.filter(isShared)).map(windowsPart).map(long),
     ...newestEditorParts(),
   ]

@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { after, type TestContext, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import type { ExitCode } from '../../../server/frontends/terminal/result.js'
-import { runNotebook } from '../../../server/frontends/terminal/run/runNotebook.js'
+import { type RunOptions, runNotebook } from '../../../server/frontends/terminal/run/runNotebook.js'
 import { Terminal } from '../../../server/frontends/terminal/terminal.js'
 import { TypeService } from '../../../server/runtime/language/types/typeServiceThread.js'
 import { typesLayout } from '../../../server/runtime/language/types/typesLayout.js'
@@ -46,9 +46,9 @@ export function testCases(cases: Readonly<Record<string, Case>>): void {
     const declare = (title: string, edits: readonly Edit[], { code, output, inspect }: Outcome) =>
       test(title, async (context) => {
         const folder = editedCopy(context, name, edits)
-        const ran = await run(join(folder, `${name}.protocol.md`), types)
-        assert.equal(ran.code, code, ran.text)
-        const flat = ran.text.replace(/\s+/g, ' ')
+        const { ran, text } = await run(join(folder, `${name}.protocol.md`), { types })
+        assert.equal(ran.code, code, text)
+        const flat = text.replace(/\s+/g, ' ')
         assert.match(flat, output)
         inspect?.({ folder, output: flat })
       })
@@ -73,13 +73,14 @@ export function editedCopy(context: TestContext, name: string, edits: readonly E
   return folder
 }
 
-async function run(file: string, types: () => TypeService) {
+/** Runs a notebook as the command line does. `text` is all that it prints. */
+export async function run(file: string, more: Partial<RunOptions>) {
   let text = ''
   const stream = { write: (more: string) => (text += more) }
   const terminal = new Terminal(stream, stream, false)
   const ignore = () => {}
   const { signal } = new AbortController()
-  const options = { kernelPath, parts: typesLayout(root).parts, memoryLimitBytes: 2 ** 32, signal, types }
+  const options = { kernelPath, parts: typesLayout(root).parts, memoryLimitBytes: 2 ** 32, signal, ...more }
   const ran = await runNotebook(file, options, {
     output: (place, output) => terminal.output(place, output),
     error: (error, frames) => terminal.error(error, frames),
@@ -91,5 +92,5 @@ async function run(file: string, types: () => TypeService) {
     ended: ignore,
   })
   terminal.summary(ran!.result)
-  return { code: ran!.code, text }
+  return { ran: ran!, text }
 }
