@@ -33,12 +33,7 @@ export const propertyCaveats: Rows<PropertyAssumption, PropertyUntested> = {
     outcome: 'vacuous',
   },
   condition: { note: () => l10n.t('a condition was never true'), outcome: 'vacuous' },
-  neverPending: {
-    note: () => l10n.t('its goal is never pending'),
-    warning: (_, property) =>
-      `In no state does ${property} still wait for its goal. Check that the goal is the one that you mean, and that an input or a fault disturbs it.`,
-    outcome: 'vacuous',
-  },
+  neverPending: { note: () => l10n.t('its goal is never pending'), outcome: 'vacuous' },
   noRiskyAction: {
     note: () => l10n.t('no step that it is about occurs'),
     warning: (_, property) =>
