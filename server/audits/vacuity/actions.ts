@@ -3,7 +3,6 @@ import type { Protocol } from '../../../protocols/model/index.js'
 import { type ActionName, actionNames, actionTraits } from '../../common/report/actionKinds.js'
 import { distinctBy } from '../../common/util/collections.js'
 import { ActionKind, actionOf, declaredLosses, type Model } from '../../engine/semantics/index.js'
-import { valueAt } from './alarms.js'
 
 /** An action, of which some fields may be unknown. */
 export interface SomeAction {
@@ -14,7 +13,7 @@ export interface SomeAction {
 export function kindsOfActions(protocol: Protocol): ActionName[] {
   const { network, faults, timing, membership, capacity } = protocol
   const isDeclared = (type: ActionName): boolean => {
-    const budget = valueAt(protocol, actionTraits(type).option ?? [])
+    const budget = (actionTraits(type).option ?? []).reduce<unknown>((owner, key) => Object(owner)[key], protocol)
     return budget !== undefined && Object(budget).max !== 0
   }
   const { byCrash, byPartition } = declaredLosses(protocol)
@@ -23,7 +22,6 @@ export function kindsOfActions(protocol: Protocol): ActionName[] {
     // In a network that is a set, every copy is a delivery.
     duplicate: isDeclared('duplicate') && !(network.duplication === 'unbounded' && network.order === 'unordered'),
     restart: isDeclared('crash') && faults.crash?.restart !== false,
-    heal: isDeclared('heal'),
     tick: timing.kind !== 'asynchronous',
     stabilise: timing.kind !== 'asynchronous',
     join: membership,

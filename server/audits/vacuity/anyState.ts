@@ -20,7 +20,7 @@ export interface Range {
 }
 
 /** One case. It makes each choice when the predicate asks for it. */
-export class Case {
+class Case {
   isOpen = false
   #asked = 0
 

@@ -44,7 +44,7 @@ interface Trial {
 }
 
 /** A state, or two states and an action. */
-export type Sample = readonly [object] | readonly [object, object, object]
+type Sample = readonly [object] | readonly [object, object, object]
 
 export const isWithin = (inner: Key, { role, path }: Key): boolean =>
   inner.role === role && path.every((key, at) => inner.path[at] === key)

@@ -26,7 +26,7 @@ export type PropertyUntested =
   | { readonly kind: 'cannotFail' }
   /** The condition of an implication was never true. */
   | { readonly kind: 'condition'; readonly text: string }
-  /** The goal of a liveness property is true whenever it is demanded, and for other kinds than `leadsTo` nothing disturbs it. */
+  /** The goal of a liveness property is true whenever it is demanded. Except for `leadsTo`, nothing has disturbed it either. */
   | { readonly kind: 'neverPending' }
   /** A `step` property is true of every action that runs take, whatever the states before and after it. */
   | { readonly kind: 'noRiskyAction' }
