@@ -142,7 +142,7 @@ function mayMutate(project: Project, action: ts.Node): boolean {
   const machine = ts.isVariableStatement(statement) ? nameOf(statement.declarationList.declarations[0]) : ''
   const isNoNode = (node: ts.Node) =>
     (nodes.includes(node) ? isCallOf(node, /^createMachine$/) : ts.isIdentifier(node) && node.text === machine) &&
-    (isUnder(node, /^(properties|actors|src)$/) || isCallOf(node.parent, /^(monitor|refines|spawn|spawnChild)$/))
+    (isUnder(node, /^(actors|src)$/) || isCallOf(node.parent, /^(monitor|refines|spawn|spawnChild)$/))
   return (
     nodes.some((node) => isCallOf(node, /^createMachine$/)) &&
     !nodes.some((node) => isAtStart(node) || isSpecial(node)) &&

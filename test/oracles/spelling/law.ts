@@ -15,6 +15,7 @@ export interface Subject {
   readonly needs?: readonly string[]
   /** A `node_modules` with the packages that it imports. */
   readonly packages?: string
+  readonly killsKernel?: boolean
   /** Path of the notebook in the folder. */
   readonly notebook: string
 }
@@ -74,6 +75,8 @@ export function differencesOf(original: Results, respelt: Results): string[] {
 /** Runs a notebook as it is, and in each style. @returns the name of each rewrite that was made */
 export async function assertNeutral(subject: Subject): Promise<string[]> {
   const original = (await runRespelt(subject, []))!
+  // Two runs that a broken kernel ends would agree.
+  assert.ok(subject.killsKernel || !original.results.errors!.includes('KernelEnded'), original.text)
   const tried = async (rules: readonly RuleName[]) => {
     const respelt = await runRespelt(subject, rules)
     return respelt && { ...respelt, differences: differencesOf(original.results, respelt.results) }

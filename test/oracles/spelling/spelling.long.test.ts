@@ -17,7 +17,8 @@ function declare(notebook: string, place: () => Omit<Subject, 'notebook'>): void
 if (subject) declare(`${subject}.protocol.md`, () => ({ folder: gallery }))
 else {
   const folder = join(root, 'test/system/defaults/fixtures')
-  for (const file of readdirSync(folder)) if (file.endsWith('.protocol.md')) declare(file, () => ({ folder }))
+  for (const file of readdirSync(folder))
+    if (file.endsWith('.protocol.md')) declare(file, () => ({ folder, killsKernel: file.includes('kernel-dies') }))
   for (const page of manual) {
     const cells = blocksOf(page).filter(marksCell)
     if (cells.length === 0) continue
