@@ -20,7 +20,7 @@ export const advice: SearchingAudit = {
     },
   }),
   // A smaller model is no advice if a property is vacuous in it.
-  ofTrial: (smaller) => new Vacuity(smaller),
+  ofTrial: (smaller) => new Vacuity(smaller, true),
   conclude: withLimitAdvice,
 }
 

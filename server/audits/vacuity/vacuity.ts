@@ -38,7 +38,11 @@ export class Vacuity implements SearchingAudit {
 
   readonly followUp = unlessReportUnread((report, attempt) => this.#seekPremises(attempt, report))
 
-  constructor(readonly protocol: Protocol) {}
+  /** @param isTrial true for one of the many bounds that a check tries, which cannot each afford random searches */
+  constructor(
+    readonly protocol: Protocol,
+    readonly isTrial = false,
+  ) {}
 
   *examine(search: Search, { properties, statistics }: CheckReport): Generator<void, void> {
     for (const name of Object.keys(properties)) {
@@ -71,7 +75,7 @@ export class Vacuity implements SearchingAudit {
   async #seekPremises(attempt: Attempt, report: CheckReport): Promise<CheckReport> {
     const all = holdingIn(report).flatMap((name) => [...this.#unmetOf(name).values()].flat())
     const sought = all.filter((premise) => premise.goal && !this.#occurs.has(premise))
-    await this.#searchAtRandom(attempt, report)
+    if (!this.isTrial) await this.#searchAtRandom(attempt, report)
     if (sought.length === 0) return this.#noteIn(report)
     const properties = Object.fromEntries(sought.map(({ goal }, index) => [`premise ${index}`, goal])) as never
     const { states = Math.max(4 * attempt.thresholds.many, 2 * report.statistics.distinct) } = attempt.options

@@ -55,7 +55,7 @@ testCases({
   },
   'evidence-refuses-all': {
     code: 3,
-    output: /leaves out 1 transition\..* no transition of store changes `last`/,
+    output: /leaves out “store: on write .* no transition of store changes `last`/,
     twin: [['event.token < context.last', 'event.token >= context.last']],
     variants: {
       'an assigner that keeps the old value is no fix either': {
