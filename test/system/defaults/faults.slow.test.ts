@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { testCases } from './cases.js'
 
+const written = "[reply({ type: 'yes' }), assign({ voted: true }), sync()]"
 const fifo = "network: { order: 'fifo', connections: {} },"
 
 testCases({
@@ -8,6 +9,23 @@ testCases({
     code: 1,
     output: /“one leader” is violated.*the network is cut/,
     twin: [["shape: 'isolate'", "shape: 'halves'"]],
+  },
+  'reply-before-sync': {
+    code: 0,
+    output: /✓ “one leader” holds[^✓]* states · only if “yes” is sent after sync\(\), not before it as written/,
+    variants: {
+      'a reply that really leaves before the sync is a bug': {
+        edits: [['sync()] } },', "send('voter1', { type: 'save' })] }, save: { actions: sync() } },"]],
+        code: 1,
+        output: /“one leader” is violated/,
+      },
+      'the order that XState takes needs no note': {
+        edits: [[written, "[assign({ voted: true }), sync(), reply({ type: 'yes' })]"]],
+        code: 0,
+        output: /✓ “one leader” holds/,
+        inspect: ({ output }) => assert.doesNotMatch(output, /as written/),
+      },
+    },
   },
   'partition-keeps-connections': {
     code: 0,

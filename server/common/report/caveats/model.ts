@@ -48,6 +48,7 @@ export type ModelAssumption =
   | { kind: 'wholeSteps' }
   | { kind: 'durable'; role: string; keys: readonly string[] }
   | { kind: 'explicitSync'; nodes?: readonly string[]; torn: boolean }
+  | { kind: 'sentAfterSync'; role: string; names: string[] }
   | { kind: 'partition'; max: number; nodes?: readonly string[]; shapes: string[] }
   | { kind: 'byzantine'; nodes: readonly string[]; types: string[]; max?: number }
   | { kind: 'absent'; nodes: readonly string[] }
@@ -94,6 +95,8 @@ export type ModelUntested =
   | { readonly kind: 'impossibleFault'; readonly fault: ImpossibleFault['fault'] }
   /** Only in reports of 0.9.0 and earlier, whose `isolate` cut its `nodes` off from each other, but not from the rest. */
   | { readonly kind: 'partialIsolation'; readonly name: string }
+  /** A step has this message before a `sync()`, but XState sends it afterwards. */
+  | { readonly kind: 'sentAfterSync'; readonly name: string }
   /** No partition cuts a link that a message takes. */
   | { readonly kind: 'idlePartition' }
   | { readonly kind: 'earlyClocks' }

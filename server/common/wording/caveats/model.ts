@@ -22,7 +22,7 @@ import {
   unboundedCrashesText,
   upTo,
 } from './phrases.js'
-import { l10n, type Rows } from './row.js'
+import { l10n, perName, type Rows } from './row.js'
 
 const oneAtATime = 'both ends learn of a break or crash before the next connection opens'
 const overlapping = 'the next connection may open before an end has learnt of a break or crash'
@@ -197,6 +197,15 @@ export const modelCaveats: Rows<ModelAssumption, ModelUntested> = {
   explicitSync: {
     text: ({ nodes, torn }) =>
       `after a crash, durable keys${targets(nodes)} have the values of the last sync or of a later write${torn ? ', and perhaps a part of the next write' : ''}`,
+  },
+  sentAfterSync: {
+    isFound: true,
+    text: ({ role, names }) =>
+      `${role} sends ${quoted(names)} after a \`sync()\` that is written later, because XState sends after all actions of a step`,
+    implies: perName,
+    note: ({ name }) => l10n.t('only if “{0}” is sent after sync(), not before it as written', name),
+    warning: ({ name }) =>
+      `"${name}" is written before a \`sync()\`, but XState sends it afterwards, so no crash comes between the two. If your system sends first, let the node \`send\` itself an event, and sync on that. Otherwise write \`sync()\` first.`,
   },
   timerBudget: {
     text: ({ name, max, stopsTime }) => {

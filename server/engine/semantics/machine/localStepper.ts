@@ -476,6 +476,14 @@ export class LocalStepper {
   #sync(context: object): void {
     this.#synced = this.#lasting(context)
     this.#noteSavePoint(context, true)
+    const { syncedKeys, survivingKeys, isGenerated } = this.#sources?.options ?? {}
+    if (!syncedKeys || !survivingKeys?.length || isGenerated || this.#deferred.length === 0) return
+    // The sends that are written before this sync are still deferred, so they have run when this effect does.
+    const earlier = this.#system.sent.length
+    this.#deferred.push(() => {
+      for (const { event } of this.#system.sent.slice(earlier))
+        this.substitutions.note({ kind: 'sentAfterSync', names: [event.type] })
+    })
   }
 
   #settle(): void {
