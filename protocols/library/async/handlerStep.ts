@@ -25,8 +25,8 @@ export interface HandlerOptions {
   readonly timeoutMs?: number
   /**
    * How many calls of each node may fail. A failed call rejects, and takes effect earlier, later or never. In a
-   * simulation, a call fails with the `probability`, by default 0.1. Default: none, but if the function catches errors,
-   * a property that one failure would break is `unknown`. With `max: 0`, it may hold.
+   * simulation, a call fails with the `probability`, by default 0.1. Default: none, but a property that one failure
+   * would break is `unknown`. With `max: 0`, it may hold.
    */
   readonly failures?: { readonly max: number | 'unbounded'; readonly probability?: number }
   /** Limit on the calls and sleeps of one run. Beyond it, the check ends and names the loop. Default: 100. */

@@ -6,6 +6,7 @@ import type { Untested } from '../../common/report/untested.js'
 import { type SearchingAudit, unlessReportUnread } from '../../engine/checker/attempts/attempt.js'
 import { type Audit, type FinishedSearch, hasProbedSteps, type SearchNotes } from '../../engine/checker/audit.js'
 import type { Search } from '../../engine/search/index.js'
+import type { Model } from '../../engine/semantics/index.js'
 import { placeIn } from '../../engine/traces/index.js'
 import type { RunAudit } from '../../tools/simulator/campaign/runAudit.js'
 import { judgeFailedCalls } from './failedCalls.js'
@@ -18,6 +19,7 @@ export function handlerAudit(protocol: Protocol): SearchingAudit | undefined {
   if (!Object.values(protocol.nodes).some(({ machine }) => asyncTraitsOf(machine))) return undefined
   const runs = new FunctionRuns()
   const rejected = new Set<string>()
+  let model: Model | undefined
   const coverage = (role: string): Audit => ({
     examine(search, { statistics }) {
       if (hasOnlyRealSteps(search)) runs.addFailing(role, search.model, statistics.complete)
@@ -27,12 +29,13 @@ export function handlerAudit(protocol: Protocol): SearchingAudit | undefined {
   return {
     read,
     examine(search, { statistics }) {
+      model ??= search.model
       for (const role of rejectedIn(search.model.nodes)) rejected.add(role)
       if (hasOnlyRealSteps(search)) runs.add(search.model, statistics.complete)
       return []
     },
     followUp: unlessReportUnread(async (report, attempt) =>
-      tryWithoutSleeps(await judgeFailedCalls(attempt, report, rejected, coverage), attempt),
+      tryWithoutSleeps(await judgeFailedCalls(attempt, report, model, rejected, coverage), attempt),
     ),
     conclude: (report) => runs.noteIn(report, protocol),
   }

@@ -32,7 +32,7 @@ export const handlerCaveats: Rows<HandlerAssumption, HandlerUntested> = {
         `a call of ${role} rejects only if its method throws or a connection breaks (it has no \`failures\` or \`timeoutMs\`)`,
       note: ({ role }) => l10n.t('no call of {0} fails', role),
       warning: ({ role }, property) =>
-        `${role} catches errors, and ${property} was not shown to hold if one of its calls fails. Give it \`failures: { max: 1 }\`, or \`failures: { max: 0 }\` to assume that none does.`,
+        `A call of ${role} may fail, and ${property} was not shown to hold if one does. Give ${role} \`failures: { max: 1 }\`, or \`failures: { max: 0 }\` to assume that none does.`,
       outcome: 'unknown',
     },
     returnedState: {
