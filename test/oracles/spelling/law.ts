@@ -27,18 +27,14 @@ type Results = Readonly<Record<string, string | undefined>>
 const choose = (_: string, cells: readonly FileCell[]) => cells.filter(({ text }) => !/\b(doubt|drive)\(/.test(text))
 
 /** Runs a respelt copy of a notebook. @returns `undefined` if there are rules, but none of them applies */
-export async function runRespelt(
-  { folder, notebook, needs = ['.'], packages }: Subject,
-  rules: readonly RuleName[],
-  timeoutSeconds?: number,
-) {
+async function runRespelt({ folder, notebook, needs = ['.'], packages }: Subject, rules: readonly RuleName[]) {
   const copy = realpathSync(mkdtempSync(join(tmpdir(), 'protocol-notebook-')))
   try {
     for (const path of needs) cpSync(join(folder, path), join(copy, path), { recursive: true })
     if (packages) symlinkSync(packages, join(copy, 'node_modules'), 'junction')
     const rewrites = respell(join(copy, notebook), copy, rules)
     if (rules.length > 0 && rewrites.length === 0) return undefined
-    const { ran, text } = await run(join(copy, notebook), { choose, ...(timeoutSeconds && { timeoutSeconds }) })
+    const { ran, text } = await run(join(copy, notebook), { choose })
     return { rewrites, text, results: resultsOf(ran) }
   } finally {
     rmSync(copy, { recursive: true })
@@ -64,7 +60,7 @@ function resultsOf({ code, result }: RanNotebook): Results {
   return results
 }
 
-export function differencesOf(original: Results, respelt: Results): string[] {
+function differencesOf(original: Results, respelt: Results): string[] {
   const names = new Set([...Object.keys(original), ...Object.keys(respelt)])
   return [...names].flatMap((name) => {
     const [before, after] = [original, respelt].map((results) => (name in results ? results[name] : 'missing'))

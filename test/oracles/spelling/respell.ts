@@ -17,7 +17,8 @@ export type RuleName = keyof typeof rules
 /** Some rules replace what others have written, so it takes several runs to try them all. */
 export const styles: readonly (readonly RuleName[])[] = [
   ['keys', 'constants', 'tables', 'connectives', 'branches', 'functions'],
-  ['mutations', 'assigners', 'implementations'],
+  ['assigners', 'implementations'],
+  ['mutations'],
 ]
 
 /**

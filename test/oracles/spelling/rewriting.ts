@@ -38,7 +38,7 @@ export class Project {
   }
 }
 
-export interface Editor {
+interface Editor {
   /** The text of a node, with the rule applied inside of it. */
   text(node: ts.Node): string
   /** Inserts a statement before another one, which must contain the node that is being replaced. */

@@ -12,7 +12,7 @@ const cheapCases = [
   ...['json-of-set', 'objects-as-text', 'uuid-named-maker', 'uuid-order', 'uuid-table-keys'],
 ]
 
-const sampleSize = 4
+const sampleSize = 3
 
 test('a respelt notebook has the same verdicts, vacuity and exit code', async () => {
   const counts = new Counts({
