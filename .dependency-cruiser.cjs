@@ -25,7 +25,7 @@ const leaves = 'server/(features|strategies|audits)'
 /** The only files of the core that may import a leaf: entry points, and those that read a list of leaves. */
 const wiring = [
   'server/(api|main|typeServiceWorker)',
-  'server/engine/checker/(check|attempts/phases|attempts/searches|attempts/evidence)',
+  'server/engine/checker/(check|attempts/phases|attempts/searches|attempts/observations)',
   'server/tools/simulator/campaign/campaign',
   'server/runtime/execution/kernel/(libraries|tools)',
   'server/frontends/terminal/arguments/table',

@@ -20,7 +20,7 @@ export class GrowthProbing extends Strategy {
   }
 
   override get work(): number {
-    return this.attempt.evidence.probe.work
+    return this.attempt.observations.probe.work
   }
 
   /** The probe becomes urgent well before the time limit for infinite models, as a long search seldom pauses. */
@@ -29,27 +29,27 @@ export class GrowthProbing extends Strategy {
   }
 
   appliesTo({ search, awaits }: CheckStatus): boolean {
-    const { evidence, thresholds, clock, options, protocol } = this.attempt
+    const { observations, thresholds, clock, options, protocol } = this.attempt
     this.#isUrgent = clock.isMain && clock.checkSeconds >= thresholds.endlessSeconds / 3 && isUnlimited(search, options)
-    const isDone = evidence.probe.isDone || this.work >= maxGrowthProbeTurns * thresholds.portion
+    const isDone = observations.probe.isDone || this.work >= maxGrowthProbeTurns * thresholds.portion
     return !isDone && awaits(Object.keys(protocol.properties))
   }
 
   step(): Promise<void> {
-    const { evidence, clock, thresholds } = this.attempt
-    return evidence.probe.step(clock, thresholds.portion)
+    const { observations, clock, thresholds } = this.attempt
+    return observations.probe.step(clock, thresholds.portion)
   }
 
   /** The growing values that have caused a report's limit, unless the limit was simply very low. */
   override async finish(report: CheckReport): Promise<Measurements | undefined> {
-    const { evidence, clock, thresholds, options, isMain, isSpeculative } = this.attempt
+    const { observations, clock, thresholds, options, isMain, isSpeculative } = this.attempt
     const { limits, statistics } = report
     const hitLimit = report.growing
       ? limits.length > 0
       : limits.some(isResourceLimit) && statistics.distinct >= thresholds.first
     const isShownToUser = isMain && !isSpeculative && !options.untilViolation
     if (!isShownToUser || !(hitLimit || (options.signal?.aborted && limits.length > 0))) return undefined
-    const { probe } = evidence
+    const { probe } = observations
     const portions = clamp(portionsOf(workOf(statistics), thresholds), portionsAfterLimit.min, portionsAfterLimit.max)
     await probe.catchUp(clock, portions * thresholds.portion, thresholds.portion)
     await probe.run(clock, (finder) => finder.findBacklog())

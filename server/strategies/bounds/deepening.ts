@@ -223,13 +223,13 @@ export abstract class BoundDeepening extends Strategy {
   }
 
   /** Whether a trial will never finish, because values that its bound does not limit keep rising. */
-  async #isTrialEndless({ hasEnded, work, attempt: { evidence } }: Turns): Promise<boolean> {
+  async #isTrialEndless({ hasEnded, work, attempt: { observations } }: Turns): Promise<boolean> {
     const { clock, thresholds } = this.attempt
     const { portion } = thresholds
-    const isSuspect = work > portions.beforeProbe * portion && doValuesRise(this.attempt.evidence.probe.rises)
+    const isSuspect = work > portions.beforeProbe * portion && doValuesRise(this.attempt.observations.probe.rises)
     if (this.truncatesRuns || hasEnded || !isSuspect) return false
-    if (evidence.probe.work < portions.probe * portion) await evidence.probe.step(clock, portion)
-    return doValuesRise(evidence.probe.rises)
+    if (observations.probe.work < portions.probe * portion) await observations.probe.step(clock, portion)
+    return doValuesRise(observations.probe.rises)
   }
 
   async #advanceTrial(trial: BoundedCheck): Promise<void> {

@@ -10,10 +10,10 @@ import { BoundDeepening, type TrialBound } from './deepening.js'
 const boundByLevel = [0, 1, 2, 3, 4, 5, 7, 10, 20, 50, 100]
 
 /** Whether premature timeouts may be bounded. Not in a timed model, whose durations may be what makes it safe. */
-const mayBoundTimeouts = ({ declared, evidence }: Attempt): boolean =>
+const mayBoundTimeouts = ({ declared, observations }: Attempt): boolean =>
   declared.timing.kind === 'asynchronous' &&
   declared.prematureTimeouts === undefined &&
-  evidence.borders.model?.localStates.table.timerLists.hasTimeouts === true
+  observations.borders.model?.localStates.table.timerLists.hasTimeouts === true
 
 /** The bound on premature timeouts at a level. @param other a second bound to combine it with */
 function timeoutBoundAt(level: number, other?: TrialBound): TrialBound | undefined {
@@ -44,7 +44,7 @@ export class RisingValueBounds extends BoundDeepening {
 
   protected hasBounds(report?: CheckReport): boolean {
     if (report?.growing) this.#growthSeenBySearch = [report.growing, ...(report.growing.others ?? [])]
-    return report ? report.growing !== undefined : this.attempt.evidence.probe.rises.growing.length > 0
+    return report ? report.growing !== undefined : this.attempt.observations.probe.rises.growing.length > 0
   }
 
   protected boundAt(level: number): TrialBound | undefined {
@@ -59,12 +59,12 @@ export class RisingValueBounds extends BoundDeepening {
 
   /** Rebuilds the bounds if the growth probe has found another rising value, which may keep a trial from finishing. */
   protected override async update(): Promise<boolean> {
-    const { evidence, clock } = this.attempt
-    const { rises } = evidence.probe
+    const { observations, clock } = this.attempt
+    const { rises } = observations.probe
     const growing = rises.growing.length > 0 ? rises.growing : this.#growthSeenBySearch
     const known = this.#valueBounds
     if (growing.length === 0 || known?.covers(growing, rises.copies)) return false
-    const model = await evidence.probe.tables(clock)
+    const model = await observations.probe.tables(clock)
     if (model) this.#valueBounds = await inTask(() => new ValueBounds(model, rises.copies, growing))
     return this.#valueBounds !== known && this.#valueBounds!.size > (known?.size ?? 0)
   }

@@ -5,7 +5,7 @@ import { traitsOf } from '../../common/report/propertyKinds.js'
 import type { CheckReport } from '../../common/report/report.js'
 import type { Trace } from '../../common/report/trace/trace.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
-import { verdictsWithTrace } from '../../engine/checker/attempts/merge.js'
+import { verdictsWithTrace } from '../../engine/checker/attempts/reports.js'
 import { isDistributed } from '../../engine/checker/attempts/portfolio/profile.js'
 import {
   type CheckStatus,
@@ -136,9 +136,9 @@ abstract class BugSearch extends Strategy {
 
   /** After the full search hits a state or memory limit, extra turns give each `unknown` property some coverage. */
   override lastTurns({ properties, limits, statistics }: CheckReport): LastTurns | undefined {
-    const { options, thresholds, evidence } = this.attempt
+    const { options, thresholds, observations } = this.attempt
     const hitSizeLimit = limits.some(({ limit }) => limit === 'states' || limit === 'memory')
-    const { model } = evidence.borders
+    const { model } = observations.borders
     if (!model || !hitSizeLimit || options.untilViolation) return undefined
     // Coverage comes from the deviation search in a distributed model, else from random runs, which also test a fix.
     const checksFix = this.member === 'randomRuns' && this.attempt.earlier !== undefined
@@ -244,6 +244,6 @@ export class ByzantineSearch extends BugSearch {
   }
 
   override lastTurns(report: CheckReport): LastTurns | undefined {
-    return this.attempt.evidence.borders.model?.lies.length ? super.lastTurns(report) : undefined
+    return this.attempt.observations.borders.model?.lies.length ? super.lastTurns(report) : undefined
   }
 }

@@ -9,10 +9,10 @@ import {
   followUp,
   withOnlyProperties,
 } from '../../engine/checker/attempts/attempt.js'
-import { emptyObservations, unfinished } from '../../engine/checker/attempts/evidence.js'
+import { emptyObservations, unfinished } from '../../engine/checker/attempts/observations.js'
 import { lookBeyondBound } from '../../engine/checker/attempts/followUps/beyondBound.js'
 import { isStrategyLocalError } from '../../engine/checker/attempts/ignorableErrors.js'
-import { verdictsWithTrace } from '../../engine/checker/attempts/merge.js'
+import { verdictsWithTrace } from '../../engine/checker/attempts/reports.js'
 import {
   areNodesFinite,
   doMessagesGrow,
@@ -78,7 +78,7 @@ async function searchInMacroSteps(attempt: Attempt): Promise<CheckReport> {
   const sought = Object.keys(verdictsWithTrace(report))
   if (sought.length === 0 || options.threads === 1 || clock.secondsLeft === 0) return report
   const again = { options: { task: new MacroTask(false, sought), threads: 1 }, turns: undefined }
-  const repeated = deriveAttempt(attempt, { ...again, evidence: emptyObservations(protocol), shownAs: 'macroSteps' })
+  const repeated = deriveAttempt(attempt, { ...again, observations: emptyObservations(protocol), shownAs: 'macroSteps' })
   return { ...report, properties: { ...report.properties, ...verdictsWithTrace(await searchInMacroSteps(repeated)) } }
 }
 
@@ -91,9 +91,9 @@ export class MacroSteps extends Strategy {
   /** Whether the full search is known to be infinite, in which case any saving is worthwhile. */
   #isFullSearchInfinite = false
 
-  static override isRuledOut({ protocol, options, evidence }: Attempt): boolean {
+  static override isRuledOut({ protocol, options, observations }: Attempt): boolean {
     const obstacle = obstacleInOptions(options) ?? obstacleToMacroSteps(protocol)
-    if (obstacle) evidence.obstacles.note('macroSteps', obstacle)
+    if (obstacle) observations.obstacles.note('macroSteps', obstacle)
     return obstacle !== undefined
   }
 
@@ -127,7 +127,7 @@ export class MacroSteps extends Strategy {
     const { thresholds } = this.attempt
     const isLarge =
       profile.states > thresholds.large || (profile.states > from && growsExponentially(profile, thresholds))
-    const { pendingInMessageSets = [], pendingInLinks = [] } = this.attempt.evidence
+    const { pendingInMessageSets = [], pendingInLinks = [] } = this.attempt.observations
     const isLeftToOthers = doMessagesGrow(profile) && pendingInMessageSets.length + pendingInLinks.length > 0
     const isRequested = profile.states > (minStatesRequested(this.attempt) ?? Number.POSITIVE_INFINITY)
     return (
@@ -168,10 +168,10 @@ export class MacroSteps extends Strategy {
       ...(this.concern !== 'safety' && { threads: 1 }),
     }
     const protocol = withOnlyProperties(this.attempt.protocol, names)
-    const evidence = { ...emptyObservations(protocol), grain: this.attempt.evidence.grain }
+    const observations = { ...emptyObservations(protocol), grain: this.attempt.observations.grain }
     const own = deriveAttempt(
       this.attempt,
-      { protocol, options, evidence, isSpeculative: true, shownAs: 'macroSteps' },
+      { protocol, options, observations, isSpeculative: true, shownAs: 'macroSteps' },
       inheritedOptions,
     )
     return new Turns(own, (error) => this.#recoverFrom(error), searchInMacroSteps)
@@ -181,7 +181,7 @@ export class MacroSteps extends Strategy {
   #recoverFrom(error: unknown): boolean {
     if (!(error instanceof MacroStepsRefused || isStrategyLocalError(error))) return false
     if (error instanceof ReductionRefused && this.#symmetricRoleCandidates.length > 1) {
-      this.attempt.evidence.obstacles.note('symmetry', error.why)
+      this.attempt.observations.obstacles.note('symmetry', error.why)
       this.#symmetricRoleCandidates.shift()
       return true
     }
@@ -197,7 +197,7 @@ export class MacroSteps extends Strategy {
   }
 
   #noteObstacle(reason: string, names?: readonly string[]): void {
-    this.attempt.evidence.obstacles.note('macroSteps', reason, names)
+    this.attempt.observations.obstacles.note('macroSteps', reason, names)
   }
 }
 

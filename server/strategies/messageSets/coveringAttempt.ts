@@ -26,7 +26,7 @@ export class CoveringAttempt {
     shownAs: 'messageSets' | 'proofs' = 'messageSets',
   ) {
     const { within } = attempt.protocol
-    const bound = within && attempt.evidence.borders.read === 'count' ? new MessageBound(within) : undefined
+    const bound = within && attempt.observations.borders.read === 'count' ? new MessageBound(within) : undefined
     this.#liftedBound = bound
     const protocol: Protocol = {
       ...withOnlyProperties(attempt.protocol, names),
@@ -55,7 +55,7 @@ export class CoveringAttempt {
     const runs = runsOf(this.turns)
     if (!this.#liftedBound) return runs
     // The first read of a message's contents by `within` may come after the limit on messages was lifted.
-    if (this.#liftedBound.hasReadContents || this.attempt.evidence.borders.read === 'contents') return []
+    if (this.#liftedBound.hasReadContents || this.attempt.observations.borders.read === 'contents') return []
     return runs.map(({ found, ...run }) => ({
       ...run,
       found: { ...found, text: `${found.text} ${moreMessagesText}`, anyMessages: true },
@@ -69,11 +69,11 @@ export class CoveringAttempt {
  * @param scope returns the names of the properties that the strategy may still give a verdict
  */
 export function turnsWithoutBound(
-  { evidence, thresholds }: Attempt,
+  { observations, thresholds }: Attempt,
   { statistics, properties }: CheckReport,
   scope: () => readonly string[],
 ): LastTurns | undefined {
-  if (!statistics.complete || statistics.outside === 0 || !evidence.borders.read) return undefined
+  if (!statistics.complete || statistics.outside === 0 || !observations.borders.read) return undefined
   const hasRun = (name: string) => properties[name].trace !== undefined
   const isOpen = (name: string) => !hasRun(name) && !properties[name].anyMessages
   const maxWork = 5 * thresholds.portion + 2 * workOf(statistics)

@@ -21,6 +21,6 @@ export const needsSetSearch = (attempt: Attempt, profile: ModelProfile): boolean
     !optionForAllStates(attempt.options))
 
 /** Records why the message-set search does not apply. The same reason also rules out inductive proofs. */
-export function noteSharedObstacle({ evidence }: Attempt, reason: string, names?: readonly string[]): void {
-  for (const search of ['messageSets', 'proofs'] as const) evidence.obstacles.note(search, reason, names)
+export function noteSharedObstacle({ observations }: Attempt, reason: string, names?: readonly string[]): void {
+  for (const search of ['messageSets', 'proofs'] as const) observations.obstacles.note(search, reason, names)
 }

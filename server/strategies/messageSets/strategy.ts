@@ -8,7 +8,7 @@ import {
   scopeOfSets,
 } from '../../engine/checker/anyMessages.js'
 import { type Attempt, withOnlyProperties } from '../../engine/checker/attempts/attempt.js'
-import { unfinished } from '../../engine/checker/attempts/evidence.js'
+import { unfinished } from '../../engine/checker/attempts/observations.js'
 import { isFound } from '../../engine/checker/attempts/portfolio/profile.js'
 import {
   type CheckStatus,
@@ -32,7 +32,7 @@ export class MessageSets extends Strategy {
 
   static override isRuledOut(attempt: Attempt): boolean {
     const obstacle = obstacleToSets(attempt.protocol, attempt.options)
-    if (obstacle === 'fifo') attempt.evidence.obstacles.note('proofs', obstacleText(obstacle))
+    if (obstacle === 'fifo') attempt.observations.obstacles.note('proofs', obstacleText(obstacle))
     else if (obstacle) noteSharedObstacle(attempt, obstacleText(obstacle))
     return obstacle !== undefined
   }
@@ -50,7 +50,7 @@ export class MessageSets extends Strategy {
     const isNeeded = needsSetSearch(this.attempt, profile) || (this.#setSearch !== undefined && !doValuesRise(profile))
     const { turns, options } = this.#setSearch ?? {}
     const names = isNeeded && !turns?.hasEnded ? this.#propertyNames : []
-    this.attempt.evidence.pendingInMessageSets = names.filter((name) => !options?.task.abandoned.has(name))
+    this.attempt.observations.pendingInMessageSets = names.filter((name) => !options?.task.abandoned.has(name))
     return awaits(names)
   }
 
@@ -74,7 +74,7 @@ export class MessageSets extends Strategy {
     if (report.limits.length === 0) return
     const { attempt } = this
     const { protocol, options } = attempt
-    const { obstacles } = attempt.evidence
+    const { obstacles } = attempt.observations
     const option = optionForAllStates(options)
     if (option) noteSharedObstacle(attempt, `\`${option}\` asks for all states`)
     const beyond = (scope: readonly string[]) =>

@@ -3,7 +3,7 @@
 import { ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../common/report/report.js'
 import { type Attempt, deriveAttempt } from '../../engine/checker/attempts/attempt.js'
-import { unfinished } from '../../engine/checker/attempts/evidence.js'
+import { unfinished } from '../../engine/checker/attempts/observations.js'
 import { doMessagesGrow } from '../../engine/checker/attempts/portfolio/profile.js'
 import {
   type CheckStatus,
@@ -70,7 +70,7 @@ abstract class ReducedSearch extends Strategy {
   }
 
   override finish(): Measurements {
-    if (this.#reducedReport?.limits.length) this.attempt.evidence.obstacles.note(this.reduction, unfinished)
+    if (this.#reducedReport?.limits.length) this.attempt.observations.obstacles.note(this.reduction, unfinished)
     return { refusedReductions: this.#refusals }
   }
 

@@ -8,10 +8,10 @@ import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport, PropertyReport } from '../../common/report/report.js'
 import { listed } from '../../common/util/amounts.js'
 import { type Attempt, withOnlyProperties } from '../../engine/checker/attempts/attempt.js'
-import { unfinished } from '../../engine/checker/attempts/evidence.js'
+import { unfinished } from '../../engine/checker/attempts/observations.js'
 import { variantOf } from '../../engine/checker/attempts/extraSearches.js'
 import { GrowthProbe } from '../../engine/checker/attempts/growthProbe.js'
-import { isUnknownIn } from '../../engine/checker/attempts/merge.js'
+import { isUnknownIn } from '../../engine/checker/attempts/reports.js'
 import { growthOf, isFound, statesAfter } from '../../engine/checker/attempts/portfolio/profile.js'
 import {
   type CheckStatus,
@@ -55,7 +55,7 @@ export class RelativeCounters extends Strategy {
   override readonly proves = true
   override readonly shiftsCounters = true
   /** The check's shared growth probe, replaced by a new probe when this strategy starts to ignore `within`. */
-  #probe = this.attempt.evidence.probe
+  #probe = this.attempt.observations.probe
   #guesses: CounterGuesses | undefined
   #hasEnded = false
   #hasSeenRisingCounters = false
@@ -65,10 +65,10 @@ export class RelativeCounters extends Strategy {
   readonly #refusedNames = new Set<string>()
   readonly #evidence: Evidence[] = []
 
-  static override isRuledOut({ protocol, options, turns, evidence }: Attempt): boolean {
+  static override isRuledOut({ protocol, options, turns, observations }: Attempt): boolean {
     if (turns || obstacleInOptions(options) || !propertiesOf(protocol).some(([, { demand }]) => demand)) return true
     const readsClocks = 'skew' in protocol.timing && protocol.timing.skew !== undefined
-    if (readsClocks) evidence.obstacles.note('growing', 'machines read clocks')
+    if (readsClocks) observations.obstacles.note('growing', 'machines read clocks')
     return readsClocks
   }
 
@@ -110,8 +110,8 @@ export class RelativeCounters extends Strategy {
   }
 
   override lastTurns(report: CheckReport): LastTurns | undefined {
-    const { evidence, thresholds, protocol, options } = this.attempt
-    const { model } = evidence.borders
+    const { observations, thresholds, protocol, options } = this.attempt
+    const { model } = observations.borders
     const { statistics, limits, bounds = [] } = report
     const isOpen = (name: string) =>
       isUnknownIn(report, name) && !this.#evidence.some(({ property }) => property === name)
@@ -134,7 +134,7 @@ export class RelativeCounters extends Strategy {
     const last = this.turns.at(-1)
     // A search that was stopped early may still have found counterexamples or witnesses.
     if (last?.isStopped && last.report) this.#keepEvidence(last)
-    if (last) this.attempt.evidence.obstacles.note('growing', unfinished)
+    if (last) this.attempt.observations.obstacles.note('growing', unfinished)
   }
 
   get #propertyNames(): string[] {
@@ -166,7 +166,7 @@ export class RelativeCounters extends Strategy {
   }
 
   #recoverFrom(error: ProtocolError, { growing }: Protocol): boolean {
-    const { obstacles } = this.attempt.evidence
+    const { obstacles } = this.attempt.observations
     const keys = listed(growing!.keys.map((key) => `\`${key}\``))
     if (!(error instanceof GrowingRefused)) {
       // Ignoring dead letters may cause the error: a loop that loses a dead letter does not close in a real run.
@@ -186,7 +186,7 @@ export class RelativeCounters extends Strategy {
   #keepEvidence(turns: Turns): void {
     const { gaps, guess, keys } = countersOf(turns)
     if (guess?.untaken)
-      this.attempt.evidence.obstacles.note('growing', `${guess.untaken}, but may be with a larger counter`)
+      this.attempt.observations.obstacles.note('growing', `${guess.untaken}, but may be with a larger counter`)
     const isProof = !gaps!.hasCut && !guess?.untaken
     const guarantees = { shiftsCounters: true, rulesOutErrors: true, ignoresWithin: this.#ignoresWithin } as const
     const proofs = isProof ? proofsOf(turns, guarantees).filter(({ found }) => found.verdict !== 'unknown') : []
@@ -219,12 +219,12 @@ function showsRisingCounters(search: Search): boolean {
 }
 
 /** What evidence that was found without `within` says. A `holds` carries over, but a run would have to stay inside. */
-function beyondBound(evidence: Evidence, guarantees: ProofGuarantees): Evidence[] {
-  const { kind, verdict, text, trace } = evidence.found
+function beyondBound(observations: Evidence, guarantees: ProofGuarantees): Evidence[] {
+  const { kind, verdict, text, trace } = observations.found
   if (verdict === 'holds' && !trace)
-    return [{ ...evidence, found: { ...evidence.found, text: `${text} ${withoutBoundText}` } }]
+    return [{ ...observations, found: { ...observations.found, text: `${text} ${withoutBoundText}` } }]
   if (verdict !== 'violated' || !trace) return []
   const hints = [{ kind: 'violatedWithoutBound' }] as const
   const found = { kind, verdict: 'unknown', text: violatedWithoutBoundText, hints, asExpected: false } as const
-  return [{ ...evidence, found, guarantees }]
+  return [{ ...observations, found, guarantees }]
 }

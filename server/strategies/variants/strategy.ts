@@ -4,9 +4,9 @@ import { subjectOf } from '../../../protocols/model/errorSubject.js'
 import { ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../common/report/report.js'
 import { type Attempt, withOnlyProperties } from '../../engine/checker/attempts/attempt.js'
-import { unfinished } from '../../engine/checker/attempts/evidence.js'
+import { unfinished } from '../../engine/checker/attempts/observations.js'
 import { variantOf } from '../../engine/checker/attempts/extraSearches.js'
-import { isUnknownIn } from '../../engine/checker/attempts/merge.js'
+import { isUnknownIn } from '../../engine/checker/attempts/reports.js'
 import { doMessagesGrow } from '../../engine/checker/attempts/portfolio/profile.js'
 import {
   type CheckStatus,
@@ -82,10 +82,10 @@ export class Variants extends Strategy {
   }
 
   override lastTurns(report: CheckReport): LastTurns | undefined {
-    const { evidence, thresholds, protocol } = this.attempt
-    const { model } = evidence.borders
+    const { observations, thresholds, protocol } = this.attempt
+    const { model } = observations.borders
     // If a complete search has seen a violation just beyond the bound, no proof counts.
-    const isInDoubt = (name: string) => report.statistics.complete && evidence.borders.has('violated', name)
+    const isInDoubt = (name: string) => report.statistics.complete && observations.borders.has('violated', name)
     const isAnswered = (name: string) =>
       this.evidence.some(({ property, guarantees }) => property === name && guarantees?.rulesOutErrors !== false)
     const isOpen = (name: string) => isUnknownIn(report, name) && !isInDoubt(name) && !isAnswered(name)
@@ -152,7 +152,7 @@ export class Variants extends Strategy {
   }
 
   #noteObstacle({ without }: ProtocolVariant, reason: string, names: readonly string[]): void {
-    if (without.length > 0) this.attempt.evidence.obstacles.note('looserModel', reason, names)
+    if (without.length > 0) this.attempt.observations.obstacles.note('looserModel', reason, names)
   }
 }
 

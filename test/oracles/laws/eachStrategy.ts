@@ -51,7 +51,7 @@ async function checkWithOnly(row: StrategyRow, protocol: Protocol) {
 function claimsOf(proposed: readonly Evidence[]): CheckReport['properties'] {
   const isFinal = ({ found: { trace }, source: { attempt }, isGuess }: Evidence) =>
     trace
-      ? !isGuess && !trace.raised && !attempt.evidence.isRounded
+      ? !isGuess && !trace.raised && !attempt.observations.isRounded
       : !attempt.declared.within && attempt.declared.timing.kind === 'asynchronous'
   return Object.fromEntries(proposed.filter(isFinal).map(({ property, found }) => [property, found]))
 }

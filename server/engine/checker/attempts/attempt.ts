@@ -10,7 +10,7 @@ import type { Draft } from '../gate/draft.js'
 import type { Gate } from '../gate/gate.js'
 import { AttemptClock } from './clock.js'
 import type { EarlierBugs } from './earlierBugs.js'
-import { emptyObservations, type ModelObservations } from './evidence.js'
+import { emptyObservations, type ModelObservations } from './observations.js'
 import type { IgnoredOrders } from './orders.js'
 import type { Thresholds } from './thresholds.js'
 
@@ -21,7 +21,7 @@ export interface Attempt {
   readonly options: SearchOptions
   readonly premises: Premises
   /** Facts about the model that the searches accumulate as they run. */
-  readonly evidence: ModelObservations
+  readonly observations: ModelObservations
   readonly thresholds: Thresholds
   readonly clock: AttemptClock
   readonly checker: Checker
@@ -113,10 +113,10 @@ export function deriveAttempt(
   return { ...parent, isMain: false, shownAs: undefined, ...changes, options, clock }
 }
 
-/** The attempt fields to override when switching to another protocol variant: the variant, and empty evidence. */
-export const forProtocol = (protocol: Protocol): Pick<Attempt, 'protocol' | 'evidence'> => ({
+/** The attempt fields to override when switching to another protocol variant: the variant, and no observations yet. */
+export const forProtocol = (protocol: Protocol): Pick<Attempt, 'protocol' | 'observations'> => ({
   protocol,
-  evidence: emptyObservations(protocol),
+  observations: emptyObservations(protocol),
 })
 
 /** Restarts the check with another variant of the protocol. */

@@ -15,9 +15,9 @@ import { reportOf } from '../report.js'
 import { shownRuns } from '../shownRuns.js'
 import { withStalls } from '../stalls.js'
 import type { Attempt } from './attempt.js'
-import { recordObservations } from './evidence.js'
+import { recordObservations } from './observations.js'
 import type { LivenessPasses } from './livenessPasses.js'
-import { namesDecidedWithoutTrace, noteUntested } from './merge.js'
+import { namesDecidedWithoutTrace, noteUntested } from './reports.js'
 import { shortHorizonText, withHorizonAdvice } from './shortHorizon.js'
 
 /**
@@ -53,7 +53,7 @@ export async function concludeSearch(
   const finished = { search, options, ended: early, seconds }
   const proposed = await hurriedBy(options.signal, reportOf(finished, liveness, runs, attempt.audits))
   const found = await attempt.gate.pass(paths.addEarlyVerdicts(proposed), attempt)
-  await recordObservations(attempt.evidence, runner, found, speculate)
+  await recordObservations(attempt.observations, runner, found, speculate)
   if (!isUnseen && !options.task?.overapproximates && !isLoosened(attempt.protocol))
     await unlessInterrupted(options.signal, examineWith(attempt.audits, search, found))
   const bounded = hasSeenAllBounds(search)

@@ -16,7 +16,7 @@ import { type Attempt, forProtocol, withOnlyProperties } from './attempt.js'
 import { areTracesFinal, isAbsenceFinal } from './finality.js'
 import { isIgnorableError } from './ignorableErrors.js'
 import type { LivenessPasses } from './livenessPasses.js'
-import { isUnknownIn } from './merge.js'
+import { isUnknownIn } from './reports.js'
 import type { Portfolio } from './portfolio/portfolio.js'
 import { isFound } from './portfolio/profile.js'
 

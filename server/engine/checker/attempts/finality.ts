@@ -7,8 +7,8 @@ import { clockOf, prefixOf } from '../../semantics/index.js'
 import type { Attempt } from './attempt.js'
 
 /** True if the traces found are certainly real. A trace with rounded times or reused ids may be spurious. */
-export const areTracesFinal = ({ protocol, evidence }: Attempt, search: Search): boolean =>
-  !evidence.isRounded && search.stepFacts.rounding === undefined && !incidentsOf(protocol).includes('manyIds')
+export const areTracesFinal = ({ protocol, observations }: Attempt, search: Search): boolean =>
+  !observations.isRounded && search.stepFacts.rounding === undefined && !incidentsOf(protocol).includes('manyIds')
 
 /**
  * True if a verdict of the form "no such run exists" is final. A bound or a caveat makes it provisional.

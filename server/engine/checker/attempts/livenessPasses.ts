@@ -39,7 +39,7 @@ export class LivenessPasses {
 
   constructor(
     readonly runner: SearchRunner,
-    readonly attempt: Pick<Attempt, 'thresholds' | 'evidence'>,
+    readonly attempt: Pick<Attempt, 'thresholds' | 'observations'>,
   ) {
     this.#nextPassStateCount = this.#mayRunEarlyPass ? attempt.thresholds.first : Number.POSITIVE_INFINITY
   }
@@ -63,9 +63,9 @@ export class LivenessPasses {
     if (search.states.size <= this.#nextPassStateCount) return undefined
     const mayJudge = this.#mayRunEarlyPass
     this.#nextPassStateCount = mayJudge ? search.states.size * stateGrowthBetweenPauses : Number.POSITIVE_INFINITY
-    const { thresholds, evidence } = this.attempt
+    const { thresholds, observations } = this.attempt
     const isShort = workOf(search.countsNow()) < minTurnsBeforeEarlyPass * thresholds.portion
-    if (!mayJudge || (isShort && !evidence.hasSuspectedViolation)) return undefined
+    if (!mayJudge || (isShort && !observations.hasSuspectedViolation)) return undefined
     // Only complete BFS levels are independent of the number of threads. The last level is not expanded yet.
     const affordable = maxStateShareOfEarlyPasses * expectedStateCount(search) - this.#statesInAllPasses
     const size = search.levelEnds.slice(0, -1).findLast((end) => end <= affordable)

@@ -7,7 +7,7 @@ import { foundAssumptions, withAssumptions } from '../../../common/wording/assum
 import { awaitedNames, impliedName } from '../../properties/index.js'
 import { isLoosened } from '../../semantics/index.js'
 import type { Attempt } from '../attempts/attempt.js'
-import { isUnknownIn, noteReductions, withCoverageOf } from '../attempts/merge.js'
+import { isUnknownIn, noteReductions, withCoverageOf } from '../attempts/reports.js'
 import { withWarnings } from '../report.js'
 import { alsoHoldsText, looserModelText } from '../sentences.js'
 import type { Evidence } from './evidence.js'
@@ -62,11 +62,11 @@ function saysMore(evidence: Evidence, report: CheckReport, all: readonly Evidenc
   const { complete } = report.statistics
   if (known?.trace) return false
   // A complete search overrules a run that rests on extrapolated counters, on rounded times, or on its own search.
-  if (found.trace) return isOpen || !(found.trace.raised || found.trace.trap || source.attempt.evidence.isRounded)
+  if (found.trace) return isOpen || !(found.trace.raised || found.trace.trap || source.attempt.observations.isRounded)
   if (found.verdict === 'unknown') return isOpen && (!complete || guarantees.ignoresWithin === true)
   if (!isOpen) return guarantees.anyMessages === true && !known!.anyMessages
   // The full search has seen a violation just beyond the bound, whose run it has not found.
-  if (complete && attempt.evidence.borders.has('violated', property)) return false
+  if (complete && attempt.observations.borders.has('violated', property)) return false
   // Reports omit an unknown `noUnhandledError`, so a `holds` would hide that a node may throw.
   const name = impliedName(attempt.declared)
   const isDecided = (each: Evidence) => each.property === name && each.found.verdict !== 'unknown'
@@ -84,13 +84,13 @@ function verdictFrom({ found, guarantees = {} }: Evidence, known: PropertyReport
 }
 
 /** Only the search that has given a verdict knows whether it needs finer ticks, or a look beyond the bound. */
-function takeObservations({ property, source, guarantees }: Evidence, { evidence }: Attempt): void {
-  const own = source.attempt.evidence
-  evidence.hasTies ||= own.hasTies
-  evidence.isRounded ||= own.isRounded
+function takeObservations({ property, source, guarantees }: Evidence, { observations }: Attempt): void {
+  const own = source.attempt.observations
+  observations.hasTies ||= own.hasTies
+  observations.isRounded ||= own.isRounded
   const { isRelative, isStrict, outlines, grain } = own
-  if (isRelative) Object.assign(evidence, { isRelative, isStrict, outlines, grain })
-  if (guarantees?.looksBeyondBound) evidence.checkedBeyondBound = [...(evidence.checkedBeyondBound ?? []), property]
+  if (isRelative) Object.assign(observations, { isRelative, isStrict, outlines, grain })
+  if (guarantees?.looksBeyondBound) observations.checkedBeyondBound = [...(observations.checkedBeyondBound ?? []), property]
 }
 
 /** Adds what a search has assumed, exercised and warned of. @param taken the evidence that was taken from it */

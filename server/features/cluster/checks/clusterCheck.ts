@@ -12,8 +12,8 @@ import type { Growing } from '../../../common/report/estimate.js'
 import { traitsOf } from '../../../common/report/propertyKinds.js'
 import type { CheckProgress, CheckReport, LimitReport } from '../../../common/report/report.js'
 import { sumOf } from '../../../common/util/collections.js'
-import { hasTies } from '../../../engine/checker/attempts/evidence.js'
-import { noteUntested } from '../../../engine/checker/attempts/merge.js'
+import { hasTies } from '../../../engine/checker/attempts/observations.js'
+import { noteUntested } from '../../../engine/checker/attempts/reports.js'
 import { adoptOrders, ordersOf } from '../../../engine/checker/attempts/orders.js'
 import { type Audit, examineWith } from '../../../engine/checker/audit.js'
 import { hasSeenAllBounds, withBounds } from '../../../engine/checker/bounds.js'
@@ -81,7 +81,7 @@ export const searchOn = (cluster: Cluster): RemoteSearch => ({
 
 async function checkOnCluster(
   cluster: Cluster,
-  ...[{ protocol, options, evidence, audits }, forgotten, started, warnings]: Parameters<RemoteSearch['run']>
+  ...[{ protocol, options, observations, audits }, forgotten, started, warnings]: Parameters<RemoteSearch['run']>
 ): Promise<CheckReport> {
   const wanted: ClusterOptions = typeof options.cluster === 'object' ? options.cluster : {}
   const { key } = cluster
@@ -128,9 +128,9 @@ async function checkOnCluster(
     const check = new ClusterCheck(cluster, folder, first, taskIdentity, model, options, started, audits)
     const report = await check.report()
     await unlessInterrupted(options.signal, examineWith(audits, check.search, report))
-    evidence.borders.learn(model, check.borderFacts)
-    evidence.hasTies ||= hasTies(model)
-    evidence.isRounded ||= stepFactsOf(model).rounding !== undefined
+    observations.borders.learn(model, check.borderFacts)
+    observations.hasTies ||= hasTies(model)
+    observations.isRounded ||= stepFactsOf(model).rounding !== undefined
     return noteUntested(report, (await unlessInterrupted(options.signal, blindSpotsOf(check.search, report))) ?? [])
   }
   try {

@@ -6,7 +6,7 @@ import type { CheckReport, FunctionReport, UnrunLines } from '../../../common/re
 import type { Untested } from '../../../common/report/untested.js'
 import { numberIn } from '../../../common/util/collections.js'
 import { valueText } from '../../../common/wording/values.js'
-import { namesDecidedWithoutTrace, noteUntested } from '../../../engine/checker/attempts/merge.js'
+import { namesDecidedWithoutTrace, noteUntested } from '../../../engine/checker/attempts/reports.js'
 import { nodesIn } from '../../../engine/code/functions.js'
 import { stackAt } from '../../../engine/code/scripts.js'
 import { type AnyNode, type CallExpression, operandsOf, textOf } from '../../../engine/code/syntax.js'

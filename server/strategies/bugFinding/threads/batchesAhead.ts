@@ -9,7 +9,7 @@ import type { RandomSearchReport } from '../../../common/report/randomSearch.js'
 import type { Channel } from '../../../common/threads/channel.js'
 import type { Pool } from '../../../common/threads/pool.js'
 import type { Attempt } from '../../../engine/checker/attempts/attempt.js'
-import { verdictsWithTrace } from '../../../engine/checker/attempts/merge.js'
+import { verdictsWithTrace } from '../../../engine/checker/attempts/reports.js'
 import { Batch, type BatchPlan } from '../batch.js'
 import { type BatchEnd, type BatchState, type BatchTask, taskOf } from './batchTask.js'
 
@@ -167,7 +167,7 @@ class RecordedBatch extends Batch {
     this.report = report
     this.hasUsedBudget = hasUsedBudget
     this.hasEnded = true
-    this.attempt.evidence.isRounded = isRounded
+    this.attempt.observations.isRounded = isRounded
   }
 
   /** Reruns the batch's turns so far on this thread, so that the worker's error is thrown here, in the same turn. */

@@ -17,7 +17,7 @@ export function serveBatches(declared: Protocol, { milestones }: CheckOptions = 
       const batch = new Batch(first, { protocol, names, suspected, seed, member: 'randomRuns' }, () => false)
       for (await batch.takeTurn(); !batch.hasEnded; await batch.takeTurn()) progress(stateOf(batch))
       const { report, hasUsedBudget, attempt } = batch
-      end = { ...stateOf(batch), report: report!, hasUsedBudget, isRounded: attempt.evidence.isRounded === true }
+      end = { ...stateOf(batch), report: report!, hasUsedBudget, isRounded: attempt.observations.isRounded === true }
       return report!
     }
     const { untilViolation, ...own } = options

@@ -5,7 +5,7 @@ import type { CheckReport } from '../../../common/report/report.js'
 import { obstacleText } from '../../../common/wording/caveats/phrases.js'
 import { obstacleToLinks, scopeOfLinks } from '../../../engine/checker/anyMessages.js'
 import type { Attempt } from '../../../engine/checker/attempts/attempt.js'
-import { unfinished } from '../../../engine/checker/attempts/evidence.js'
+import { unfinished } from '../../../engine/checker/attempts/observations.js'
 import { isStrategyLocalError } from '../../../engine/checker/attempts/ignorableErrors.js'
 import { doMessagesGrow } from '../../../engine/checker/attempts/portfolio/profile.js'
 import {
@@ -35,9 +35,9 @@ export class Links extends Strategy {
   /** Whether no other search can say more about a liveness property whose runs a bound has truncated. */
   #isLastResort = false
 
-  static override isRuledOut({ protocol, options, evidence }: Attempt): boolean {
+  static override isRuledOut({ protocol, options, observations }: Attempt): boolean {
     const obstacle = obstacleToLinks(protocol, options)
-    if (obstacle) evidence.obstacles.note('messageSets', obstacleText(obstacle))
+    if (obstacle) observations.obstacles.note('messageSets', obstacleText(obstacle))
     return obstacle !== undefined
   }
 
@@ -49,11 +49,11 @@ export class Links extends Strategy {
 
   /** Skips the properties that the cheaper message-set search is still checking. */
   appliesTo({ profile, awaits }: CheckStatus): boolean {
-    const { evidence } = this.attempt
+    const { observations } = this.attempt
     const mayHelp = doMessagesGrow(profile) || profile.discipline === 'fifo' || profile.seeksPaths
     const names = mayHelp && needsUnboundedNetworkSearch(this.attempt, profile) ? this.#propertyNames : []
-    evidence.pendingInLinks = names.filter((name) => !evidence.pendingInMessageSets?.includes(name))
-    return awaits(evidence.pendingInLinks)
+    observations.pendingInLinks = names.filter((name) => !observations.pendingInMessageSets?.includes(name))
+    return awaits(observations.pendingInLinks)
   }
 
   async step({ isOpen, hasRun, profile }: KnownResults): Promise<void> {
@@ -67,7 +67,7 @@ export class Links extends Strategy {
       this.#growthDetector = new GrowthDetector(turns.search.model)
     if (turns.search) await inTask(() => this.#growthDetector!.measure())
     turns.mayFinish = this.#growthDetector?.found === undefined
-    if (isFullSearchInfinite && options.task.abandoned.size > 0) this.attempt.evidence.hasSuspectedViolation = true
+    if (isFullSearchInfinite && options.task.abandoned.size > 0) this.attempt.observations.hasSuspectedViolation = true
   }
 
   override lastTurns(report: CheckReport): LastTurns | undefined {
@@ -106,8 +106,8 @@ export class Links extends Strategy {
   }
 
   #noteObstacles(): void {
-    const { protocol, options, evidence } = this.attempt
-    const note = (reason: string, names?: readonly string[]) => evidence.obstacles.note('messageSets', reason, names)
+    const { protocol, options, observations } = this.attempt
+    const note = (reason: string, names?: readonly string[]) => observations.obstacles.note('messageSets', reason, names)
     const option = optionForAllStates(options)
     if (option) note(`\`${option}\` asks for all states`)
     for (const { task } of this.#attempts.map((each) => each.options)) {

@@ -1,7 +1,7 @@
 import type { CheckReport } from '../../../common/report/report.js'
 import { obstacleToProofs, obstacleToSets, scopeOfSets } from '../../../engine/checker/anyMessages.js'
 import { type Attempt, withOnlyProperties } from '../../../engine/checker/attempts/attempt.js'
-import { unfinished } from '../../../engine/checker/attempts/evidence.js'
+import { unfinished } from '../../../engine/checker/attempts/observations.js'
 import { isStrategyLocalError } from '../../../engine/checker/attempts/ignorableErrors.js'
 import { hasManyNodes } from '../../../engine/checker/attempts/portfolio/profile.js'
 import {
@@ -56,7 +56,7 @@ export class Proofs extends Strategy {
 
   override finish(): undefined {
     if (!this.#proofSearch) return
-    const { obstacles } = this.attempt.evidence
+    const { obstacles } = this.attempt.observations
     for (const [name, { message }] of this.#task.failures) obstacles.note('proofs', decapitalised(message), [name])
     obstacles.note('proofs', unfinished, this.#proofSearch.names)
   }
@@ -79,7 +79,7 @@ export class Proofs extends Strategy {
     const memory = (attempt.options.memory ?? defaultMemory) / 2
     const isHarmless = (error: unknown) => {
       if (error instanceof BoundFailure) throw error.cause
-      if (error instanceof TimedOut) attempt.evidence.obstacles.note('proofs', error.message)
+      if (error instanceof TimedOut) attempt.observations.obstacles.note('proofs', error.message)
       return isStrategyLocalError(error)
     }
     const options = { task: this.#task, memory, states: undefined, progress: undefined }

@@ -130,7 +130,7 @@ export const reductions = {
   },
   deadLettersHideTies: {
     file: 'server/engine/checker/gate/withEvidence.ts',
-    replace: 'evidence.hasTies ||= own.hasTies',
+    replace: 'observations.hasTies ||= own.hasTies',
     by: '',
     trap: 'test/server/strategies/reductions/deadLetters.test.ts',
     test: 'timers that tie',

@@ -13,8 +13,8 @@ import { hitsChildLimit } from '../../bounds.js'
 import type { Draft, DraftVerdict } from '../../gate/draft.js'
 import { moreMessagesText, roundingText, sentenceOf } from '../../sentences.js'
 import { type Attempt, unlessTimedOut } from '../attempt.js'
-import type { OutsideBoundFindings } from '../evidence.js'
-import { noteInterruption } from '../merge.js'
+import type { OutsideBoundFindings } from '../observations.js'
+import { noteInterruption } from '../reports.js'
 
 /** State budgets of the search beyond the bound: `min` plus `share` times the check's state count, up to `max`. */
 const stateBudgets = {
@@ -28,8 +28,8 @@ const stateBudgets = {
 }
 
 /** Searches for violations in the states just outside the bound. @throws Restart if the check must restart */
-export async function lookBeyondBound(report: CheckReport, { evidence, options, clock }: Attempt): Promise<Draft> {
-  const { borders, checkedBeyondBound = [] } = evidence
+export async function lookBeyondBound(report: CheckReport, { observations, options, clock }: Attempt): Promise<Draft> {
+  const { borders, checkedBeyondBound = [] } = observations
   if (!borders.protocol.within || report.statistics.outside === 0) return report
   const task = beyondTaskOf(report, borders, checkedBeyondBound)
   if (task.names.length === 0 || (task.maxStatesBeyond === 0 && task.sought.length === 0)) return report

@@ -3,7 +3,7 @@ import { foundAssumptions, withAssumptions } from '../../../../common/wording/as
 import { impliedName, withImpliedProperty } from '../../../properties/index.js'
 import { prepared } from '../../../search/index.js'
 import { deriveAttempt, type FollowUp, followUp, forProtocol, unlessTimedOut, withOnlyProperties } from '../attempt.js'
-import { noteUntested } from '../merge.js'
+import { noteUntested } from '../reports.js'
 
 /** State limit of the extra search for unhandled errors, because the model may be infinite. */
 const maxStates = 20_000

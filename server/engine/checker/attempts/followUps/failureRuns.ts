@@ -43,7 +43,7 @@ export async function showEveryFailure(report: CheckReport, attempt: Attempt): P
   const places = new Map(names.map((name) => [name, new FailureLocations(model)]))
   const task = {
     names,
-    isRelative: attempt.evidence.borders.isRelative,
+    isRelative: attempt.observations.borders.isRelative,
     maxStates: Math.min(maxStates, statesToVisit(report)),
     onFailure: (failure: FoundFailure) => places.get(failure.property)!.add(failure),
   }
@@ -73,11 +73,11 @@ export async function showEveryFailure(report: CheckReport, attempt: Attempt): P
 }
 
 /** The check's own model, which has cached steps, or a new model if reused ids could cause spurious runs. */
-function modelOf({ protocol, declared, evidence }: Attempt): Model {
+function modelOf({ protocol, declared, observations }: Attempt): Model {
   const incidents = incidentsOf(protocol)
   if (incidents.includes('manyIds') && !incidents.includes('freshIds'))
     return new Model(prepared(unprepared(protocol), declared, [...incidents, 'freshIds']))
-  return evidence.borders.model ?? new Model(protocol)
+  return observations.borders.model ?? new Model(protocol)
 }
 
 /** The failure search's state limit: the states that the check expanded, or infinity after a complete reduction. */

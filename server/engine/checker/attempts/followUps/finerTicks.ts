@@ -23,8 +23,8 @@ import {
   type FollowUp,
   withOnlyProperties,
 } from '../attempt.js'
-import { emptyObservations, type ModelObservations } from '../evidence.js'
-import { namesDecidedWithoutTrace } from '../merge.js'
+import { emptyObservations, type ModelObservations } from '../observations.js'
+import { namesDecidedWithoutTrace } from '../reports.js'
 
 /** An optional search with a finer tick is made only if it is expected to have at most this many states. */
 const maxOptionalSearchStates = 5000
@@ -40,7 +40,7 @@ const defaultGrowthExponent = 3
 interface TickSearch {
   readonly tick: number
   readonly states: number
-  readonly evidence: ModelObservations
+  readonly observations: ModelObservations
 }
 
 /** Default state limit with a finer tick: `factor` times the states of the first search, but at least `min`. */
@@ -54,14 +54,14 @@ export function finerTickOptions({ options }: Attempt, first: CheckReport, maxSt
 }
 
 export const refineTick: FollowUp = (searched, attempt) => {
-  const { protocol, evidence } = attempt
+  const { protocol, observations } = attempt
   // These verdicts assume that absolute time, or the size of growing numbers, is irrelevant.
-  const qualified = (evidence.isRelative ? namesDecidedWithoutTrace(searched) : []).map((name) => {
+  const qualified = (observations.isRelative ? namesDecidedWithoutTrace(searched) : []).map((name) => {
     const known = searched.properties[name]
     return [name, { ...known, text: `${known.text} ${probedText(protocol)}` }] as const
   })
   const report = { ...searched, properties: { ...searched.properties, ...Object.fromEntries(qualified) } }
-  if (!evidence.hasTies && evidence.grain === undefined) return report
+  if (!observations.hasTies && observations.grain === undefined) return report
   return new TickRefinement(attempt, report, clockOf(protocol)!.tick).decide()
 }
 
@@ -80,15 +80,15 @@ class TickRefinement {
     readonly tick: number,
   ) {
     this.#namesWithoutTrace = namesDecidedWithoutTrace(report)
-    this.#completeSearches = [{ tick, states: report.statistics.distinct, evidence: attempt.evidence }]
+    this.#completeSearches = [{ tick, states: report.statistics.distinct, observations: attempt.observations }]
   }
 
   /** Returns the report with verdicts that are valid in real time. Its statistics remain those of the first search. */
   async decide(): Promise<CheckReport> {
     const { report } = this
-    const { evidence } = this.attempt
+    const { observations } = this.attempt
     if (this.#namesWithoutTrace.length === 0) return report
-    const tied = evidence.hasTies ? await this.#namesSensitiveToTimerOrder() : []
+    const tied = observations.hasTies ? await this.#namesSensitiveToTimerOrder() : []
     const cut = await this.#refineTick(tied)
     const [{ tick, states }] = this.#completeSearches
     const isSettled = this.#isTickFineEnough
@@ -97,11 +97,11 @@ class TickRefinement {
       const known = report.properties[name]
       const isGoal = known.kind === 'reachable'
       if (isSettled && !tied.includes(name)) {
-        if (evidence.grain && tick > 1) this.#assumptions.push({ kind: 'probedTick', tick })
+        if (observations.grain && tick > 1) this.#assumptions.push({ kind: 'probedTick', tick })
         else if (tick < this.tick) this.#assumptions.push({ kind: 'finerTick', tick })
         const added = [
-          evidence.hasTies && looseTiesText,
-          evidence.grain && finerTickText(tick, tick < this.tick ? states : undefined),
+          observations.hasTies && looseTiesText,
+          observations.grain && finerTickText(tick, tick < this.tick ? states : undefined),
         ]
         const { bounds = known.bounds } = this.#reportsByTick.get(tick)?.properties[name] ?? known
         this.#changedVerdicts[name] = {
@@ -123,10 +123,10 @@ class TickRefinement {
   async #checkVariant(variant: Protocol, names: readonly string[], grain: number | undefined, maxStates?: number) {
     const options = finerTickOptions(this.attempt, this.report, maxStates)
     const protocol = withOnlyProperties(variant, names)
-    const evidence = { ...emptyObservations(protocol), grain }
-    const changes = { protocol, options, evidence, isSpeculative: true, shownAs: 'finerTick' } as const
+    const observations = { ...emptyObservations(protocol), grain }
+    const changes = { protocol, options, observations, isSpeculative: true, shownAs: 'finerTick' } as const
     const finer = deriveAttempt(this.attempt, changes, [...executionOptions, 'inFlight', 'memory'])
-    return [await catchProtocolError(finer.checker.check(finer, refineTick)), evidence] as const
+    return [await catchProtocolError(finer.checker.check(finer, refineTick)), observations] as const
   }
 
   /** The properties whose verdict is not confirmed once timers that are due in the same tick may fire in any order. */
@@ -144,12 +144,12 @@ class TickRefinement {
    */
   async #refineTick(tied: readonly string[]): Promise<{ limits?: readonly LimitReport[]; fault?: string } | undefined> {
     for (let tick = this.#nextTickMs(); tick && this.#namesWithoutTrace.length > 0; tick = this.#nextTickMs()) {
-      const { grain } = this.#completeSearches[0].evidence
+      const { grain } = this.#completeSearches[0].observations
       const wanted = grain ? this.#namesWithoutTrace : this.#namesWithoutTrace.filter((name) => tied.includes(name))
       const isNeeded = !this.#isTickFineEnough || wanted.some((name) => tied.includes(name))
       if (!isNeeded && (!grain || this.#expectedStateCount(tick) > maxOptionalSearchStates)) break
       const states = isNeeded ? undefined : 2 * maxOptionalSearchStates
-      const [finer, evidence] = await this.#checkVariant(withTick(this.attempt.protocol, tick), wanted, grain, states)
+      const [finer, observations] = await this.#checkVariant(withTick(this.attempt.protocol, tick), wanted, grain, states)
       if (finer instanceof ProtocolError) return { fault: finer.message }
       this.#assumptions.push(...foundAssumptions(finer))
       this.#reportsByTick.set(tick, finer)
@@ -163,25 +163,25 @@ class TickRefinement {
       this.#namesWithoutTrace = this.#namesWithoutTrace.filter((name) => !found.includes(name))
       if (namesDecidedWithoutTrace(finer).length + found.length < wanted.length) return { limits: finer.limits }
       if (found.length < wanted.length)
-        this.#completeSearches.unshift({ tick, states: finer.statistics.distinct, evidence })
+        this.#completeSearches.unshift({ tick, states: finer.statistics.distinct, observations })
     }
     return undefined
   }
 
   get #isTickFineEnough(): boolean {
-    const [{ tick, evidence }, coarser] = this.#completeSearches
-    if (evidence.grain === undefined || tick === 1) return true
+    const [{ tick, observations }, coarser] = this.#completeSearches
+    if (observations.grain === undefined || tick === 1) return true
     const isNothingNew =
-      !coarser || [...(evidence.outlines ?? [])].every((each) => coarser.evidence.outlines?.has(each))
-    return isFineEnough(tick, evidence) && isNothingNew
+      !coarser || [...(observations.outlines ?? [])].every((each) => coarser.observations.outlines?.has(each))
+    return isFineEnough(tick, observations) && isNothingNew
   }
 
   /**
    * Next tick to try: about half the last one, or a larger one that {@link isFineEnough} already accepts. None after 1 ms.
    */
   #nextTickMs(): number | undefined {
-    const [{ tick, evidence }] = this.#completeSearches
-    const suits = (next: number) => !isFineEnough(tick, evidence) && isFineEnough(next, evidence)
+    const [{ tick, observations }] = this.#completeSearches
+    const suits = (next: number) => !isFineEnough(tick, observations) && isFineEnough(next, observations)
     for (let next = tick - 1; next >= 1; next--) {
       if (this.tick % next === 0 && (2 * next <= tick || suits(next))) return next
     }

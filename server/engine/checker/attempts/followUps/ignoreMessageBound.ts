@@ -42,8 +42,8 @@ const tooTightBound = ({ bounds }: { readonly bounds?: readonly BoundReport[] })
 
 /** @returns `undefined` if `within` reads message contents: a counterexample must then satisfy all of `within` */
 async function searchUnbounded(attempt: Attempt, { properties }: CheckReport): Promise<CheckReport | undefined> {
-  const { protocol, declared, options, evidence } = attempt
-  if (evidence.borders.read === 'contents') return undefined
+  const { protocol, declared, options, observations } = attempt
+  if (observations.borders.read === 'contents') return undefined
   const asked = unprepared(protocol)
   const open = Object.keys(asked.properties).filter((name) => !properties[name].trace)
   const bound = new MessageBound(asked.within!)

@@ -17,7 +17,7 @@ import {
   forProtocol,
   withOnlyProperties,
 } from '../attempt.js'
-import { noteUntested } from '../merge.js'
+import { noteUntested } from '../reports.js'
 import { finerTickOptions } from './finerTicks.js'
 
 /** Largest factor by which the tick is refined. A limit is needed because a real run survives every refinement. */
@@ -25,13 +25,13 @@ const maxTickRefinementFactor = 10
 
 /** Rechecks found runs with finer ticks, and replaces refuted verdicts. An explicit `tick` is never refined. */
 export const recheckRounding: FollowUp = async (first, attempt) => {
-  const clock = attempt.evidence.isRounded && clockOf(attempt.protocol)
+  const clock = attempt.observations.isRounded && clockOf(attempt.protocol)
   if (!clock) return first
   let report = first
   let open = namesWithExistentialVerdict(first)
   for (const tick of clock.timing.tick === undefined ? finerTicks(clock.tick) : []) {
     if (open.length === 0) break
-    const [found, evidence] = await checkWithTick(attempt, first, tick, open)
+    const [found, observations] = await checkWithTick(attempt, first, tick, open)
     if (found instanceof ProtocolError) break
     const isRefuted = (name: string) =>
       ![first.properties[name].verdict, 'unknown'].includes(found.properties[name].verdict)
@@ -47,7 +47,7 @@ export const recheckRounding: FollowUp = async (first, attempt) => {
         { kind: 'finerTick', tick },
       ])
     }
-    open = evidence.isRounded ? open.filter((name) => !isRefuted(name)) : []
+    open = observations.isRounded ? open.filter((name) => !isRefuted(name)) : []
     if (open.every((name) => found.properties[name].verdict === 'unknown')) break
   }
   const holding = open.filter((name) => {
@@ -67,7 +67,7 @@ async function checkWithTick(attempt: Attempt, first: CheckReport, tick: number,
   }
   const inherits = [...executionOptions, 'inFlight', 'memory', 'untilViolation', 'askedFor'] as const
   const finer = deriveAttempt(attempt, { ...changes, isSpeculative: true, shownAs: 'finerTick' }, inherits)
-  return [await catchProtocolError(attempt.checker.check(finer, recheckRounding)), finer.evidence] as const
+  return [await catchProtocolError(attempt.checker.check(finer, recheckRounding)), finer.observations] as const
 }
 
 /** The properties whose verdict claims that some run exists. For `alwaysPossible`, that is a path to its goal. */
@@ -98,13 +98,13 @@ export const recheckRandomDelays: FollowUp = async (first, attempt) => {
   // A finer tick has more states, so it would hit the same limit.
   if (open.length === 0 || first.limits.length > 0) return first
   const tick = nextTickOf(first.properties[open[0]])!
-  const [finer, evidence] = await checkWithTick(attempt, first, tick, open)
+  const [finer, observations] = await checkWithTick(attempt, first, tick, open)
   if (finer instanceof ProtocolError) return first
-  attempt.evidence.decidedByFinerTick = open.filter((name) => finer.properties[name].verdict !== 'unknown')
+  attempt.observations.decidedByFinerTick = open.filter((name) => finer.properties[name].verdict !== 'unknown')
   const verdicts = open.flatMap((name) => {
     const found = finer.properties[name]
     if (found.verdict === 'unknown') return nextTickOf(found) ? [[name, found] as const] : []
-    const isFinest = !evidence.decidedByFinerTick?.includes(name)
+    const isFinest = !observations.decidedByFinerTick?.includes(name)
     const text = isFinest ? `${found.text} This is with \`tick: ${tick}\`, ${finerRandomDelayText}.` : found.text
     return [[name, { ...found, text, ...(found.trace && { trace: { tick, ...found.trace } }) }] as const]
   })

@@ -4,7 +4,7 @@ import { hasSetExpiry, propertiesOf, withLivingKeys } from '../../../properties/
 import { unprepared } from '../../../search/index.js'
 import { type Attempt, type SearchingAudit, withOnlyProperties } from '../attempt.js'
 import { checkVariant } from '../extraSearches.js'
-import { namesDecidedWithoutTrace, noteUntested, verdictsWithTrace } from '../merge.js'
+import { namesDecidedWithoutTrace, noteUntested, verdictsWithTrace } from '../reports.js'
 
 /** Minimum state limit of the extra, unreduced search. So few states cost little next to a reduced check. */
 const minStateLimit = 250_000

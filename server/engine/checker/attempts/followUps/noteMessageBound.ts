@@ -9,8 +9,8 @@ import { alsoHoldsText } from '../../sentences.js'
 import type { FollowUp } from '../attempt.js'
 
 /** For each property that holds under a bound on messages, reports whether it also holds without that bound. */
-export const noteMessageBound: FollowUp = (report, { protocol, options, evidence }) => {
-  if (!evidence.borders.read) return report
+export const noteMessageBound: FollowUp = (report, { protocol, options, observations }) => {
+  if (!observations.borders.read) return report
   const properties = { ...report.properties }
   let scope: readonly string[] | undefined
   const isInScope = (name: string) => (scope ??= pure(() => propertiesForSetsOrLinks(protocol))).includes(name)

@@ -14,7 +14,7 @@ import { incidentsOf, prepared, type SearchOptions, unprepared } from '../../../
 import { withWarnings } from '../../report.js'
 import { withReadsIdsExplanation } from '../../sentences.js'
 import { type Attempt, type FollowUp, restartWith, withOnlyProperties } from '../attempt.js'
-import { namesDecidedWithoutTrace, verdictsWithTrace } from '../merge.js'
+import { namesDecidedWithoutTrace, verdictsWithTrace } from '../reports.js'
 
 /** State limit of the first search with fresh ids, before reuse is tried. */
 const initialFreshIdStates = 1000

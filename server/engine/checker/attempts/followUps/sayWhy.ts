@@ -23,7 +23,7 @@ export function sayWhy(report: CheckReport, attempt: Attempt): CheckReport {
     (search !== 'proofs' && search in (statistics.reductions ?? {})) || large?.parts.some(({ kind }) => kind === search)
   const searches = isHopeless ? (['growing'] as const) : (Object.keys(searchNames) as StrongerSearch[])
   const obstacles = searches.flatMap((search) =>
-    isUsable(search) ? [] : attempt.evidence.obstacles.forSearch(search, open),
+    isUsable(search) ? [] : attempt.observations.obstacles.forSearch(search, open),
   )
   return obstacles.length > 0 ? { ...report, obstacles } : report
 }
@@ -32,7 +32,7 @@ const isSingleNode = ({ protocol }: Attempt): boolean =>
   Object.keys(protocol.nodes).length === 1 && multiNodeRoles(protocol).length === 0
 
 /** Records the obstacles that follow from the declaration alone, as a short check may have tried no reduction. */
-function recordDeclaredObstacles({ protocol, options, evidence: { borders, obstacles } }: Attempt): void {
+function recordDeclaredObstacles({ protocol, options, observations: { borders, obstacles } }: Attempt): void {
   const { model } = borders
   if (multiNodeRoles(protocol).length === 0) obstacles.note('symmetry', 'no role has several nodes')
   const kept = whyNotDroppable.timing(protocol) ?? whyNotDroppable.fifo(protocol)

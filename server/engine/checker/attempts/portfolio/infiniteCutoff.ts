@@ -49,9 +49,9 @@ export class InfiniteModelCutoff {
 
   /** True once `endlessSeconds` have passed and some value has had more new maxima than the search has levels. */
   isOverdue(search: Search): boolean {
-    const { clock, thresholds, options, evidence } = this.attempt
+    const { clock, thresholds, options, observations } = this.attempt
     if (clock.checkSeconds < thresholds.endlessSeconds || !isUnlimited(search, options)) return false
-    const { rises, isDone, work } = evidence.probe
+    const { rises, isDone, work } = observations.probe
     const isProbed = isDone || work >= maxGrowthProbeTurns * thresholds.portion
     this.#isOverdue ||= isProbed && rises.records > Math.max(minRecordsForGrowth, search.levelEnds.length)
     return this.#isOverdue
@@ -76,8 +76,8 @@ export class InfiniteModelCutoff {
   }
 
   async #doValuesGrow({ search, attempt, profile: { keepsWidening } }: PausedSearch): Promise<boolean> {
-    const { protocol, clock, thresholds, evidence } = attempt
-    const { probe } = evidence
+    const { protocol, clock, thresholds, observations } = attempt
+    const { probe } = observations
     // The probe's random runs say nothing here: a `within` bound, or merging shifted states, may make the search
     // finite.
     if (protocol.within || search.isRelative) return false

@@ -6,7 +6,7 @@ import type { CheckReport } from '../../../../common/report/report.js'
 import { foundAssumptions, withAssumptions } from '../../../../common/wording/assumptions.js'
 import { coveredText } from '../../../../common/wording/randomSearch.js'
 import { withGrowth } from '../../growthAdvice.js'
-import { noteReductions, withCoverageOf } from '../merge.js'
+import { noteReductions, withCoverageOf } from '../reports.js'
 import type { Measurements, Strategy } from './strategy.js'
 
 export function withMeasurements(searched: CheckReport, measured: Measurements, strategy: Strategy): CheckReport {

@@ -13,7 +13,7 @@ import { acceptedAmong, type Evidence } from '../../gate/evidence.js'
 import { withEvidence } from '../../gate/withEvidence.js'
 import { withSuspicions } from '../../stalls.js'
 import type { Attempt } from '../attempt.js'
-import { isUnknownIn } from '../merge.js'
+import { isUnknownIn } from '../reports.js'
 import { type PauseHandler, stateGrowthBetweenPauses } from '../turns.js'
 import { endedAfterViolation, InfiniteModelCutoff, mayProve } from './infiniteCutoff.js'
 import { withMeasurements } from './measurements.js'
@@ -167,12 +167,12 @@ export class Portfolio implements PauseHandler {
   }
 
   get growing(): Growing | undefined {
-    const { growing, copies } = this.attempt.evidence.probe.rises
+    const { growing, copies } = this.attempt.observations.probe.rises
     return withoutCopies(growing, copies)[0]
   }
 
   get capped(): readonly string[] {
-    return this.attempt.evidence.probe.rises.capped
+    return this.attempt.observations.probe.rises.capped
   }
 
   /** The classes of runs that the strategies have covered for the properties without a verdict. */
@@ -267,7 +267,7 @@ export class Portfolio implements PauseHandler {
 
   get #pausedSearch(): PausedSearch {
     const { search, attempt, signs } = this.#lastPause!
-    const { rises } = attempt.evidence.probe
+    const { rises } = attempt.observations.probe
     // The growth probe ignores the counters declared in `growing`, so account for them here.
     const hasCounters = this.#strategies.some(({ shiftsCounters, turns }) => shiftsCounters && turns.length > 0)
     const values = hasCounters && !doValuesRise(rises) ? 'rising' : rises.values

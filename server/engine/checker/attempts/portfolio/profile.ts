@@ -69,11 +69,11 @@ export function observeSearch(
   earlier: SearchObservations | undefined,
 ): SearchObservations {
   const { model, levelEnds, store } = search
-  const { protocol, options, evidence } = attempt
+  const { protocol, options, observations } = attempt
   const states = search.states.size
   const mayRead = store.isIndexed && !search.sampled
-  evidence.borders.learn(model, [search.border.facts])
-  const isCut = evidence.borders.read !== undefined
+  observations.borders.learn(model, [search.border.facts])
+  const isCut = observations.borders.read !== undefined
   const grows =
     (earlier !== undefined && earlier.network !== 'bounded') ||
     (mayRead && pure(() => networkGrows(search, options.complete)))
@@ -136,10 +136,10 @@ export function isGrowing(profile: ModelProfile, thresholds: Attempt['thresholds
 /** True if the nodes seem to have finitely many local states. Otherwise no reduced search can finish. */
 export const areNodesFinite = (
   { values, isBounded, hasFewConfigurations }: ModelProfile,
-  { turns, evidence }: Attempt,
+  { turns, observations }: Attempt,
 ): boolean =>
   values === 'unknown'
-    ? isBounded || hasFewConfigurations || turns !== undefined || evidence.probe.isDone
+    ? isBounded || hasFewConfigurations || turns !== undefined || observations.probe.isDone
     : values === 'bounded'
 
 export const growthOf = ({ states: { size }, levelEnds }: Search): number => size / (levelEnds.at(-2) ?? size)

@@ -36,9 +36,9 @@ export function isFinal({ found, source, isGuess }: Evidence, entry: PortfolioEn
   const { verdict, trace } = found
   if (!trace)
     return verdict !== 'unknown' && !strategy.shiftsCounters && isAbsenceFinal(attempt, found, row.checksVariants)
-  if (source.attempt.evidence.isRounded) return false
+  if (source.attempt.observations.isRounded) return false
   // A run with more messages than the bound allows is dropped if `within` turns out to read their contents.
-  if (strategy.proves && attempt.evidence.borders.read !== undefined) return false
+  if (strategy.proves && attempt.observations.borders.read !== undefined) return false
   // A complete search may refute a loop with rising counters, which is only conjectured to repeat.
   if (trace.raised && (attempt.protocol.within || mayFinish(pause))) return false
   return !(isGuess && mayFinish(pause))

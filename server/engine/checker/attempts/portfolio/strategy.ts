@@ -59,7 +59,7 @@ export interface LastTurns extends KnownResults {
 
 /** Base class of the portfolio's strategies. A subclass only has to implement the two abstract members. */
 export abstract class Strategy {
-  /** True if the protocol or the options rule this strategy out. The reason may go to `evidence.obstacles`. */
+  /** True if the protocol or the options rule this strategy out. The reason may go to `observations.obstacles`. */
   static isRuledOut(_attempt: Attempt): boolean {
     return false
   }
@@ -111,7 +111,7 @@ export abstract class Strategy {
   hintsOn?(name: string): readonly Hint[]
   lastTurns?(report: CheckReport): LastTurns | undefined
   /**
-   * Called after the strategy's last turn. It notes in `evidence.obstacles` what has kept it from a verdict.
+   * Called after the strategy's last turn. It notes in `observations.obstacles` what has kept it from a verdict.
    *
    * @param report what is known without this strategy
    */

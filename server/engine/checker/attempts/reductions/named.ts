@@ -12,7 +12,7 @@ import {
 } from '../../../search/index.js'
 import { midStepOf, withMidStep } from '../../../semantics/index.js'
 import { type Attempt, catchProtocolError, deriveAttempt, withOnlyProperties } from '../attempt.js'
-import { noteReductions, verdictsWithTrace } from '../merge.js'
+import { noteReductions, verdictsWithTrace } from '../reports.js'
 import { whyNoReduction } from './refusals.js'
 import { verify } from './verify.js'
 

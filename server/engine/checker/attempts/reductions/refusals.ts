@@ -17,14 +17,14 @@ export function whyNoReduction(protocol: Protocol, { order, storage, checkpoint 
 
 /** Searches with the attempt's reductions. If one is refused, records why, to explain an `unknown` verdict. */
 export async function searchReduced(attempt: Attempt): Promise<CheckReport> {
-  const { evidence, options, checker } = attempt
+  const { observations, options, checker } = attempt
   try {
     return await checker.search(attempt)
   } catch (error) {
-    if (error instanceof ReductionRefused) evidence.obstacles.note(error.reduction, error.why)
-    if (restartFor(error, 'savesTooLittle')) evidence.obstacles.note('partialOrder', 'it saves too little')
+    if (error instanceof ReductionRefused) observations.obstacles.note(error.reduction, error.why)
+    if (restartFor(error, 'savesTooLittle')) observations.obstacles.note('partialOrder', 'it saves too little')
     if (error instanceof TimedOut && typeof options.reductions === 'object')
-      evidence.obstacles.note(options.reductions.symmetry ? 'symmetry' : 'partialOrder', error.message)
+      observations.obstacles.note(options.reductions.symmetry ? 'symmetry' : 'partialOrder', error.message)
     throw error
   }
 }

@@ -3,7 +3,7 @@ import { type Protocol, ProtocolError } from '../../../../../protocols/model/ind
 import type { CheckReport } from '../../../../common/report/report.js'
 import { multiNodeRoles, type Reductions } from '../../../search/index.js'
 import { type Attempt, deriveAttempt } from '../attempt.js'
-import { noteReductions, verdictsWithTrace } from '../merge.js'
+import { noteReductions, verdictsWithTrace } from '../reports.js'
 import { refusalText, searchReduced } from './refusals.js'
 
 /**

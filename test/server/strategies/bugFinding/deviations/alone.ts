@@ -5,7 +5,7 @@ import { auditsOf } from '../../../../../server/audits/index.js'
 import type { CheckReport } from '../../../../../server/common/report/report.js'
 import { heedingInvariants } from '../../../../../server/common/util/invariant.js'
 import type { WorkAllowance } from '../../../../../server/engine/checker/attempts/attempt.js'
-import { emptyObservations } from '../../../../../server/engine/checker/attempts/evidence.js'
+import { emptyObservations } from '../../../../../server/engine/checker/attempts/observations.js'
 import { checkInPhases } from '../../../../../server/engine/checker/attempts/phases.js'
 import { Searches } from '../../../../../server/engine/checker/attempts/searches.js'
 import { thresholds } from '../../../../../server/engine/checker/attempts/thresholds.js'
@@ -53,6 +53,6 @@ export const searchAlone = (declared: Protocol, options: SearchOptions, work: nu
       gate: new Gate(declared, options.signal),
       audits: auditsOf(declared, false),
       premises: { ignoredOrders: { collections: false, keys: [] }, datesMatter: false },
-      evidence: emptyObservations(protocol),
+      observations: emptyObservations(protocol),
     }),
   )

@@ -5,7 +5,7 @@ import { unlimited } from '../../confinement/index.js'
 import type { BorderFacts, SearchRunner } from '../../search/index.js'
 import type { Model } from '../../semantics/index.js'
 import { GrowthProbe } from './growthProbe.js'
-import { namesDecidedWithoutTrace } from './merge.js'
+import { namesDecidedWithoutTrace } from './reports.js'
 
 /** Facts about one protocol variant that its searches have discovered, beyond what their reports say. */
 export interface ModelObservations {
@@ -72,22 +72,22 @@ export const hasTies = (model: Model): boolean =>
 
 /** Records what a finished search discovered, mainly the assumptions about time on which its verdicts depend. */
 export async function recordObservations(
-  evidence: ModelObservations,
+  observations: ModelObservations,
   runner: SearchRunner,
   report: Pick<CheckReport, 'properties'>,
   speculate = unlimited,
 ) {
   const { search } = runner
   const { model } = search
-  evidence.borders.learn(model, [search.border.facts], search.isRelative)
-  evidence.isRounded ||= search.stepFacts.rounding !== undefined
+  observations.borders.learn(model, [search.border.facts], search.isRelative)
+  observations.isRounded ||= search.stepFacts.rounding !== undefined
   const open = namesDecidedWithoutTrace(report)
   if (open.length === 0) return
-  evidence.isRelative ||= search.isRelative
-  evidence.hasTies ||= hasTies(model)
+  observations.isRelative ||= search.isRelative
+  observations.hasTies ||= hasTies(model)
   if (!model.times && !model.protocol.growing) return
   const { probeNumbers } = await import('../../../strategies/rising/probes.js')
-  Object.assign(evidence, await probeNumbers(runner, open, evidence.grain, speculate))
+  Object.assign(observations, await probeNumbers(runner, open, observations.grain, speculate))
 }
 
 /** True if steps can occur between two ticks, that is, unless only exact timers and instant messages cause them. */
