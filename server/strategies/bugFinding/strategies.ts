@@ -5,7 +5,6 @@ import { traitsOf } from '../../common/report/propertyKinds.js'
 import type { CheckReport } from '../../common/report/report.js'
 import type { Trace } from '../../common/report/trace/trace.js'
 import type { Attempt } from '../../engine/checker/attempts/attempt.js'
-import { verdictsWithTrace } from '../../engine/checker/attempts/reports.js'
 import { isDistributed } from '../../engine/checker/attempts/portfolio/profile.js'
 import {
   type CheckStatus,
@@ -15,6 +14,7 @@ import {
   Strategy,
   type StrategyCoverage,
 } from '../../engine/checker/attempts/portfolio/strategy.js'
+import { verdictsWithTrace } from '../../engine/checker/attempts/reports.js'
 import { unfinishedOrNewTurns } from '../../engine/checker/attempts/turns.js'
 import { type Evidence, runsOf } from '../../engine/checker/gate/evidence.js'
 import { type Incident, restartFor } from '../../engine/confinement/index.js'

@@ -9,10 +9,9 @@ import {
   followUp,
   withOnlyProperties,
 } from '../../engine/checker/attempts/attempt.js'
-import { emptyObservations, unfinished } from '../../engine/checker/attempts/observations.js'
 import { lookBeyondBound } from '../../engine/checker/attempts/followUps/beyondBound.js'
 import { isStrategyLocalError } from '../../engine/checker/attempts/ignorableErrors.js'
-import { verdictsWithTrace } from '../../engine/checker/attempts/reports.js'
+import { emptyObservations, unfinished } from '../../engine/checker/attempts/observations.js'
 import {
   areNodesFinite,
   doMessagesGrow,
@@ -20,6 +19,7 @@ import {
   type ModelProfile,
 } from '../../engine/checker/attempts/portfolio/profile.js'
 import { type CheckStatus, type KnownResults, Strategy } from '../../engine/checker/attempts/portfolio/strategy.js'
+import { verdictsWithTrace } from '../../engine/checker/attempts/reports.js'
 import { Turns, unfinishedOrNewTurns } from '../../engine/checker/attempts/turns.js'
 import { type Evidence, proofsOf, runsOf } from '../../engine/checker/gate/evidence.js'
 import { isImplied, type KnownProperty, propertiesOf } from '../../engine/properties/index.js'
@@ -78,7 +78,11 @@ async function searchInMacroSteps(attempt: Attempt): Promise<CheckReport> {
   const sought = Object.keys(verdictsWithTrace(report))
   if (sought.length === 0 || options.threads === 1 || clock.secondsLeft === 0) return report
   const again = { options: { task: new MacroTask(false, sought), threads: 1 }, turns: undefined }
-  const repeated = deriveAttempt(attempt, { ...again, observations: emptyObservations(protocol), shownAs: 'macroSteps' })
+  const repeated = deriveAttempt(attempt, {
+    ...again,
+    observations: emptyObservations(protocol),
+    shownAs: 'macroSteps',
+  })
   return { ...report, properties: { ...report.properties, ...verdictsWithTrace(await searchInMacroSteps(repeated)) } }
 }
 

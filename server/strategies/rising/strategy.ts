@@ -8,10 +8,9 @@ import { type Protocol, ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport, PropertyReport } from '../../common/report/report.js'
 import { listed } from '../../common/util/amounts.js'
 import { type Attempt, withOnlyProperties } from '../../engine/checker/attempts/attempt.js'
-import { unfinished } from '../../engine/checker/attempts/observations.js'
 import { variantOf } from '../../engine/checker/attempts/extraSearches.js'
 import { GrowthProbe } from '../../engine/checker/attempts/growthProbe.js'
-import { isUnknownIn } from '../../engine/checker/attempts/reports.js'
+import { unfinished } from '../../engine/checker/attempts/observations.js'
 import { growthOf, isFound, statesAfter } from '../../engine/checker/attempts/portfolio/profile.js'
 import {
   type CheckStatus,
@@ -19,6 +18,7 @@ import {
   type LastTurns,
   Strategy,
 } from '../../engine/checker/attempts/portfolio/strategy.js'
+import { isUnknownIn } from '../../engine/checker/attempts/reports.js'
 import { Turns, unfinishedOrNewTurns } from '../../engine/checker/attempts/turns.js'
 import { type Evidence, type ProofGuarantees, proofsOf, runsOf } from '../../engine/checker/gate/evidence.js'
 import { probedText, violatedWithoutBoundText, withoutBoundText } from '../../engine/checker/sentences.js'

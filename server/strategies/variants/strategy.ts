@@ -4,9 +4,8 @@ import { subjectOf } from '../../../protocols/model/errorSubject.js'
 import { ProtocolError } from '../../../protocols/model/index.js'
 import type { CheckReport } from '../../common/report/report.js'
 import { type Attempt, withOnlyProperties } from '../../engine/checker/attempts/attempt.js'
-import { unfinished } from '../../engine/checker/attempts/observations.js'
 import { variantOf } from '../../engine/checker/attempts/extraSearches.js'
-import { isUnknownIn } from '../../engine/checker/attempts/reports.js'
+import { unfinished } from '../../engine/checker/attempts/observations.js'
 import { doMessagesGrow } from '../../engine/checker/attempts/portfolio/profile.js'
 import {
   type CheckStatus,
@@ -14,6 +13,7 @@ import {
   type LastTurns,
   Strategy,
 } from '../../engine/checker/attempts/portfolio/strategy.js'
+import { isUnknownIn } from '../../engine/checker/attempts/reports.js'
 import { Turns } from '../../engine/checker/attempts/turns.js'
 import { type Evidence, proofsOf, runsOf } from '../../engine/checker/gate/evidence.js'
 import { withoutText } from '../../engine/checker/sentences.js'

@@ -16,9 +16,9 @@ import { type Attempt, forProtocol, withOnlyProperties } from './attempt.js'
 import { areTracesFinal, isAbsenceFinal } from './finality.js'
 import { isIgnorableError } from './ignorableErrors.js'
 import type { LivenessPasses } from './livenessPasses.js'
-import { isUnknownIn } from './reports.js'
 import type { Portfolio } from './portfolio/portfolio.js'
 import { isFound } from './portfolio/profile.js'
+import { isUnknownIn } from './reports.js'
 
 /** A search is repeated only once the check has done this multiple of its work, which keeps the overhead small. */
 const workFactorBeforeRepeat = 3

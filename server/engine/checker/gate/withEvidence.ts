@@ -90,7 +90,8 @@ function takeObservations({ property, source, guarantees }: Evidence, { observat
   observations.isRounded ||= own.isRounded
   const { isRelative, isStrict, outlines, grain } = own
   if (isRelative) Object.assign(observations, { isRelative, isStrict, outlines, grain })
-  if (guarantees?.looksBeyondBound) observations.checkedBeyondBound = [...(observations.checkedBeyondBound ?? []), property]
+  if (guarantees?.looksBeyondBound)
+    observations.checkedBeyondBound = [...(observations.checkedBeyondBound ?? []), property]
 }
 
 /** Adds what a search has assumed, exercised and warned of. @param taken the evidence that was taken from it */

@@ -5,8 +5,8 @@ import type { CheckReport } from '../../../common/report/report.js'
 import { obstacleText } from '../../../common/wording/caveats/phrases.js'
 import { obstacleToLinks, scopeOfLinks } from '../../../engine/checker/anyMessages.js'
 import type { Attempt } from '../../../engine/checker/attempts/attempt.js'
-import { unfinished } from '../../../engine/checker/attempts/observations.js'
 import { isStrategyLocalError } from '../../../engine/checker/attempts/ignorableErrors.js'
+import { unfinished } from '../../../engine/checker/attempts/observations.js'
 import { doMessagesGrow } from '../../../engine/checker/attempts/portfolio/profile.js'
 import {
   type CheckStatus,
@@ -107,7 +107,8 @@ export class Links extends Strategy {
 
   #noteObstacles(): void {
     const { protocol, options, observations } = this.attempt
-    const note = (reason: string, names?: readonly string[]) => observations.obstacles.note('messageSets', reason, names)
+    const note = (reason: string, names?: readonly string[]) =>
+      observations.obstacles.note('messageSets', reason, names)
     const option = optionForAllStates(options)
     if (option) note(`\`${option}\` asks for all states`)
     for (const { task } of this.#attempts.map((each) => each.options)) {

@@ -1,8 +1,8 @@
 import type { CheckReport } from '../../../common/report/report.js'
 import { obstacleToProofs, obstacleToSets, scopeOfSets } from '../../../engine/checker/anyMessages.js'
 import { type Attempt, withOnlyProperties } from '../../../engine/checker/attempts/attempt.js'
-import { unfinished } from '../../../engine/checker/attempts/observations.js'
 import { isStrategyLocalError } from '../../../engine/checker/attempts/ignorableErrors.js'
+import { unfinished } from '../../../engine/checker/attempts/observations.js'
 import { hasManyNodes } from '../../../engine/checker/attempts/portfolio/profile.js'
 import {
   type CheckStatus,

@@ -149,7 +149,12 @@ class TickRefinement {
       const isNeeded = !this.#isTickFineEnough || wanted.some((name) => tied.includes(name))
       if (!isNeeded && (!grain || this.#expectedStateCount(tick) > maxOptionalSearchStates)) break
       const states = isNeeded ? undefined : 2 * maxOptionalSearchStates
-      const [finer, observations] = await this.#checkVariant(withTick(this.attempt.protocol, tick), wanted, grain, states)
+      const [finer, observations] = await this.#checkVariant(
+        withTick(this.attempt.protocol, tick),
+        wanted,
+        grain,
+        states,
+      )
       if (finer instanceof ProtocolError) return { fault: finer.message }
       this.#assumptions.push(...foundAssumptions(finer))
       this.#reportsByTick.set(tick, finer)
