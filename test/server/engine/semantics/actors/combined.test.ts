@@ -124,7 +124,8 @@ test('a generated id stays taken in upper case, and with digits after it', async
     on: { add: { actions: noting(() => `${crypto.randomUUID().toUpperCase()}0`) } },
   })
   const model = declared({ nodes: { p: { machine: p } }, inputs: { p: [{ event: { type: 'add' }, max: 2 }] } })
-  assert.match((await seen(model, logs)).join(' '), /^ ([\dA-F-]{36}0) \1,(?!\1)[\dA-F-]{36}0$/)
+  // The property also runs with other ids, so it sees the same run many times.
+  assert.match((await seen(model, logs)).join(' '), /^( ([\dA-F-]{36}0) \2,(?!\2)[\dA-F-]{36}0)+$/)
 })
 
 test('a node with durable keys whose first context cannot be made is refused with that error', async () => {
