@@ -92,9 +92,7 @@ export const moment = (milliseconds: number, decimals = 3): string =>
 
 /** Formats a moment of a recorded run with all its digits, down to nanoseconds: `1.0003 s`. */
 export const exactMoment = (milliseconds: number): string =>
-  milliseconds < 1000
-    ? `${milliseconds.toFixed(6).replace(/\.?0+$/, '')} ms`
-    : `${fixed(milliseconds / 1000, 9).replace(/\.?0+$/, '')} s`
+  milliseconds < 1000 ? `${Number(milliseconds.toFixed(6))} ms` : `${inSeconds(milliseconds, 9)} s`
 
 /** Formats a moment of virtual time for a running clock. Trailing zeros are kept, so that its width does not change. */
 export const clockTime = (milliseconds: number): string =>

@@ -1,13 +1,11 @@
+import { cpuUsage } from '../code/analysisTime.js'
 import { now } from '../confinement/index.js'
 import type { CheckOptions } from './options.js'
 
 /**
- * The thread that runs a check works all the time, so on an idle host its CPU time is the elapsed time, however many
- * threads help it. The Node.js of older releases of VS Code measures only the whole process.
+ * Measures the time since a check or one of its searches began. The thread that runs a check works all the time, so on
+ * an idle host its CPU time is the elapsed time, however many threads help it.
  */
-const cpuUsage = (process.threadCpuUsage ?? process.cpuUsage).bind(process)
-
-/** Measures the time since a check or one of its searches began. */
 export class Stopwatch {
   readonly #cpuAtStart = cpuUsage()
 

@@ -35,6 +35,10 @@ export const upgrades: Readonly<Record<string, Upgrade>> = {
     step: '`faults: undefined`',
     edits: [['docs/checking.md', 'faults: {}', 'faults: undefined']],
   },
+  'a handler without a `catch` says whether calls fail': {
+    step: '`failures: { max: 0 }`',
+    edits: [[lesson('token-refresh'), '}), { repeatMs: 60_000 })', '}), { repeatMs: 60_000, failures: { max: 0 } })']],
+  },
   'a vacuous property fails': {
     step: "`expect: { name: 'vacuous' }`",
     edits: [

@@ -39,8 +39,10 @@ export function* judgeRun(declared: Protocol, proposal: Proposal): Generator<und
   const protocol = numberedAs(proposal, declared)
   const first = modelOf(protocol)
   let ruling = yield* judgeIn(first, declared, proposal)
-  for (const other of otherNumberings(protocol, first))
-    if (ruling === impossible) ruling = yield* judgeIn(modelOf(other), declared, proposal)
+  for (const other of ruling === impossible ? otherNumberings(protocol, first) : []) {
+    ruling = yield* judgeIn(modelOf(other), declared, proposal)
+    if (ruling !== impossible) break
+  }
   return ruling
 }
 

@@ -115,10 +115,7 @@ test('`prematureTimeouts: 0` is evidence, but is not offered', async () => {
   assert.doesNotMatch(summaryOf(report).step, /prematureTimeouts: 0/)
   const timely = { ...report.properties.even, hints: hints.filter(({ code }) => code.includes('Timeouts: 0')) }
   const { triedBound, code } = summaryOf({ ...report, properties: { even: timely } })
-  assert.match(
-    triedBound!,
-    /^No violation if no timeout is premature\. That leaves out .*“client: counting on count”/,
-  )
+  assert.match(triedBound!, /^No violation if no timeout is premature\. That leaves out .*“client: counting on count”/)
   assert.equal(code, undefined)
 })
 
