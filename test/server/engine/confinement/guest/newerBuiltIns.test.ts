@@ -10,6 +10,7 @@ import { assign, createMachine } from 'xstate'
 import { protocol } from '../../../../../protocols/model/index.js'
 import { withoutEffects } from '../../../../../server/engine/checker/actors/withoutEffects.js'
 import { check } from '../../../../../server/engine/checker/check.js'
+import { otherIdCount } from '../../../../../server/engine/semantics/ids/formats.js'
 import { type Any, checked, doing, skippedBy } from '../effects/doing.js'
 
 const claiming = (claim: (seats: Any, buyer: string) => string, holds: (owner: string) => boolean) =>
@@ -57,7 +58,8 @@ test('randomUUIDv7 gives ids of version 7 from the fixed sequence', async () => 
   const ids = new Set<string>()
   const next = () => (nodeCrypto as Any).randomUUIDv7()
   for (const _ of ['once', 'again']) await claiming(next, (owner) => owner === '' || ids.add(owner).size > 0)
-  assert.equal(ids.size, 2)
+  // The property also runs with other ids, which are fixed too.
+  assert.equal(ids.size, 2 * (1 + otherIdCount))
   for (const id of ids) assert.match(id, /^[\da-f]{8}-[\da-f]{4}-7/)
 })
 
