@@ -19,7 +19,7 @@ export {
 } from './haste.js'
 export { guardedStart, judgesOf } from './outside/machines.js'
 export { SharedVariables } from './outside/sharedVariables.js'
-export { holdingPatches, withPatches } from './patches.js'
+export { holdingPatches, swap, withPatches } from './patches.js'
 export { pause, realTimers, type SliceRunner, Slices, unlimited } from './realTime.js'
 export {
   type Incident,

@@ -42,7 +42,7 @@ export {
 export type { Limits } from './limits.js'
 export { blindSpotsOf, hasInstantSteps } from './liveness/blindSpots.js'
 export { type DeadEnd, needsExit, type StateOfNode } from './liveness/deadEnds.js'
-export { type FairGraph, LabelLevel } from './liveness/fairGraph.js'
+export type { FairGraph } from './liveness/fairGraph.js'
 export { defaultFairness, type FairKind, FairLabels } from './liveness/fairLabels.js'
 export { FairPaths } from './liveness/fairPaths.js'
 export { areRoundsFair } from './liveness/fairRounds.js'

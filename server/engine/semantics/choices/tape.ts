@@ -101,9 +101,6 @@ function isPermutation(options: readonly unknown[], others: readonly unknown[]):
   return some.size === other.size && options.every((option) => other.has(option))
 }
 
-/** Are choices being recorded or replayed, so that the machine may call `choose()`? */
-export const isOnTape = (): boolean => running.chooser instanceof Tape
-
 export const chosenSoFar = (): unknown[] => (running.chooser instanceof Tape ? running.chooser.chosen : [])
 
 /** Rewinds to the first recorded choice. Call it before each run of a machine within a step. */

@@ -16,7 +16,7 @@ const cache = keyValueStore()
 type Values = Readonly<Record<string, string | undefined>>
 
 function twice(run: (client: KeyValueClient) => Promise<unknown>, isRight: (values: Values) => boolean = () => true) {
-  const machine = fromAsync({ cache }, ({ cache }) => run(cache), { atStart: true })
+  const machine = fromAsync({ cache }, ({ cache }) => run(cache), { atStart: true, failures: { max: 0 } })
   return protocol({
     name: 'Two requests',
     nodes: { cache: { machine: cache }, api: { machine, count: 2 } },
