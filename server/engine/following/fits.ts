@@ -132,7 +132,7 @@ function same(a: unknown, b: unknown): boolean {
     const texts = (all: Iterable<unknown>) => [...all].map(valueText).sort().join('\n')
     const all = b as Set<unknown>
     // Two items may have the same JSON, as `NaN` and `'NaN'` do.
-    return texts(a) === texts(a.size === all.size ? all : (fromJson(toJson(all)) as Set<unknown>))
+    return texts(a) === texts(all) || texts(a) === texts(fromJson(toJson(all)) as Set<unknown>)
   }
   return Object.is(a, b)
 }
