@@ -148,7 +148,7 @@ test('a lock that outlives a counter does not hide it', async () => {
 test('a value that is wrong in every order gets no tick', async () => {
   const report = await check(twice((client) => client.set('used', 1, { PX: week }), isTwo))
   const { verdict, untested } = report.properties.right
-  assert.deepEqual([verdict, untested], ['unknown', [{ kind: 'openLivingKeys' }]])
+  assert.deepEqual([verdict, untested?.map(({ kind }) => kind)], ['unknown', ['unknownValue', 'openLivingKeys']])
 })
 
 test('a lifetime may repair a crash or a failed call', async () => {

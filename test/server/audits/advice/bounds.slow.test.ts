@@ -15,32 +15,33 @@ import { withAdvice } from './withAdvice.js'
 
 const adviceOn = (report: CheckReport) => unknownSummaries(report).find(({ names }) => names.includes('safe'))!
 
-const designs = [
-  { design: fencedLock, role: 'lock', key: 'token', options: { states: 2000 } },
-  { design: duellingProposers, role: 'proposer', key: 'ballot', options: { states: 120_000, reductions: 'none' } },
-] as const
+const codes = {
+  '.with({ prematureTimeouts: N })': [],
+  '.with({ within: ({ lock }) => lock.every(({ context }) => context.token <= N) })': ['timeoutBounds'],
+}
 
 /** A bound on premature timeouts comes first. Without that strategy, the rising value gets one. */
-for (const { design, role, key, options } of designs) {
-  const codes = {
-    '.with({ prematureTimeouts: N })': [],
-    [`.with({ within: ({ ${role} }) => ${role}.every(({ context }) => context.${key} <= N) })`]: ['timeoutBounds'],
-  }
-  for (const [expected, idle] of Object.entries(codes))
-    test(`with a rising \`${key}\`, the fix holds and the bug is violated ${expected}`, async () => {
-      const report = await checkWith({ thresholds: { ...thresholds, idle } }, design(true) as object as Protocol, {
-        threads: 1,
-        ...options,
-      })
-      const { cause, code } = adviceOn(report)
-      assert.match(cause, new RegExp(`infinite: .*\`${key}\` keeps growing`))
-      assert.equal(code?.replace(/\d+/, 'N'), expected)
-      const fixed = await check(withAdvice(design(true), code), { threads: 1, only: ['safe'] })
-      assert.equal(fixed.verdict, 'holds')
-      const buggy = await check(withAdvice(design(false), code), { threads: 1, only: ['safe'] })
-      assert.equal(buggy.verdict, 'violated')
-    })
-}
+for (const [expected, idle] of Object.entries(codes))
+  test(`with a rising \`token\`, the fix holds and the bug is violated ${expected}`, async () => {
+    const options = { threads: 1, states: 2000 }
+    const report = await checkWith({ thresholds: { ...thresholds, idle } }, fencedLock(true), options)
+    const { cause, code } = adviceOn(report)
+    assert.match(cause, /infinite: .*`token` keeps growing/)
+    assert.equal(code?.replace(/\d+/, 'N'), expected)
+    const fixed = await check(withAdvice(fencedLock(true), code), { threads: 1, only: ['safe'] })
+    assert.equal(fixed.verdict, 'holds')
+    const buggy = await check(withAdvice(fencedLock(false), code), { threads: 1, only: ['safe'] })
+    assert.equal(buggy.verdict, 'violated')
+  })
+
+test('with a rising `ballot`, only bounds without a retry can be searched, and none of them is offered', async () => {
+  const report = await check(duellingProposers(true), { threads: 1, states: 120_000, reductions: 'none' })
+  const { cause, code } = adviceOn(report)
+  assert.match(cause, /infinite: .*`ballot` keeps growing/)
+  assert.equal(code, undefined)
+  const tried = report.properties.safe.hints!.filter((hint) => hint.kind === 'tried')
+  assert.ok(tried.length > 0 && tried.every(({ triedBound }) => triedBound?.isTooNarrow))
+})
 
 test('duelling proposers are not live under a bound either', async () => {
   const bounded = duellingProposers(true).with({

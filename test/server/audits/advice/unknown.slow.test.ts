@@ -141,7 +141,7 @@ const cases: Record<string, Case> = {
     report: () => checked(endless, { only: ['natural', 'stays'], states: 300 }),
     says: [
       /infinite: `total` of `counter`.*\nCheck it `.with\({ within: \({ counter }\) => counter.every\(.* <= 100\) }\)`/,
-      /infinite: `total` of `counter`.*\nCheck it `.with\({ inputs: { counter: \[{ event: { type: 'add' }, max: \d+ }/,
+      /infinite: `total` of `counter`.*\nNo smaller model is known\..*`expect: { stays: 'unknown' }`/,
     ],
     next: () => checked(bounded, safety),
   },
@@ -185,8 +185,7 @@ const cases: Record<string, Case> = {
   },
   'a sender that nothing reads': {
     report: () => checked(senders, { states: 12_000 }),
-    says: [/the sender of `job`, which nothing reads\.\nCheck it `.with\({ inputs: { source: .* max: 9 }/],
-    next: () => checked(senders.with({ inputs: { source: [{ event: { type: 'go' }, max: 9 }] } }), { states: 12_000 }),
+    says: [/the sender of `job`, which nothing reads\.\nNo smaller model is known\./],
   },
   'time that stands still': {
     report: () => checked(spinning, {}),

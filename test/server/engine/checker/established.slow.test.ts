@@ -11,6 +11,7 @@ import { plainLayout } from '../../../../server/common/text/style.js'
 import { establishedText } from '../../../../server/common/wording/established.js'
 import { linesOf, unknownSummaries } from '../../../../server/common/wording/unknown/summary.js'
 import type { Attempt } from '../../../../server/engine/checker/attempts/attempt.js'
+import { AttemptClock } from '../../../../server/engine/checker/attempts/clock.js'
 import { CombinedProgress } from '../../../../server/engine/checker/attempts/progress.js'
 import { thresholds } from '../../../../server/engine/checker/attempts/thresholds.js'
 import { check, checkWith } from '../../../../server/engine/checker/check.js'
@@ -143,8 +144,9 @@ test('the counts are repeated while no search reports, and an error of the callb
     protocol: model,
     declared: model,
     thresholds,
+    clock: new AttemptClock({}),
     options: { progress: listen },
-  } as Attempt
+  } as unknown as Attempt
   const joint = new CombinedProgress()
   const work = async () => {
     joint.begin(attempt)!(progress)
@@ -164,6 +166,7 @@ test('the progress of a long check has what will end it', async () => {
         protocol: model,
         declared: model,
         thresholds: { ...thresholds, earlySeconds, endlessSeconds: 1e6 },
+        clock: new AttemptClock({}),
       },
       options: { ...options, progress: (now: CheckProgress) => (latest = now) },
     } as unknown as Attempt

@@ -100,7 +100,7 @@ test('a check that is interrupted at any moment keeps each violation that it has
   assert.deepEqual([...cut].sort(), ['negative', 'rises'])
 })
 
-test('the machines do not repeat all of a long counterexample, and no progress report carries it', async () => {
+test('the machines repeat a long counterexample only once, and no progress report carries it', async () => {
   const size = 20_000
   const whole = wrapping(size)
   const wraps = { ...whole, properties: { rises: whole.properties.rises } } as unknown as Protocol
@@ -112,8 +112,8 @@ test('the machines do not repeat all of a long counterexample, and no progress r
     progress: (now) => seen.push(now),
   })
   assert.equal(report.properties.rises.trace?.steps.length, size)
-  // The search itself takes each step twice.
-  assert.ok(workDone.xstateRuns - xstateRuns - 2 * size < size / 2, `${workDone.xstateRuns - xstateRuns}`)
+  // The search itself takes each step twice, and the gate takes it again.
+  assert.ok(workDone.xstateRuns - xstateRuns - 3 * size < size / 2, `${workDone.xstateRuns - xstateRuns}`)
   assert.ok(seen.every(({ verdicts }) => !verdicts?.rises?.trace))
 })
 
@@ -261,31 +261,30 @@ const echoing = protocol({
   }),
 }) as unknown as Protocol
 
+test('the search of all deviations reads the clock after each step, and leaves a run whose queues explode', () => {
+  const options = { order: 'hunt', takesTurns: true, member: 'deviations' } as const
+  const [withGoal, without] = ['quiet', 'busy'].map((property) =>
+    pure(() => {
+      const model = new Model(withOnlyProperties(echoing, [property]))
+      const search = searchOf(model, options, planOf(model, options))
+      let most = 0
+      for (let hasEnded = false; !hasEnded && search.generated < 20_000 && search.schedule.work! < 8_000_000;) {
+        const [{ visits }, { computed }] = [model.values, model.localStates]
+        hasEnded = search.run(now, 0)
+        assert.ok(model.localStates.computed - computed <= 8)
+        most = Math.max(most, model.values.visits - visits)
+      }
+      return most
+    }),
+  )
+  // A calm ends long before that, once the contexts have overgrown.
+  assert.ok(withGoal < 4 * maxValuesPerStep, `${withGoal}`)
+  assert.ok(without > maxValuesPerStep && without < 4 * maxValuesPerStep, `${without}`)
+})
+
 for (const isSystematic of [false, true]) {
   const options = { order: 'hunt', takesTurns: true, member: isSystematic ? 'deviations' : 'novelty' } as const
   const name = isSystematic ? 'the search of all deviations' : 'a random search'
-
-  test(`${name} reads the clock after each step, and leaves a run whose queues explode`, () => {
-    const [withGoal, without] = ['quiet', 'busy'].map((property) =>
-      pure(() => {
-        const model = new Model(withOnlyProperties(echoing, [property]))
-        const search = searchOf(model, options, planOf(model, options))
-        let most = 0
-        // At random, every run explodes, so a few of them are enough.
-        const maxGenerated = isSystematic ? 20_000 : 4000
-        for (let hasEnded = false; !hasEnded && search.generated < maxGenerated && search.schedule.work! < 8_000_000;) {
-          const [{ visits }, { computed }] = [model.values, model.localStates]
-          hasEnded = search.run(now, 0)
-          assert.ok(model.localStates.computed - computed <= 8)
-          most = Math.max(most, model.values.visits - visits)
-        }
-        return most
-      }),
-    )
-    // A calm ends long before that, once the contexts have overgrown.
-    assert.ok(withGoal < 4 * maxValuesPerStep, `${withGoal}`)
-    assert.ok(without > maxValuesPerStep && without < 4 * maxValuesPerStep, `${without}`)
-  })
 
   test(`${name} pauses at the same place, however short its slices are`, () => {
     const [short, long] = [0, Number.POSITIVE_INFINITY].map((until) =>

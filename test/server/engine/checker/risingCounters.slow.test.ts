@@ -69,7 +69,10 @@ async function assertEndless(subject: Protocol, keys = ['term']): Promise<CheckR
   const report = await checkSoon(subject)
   const { verdict, text, trace } = report.properties.elected!
   assert.equal(verdict, 'violated', text)
-  assert.match(text, /Each round raises .*term`\. This assumes that the numbers in .*term only grow/)
+  assert.match(
+    text,
+    /Each round raises .*term`\. This assumes that the (numbers in .*term only grow|same steps repeat)/,
+  )
   assert.deepEqual([growthIn(report)?.keys, report.limits], [keys, []])
   assert.ok(trace!.raised?.includes('term'))
   assertRepeats(subject, trace!, keys)

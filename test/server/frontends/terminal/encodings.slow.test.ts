@@ -65,7 +65,9 @@ test('a report does not replace a file that cannot be decoded, although it begin
 })
 
 test('a history has the same verdict in each encoding, and is refused if it cannot be decoded', async () => {
-  const history = ['invoke', 'ok'].map((type) => `{:process 0 :type :${type} :f :write :value 1}\n`).join('')
+  const history = ['write', 'read']
+    .flatMap((call) => ['invoke', 'ok'].map((type) => `{:process 0 :type :${type} :f :${call} :value 1}\n`))
+    .join('')
   const judged = async (content: string | Uint8Array) => {
     const { code, out, errors } = await runWith({}, 'history', written('history.edn', content), '--model', 'register')
     return { code, text: (out + errors).replace(/[\d.]+ m?s\b/g, '') }

@@ -337,7 +337,7 @@ test('a loop that computes with ids is unknown, and the advice names them', asyn
     const report = await check(model, { states: 20 })
     assert.equal(unknownSummaries(report)[0].cause, 'Each new id of `p` makes new states.')
     assert.match(report.limits[0].advice, /Each new id of p makes new states/)
-    assert.match(unknownSummaries(report)[0].step, /^Check it `\.with\(\{ inputs: /)
+    assert.match(unknownSummaries(report)[0].step, /^No smaller model is known.*leads to new ids\.$/)
   }
 })
 
