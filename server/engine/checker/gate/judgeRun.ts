@@ -43,7 +43,9 @@ export function* judgeRun(declared: Protocol, proposal: Proposal): Generator<und
     ruling = yield* judgeIn(modelOf(other), declared, proposal)
     if (ruling !== impossible) break
   }
-  return ruling
+  if (ruling !== impossible || !proposal.trace.initial.clocks) return ruling
+  // A tick that changes only the date is a step only where absolute time is part of the state.
+  return yield* judgeIn(Object.assign(modelOf(protocol), { datesMatter: true }), declared, proposal)
 }
 
 /** The declared protocol with one property. `within` is tested apart, since a run's last state may lie beyond it. */
