@@ -138,6 +138,12 @@ export const sourceOfScript = (script: string): string | undefined =>
     return scriptId && post<{ scriptSource: string }>(session, 'Debugger.getScriptSource', { scriptId }).scriptSource
   })
 
+const generated = new Map<string, boolean>()
+
+/** Was a script made by `new Function`? The language specifies how its text begins. */
+export const isGenerated = (script: string): boolean =>
+  getOrMake(generated, script, () => !urlOf(script) && /^\(function anonymous\(/.test(sourceOfScript(script) ?? ''))
+
 /** Then the user would have to step through our breakpoints, so we set none. */
 export const isDebuggerAttached = (): boolean => debuggerUrl() !== undefined
 

@@ -1,7 +1,7 @@
 /** Runs the user's JavaScript so that it has no effect, and depends on nothing but its arguments. */
 
 export { browserStorages, forgetItemsOf, isProvided } from './effects/browserStorage.js'
-export { asSimulated, repeatingRuns } from './effects/effectRules.js'
+export { asSimulated } from './effects/effectRules.js'
 export { watchLateEvents } from './effects/lateEvents.js'
 export { inTask } from './effects/microtasks.js'
 export { consultedBy, decidersOf, readBy, startersOf } from './effects/sharedState.js'

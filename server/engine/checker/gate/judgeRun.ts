@@ -1,7 +1,7 @@
 /** Takes a proposed run in the declared protocol, and judges it there. The gate loads this on demand. */
 import type { Protocol } from '../../../../protocols/model/index.js'
 import type { Trace } from '../../../common/report/trace/trace.js'
-import { evaluate, repeatingRuns } from '../../confinement/index.js'
+import { evaluate } from '../../confinement/index.js'
 import { narrowStartsToTraces, runsShownBy, type TakenRun } from '../../following/index.js'
 import { StateSpace, withImpliedProperty } from '../../properties/index.js'
 import { MessageBound } from '../../search/index.js'
@@ -57,7 +57,7 @@ function numberedAs({ trace, origin }: Proposal, declared: Protocol): Protocol {
 }
 
 function modelOf(protocol: Protocol): Model {
-  const model = new Model(repeatingRuns(protocol))
+  const model = new Model(protocol)
   // The search has looked for hidden state already, and here each step is compared with the trace.
   Object.assign(model.localStates.runs, { twice: 0, checksIdentities: false })
   return model

@@ -3,11 +3,11 @@
 import { refusal } from '../../../../protocols/model/refusal.js'
 import { getOrMake } from '../../../common/util/collections.js'
 import { type AnyFunction, syntaxOf } from '../functions.js'
-import { type Closure, closureOf, isOfYarn, scopeWith, urlOf } from '../inspector.js'
+import { type Closure, closureOf, isGenerated, isOfYarn, scopeWith, urlOf } from '../inspector.js'
 import { cellScripts } from '../scripts.js'
 import type { Class, FunctionNode } from '../syntax.js'
 import { exportedName, isHarmlessInNode, isOfAssertions, isOfPrinting, starters } from './builtins.js'
-import type { Things } from './things.js'
+import type { Frame, Things } from './things.js'
 
 export type Origin =
   /** Exported by XState or by the library. */
@@ -36,7 +36,7 @@ export class Origins {
   }
 
   /** @param self the object on which `callee` is called */
-  of(callee: AnyFunction, self: Things): Origin {
+  of(callee: AnyFunction, self: Things, caller?: Frame): Origin {
     const known = exportedName(callee)
     if (known) return exported(known)
     // What `refusal` notes ends the check, so no later call sees the note.
@@ -53,7 +53,9 @@ export class Origins {
     if (isHarmlessInNode(url) || isOfPrinting(url)) return { kind: 'computation' }
     if (isOfYarn(script)) return { kind: 'host' }
     if (url.startsWith('node:')) return { kind: url.endsWith('crypto/random') ? 'chance' : 'host' }
-    return { kind: url.includes('/node_modules/') ? 'package' : 'author', node, url, ...closure }
+    // A package such as Zod compiles code once it has been used. That code must not change what a later check decides.
+    const isCompiledByCaller = caller?.isOfPackage && script !== this.ownScript && isGenerated(script)
+    return { kind: isCompiledByCaller || url.includes('/node_modules/') ? 'package' : 'author', node, url, ...closure }
   }
 
   /** Is the script a cell? In a Node program, the file that defines the action takes the place of the notebook. */

@@ -239,7 +239,8 @@ class Reader implements Meaning {
     const get = (getter: Things, self: Things) => {
       const [thing] = getter
       // A getter of Node.js may load a module, but it has no effect.
-      if (thing?.kind !== 'outer' || !('node' in this.#origins.of(thing.value as AnyFunction, self))) return unknown
+      if (thing?.kind !== 'outer' || !('node' in this.#origins.of(thing.value as AnyFunction, self, from)))
+        return unknown
       return this.call(getter, { self, args: [], isUsed: true, from, text: String(key) })
     }
     const parts = union(...of.map((thing) => this.#members.member(thing, key, get)))
@@ -506,7 +507,7 @@ class Reader implements Meaning {
       this.#emit(call)
       return this.#mayChangeOwn(call.from) ? nothing : this.#unread(call)
     }
-    const origin = this.#origins.of(callee, call.self)
+    const origin = this.#origins.of(callee, call.self, call.from)
     if (origin.kind !== 'author' && origin.kind !== 'bound') {
       this.#pass(call)
       if (!call.isUsed) this.#suspect(call.self, call.from)

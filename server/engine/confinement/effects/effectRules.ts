@@ -65,19 +65,6 @@ function namesOf(path: string, name: string): string[] {
   return [...parts.map((_, i) => [...parts.slice(i), name].join('.')), name]
 }
 
-const repeating = new WeakSet<Protocol>()
-/** The analyses that have last decided whether an action runs. */
-const latestReadings = new WeakMap<Plain, Readings>()
-
-/**
- * Marks a protocol whose model only repeats a run, so that it runs the same actions as the search did. A second
- * analysis could refuse them: a package such as zod generates code on its first call.
- */
-export function repeatingRuns(protocol: Protocol): Protocol {
-  repeating.add(protocol)
-  return protocol
-}
-
 const applied = new WeakMap<AnyStateMachine, EffectRules>()
 
 /** The rules that decide which of a machine's plain actions run. @param machine result of `prepareMachine` */
@@ -209,31 +196,12 @@ export class EffectRules {
   }
 
   #decide(action: Plain, names: readonly string[], isEnqueued: boolean, info: Info, params: unknown): unknown {
-    const latest = latestReadings.get(action)
-    const readings = (repeating.has(this.protocol!) && latest) || this.#readings
-    latestReadings.set(action, readings)
-    try {
-      return this.#decideBy(readings, action, names, isEnqueued, info, params)
-    } catch (error) {
-      // A model that refuses the action finds no run through it.
-      if (latest && error instanceof ImpureError) latestReadings.set(action, latest)
-      throw error
-    }
-  }
-
-  #decideBy(
-    readings: Readings,
-    action: Plain,
-    names: readonly string[],
-    isEnqueued: boolean,
-    info: Info,
-    params: unknown,
-  ): unknown {
     const [name] = names
-    const reading = readings.of(action, info, isEnqueued)
+    const reading = this.#readings.of(action, info, isEnqueued)
     if (reading.drops) throw dropped(name, reading.drops)
     if (this.options.runs?.some((each) => names.includes(each))) return unguarded(() => action(info, params))
-    const judge = (read: Reading) => conductOf(read, info, params, readings, () => this.#dependents.readsStorage(info))
+    const judge = (read: Reading) =>
+      conductOf(read, info, params, this.#readings, () => this.#dependents.readsStorage(info))
     const { touches, sends, changesContext, changedClients, clients } = judge(reading)
     if (touches === undefined) return perform(action, name, info, params)
     const enqueued = isEnqueued ? action.toString() : undefined

@@ -129,6 +129,19 @@ suite('an action that computes and sends runs', () => {
       assert.deepEqual([report.verdict, skippedBy(report)], ['violated', []])
     })
   }
+
+  test('with a package that has compiled code since the last check', async () => {
+    const used = z.object({ pings: z.number(), inner: z.object({ list: z.array(z.number()) }) })
+    const action: Plain = ({ context, self }) => {
+      used.parse(context)
+      self.send(ping)
+    }
+    for (const uses of [0, 10]) {
+      for (let i = 0; i < uses; i++) used.parse({ pings: i, inner: { list: [i] } })
+      const report = await checked(doing(action, { inner: { list: [1] } }))
+      assert.deepEqual([report.verdict, skippedBy(report)], ['violated', []])
+    }
+  })
 })
 
 suite('an action that may touch the world is skipped', () => {
