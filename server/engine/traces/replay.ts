@@ -53,7 +53,7 @@ import { explanationOf } from './explain/explanation.js'
 import { isMinimal } from './explain/minimise.js'
 import { naturalOrder } from './explain/naturalOrder.js'
 import { maxReorderedSteps, tryOrders } from './explain/orderTrials.js'
-import type { Replayed } from './explain/replayed.js'
+import { type Replayed, stutter } from './explain/replayed.js'
 import { failureIn, located } from './failure.js'
 import { judgedHistory, type TraceObservation } from './judgedHistory.js'
 import { MessagesInFlight, payloadOf } from './messagesInFlight.js'
@@ -272,7 +272,10 @@ export function withHistory({ model, property, observed }: Replay, trace: Trace)
   return { ...trace, text, ...(operations && { operations }), ...(cycle && { cycle }) }
 }
 
-/** The trace with its causal cone, explanation, reason, and the deviations and data that decide it, if time allows. */
+/**
+ * The trace with its causal cone, explanation, reason, and the deviations and data that decide it, if time allows.
+ * These name steps by their numbers, also within sentences, so no step may be added or removed afterwards.
+ */
 export function* explained(replay: Replay, trace: Trace): Hurriable<Trace> {
   const result = (yield* unlessLate(withExplanations(replay, trace))) ?? trace
   const start = replay.startText(relatedChoices(result))
@@ -305,7 +308,7 @@ export class Replay implements Replayed {
   /** Events that the nodes emitted, in order. */
   readonly observed: TraceObservation[]
   readonly states: StateVectors[]
-  readonly actions: Action[]
+  readonly actions: (Action | undefined)[]
   readonly coded: CodedAction[]
   readonly model: Model
   readonly messages: MessagesInFlight
@@ -316,7 +319,6 @@ export class Replay implements Replayed {
   given: readonly TraceStep[] = []
   /** The index of each node's input; `undefined` if the trace need not say in which initial state it begins. */
   #inputs: readonly number[] | undefined
-  #steps: number
   readonly #narrator: Narrator
   readonly #annotator: Annotator | undefined
   /** The most recent failure of each node, by node index. Lazy, because finding its place may be slow. */
@@ -338,7 +340,6 @@ export class Replay implements Replayed {
     this.#annotator = earlier ? earlier.#annotator?.fork(search.model) : this.#narrator.annotator?.(search.model)
     this.views = earlier?.views ?? new Views(search.model)
     this.pictures = new Pictures(search.model.protocol, earlier?.pictures)
-    this.#steps = earlier ? earlier.#steps : 0
     this.#failures = earlier ? [...earlier.#failures] : []
   }
 
@@ -447,6 +448,14 @@ export class Replay implements Replayed {
     return this.#take(load, action ?? this.#actionBetween(from, to!), action && to, isRepeated)
   }
 
+  /** A step that changes only a simulated world. It counts like any other, so all that follow get their final numbers. */
+  stutter(shown: ShownAction): TraceStep {
+    this.states.push(this.states.at(-1)!)
+    this.coded.push(stutter)
+    this.actions.push(undefined)
+    return { ...shown, nodes: {}, changes: {}, sent: [], observed: [], transitions: [] }
+  }
+
   /** Takes a step without describing it. After that, only {@link states} is of use. */
   pass({ from, to, action }: Move): undefined {
     const load = () => this.search.load(from)
@@ -516,7 +525,6 @@ export class Replay implements Replayed {
     }
     const { action, text } = this.#show(coded, step, vectorsBefore, became)
     const { sent, lost } = this.messages.finish(coded, step, became)
-    this.#steps++
     this.states.push(vectorsAfter)
     this.coded.push(coded)
     this.actions.push(actionOf(model, coded, was[coded.a]))
@@ -564,7 +572,7 @@ export class Replay implements Replayed {
   #record(step: Step, node: number, repeatStep?: () => void): void {
     const { failure } = step
     if (failure) this.#failures[node] = () => (repeatStep ? located(failure, repeatStep) : failure)
-    for (const event of step.observed) this.observed.push({ step: this.#steps, node, event })
+    for (const event of step.observed) this.observed.push({ step: this.coded.length, node, event })
   }
 
   /** Changes of the machine that judges the trace's property. */

@@ -11,7 +11,7 @@ import type { StateSpace } from '../../engine/properties/index.js'
 import { isSameAction } from '../../engine/semantics/index.js'
 import { answersFit, type Written } from './claims.js'
 import type { LoggedStep } from './logSteps.js'
-import { traceSteps } from './runTrace.js'
+import { traceSteps, withPlaces } from './runTrace.js'
 import { inSlices } from './slices.js'
 
 export interface JudgedRun {
@@ -94,7 +94,7 @@ export async function violationsOf(
       : lengthTo(steps, finding.state)
     const caption = { purpose: 'violation' as const, property: finding.property, text: sentenceOf(states, finding) }
     const path = steps.slice(0, end)
-    const trace = await inSlices(traceSteps(states, path, caption, file ? entries : undefined, earlier), signal)
+    const trace = await inSlices(traceSteps(states, file ? withPlaces(path, entries) : path, caption, earlier), signal)
     const { text } = kind === 'noUnhandledError' ? trace : caption
     const entry = path.findLast((step) => step.entry !== undefined)?.entry
     const place = file && entry !== undefined ? `${entries[entry].place} of ${file}` : `step ${end}`

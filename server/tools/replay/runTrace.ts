@@ -1,5 +1,6 @@
 /** Makes a trace of a run that was followed. */
 
+import type { Deadline } from '../../../protocols/model/index.js'
 import { removedBy } from '../../common/report/trace/actions.js'
 import type { Trace, TraceMessage, TraceStep } from '../../common/report/trace/trace.js'
 import { number, plural } from '../../common/util/amounts.js'
@@ -8,7 +9,7 @@ import type { TakenStep } from '../../engine/following/index.js'
 import type { StateSpace } from '../../engine/properties/index.js'
 import { vectorsOf } from '../../engine/semantics/index.js'
 import { lanesOf } from '../../engine/traces/index.js'
-import { explained, Replay, withHistory } from '../../engine/traces/writer.js'
+import { explained, Replay, type ShownAction, withDeadlineReason, withHistory } from '../../engine/traces/writer.js'
 import type { LoggedStep } from './logSteps.js'
 
 /** Maximum number of steps in a trace. A longer run is cut to its end for a violation, and otherwise to its start. */
@@ -19,6 +20,18 @@ const stepsAfterStall = 200
 /** Purpose, property and sentence of a trace. */
 type Caption = Pick<Trace, 'purpose' | 'property' | 'text'>
 
+/** A step of the protocol, or a change of a simulated world. `annotated` adds what only the caller knows of it. */
+export type RunEntry = (TakenStep | { readonly from: number; readonly world: ShownAction }) & {
+  annotated?(step: TraceStep): TraceStep
+}
+
+/** The steps of a system's log, each of which names its place in it. */
+export const withPlaces = (steps: readonly TakenStep[], entries: readonly LoggedStep[]): RunEntry[] =>
+  steps.map((taken) => {
+    const place = taken.entry === undefined ? 'not in the log' : entries[taken.entry].place
+    return { ...taken, annotated: (step) => ({ ...step, text: `${step.text} (${place})` }) }
+  })
+
 /** Trace of a short run. */
 export function traceOf(states: StateSpace, steps: readonly TakenStep[], caption: Caption): Trace {
   return runToEnd(traceSteps(states, steps, caption))
@@ -28,64 +41,59 @@ export function traceOf(states: StateSpace, steps: readonly TakenStep[], caption
  * Makes a trace step by step, and pauses after each step.
  *
  * @param caption purpose, property and sentence of the trace
- * @param entries entries of a system's log, if there is one; each step of the trace then names its place in the log
  * @param earlier number of steps before the first one, if the run begins in the middle of a longer one. Default: 0.
- * @param isUncut whether a long violation keeps all its steps, so that the caller can choose a part with {@link partOf}
+ * @param missed set if the run misses a goal. It then keeps all its steps, so that the caller can choose a part with
+ *   {@link partOf}.
  */
 export function* traceSteps(
   states: StateSpace,
-  steps: readonly TakenStep[],
+  steps: readonly RunEntry[],
   caption: Caption,
-  entries?: readonly LoggedStep[],
   earlier = 0,
-  isUncut = false,
+  missed?: { readonly deadline: Deadline<never> | undefined },
 ): Generator<undefined, Trace> {
   const replay = new Replay(states, caption.property)
   const start = steps[0]?.from ?? states.start
-  const first = caption.purpose === 'violation' ? Math.max(0, steps.length - maxSteps) : 0
+  const first = caption.purpose === 'violation' && !missed ? Math.max(0, steps.length - maxSteps) : 0
   const part = new Part(earlier > 0 ? replay.resume(vectorsOf(states, start)) : replay.initial(start))
-  const initial = part.initial()
-  const passed: TraceStep[] = []
   const shown: TraceStep[] = []
-  const last = Math.min(steps.length, first + maxSteps)
-  for (let index = 0; index < last; index++) {
-    const { from, action, entry } = steps[index]
-    const step = replay.step(from, action)
-    const place = entry === undefined ? 'not in the log' : entries?.[entry].place
-    if (index < first && isUncut) passed.push(step)
+  for (const [index, entry] of (missed ? steps : steps.slice(0, first + maxSteps)).entries()) {
+    const step = 'world' in entry ? replay.stutter(entry.world) : replay.step(entry.from, entry.action)
     if (index < first) part.pass(step)
-    else shown.push(entries ? { ...step, text: `${step.text} (${place})` } : step)
+    else shown.push(entry.annotated?.(step) ?? step)
     yield
   }
   const { protocol } = states.model
-  const trace: Trace = { ...caption, shortest: false, ...lanesOf(protocol), initial: part.initial(), steps: shown }
+  let trace: Trace = { ...caption, shortest: false, ...lanesOf(protocol), initial: part.initial(), steps: shown }
+  const [before, of] = [earlier + first, earlier + steps.length]
+  if (shown.length < of) {
+    const result = yield* replay.withReason({ ...trace, part: { before, of } })
+    const which = `the ${before > 0 ? 'last' : 'first'} ${number(shown.length)}`
+    return { ...result, text: `${result.text} Of ${plural(of, 'step')} ${which} are shown.` }
+  }
   // Only properties of the protocol have a causal cone. For other verdicts, such as that the run can
   // be taken, every step matters.
-  if (shown.length === steps.length && earlier === 0)
-    return caption.property in protocol.properties ? yield* explained(replay, withHistory(replay, trace)) : trace
-  const [before, of] = [earlier + first, earlier + steps.length]
-  const result = yield* replay.withReason(trace)
-  if (isUncut) return { ...result, initial, steps: [...passed, ...result.steps] }
-  const text = `${result.text} Of ${plural(of, 'step')} the ${before > 0 ? 'last' : 'first'} ${number(shown.length)} are shown.`
-  return { ...result, text, part: { before, of } }
+  if (caption.property in protocol.properties)
+    trace = yield* of > maxSteps ? replay.withReason(trace) : explained(replay, withHistory(replay, trace))
+  return missed?.deadline ? yield* withDeadlineReason(trace, replay, missed.deadline.predicate) : trace
 }
 
-/** The part of a long violation that explains its stall, or else its end. */
+/** The part of a long violation that explains its stall, or else its end. So long a run has no other explanations. */
 export function partOf(trace: Trace): Trace {
-  const { steps, stall } = trace
-  // A trace that is explained as a whole refers to its steps by their numbers.
-  if (steps.length <= maxSteps || trace.cone || trace.explanation || trace.operations) return trace
+  const { steps, stall, reasonSteps } = trace
+  if (steps.length <= maxSteps) return trace
   const lastShown = Math.max(stall?.progress ?? 0, ...(stall?.shown ?? []))
   const before = Math.max(0, (stall ? Math.min(lastShown + stepsAfterStall, steps.length) : steps.length) - maxSteps)
   const part = new Part(trace.initial)
   for (const step of steps.slice(0, before)) part.pass(step)
   const range = `steps ${number(before + 1)} to ${number(before + maxSteps)}`
   const which = before + maxSteps === steps.length ? `the last ${number(maxSteps)}` : range
+  const inPart = (step: number) => (step > before && step <= before + maxSteps ? step - before : [])
   const shifted = stall && {
     ...stall,
     progress: Math.max(0, stall.progress - before),
     ...(stall.round !== undefined && { round: stall.round - before }),
-    shown: stall.shown?.flatMap((step) => (step > before ? step - before : [])),
+    shown: stall.shown?.flatMap(inPart),
   }
   return {
     ...trace,
@@ -93,6 +101,7 @@ export function partOf(trace: Trace): Trace {
     initial: part.initial(),
     steps: steps.slice(before, before + maxSteps),
     part: { before, of: steps.length },
+    ...(reasonSteps && { reasonSteps: reasonSteps.flatMap(inPart) }),
     ...(shifted && { stall: shifted }),
   }
 }

@@ -12,7 +12,7 @@ import { vectorsOf } from '../../engine/semantics/index.js'
 import { Replay } from '../../engine/traces/writer.js'
 import type { Written } from './claims.js'
 import type { LoggedStep } from './logSteps.js'
-import { traceSteps } from './runTrace.js'
+import { traceSteps, withPlaces } from './runTrace.js'
 import { inSlices } from './slices.js'
 import type { SomeOrder } from './someOrder.js'
 
@@ -23,10 +23,10 @@ export async function verdictOf(
   other: SomeOrder | undefined,
 ): Promise<Pick<PropertyReport, 'verdict' | 'text' | 'trace'>> {
   const { name, file, signal, earlier } = written
-  const places = file && !written.omitsPlaces ? entries : undefined
+  const placed = file && !written.omitsPlaces ? withPlaces(steps, entries) : steps
   const states = other?.outcome === 'found' ? other.states : runs.states
   const trace = (purpose: Trace['purpose'], text: string) =>
-    inSlices(traceSteps(states, steps, { purpose, property: name, text }, places, earlier), signal)
+    inSlices(traceSteps(states, placed, { purpose, property: name, text }, earlier), signal)
   const whole = runs.count === entries.length || other?.outcome === 'found'
   if (whole) {
     const isSingle = entries.length === 1

@@ -243,6 +243,8 @@ export interface TraceRefusal {
 /** A test or a write in the user's code, as one step has run it. */
 export interface TraceCondition {
   readonly step: number
+  /** The node that takes the step. Release 0.9.0 has none. */
+  readonly node?: NodeId
   /** With its values, and with code in backticks. Empty if the step only takes its transitions. */
   readonly text: string
   /** The name of its guard, if it has one. */

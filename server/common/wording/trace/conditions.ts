@@ -15,10 +15,17 @@ export interface ListedStep {
 export const conditionsTitle = (): string => l10n.t('The steps that lead there, and what their code tests')
 
 export const conditionsByStep = (trace: Trace): ListedStep[] =>
-  [...Map.groupBy(trace.conditions ?? [], ({ step }) => step)].map(([step, own]) => {
+  [...Map.groupBy(storedConditions(trace), ({ step }) => step)].map(([step, own]) => {
     const { action, taken = [] } = trace.steps[step - 1]
     const ignored = taken.length === 0 && messagesOf(trace).get(Object(action).message)
     const sites = ignored ? [`on ${ignored.type}`] : taken.map((id) => (id.state ? siteText(id) : id.on))
     const subject = [actsOn(action), ...new Set(sites)].join(', ')
     return { step, subject, conditions: own.filter(({ text }) => text) }
   })
+
+/** Release 0.9.0, whose conditions name no node, did not count a simulated run's changes of links and clocks. */
+function storedConditions({ conditions = [], steps }: Trace): readonly TraceCondition[] {
+  if (conditions[0]?.node || steps[0]?.time === undefined) return conditions
+  const counted = steps.flatMap(({ action }, index) => (/^(partition|heal|event)$/.test(action.type) ? [] : index + 1))
+  return conditions.map((each) => ({ ...each, step: counted[each.step - 1] }))
+}

@@ -89,7 +89,7 @@ function givenIn(property: Property<never>, { model, states, actions, property: 
         return observer instanceof Causality ? observer.brokenBy(known!) : undefined
       }
     case 'steps':
-      return (state) => (state > 0 ? [view(state - 1), view(state), actions[state - 1]] : undefined)
+      return (state) => actions[state - 1] && [view(state - 1), view(state), actions[state - 1]]
     default:
       return (state) => [view(state)]
   }

@@ -10,7 +10,7 @@ import { isSameState } from '../../semantics/index.js'
 import { isFairLoop } from './fairLoop.js'
 import { isAboutPaths, violatesFrom } from './forbiddenAmong.js'
 import { directlyBefore } from './happensBefore.js'
-import { decidedIn, type Replayed } from './replayed.js'
+import { decidedIn, type Replayed, stutter } from './replayed.js'
 import { type Variant, Variants } from './variants.js'
 
 /**
@@ -64,11 +64,11 @@ class OwnRun extends Variants {
 
   /** True if these steps alone, in this order, are still a counterexample. */
   shows(steps: readonly number[]): boolean {
-    const actions = steps.map((step) => this.replayed.coded[step])
+    const actions = steps.map((step) => this.replayed.coded[step]).filter((action) => action !== stutter)
     const start = this.loop && steps.filter((step) => step < this.loop!).length
     const isCounterexample = (variant: Variant) => {
       const { path, taken } = variant
-      if (taken.length < steps.length) return false
+      if (taken.length < actions.length) return false
       if (start === undefined) return this.#isDecidedAtEnd(variant)
       const property = this.#property
       const isLoop =

@@ -5,6 +5,9 @@ import { unlessThrown } from '../../../common/util/errors.js'
 import { type KnownProperty, noValue, propertyOf, StateValue } from '../../properties/index.js'
 import { type CodedAction, type Model, type StateVectors, Views } from '../../semantics/index.js'
 
+/** Stands for a step that changes only a simulated world, such as a cut link or a fast clock. No search takes it. */
+export const stutter: CodedAction = { kind: -1, a: 0, b: 0 }
+
 /** A replayed trace, with the engine's states and actions. */
 export interface Replayed {
   readonly model: Model
@@ -14,8 +17,8 @@ export interface Replayed {
   readonly instance?: number | undefined
   /** All states, beginning with the initial one. */
   readonly states: readonly StateVectors[]
-  /** The action between each state and the next, in the form that a `step` property receives. */
-  readonly actions: readonly Action[]
+  /** The action between each state and the next, in the form that a `step` property receives. A {@link stutter} has none. */
+  readonly actions: readonly (Action | undefined)[]
   /** The action between each state and the next, in the engine's numeric encoding. */
   readonly coded: readonly CodedAction[]
 }
@@ -48,7 +51,7 @@ function wrongSince(property: KnownProperty, { model, states, actions, property:
     return after === noValue || after !== before ? last : undefined
   }
   if (property.kind === 'step')
-    return property.predicate(view(last - 1), view(last), actions[last - 1]) ? undefined : last
+    return property.predicate(view(last - 1), view(last), actions[last - 1]!) ? undefined : last
   if (property.judges !== 'states' || property.predicate(view(last))) return undefined
   if (property.demand !== 'once' && property.demand !== 'each' && property.demand !== 'again') return last
   const since = states.findLastIndex((_, state) => property.predicate(view(state))) + 1

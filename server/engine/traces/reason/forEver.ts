@@ -99,7 +99,7 @@ const maxStepChars = 90
  */
 export function repeatedText(story: Story, loop: number): string {
   const { trace, replayed } = story
-  const actions = replayed.actions.slice(loop)
+  const actions = replayed.actions.slice(loop).filter((action) => action !== undefined)
   if (actions.length === 0) return story.haveRunsEnded ? 'All runs have ended.' : 'Nothing more has to happen.'
   const steps = trace.steps.slice(loop).filter(({ action }) => action.type !== 'tick')
   if (steps.length === 0) return 'Only time passes.'

@@ -8,6 +8,7 @@ import { listed, shortened } from '../../../common/util/amounts.js'
 import { failedCallText } from '../../../common/wording/trace/awaits.js'
 import { payloadLabels } from '../../../common/wording/trace/notes/payloads.js'
 import { sentencesOf } from '../../../common/wording/trace/reason.js'
+import { numberOf } from '../../../common/wording/trace/stepNumbers.js'
 import { eventText, stateText, valueText } from '../../../common/wording/values.js'
 import { pure } from '../../confinement/index.js'
 import { baselineOf, hasOnlyExpiries, type KnownProperty } from '../../properties/index.js'
@@ -92,13 +93,13 @@ function waitsText({ model, states }: Story['replayed']): string {
 }
 
 /** A sentence about the last call in the cone that takes effect although it fails. */
-function lastMisreported({ steps }: Trace): { step: number; text: string } | undefined {
-  const texts = steps.flatMap(({ action, failedCalls = [], inCone }, index) =>
+function lastMisreported(trace: Trace): { step: number; text: string } | undefined {
+  const texts = trace.steps.flatMap(({ action, failedCalls = [], inCone }, index) =>
     failedCalls.flatMap((failed) => {
       if (inCone === false || !('node' in action) || (failed.effect !== 'earlier' && failed.effect !== 'later'))
         return []
       const call = failedCallText({ ...failed, call: code(failed.call) })
-      return { step: index + 1, text: `In step ${index + 1}, ${action.node}'s ${call}.` }
+      return { step: index + 1, text: `In step ${numberOf(trace, index + 1)}, ${action.node}'s ${call}.` }
     }),
   )
   return texts.at(-1)
@@ -182,7 +183,7 @@ function lastStep(story: Story, predicate: Extract<KnownProperty, { kind: 'step'
   const { trace, replayed, states, last } = story
   if (last === 0) return undefined
   let isActionRead = false
-  const action = watchObject(replayed.actions[last - 1], () => {
+  const action = watchObject(replayed.actions[last - 1]!, () => {
     isActionRead = true
   })
   const judge = (before: never, after: never) => predicate(before, after, action)

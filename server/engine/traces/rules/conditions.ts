@@ -54,7 +54,7 @@ export function conditionsOf(trace: Trace, examined: ExaminedSteps): TraceCondit
     const chars = overheadChars.step + sumOf(own, ({ text }) => text.length + overheadChars.condition)
     room -= Math.ceil(chars / screen.width)
     if (room < 0 && all.length > 0) break
-    all.unshift(...(own.length > 0 ? own : [{ step, text: '' }]))
+    all.unshift(...(own.length > 0 ? own : [{ step, text: '' }]).map((each) => ({ ...each, node })))
   }
   return all
 }
