@@ -19,10 +19,9 @@ import {
   expectationNote,
   headlineOf,
   isPlain,
+  notesBesideName,
   othersHold,
-  scopeOfHolding,
 } from '../../../server/common/wording/headline.js'
-import { scopeNotes } from '../../../server/common/wording/scope.js'
 import { briefAssumptions, warningsOf, withOpenLimits } from '../../../server/common/wording/smallPrint.js'
 import { storedDistanceText } from '../../../server/common/wording/storedReports.js'
 import { distanceText } from '../../../server/common/wording/trace/reason.js'
@@ -62,7 +61,7 @@ export function CheckView({ report: given }: { report: CheckReport }) {
   const plain = all.filter(isPlain).length
   const heading = headingIn(report, { tone, text })
   const isGood = tone === 'good'
-  const scope = scopeNotes(scopeOfHolding(report))
+  const scope = notesBesideName(report)
   // Omit the list of properties if it would only repeat the heading.
   const others = all.length - plain - names.filter((name) => !isPlain(properties[name])).length
   const isFolded = report.repeated && !opened.trace

@@ -1,7 +1,8 @@
 /** Suggestions for names that are misspelt or guessed, or that come from XState 4, TLA+ and other tools. */
 
 /**
- * Returns the candidate that is most similar to the name; `undefined` if none is similar enough.
+ * Returns the candidate that is most similar to the name; `undefined` if none is similar enough. More than half of
+ * the letters must stay, because any two short names are only a few changes apart.
  *
  * @param max largest number of changed letters. Default: a third of the letters, but at least 2.
  */
@@ -14,7 +15,7 @@ export function nearest(
   let least = max + 1
   for (const candidate of new Set(candidates)) {
     const changes = distance(name.toLowerCase(), candidate.toLowerCase(), least)
-    if (changes < least) {
+    if (changes < least && 2 * changes < Math.max(name.length, candidate.length)) {
       best = candidate
       least = changes
     }

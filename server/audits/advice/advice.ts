@@ -45,7 +45,9 @@ function withLimitAdvice(report: CheckReport): CheckReport {
   const at = limits.findIndex(isResourceLimit)
   if (at < 0) return report
   const { hints: all = [], ...limit } = limits[at]
-  const hints = all.filter(({ kind }) => !obstacles.some(({ search }) => search === kind))
+  // Neither a reduction nor more memory makes a state space finite.
+  const isFutile = ({ kind }: Hint) => report.growing !== undefined && (kind === 'symmetry' || kind === 'memory')
+  const hints = all.filter((hint) => !isFutile(hint) && !obstacles.some(({ search }) => search === hint.kind))
   const advice = [limit.advice, ...hints.flatMap((hint) => hintText(hint) ?? []), ...obstacleTexts(obstacles)].join(' ')
   return { ...report, limits: limits.with(at, { ...limit, advice, ...(hints.length > 0 && { hints }) }) }
 }
@@ -57,7 +59,7 @@ function hintText(hint: Hint): string | undefined {
     case 'ids':
       return `Each new id of ${listed(hint.roles)} makes new states, because an id that was sent or computed with never comes again.`
     case 'symmetry':
-      return `If the ${listed(hint.roles)} nodes are interchangeable, add \`reductions: { symmetry: true }\`.`
+      return `If the nodes of ${quoted(hint.roles)} are interchangeable, add \`reductions: { symmetry: true }\`.`
     case 'hunt':
       return `To look for violations beyond the limit, ${hint.replacesReductions ? 'replace `reductions` with' : 'add'} \`order: 'hunt'\`.`
     default:

@@ -11,7 +11,6 @@ import { isResourceLimit } from '../../engine/checker/limits.js'
 import {
   type CheckOptions,
   defaultMemory,
-  type EndedEarly,
   estimateOf,
   isLivenessIn,
   mayReorderSends,
@@ -24,7 +23,7 @@ import {
 import { spentIdsIn } from '../../engine/semantics/index.js'
 
 /** A search that has ended, with its verdicts. */
-interface Outcome extends Pick<CheckReport, 'properties'>, Pick<EndedEarly, 'growing'> {
+interface Outcome extends Pick<CheckReport, 'properties'> {
   readonly search: Search
   readonly options: SearchOptions
 }
@@ -47,7 +46,7 @@ export function withAdvice(
   const advised = limits.map((limit) => (hidesLiveness ? withoutBound(limit, growing) : withBound(limit, growing)))
   return {
     ...report,
-    limits: withNextSteps(advised, { ...ended, search, options, properties }),
+    limits: withNextSteps(advised, { search, options, properties }),
     estimate,
     large: limits.length > 0 || isComplete ? ended.large : undefined,
     growing: limits.length > 0 ? growing : undefined,
@@ -90,9 +89,8 @@ function idBound({ search: { model } }: Outcome): Hint | undefined {
 }
 
 function symmetry(outcome: Outcome): Hint | undefined {
-  const { search, options, growing } = outcome
-  // No reduction makes a state space finite.
-  if (options.reductions || options.askedFor || search.sampled || growing?.endless) return undefined
+  const { search, options } = outcome
+  if (options.reductions || options.askedFor || search.sampled) return undefined
   const roles = multiNodeRoles(search.model.protocol)
   if (roles.length === 0 || !accepts(outcome, { reductions: { symmetry: true } })) return undefined
   return { kind: 'symmetry', roles }

@@ -299,6 +299,8 @@ export interface CheckReport<P extends string = string> extends MayBeInExercise 
    * counterexample.
    */
   readonly repeated?: true
+  /** Only for a regression test: the property that its steps once violated. */
+  readonly regression?: string
   /** Only in outputs: the report is a row of a table, whose `expect` goes by row. */
   readonly inTable?: true
   /** Assumptions of the model, one phrase each: "unordered network", "loss unbounded", "at most 1 crash", ... */

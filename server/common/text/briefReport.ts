@@ -6,7 +6,15 @@ import { foundAssumptions } from '../wording/assumptions.js'
 import { type Heading, type Some, section } from '../wording/blocks/block.js'
 import { fixLines, holdingNotes, whyUnknown } from '../wording/blocks/check.js'
 import { headingIn } from '../wording/exercise.js'
-import { byUrgency, expectationNote, headlineOf, othersHold, scopeOfHolding, toneOf } from '../wording/headline.js'
+import {
+  byUrgency,
+  expectationNote,
+  headlineOf,
+  notesBesideName,
+  othersHold,
+  scopeOfHolding,
+  toneOf,
+} from '../wording/headline.js'
 import { scopeNotes } from '../wording/scope.js'
 import { briefAssumptions, warningsOf } from '../wording/smallPrint.js'
 import { distanceText, reasonOf, verdictText } from '../wording/trace/reason.js'
@@ -31,10 +39,10 @@ export function briefReportText(report: CheckReport, layout: Layout): string {
     const summary = summaries.find(({ names }) => names.includes(name))
     // Properties that are unknown for the same cause share their lines.
     if (summary && summary.names[0] !== name) return []
-    const notes = [
-      ...(index === 0 ? [protocol, holding > 0 && othersHold(holding)] : []),
-      ...scopeNotes(scopeOfHolding(report, index === 0 ? [name, ...good] : [name])),
-    ]
+    const notes =
+      index === 0
+        ? [protocol, holding > 0 && othersHold(holding), ...notesBesideName(report, [name, ...good])]
+        : scopeNotes(scopeOfHolding(report, [name]))
     return [findingLines(report, name, summary, notes, layout)]
   })
   if (findings.length === 0) {

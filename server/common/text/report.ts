@@ -8,9 +8,8 @@ import { line, muted, section } from '../wording/blocks/block.js'
 import { fixLines, reachedLimits, verdicts, whatRan, whyUnknown } from '../wording/blocks/check.js'
 import { stateSpace } from '../wording/blocks/stateSpace.js'
 import { acceptable, entryText } from '../wording/exceptions.js'
-import { scopeOfHolding } from '../wording/headline.js'
+import { notesBesideName, scopeOfHolding } from '../wording/headline.js'
 import { argumentText, type ProvedProperty, proofReasonText, provedIn } from '../wording/proofs.js'
-import { scopeNotes } from '../wording/scope.js'
 import { verdictText } from '../wording/trace/reason.js'
 import { unknownSummaries } from '../wording/unknown/summary.js'
 import { assuming, draw, warningLines } from './blocks.js'
@@ -90,7 +89,7 @@ function headline(report: CheckReport, { style, width }: Layout): string[] {
   const isOpen = outcome === 'vacuous' || (!asExpected && outcome === 'unknown')
   const wrong = report.inExercise ? style.bold : style.bad
   const colour = isOpen ? style.open : asExpected ? style.good : wrong
-  const notes = verdict === 'holds' ? scopeNotes(scope).join(' · ') : ''
+  const notes = verdict === 'holds' ? notesBesideName(report).join(' · ') : ''
   const margin = `${protocol}: ${word} · `
   const verdictLine = `${style.bold(protocol)}: ${colour(word)}`
   if (!notes) return [verdictLine]

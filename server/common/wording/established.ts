@@ -1,31 +1,31 @@
 /** What a check has established, in the same words while it runs and when it ends with `unknown`. */
 import type { DeviationCounts, Established } from '../report/established.js'
-import type { Growing } from '../report/estimate.js'
 import type { CheckReport } from '../report/report.js'
 import { timeSpan } from '../util/amounts.js'
 import { l10n } from '../util/l10n.js'
 import { eventsText } from './randomSearch.js'
 
 /**
- * "No violation with at most 1 deviation in the first 16 s, or in 40,000 random runs. `epoch` rises without end."
+ * "No violation with at most 1 deviation in the first 16 s, or in 40,000 random runs."
  *
  * @returns `undefined` if no run has been judged yet
  */
-export function establishedText(established: Established, growing?: Growing): string | undefined {
+export function establishedText(established: Established): string | undefined {
   const { horizons, randomRuns, inRandomRuns } = established
   const counts = countsOf(established)
+  // The remark stands in the scope that it is about, since the timers may well run out in other searches.
+  const remarked = counts.find(([name]) => horizons?.[name]?.timers.length)?.[0]
   const scopes = counts.map(([name, text]) => {
     const horizon = horizons?.[name]
-    return horizon ? l10n.t('{0} in the first {1}', text, timeSpan(horizon.milliseconds)) : text
+    if (!horizon) return text
+    const scope = l10n.t('{0} in the first {1}', text, timeSpan(horizon.milliseconds))
+    return name === remarked
+      ? l10n.t('{0} (in which {1} never ran out)', scope, horizon.timers.map(timerText).join(', '))
+      : scope
   })
   if (randomRuns > 0) scopes.push(l10n.t('in {0}', l10n.count(randomRuns, 'random run')) + eventsText(inRandomRuns))
   if (scopes.length === 0) return undefined
-  const timers = [...new Set(counts.flatMap(([name]) => horizons?.[name]?.timers ?? []))].map(timerText)
-  return [
-    l10n.t('No violation {0}.', scopes.join(l10n.t(', or '))),
-    ...(timers.length > 0 ? [l10n.t('In that time, {0} never ran out.', timers.join(', '))] : []),
-    ...(growing ? [growthSentence(growing)] : []),
-  ].join(' ')
+  return l10n.t('No violation {0}.', scopes.join(l10n.t(', or ')))
 }
 
 /** A delay without a name is only a number. */
@@ -41,15 +41,6 @@ function countsOf({ mishaps, faults = 0, cuts = 0 }: Established): [keyof Deviat
   return counts
 }
 
-/** Only proved growth is said to have no end. */
-function growthSentence({ of, site, unit, endless }: Growing): string {
-  if (unit === 'messages') return l10n.t('Messages to `{0}` pile up.', of)
-  if (unit === 'age') return l10n.t('Time keeps making new states.')
-  const name = site?.path || of
-  if (unit === 'value') return endless ? l10n.t('`{0}` rises without end.', name) : l10n.t('`{0}` keeps rising.', name)
-  return endless ? l10n.t('`{0}` grows without end.', name) : l10n.t('`{0}` keeps growing.', name)
-}
-
 /**
  * The sentence for one property. A complete search says more, also under a budget of premature timeouts, and a random
  * search that was asked for has its own words.
@@ -57,7 +48,7 @@ function growthSentence({ of, site, unit, endless }: Growing): string {
  * @param isSampled does another sentence count the random runs?
  */
 export function establishedAbout(
-  { established, growing, statistics, properties, suspicions }: CheckReport,
+  { established, statistics, properties, suspicions }: CheckReport,
   name: string,
   isSampled = false,
 ): string | undefined {
@@ -68,7 +59,7 @@ export function establishedAbout(
     properties[name]?.hints?.some((hint) => hint.kind === 'tried' && hint.triedBound?.prematureTimeouts !== undefined)
   )
     return undefined
-  return isSampled ? establishedText({ ...established, randomRuns: 0 }) : establishedText(established, growing)
+  return establishedText(isSampled ? { ...established, randomRuns: 0 } : established)
 }
 
 /** For the details of a report: what was counted, the horizon, and what was fixed. */

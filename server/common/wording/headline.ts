@@ -5,7 +5,7 @@ import { walked } from '../report/exploring/exploring.js'
 import { isOpen, outcomeOf } from '../report/outcome.js'
 import type { CheckReport, PropertyOutcome, PropertyReport } from '../report/report.js'
 import { l10n } from '../util/l10n.js'
-import type { Scope } from './scope.js'
+import { type Scope, scopeNotes } from './scope.js'
 import { traceTitle } from './trace/traceTexts.js'
 
 export type Tone = 'good' | 'bad' | 'open'
@@ -136,3 +136,7 @@ export function scopeOfHolding({ properties, bounds }: CheckReport, names = Obje
     ...(holding.some((each) => each.mayBeVacuous) && { mayBeVacuous: true }),
   }
 }
+
+/** The notes that follow the protocol's name in a heading. The name of a variant may state its bound already. */
+export const notesBesideName = (report: CheckReport, names?: string[]): string[] =>
+  scopeNotes(scopeOfHolding(report, names)).filter((note) => !report.protocol.includes(note.replace('with ', '')))

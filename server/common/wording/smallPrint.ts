@@ -45,7 +45,7 @@ function assumptionWarnings(report: CheckReport): string[] {
   )
   return [
     ...impossible.map((fault) => `${capital(fault)}.`),
-    ...(isRounded && isViolated ? ['With a smaller `tick` the violation may disappear.'] : []),
+    ...(isRounded && isViolated ? ['Times were rounded to whole ticks, which alone may cause the violation.'] : []),
   ]
 }
 

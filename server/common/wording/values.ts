@@ -224,11 +224,13 @@ export function watcherText({ value, context }: WatcherState): string {
   return [stateText(value), hasContext && valueText(context)].filter(Boolean).join(' ')
 }
 
-/** Describes the items that a list or Set lost and gained: `worker1 taken out, bob put in`. Empty for other changes. */
+/** Describes how the items of a list or Set have changed: `worker1 removed, bob added`. Empty for other changes. */
 export function movedText({ taken = [], put = [] }: Change, textOf: (value: JsonValue) => string): string {
-  const text = (items: readonly JsonValue[], what: string) =>
-    items.length > 0 ? [`${items.map(textOf).join(', ')} ${what}`] : []
-  return [...text(taken, 'taken out'), ...text(put, 'put in')].join(', ')
+  const [lost, gained] = [taken, put].map((items) => items.map((item) => textOf(item)).join(', '))
+  const isReordered = lost && JSON.stringify(taken) === JSON.stringify(put)
+  return isReordered
+    ? `${lost} moved`
+    : [lost && `${lost} removed`, gained && `${gained} added`].filter(Boolean).join(', ')
 }
 
 /**

@@ -99,7 +99,7 @@ export function luckText(search: Search, { chance }: Fairness, violation: FairVi
     if (!luck.isOnlyCause) return `${lead}; ${fairChanceOption} shows a run that does not.`
     return isComplete
       ? `${lead}; with ${fairChanceOption}, the property holds with probability 1.`
-      : `${lead}; ${fairChanceOption} rules that out.`
+      : `${lead}; with ${fairChanceOption}, the states that were searched have no violation.`
   }
   if (loop.length === 0) return ''
   const choices = pure(() => choicesInLoop(search, violation))

@@ -2,6 +2,7 @@
 import type { Growing } from '../../common/report/estimate.js'
 import { traitsOf } from '../../common/report/propertyKinds.js'
 import type { CheckReport, LimitReport } from '../../common/report/report.js'
+import { isResourceLimit } from './limits.js'
 
 /** Adds growth that was found after the search. It refutes an estimate of the rest, and the advice to raise a limit. */
 export function withGrowth({ estimate: _, ...report }: CheckReport, found: Growing): CheckReport {
@@ -16,17 +17,17 @@ export function withGrowth({ estimate: _, ...report }: CheckReport, found: Growi
 export function withBound(limit: LimitReport, growing: Growing | undefined): LimitReport {
   if (!growing || limit.limit === 'fingerprints') return limit
   if (growing.endless) return { ...limit, advice: 'Add a bound: without one, the search cannot finish.' }
-  return isOfTime(limit) ? { ...limit, advice: 'Add a bound: without one, the search may never finish.' } : limit
+  return endsLongSearch(limit) ? { ...limit, advice: 'Add a bound: without one, the search may never finish.' } : limit
 }
 
-const isOfTime = ({ limit }: LimitReport): boolean => limit === 'seconds' || limit === 'cancelled'
+const endsLongSearch = (limit: LimitReport): boolean => isResourceLimit(limit) || limit.limit === 'cancelled'
 
 /** For liveness properties: a bound cuts the endless runs that decide them. */
 export function withoutBound(limit: LimitReport, growing: Growing | undefined): LimitReport {
   const { limit: name, value } = limit
   if (growing?.endless && name !== 'fingerprints')
     return { ...limit, advice: 'No higher limit lets the search finish.' }
-  if (growing && isOfTime(limit)) return { ...limit, advice: 'The search may never finish.' }
+  if (growing && endsLongSearch(limit)) return { ...limit, advice: 'The search may never finish.' }
   if (name === 'memory') return { ...limit, advice: 'To go on, check fewer nodes, or lower the budgets.' }
   return name === 'states' || name === 'inFlight' ? { ...limit, advice: `Raise \`${name}\` above ${value}.` } : limit
 }

@@ -9,7 +9,6 @@ import { distanceText } from '../../common/wording/trace/reason.js'
 import type { Hurriable } from '../confinement/index.js'
 import { fairnessFor, isAlmostSure, propertyOf } from '../properties/index.js'
 import type { FairViolation, Liveness, Search } from '../search/index.js'
-import { isRejection } from '../semantics/index.js'
 import { traceWriter } from '../traces/index.js'
 import { fairnessAssumptions, fairRunsText, luckText } from './fairnessText.js'
 import { allVisitedText, boundsOf, hasFromPrefix, roundingText, stoppedAtText, trappedText } from './sentences.js'
@@ -56,16 +55,13 @@ export function* pathVerdict(
       : `${hasStem ? 'In the last state' : 'In the initial state'} nothing more needs to happen`
     const text = `${lead}, and ${consequences[demand](name)}.`
     const fair = repeated && fairRuns ? ` This run is fair: ${fairRuns}.` : ''
-    const overload = violation.loop.some(({ action }) => isRejection(action))
-      ? " A full queue rejects messages for ever; `fairness: { rejections: 'finite' }` assumes that none does."
-      : ''
     const luck = luckText(search, fairness, violation, isUncut())
     const isShortest = search.shortest && isUncut() && !search.model.relative?.gaps?.areMet
     const trace = yield* traceWriter().lassoTraceOf(search, violation, text, isShortest)
     const length = hasStem ? distanceText(trace) : ''
     return {
       verdict: 'violated',
-      text: `${text}${fair}${length}${luck}${overload}${risingCountersText(violation)}${roundingText(search)}${assumed}`,
+      text: `${text}${fair}${length}${luck}${risingCountersText(violation)}${roundingText(search)}${assumed}`,
       trace: trace.reason ? { ...trace, reason: `${trace.reason}${luck}` } : trace,
     }
   }

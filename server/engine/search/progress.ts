@@ -101,6 +101,8 @@ const minTrendPoints = 4
 const minLevelStates = 20
 /** The remaining states are estimated only if growth slows this many times faster than polynomial growth would. */
 const minSlowdownFactor = 2
+/** A fall or a rise of the levels by less than this factor is noise. */
+const minWaveFactor = 1.05
 /** Larger estimates are not reported, because they would help nobody. */
 const maxEstimateStates = 1e12
 
@@ -114,6 +116,8 @@ const maxEstimateStates = 1e12
  *
  * Counters give levels whose size is a power of the depth. Their growth slows, too, although the space may be infinite:
  * the logarithm falls like 1/depth. So there is no estimate until it falls clearly faster.
+ *
+ * Nor is there one if the levels come in waves, as they do with a periodic timer: the end of a wave looks like a bell's.
  * @param levelStarts number of the first state of each level
  * @param size number of states found so far, including those of the level after the last one
  * @param statesPerSecond number of new states in a second; 0 if unknown
@@ -130,7 +134,7 @@ export function estimateOf(
   const logs = known.slice(1).map((level, index) => Math.log(level / known[index]))
   const now = logs[logs.length - 1]
   const growth = Math.exp(now)
-  if (logs.length < minTrendPoints) return { growth }
+  if (logs.length < minTrendPoints || hasWaves(sizes)) return { growth }
   const { slope, error, mean } = leastSquaresLine(logs)
   const depth = last - logs.length / 2
   if (growth >= 1 && slope + 2 * error > (-minSlowdownFactor * mean) / depth) return { growth }
@@ -146,6 +150,16 @@ export function estimateOf(
   const states: Range = [Math.max(0, steep - found), Math.max(0, flat - found)]
   if (statesPerSecond <= 0) return { growth, states }
   return { growth, states, seconds: [states[0] / statesPerSecond, states[1] / statesPerSecond] }
+}
+
+/** Have the levels grown again after they had shrunk? */
+function hasWaves(sizes: readonly number[]): boolean {
+  let [peak, trough] = [0, Number.POSITIVE_INFINITY]
+  return sizes.some((size) => {
+    peak = Math.max(peak, size)
+    if (peak >= minLevelStates && minWaveFactor * size < peak) trough = Math.min(trough, size)
+    return size > minWaveFactor * trough
+  })
 }
 
 /**

@@ -18,6 +18,7 @@ export {
   withHistory,
 } from './replay.js'
 export { examine } from './rules/examiner.js'
+export { erasedKeyOf } from './rules/namedRule.js'
 export { refusingIn, shownCondition } from './rules/stepRules.js'
 export { type ShownAction, shownAction, shownInput, shownPartition, shownTimer, withCause } from './shownActions.js'
 export { withTimedStall } from './stall/stall.js'

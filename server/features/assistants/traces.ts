@@ -112,7 +112,7 @@ function shownSteps(known: KnownTrace): string[] {
   ]
 }
 
-/** One step as a line: `4. queue1 receives take from worker1 (line 27); queue1: waiting: 1 taken out`. */
+/** One step as a line: `4. queue1 receives take from worker1 (line 27); queue1: waiting: 1 removed`. */
 function stepLine({ trace: { steps }, places }: KnownTrace, index: number): string {
   const { text, changes } = steps[index]
   return [`${index + 1}. ${text} (${places[index]})`, ...nodeChangesTexts(changes, shortText)].join('; ')

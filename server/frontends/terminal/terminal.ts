@@ -32,6 +32,7 @@ import { estimateText, growthText } from '../../common/wording/estimate.js'
 import { mainPartText } from '../../common/wording/largeParts.js'
 import { checkingText, endingText, followingText, simulatingText } from '../../common/wording/progress.js'
 import { DrawnRuns } from './drawnRuns.js'
+import { interruption } from './ending/ending.js'
 import type { Finding } from './findings/finding.js'
 import {
   codeOfReport,
@@ -346,7 +347,11 @@ export class Terminal {
     ]
     if (result.unfinishedCells) parts.push(`${plural(result.unfinishedCells.length, 'cell')} unfinished`)
     if (parts.length === 0 && exercises.length === 0) parts.push('no checks')
-    if (errors.length > 0) parts.push(plural(errors.length, 'error'))
+    // Stopping a cell is no error of the notebook.
+    const faults = errors.filter(
+      ({ name, line }) => !(name === interruption.name && line === undefined && result.unfinishedCells),
+    )
+    if (faults.length > 0) parts.push(plural(faults.length, 'error'))
     const colour = good === codes.length && errors.length === 0 ? this.#style.good : this.#style.bad
     for (const text of surprisesIn(result)) this.line(text)
     const solved = exercises.filter((each) => each.solved).length

@@ -126,6 +126,7 @@ function withVerdicts(report: CheckReport, property: string, own: Record<string,
   const verdicts = all.map(({ verdict }) => verdict)
   return {
     ...report,
+    regression: property,
     properties,
     verdict: overallVerdict(verdicts, true),
     asExpected: all.every((each) => each.asExpected),

@@ -66,7 +66,7 @@ test('two-phase commit blocks when the coordinator crashes, unless it starts aga
   assert.deepEqual(verdictsOf(await judged(blockingCommit)), { consistent: 'holds', [learns]: 'holds' })
   const { properties, assumptions } = await judged(blockingCommitWithCrash)
   assert.equal(properties[learns].verdict, 'violated')
-  assert.ok(assumptions.includes('need not happen: restarts'))
+  assert.ok(assumptions.includes('restarts are not guaranteed to happen'))
   const { steps, loop } = properties[learns].trace!
   assert.equal(loop, steps.length, 'the last state lasts for ever')
   assert.equal(steps.at(-1)?.action.type, 'crash')

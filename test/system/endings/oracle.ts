@@ -118,7 +118,7 @@ function judgeReports(
     )
   const unfinished =
     stderr.match(
-      /(\d+ cells from line [\d a-z,]+?|The (?:cells? at|calls? for) lines? [\d a-z,]+?) did not (run|end)/g,
+      /(\d+ cells from line [\d a-z,]+?|The (?:cells? at|calls? for) lines? [\d a-z,]+?) (did not run|did not end|was stopped)/g,
     ) ?? []
   const notRun = notebooks.filter(({ file }) =>
     reports.some(({ text }) => new RegExp(`did not run: .*${file}|${file} \\| did not run`).test(text)),

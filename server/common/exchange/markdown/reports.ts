@@ -25,8 +25,7 @@ import { doubtHeading } from '../../wording/blocks/doubt.js'
 import { frontierBlocks, frontierRuns } from '../../wording/blocks/frontier.js'
 import { causeLine, judgements, simulationSummary, sweepHeading } from '../../wording/blocks/simulation.js'
 import { exerciseHeading, headingIn } from '../../wording/exercise.js'
-import { expectationNote, headlineOf, scopeOfHolding } from '../../wording/headline.js'
-import { scopeNotes } from '../../wording/scope.js'
+import { expectationNote, headlineOf, notesBesideName } from '../../wording/headline.js'
 import { warningsOf } from '../../wording/smallPrint.js'
 import { causeLines } from '../../wording/trace/deviations.js'
 import { verdictText } from '../../wording/trace/reason.js'
@@ -106,7 +105,7 @@ function checkParts(report: CheckReport, pictures: Pictures): Parts {
   const only = all.length === 1 ? all[0] : undefined
   const notes = [
     only && expectationNote(only),
-    ...(tone === 'good' ? holdingNotes(report) : [protocol, ...scopeNotes(scopeOfHolding(report))]),
+    ...(tone === 'good' ? holdingNotes(report) : [protocol, ...notesBesideName(report)]),
   ]
   const runs = tracesOfReport(report)
   // As in the editor, a counterexample is open, and witnesses and further runs are folded.

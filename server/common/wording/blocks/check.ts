@@ -8,8 +8,7 @@ import { deviationNotes } from '../established.js'
 import { estimateText, growthRemedyText, growthText } from '../estimate.js'
 import { toneIn } from '../exercise.js'
 import { fixLead, shownFixes } from '../fixes.js'
-import { expectationText, headlineOf, holdsWithAnyMessages, scopeOfHolding, toneOf, verdictText } from '../headline.js'
-import { scopeNotes } from '../scope.js'
+import { expectationText, headlineOf, holdsWithAnyMessages, notesBesideName, toneOf, verdictText } from '../headline.js'
 import { reportAbout, type UnknownSummary } from '../unknown/summary.js'
 import { type Block, type Line, line, muted, type Some, section, type Terms } from './block.js'
 
@@ -19,7 +18,7 @@ export function holdingNotes(report: CheckReport): Some<string> {
   return [
     report.protocol,
     complete && (reductions?.proofs ? l10n.t('proved from facts about single nodes') : l10n.count(distinct, 'state')),
-    ...scopeNotes(scopeOfHolding(report)),
+    ...notesBesideName(report),
     holdsWithAnyMessages(report) && anyMessagesNote(report),
   ]
 }
@@ -75,14 +74,16 @@ export function reachedLimits(report: CheckReport): Block {
   const { limits, estimate, growing } = report
   return section('limits', [
     growing && line(`${capital(growthText(growing))}. ${growthRemedyText(growing) ?? ''}`.trim(), { link: growing }),
-    ...limits.map((limit) => line(limitText(limit))),
+    // While anything grows, the queue says nothing of the states that remain.
+    ...limits.map((limit) => limitText(growing ? { ...limit, cut: 0 } : limit)).map((text) => text && line(text)),
     estimate && line(`${capital(estimateText(estimate))}.`),
     ...deviationNotes(report).map(muted),
   ])
 }
 
 /** A limit that was reached, with advice. */
-export const limitText = (limit: LimitReport): string => `${reachedText(limit)}. ${limit.advice}`.trim()
+export const limitText = (limit: LimitReport): string =>
+  limit.limit === 'cancelled' && limit.cut === 0 ? limit.advice : `${reachedText(limit)}. ${limit.advice}`.trim()
 
 function reachedText({ limit, value, cut }: LimitReport): string {
   if (limit === 'fingerprints') {

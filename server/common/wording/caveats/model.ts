@@ -130,7 +130,8 @@ export const modelCaveats: Rows<ModelAssumption, ModelUntested> = {
     brief: (_, all) => (all.some(isFault) ? 'no other faults' : 'no faults'),
   },
   fairness: {
-    text: ({ level, actions }) => `${level === 'none' ? 'need not happen' : `${level}ly fair`}: ${actions.join(', ')}`,
+    text: ({ level, actions }) =>
+      level === 'none' ? `${listed(actions)} are not guaranteed to happen` : `${level}ly fair: ${actions.join(', ')}`,
   },
   finerTick: { text: ({ tick }) => `also searched in ticks of ${tick} ms` },
   probedTick: {

@@ -121,9 +121,9 @@ export function noEvidenceText({ hint, limit }: Situation): string {
     : hint('sampled')?.lost
       ? l10n.t('Make the fix do that work')
       : limit('cancelled')
-        ? l10n.t('The check was stopped. Let it run longer')
+        ? l10n.t('Let the check run longer')
         : l10n.t('Raise the limit')
-  return l10n.t('{0}, or remove `fixes`: it accepts no `unknown` without evidence.', step)
+  return l10n.t('{0}, or remove `fixes`: so far, the check could have missed the old bug.', step)
 }
 
 /** What to do if the evidence is all that can be had. */

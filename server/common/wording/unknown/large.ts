@@ -71,8 +71,7 @@ function higherLimit(limit: LimitReport, situation: Situation): Diagnosis | unde
 function remainderText({ limit, cut }: LimitReport, { report: { estimate, statistics } }: Situation): string {
   if (limit === 'fingerprints')
     return l10n.t('Memory was too small to store the states exactly, so one may have been missed.')
-  if (statistics.complete)
-    return l10n.t('All states were visited, but the search for endless runs among them did not end.')
+  if (statistics.complete) return l10n.t('All states were visited, but the liveness check on them did not end.')
   if (estimate?.states) return l10n.t('The search still needs {0}.', estimateText(estimate))
   if (estimate && estimate.growth >= 1.05)
     return l10n.t('The states multiply: each further step finds {0} times as many.', rounded(estimate.growth, 2))

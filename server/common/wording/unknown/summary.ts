@@ -102,9 +102,9 @@ function foundText(report: CheckReport, names: readonly string[]): string {
   const judged = situationOf(report, names[0]).hint('partlyJudged')?.states
   if (establishedAbout(report, names[0])) {
     if (judged === undefined) return l10n.t('Also searched {0}.', searched)
-    if (judged === 0) return l10n.t('The full search found {0}, but did not look for endless runs.', searched)
+    if (judged === 0) return l10n.t('Also found {0}, but did not check liveness on them.', searched)
   }
-  if (judged === 0) return l10n.t('Searched {0}, but did not look for endless runs.', searched)
+  if (judged === 0) return l10n.t('Found {0}, but did not check liveness on them.', searched)
   if (judged) {
     const states = l10n.count(report.statistics.distinct, 'state')
     return l10n.t('No violation in the first {0} of {1}; the rest is not judged.', number(judged), states)

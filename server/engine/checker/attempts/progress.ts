@@ -99,11 +99,13 @@ export class CombinedProgress {
     const open = [...this.#activeSearches.keys()].map((attempt) => attempt.shownAs ?? searchKindOf(attempt))
     const searches = searchKindsByStrength.filter((kind) => open.includes(kind))
     const isPlain = searches.every((kind) => kind === 'allStates')
-    const endsBy =
-      this.#firstAttempt && this.#remainingLimits(this.#firstAttempt, Boolean(this.#largestSearch!.growing ?? growing))
+    const { estimate, ...largest } = this.#largestSearch!
+    const isGrowing = Boolean(largest.growing ?? growing)
+    const endsBy = this.#firstAttempt && this.#remainingLimits(this.#firstAttempt, isGrowing)
     const joint = {
       ...(growing && { growing }),
-      ...this.#largestSearch!,
+      ...largest,
+      ...(estimate && !isGrowing && { estimate }),
       // The largest search may be a trial of a smaller model, which has another name.
       ...(this.#firstAttempt && { protocol: this.#firstAttempt.declared.name }),
       ...this.early?.progress,

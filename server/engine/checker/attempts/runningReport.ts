@@ -39,7 +39,8 @@ export function runningReport(
     limits: [{ limit: 'cancelled', cut: queue, advice: '' }],
     vacuity: unknownVacuity,
     ...(established && { established }),
-    ...(growing ? { growing } : estimate && { estimate }),
+    ...(growing && { growing }),
+    ...(estimate && { estimate }),
     ...(large && { large }),
   }
   return earlier?.addTo(report) ?? report

@@ -7,6 +7,7 @@ import type { CheckReport } from '../../../common/report/report.js'
 import { untestedFields } from '../../../common/wording/caveats.js'
 import { distanceText } from '../../../common/wording/trace/reason.js'
 import { neverTaken } from '../../../common/wording/transitions.js'
+import { inTask } from '../../confinement/index.js'
 import { optionForAllStates, prepared, type SearchOptions } from '../../search/index.js'
 import { type Evidence, runsOf } from '../gate/evidence.js'
 import { type Attempt, followUp, type SearchingAudit, withOnlyProperties } from './attempt.js'
@@ -32,6 +33,17 @@ export function trialOf(
   const changes = { declared, options: { ...own, ...limits }, thresholds, audits, earlier: undefined }
   const check = async (trial: Attempt) => followUp(await trial.checker.check(trial), trial, followUps)
   return new Turns(variantOf(attempt, protocol, changes), isIgnorableError, check)
+}
+
+/** The portions of work for a brief trial. A counterexample is known already, so the author should not wait long. */
+const briefPortions = 4
+
+/** Checks one property in another version of the protocol, for a moment. */
+export async function briefTrial(attempt: Attempt, version: Protocol, name: string): Promise<Turns> {
+  const trial = await inTask(() => trialOf(attempt, version, [name], {}))
+  while (!trial.hasEnded && trial.work < briefPortions * attempt.thresholds.portion) await trial.runTurn()
+  await trial.stop()
+  return trial
 }
 
 /** Is some property vacuous in a trial, although the author does not expect that? */

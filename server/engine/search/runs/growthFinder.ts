@@ -154,7 +154,10 @@ export class GrowthFinder implements RunObserver {
     for (const end = this.work + work; this.work < end && !this.isDone; yield) this.#exploration.next()
   }
 
-  /** Fires timers far more often than it delivers messages, and records the fullest inbox if a backlog builds up. */
+  /**
+   * Fires timers far more often than it delivers messages, and records the fullest inbox if a backlog builds up. Where
+   * messages have deadlines, only an outage lets one build up, so further runs begin with an outage that lasts.
+   */
   *findBacklog(): Generator<void, void> {
     const { world } = this.#runGenerator
     const backlogRates = {
@@ -165,11 +168,15 @@ export class GrowthFinder implements RunObserver {
       cuts: 0,
       lateness: 0,
       faultAtCut: 0,
+      lossAtCut: 0,
     } as const
-    for (let tries = 0; tries < freshRuns.first && !this.backlog && !world.network.isSet; tries++) {
+    const beginnings = [...Array.from({ length: freshRuns.first }, () => () => true), ...this.#outages]
+    for (const [tries, begin] of beginnings.entries()) {
+      if (this.backlog || world.network.isSet) return
       const counts: { readonly inFlight: number; readonly sender: string | undefined }[] = []
       yield* this.#unlessThrown(function* (runs) {
         world.begin(runs.drawSetting())
+        if (!begin()) return
         const faults = runs.createFaultPhase(
           runLengths.backlogProbe,
           { ...backlogRates, timersInOrder: tries % 2 === 0 },
@@ -192,6 +199,14 @@ export class GrowthFinder implements RunObserver {
       const { role } = this.model.nodes[sizes.indexOf(largest)]
       this.backlog = { of: role, site: { role, path: '' }, unit: 'messages', largest, timer }
     }
+  }
+
+  /** Each starts an outage if the protocol allows it. A check drops the messages to a node that never restarts. */
+  get #outages(): (() => boolean)[] {
+    const { world } = this.#runGenerator
+    const { nodes, protocol } = this.model
+    const crashes = nodes.map((_, node) => () => world.crash(node, () => 0))
+    return [...(protocol.faults.crash?.restart === false ? [] : crashes), () => world.partition(1)]
   }
 
   /**

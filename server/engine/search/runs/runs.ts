@@ -188,9 +188,15 @@ export class RunGenerator {
     return { start: random.oneOf(world.starts), luck: random.oneOf(this.#choicePolicies), drifts }
   }
 
-  /** Creates a fault phase that starts from the world's current state, with random rates for those not given. */
+  /**
+   * Creates a fault phase that starts from the world's current state, with random rates for those not given.
+   *
+   * @param hasFaults false to leave the faults as they are, so that none begins and none ends
+   */
   createFaultPhase(length: number, rates?: Partial<Rates>, hasFaults = true): FaultPhase {
-    const sources = hasFaults ? this.#eventSources : this.#eventSources.filter(({ isFault }) => !isFault)
+    const sources = hasFaults
+      ? this.#eventSources
+      : this.#eventSources.filter(({ isFault, isRecovery }) => !isFault && !isRecovery)
     return new FaultPhase(this.world, this.random, sources, { ...drawRates(this.random), ...rates }, length)
   }
 

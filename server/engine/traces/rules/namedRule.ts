@@ -37,11 +37,8 @@ function throwingGuardIn({ steps }: Trace, examined: ExaminedSteps): NamedRule |
   return { rule: { step, text, ...(place && { place }) } }
 }
 
-/**
- * The only deciding key that the blamed crashes erase. A role without a disk is usually meant to start afresh, so its
- * key counts only if the property itself reads it.
- */
-function erasedKeyIn(trace: Trace, examined: ExaminedSteps, protocol: Protocol): NamedRule | undefined {
+/** The only deciding key that the blamed crashes erase, with the first of these crashes. */
+export function erasedKeyOf(trace: Trace): { crash: number; node: NodeId; role: string; key: string } | undefined {
   const erased = (trace.blame?.steps ?? []).flatMap((crash) => {
     const { action, changes } = trace.steps[crash - 1]
     if (action.type !== 'crash') return []
@@ -50,9 +47,14 @@ function erasedKeyIn(trace: Trace, examined: ExaminedSteps, protocol: Protocol):
     const keys = changes[node].flatMap((change) => (change.decides && keyOfChange(change)) || [])
     return keys.map((key) => ({ crash, node, role, key }))
   })
-  if (erased.length === 0 || erased.some(({ role, key }) => role !== erased[0].role || key !== erased[0].key))
-    return undefined
-  const [{ crash, node, role, key }] = erased
+  return erased.every(({ role, key }) => role === erased[0].role && key === erased[0].key) ? erased[0] : undefined
+}
+
+/** A role without a disk is usually meant to start afresh, so its key counts only if the property itself reads it. */
+function erasedKeyIn(trace: Trace, examined: ExaminedSteps, protocol: Protocol): NamedRule | undefined {
+  const erased = erasedKeyOf(trace)
+  if (!erased) return undefined
+  const { crash, node, role, key } = erased
   const { durable = [] } = protocol.nodes[role]
   if (durable.length === 0 && !trace.judged?.[node]?.map(keyOfPath).includes(key)) return undefined
   const isDurable = durable.includes(key)

@@ -85,7 +85,7 @@ const endlessIn = ({ file, checks }: NotebookResult, cells: readonly FileCell[])
 
 /** Verdict on a property in any kind of report. */
 interface Judged extends ReportedProperty {
-  /** Scenario of a simulation. */
+  /** Scenario of a simulation, or the subject of a regression test. */
   readonly scenario?: string
   /** The rows of a table share their properties, and often their lines, so a finding has to name its row. */
   readonly inTable?: true
@@ -143,7 +143,7 @@ export const findingOfError = ({ name, message, ...place }: ErrorResult, severit
 
 const judgedIn = ({ checks, frontiers, simulations, sweeps }: NotebookResult): Judged[] => [
   ...checks.flatMap((check): Judged[] => {
-    const { line, protocol, properties, asExpected, inTable } = check
+    const { line, protocol, properties, asExpected, inTable, regression } = check
     const summaries = unknownSummaries(check)
     const judged = Object.entries<PropertyReport>(properties).map(([property, report]) => {
       const outcome = outcomeOf(report)
@@ -156,6 +156,7 @@ const judgedIn = ({ checks, frontiers, simulations, sweeps }: NotebookResult): J
         protocol,
         property,
         inTable,
+        ...(regression !== undefined && { scenario: `regression test of “${regression}”` }),
         ...report,
         text: lines.join(' ') || report.text,
         isOpen: outcome === 'unknown',

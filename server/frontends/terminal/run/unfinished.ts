@@ -38,7 +38,9 @@ export function leftText(cells: readonly LeftCell[], hasOutput: boolean, seconds
   const cut = cells.filter(({ began }) => began)
   const skipped = cells.filter(({ began }) => !began)
   const sentences = [
-    ...(cut.length > 0 ? [`${named(cut)} did not end${seconds === undefined ? '' : ` within ${seconds} s`}.`] : []),
+    ...(cut.length > 0
+      ? [`${named(cut)} ${seconds === undefined ? 'was stopped' : `did not end within ${seconds} s`}.`]
+      : []),
     ...(cut.length > 0 && hasOutput ? ['The output so far is above.'] : []),
     ...(skipped.length > 0 ? [`${named(skipped)} did not run.`] : []),
   ]

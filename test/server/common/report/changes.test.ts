@@ -10,13 +10,10 @@ const textOfChange = (before: JsonValue, after: JsonValue) => changesText(change
 const map = (entries: { [key: string]: JsonValue }): JsonValue => ({ $map: Object.entries(entries) })
 
 test('changes of a list name removed and added items, but not items that only moved', () => {
-  assert.equal(textOfChange(['ann', 'ben', 'cem', 'dan'], ['ben', 'cem', 'dan']), 'all: ann taken out')
-  assert.equal(textOfChange(['ann', 'cem', 'dan'], ['ann', 'ben', 'cem', 'dan']), 'all: ben put in')
-  assert.equal(
-    textOfChange(['ann', 'ben', 'cem', 'dan'], ['ben', 'cem', 'dan', 'ann']),
-    'all: ann taken out, ann put in',
-  )
-  assert.equal(textOfChange(['ann', 'ben'], []), 'all: ann, ben taken out')
+  assert.equal(textOfChange(['ann', 'ben', 'cem', 'dan'], ['ben', 'cem', 'dan']), 'all: ann removed')
+  assert.equal(textOfChange(['ann', 'cem', 'dan'], ['ann', 'ben', 'cem', 'dan']), 'all: ben added')
+  assert.equal(textOfChange(['ann', 'ben', 'cem', 'dan'], ['ben', 'cem', 'dan', 'ann']), 'all: ann moved')
+  assert.equal(textOfChange(['ann', 'ben'], []), 'all: ann, ben removed')
 })
 
 test('a changed item of a list has its index', () => {
@@ -28,7 +25,7 @@ test('changes are followed into Maps; a Set gains and loses', () => {
   const stock = (apples: number) => map({ shop: map({ apple: apples, pear: 3 }), cellar: 1 })
   assert.equal(textOfChange(stock(5), stock(4)), 'all[shop][apple] 5 → 4')
   assert.equal(textOfChange(map({ a: 1 }), map({ a: 1, b: 2 })), 'all[b] is now 2')
-  assert.equal(textOfChange({ $set: ['ann', 'ben'] }, { $set: ['ben', 'cem'] }), 'all: ann taken out, cem put in')
+  assert.equal(textOfChange({ $set: ['ann', 'ben'] }, { $set: ['ben', 'cem'] }), 'all: ann removed, cem added')
   assert.equal(
     textOfChange(
       {

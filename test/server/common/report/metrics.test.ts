@@ -40,7 +40,7 @@ test('units and titles follow from the table', () => {
   )
   assert.deepEqual(['busy at a instance', 'share of processs in idle', 'queue of server1'].map(titleOf), [
     'busy at an instance',
-    'share of processes in idle',
+    'share of process nodes in idle',
     'queue of server1',
   ])
 })

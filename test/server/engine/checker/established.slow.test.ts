@@ -51,21 +51,17 @@ const progress: CheckProgress = {
   established: { properties: ['natural'], mishaps: 1, randomRuns: 20 },
 }
 
-test('the sentence has a count only where it says more, and calls only proved growth endless', () => {
+test('the sentence has a count only where it says more', () => {
   const none = { properties: ['safe'], randomRuns: 0 }
-  const growing = { of: 'epoch of node', site: { role: 'node', path: 'epoch' }, unit: 'value', largest: 9 } as const
   assert.equal(
-    establishedText(
-      { ...none, mishaps: 1, faults: 1, cuts: 3, randomRuns: 40_000 },
-      { ...growing, endless: { by: 1, with: 'beat' } },
-    ),
-    'No violation with at most 1 deviation, or with 3 cuts, or in 40,000 random runs. `epoch` rises without end.',
+    establishedText({ ...none, mishaps: 1, faults: 1, cuts: 3, randomRuns: 40_000 }),
+    'No violation with at most 1 deviation, or with 3 cuts, or in 40,000 random runs.',
   )
   assert.equal(
-    establishedText({ ...none, mishaps: 0, faults: 2 }, growing),
-    'No violation while nothing fails or is late, or with 2 faults. `epoch` keeps rising.',
+    establishedText({ ...none, mishaps: 0, faults: 2 }),
+    'No violation while nothing fails or is late, or with 2 faults.',
   )
-  assert.equal(establishedText(none, growing), undefined)
+  assert.equal(establishedText(none), undefined)
 })
 
 test('an interrupted check keeps what its progress has shown, and only for the open properties', async () => {

@@ -87,7 +87,7 @@ test('a forgotten vote shows what the property reads and what the crash undoes, 
   assert.equal(terminal.match(/votedFor/g)!.length, 3)
   assert.doesNotMatch(terminal, /votes|lastIndex/)
   // The rest is in the text of each step.
-  assert.match(trace.steps.map(consequencesText).join('\n'), /votes: candidate1 put in.*lastIndex 0, lastTerm 0/)
+  assert.match(trace.steps.map(consequencesText).join('\n'), /votes: candidate1 added.*lastIndex 0, lastTerm 0/)
 })
 
 test('a trace of an earlier release, which does not say what the property reads, still shows its cause', async () => {
@@ -188,7 +188,7 @@ test('changes read as code', () => {
     [{ 0: { to: 2, be: 2 } }, { 0: { to: 4, be: 4 } }, 'x[0] = {to: 4, be: 4}'],
     [{ 'a.b': 1, a: 1 }, { 'a.b': 2, a: 1 }, 'x["a.b"] = 2'],
     [many, [...many, 'to be'], 'x[3] = "to be"'],
-    [many, many.slice(1), 'x: "first item" taken out'],
+    [many, many.slice(1), 'x: "first item" removed'],
     [{ a: 1, b: 2 }, {}, 'x = {}, was {a: 1, b: 2}'],
     [many, many.slice(0, 2), 'x = […], was […, "third item"]'],
     [[{ seq: 1, doc: 'a' }], [{ seq: 2, doc: 'b' }], 'x = [{seq: 2, doc: b}], was [{seq: 1, doc: a}]'],

@@ -171,7 +171,7 @@ test('another picture does not change the name of a protocol, by which checkpoin
 test('the text of a trace has a small picture of its last state, and what changes in nodes without states', async () => {
   const text = reportText(await check(ringed, { expect }))
   assert.match(text, /Picture of the last state\n +holder1 +tokens 0 +token 2 → holder2\n +holder2 +tokens 1$/m)
-  assert.match(text, /▷ pass +│\n +tokens: 1 taken out/)
+  assert.match(text, /▷ pass +│\n +tokens: 1 removed/)
   const tall = draws((_, { ring }) => ring(Array.from({ length: 40 }, (_, index) => ({ id: `thing${index}` }))))
   assert.doesNotMatch(reportText(await check(tall, { expect })), /Picture/)
 })

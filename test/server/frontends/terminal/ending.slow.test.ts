@@ -50,7 +50,7 @@ test('a run that hurries reports the verdicts of its cut cell, and names what di
   assert.equal(code, 130)
   const second = pingPong.split('\n').length + 7
   assert.deepEqual(out.trimEnd().split('\n').slice(-3), [
-    `cut.md: The cell at line 2 did not end. The cells at lines ${second} and ${second + 3} did not run.`,
+    `cut.md: The cell at line 2 was stopped. The cells at lines ${second} and ${second + 3} did not run.`,
     '1 notebook did not run: plain.md',
     'The run was interrupted.',
   ])
@@ -83,7 +83,8 @@ test('the terminal says once that the run was interrupted, and once what is left
   const { code, out } = await runWith({ errors, signal: stop.signal }, ...quickly, 'once.md')
   assert.equal(code, 130)
   assert.equal(`${printed}${out}`.match(/interrupted/gi)?.length, 1)
-  assert.equal(`${printed}${out}`.match(/did not end/g)?.length, 1)
+  assert.equal(`${printed}${out}`.match(/was stopped/g)?.length, 1)
+  assert.doesNotMatch(`${printed}${out}`, /error/)
 })
 
 test("a cell's own error is no interruption, whatever its name", async () => {

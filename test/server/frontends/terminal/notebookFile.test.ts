@@ -50,7 +50,7 @@ test('cells that did not end, and that did not run, are named', () => {
   assert.equal(left('b'), '4 cells from line 1 on did not run.')
   assert.equal(left('abcde'), '')
   const added = leftCells(cells, [{ id: 'f', text: '', line: 6 }], { began: new Set('a'), unfinished: 'a' })
-  assert.equal(leftText(added, false), 'The cell at line 1 did not end. The call for line 7 did not run. ')
+  assert.equal(leftText(added, false), 'The cell at line 1 was stopped. The call for line 7 did not run. ')
 })
 
 test('the last lines name what is not as expected, count the results, and mention sweeps', () => {

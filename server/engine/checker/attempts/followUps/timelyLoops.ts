@@ -10,11 +10,7 @@ import { inTask, pure } from '../../../confinement/index.js'
 import { baselineOf } from '../../../properties/index.js'
 import { acceptedAmong } from '../../gate/evidence.js'
 import type { Attempt, FollowUp } from '../attempt.js'
-import { acceptsTrialTraces, counterexampleOf, trialOf } from '../trialRuns.js'
-import type { Turns } from '../turns.js'
-
-/** The portions of work for one trial. A counterexample is known already, so the author should not wait long. */
-const maxPortions = 4
+import { acceptsTrialTraces, briefTrial, counterexampleOf } from '../trialRuns.js'
 
 /** Replaces a loop that has a premature timeout with one that has none, or else says that the loop needs it. */
 export const preferTimelyLoops: FollowUp = async (report, attempt) => {
@@ -39,19 +35,21 @@ async function repeatsPrematureTimeout(trace: Trace, declared: Protocol): Promis
 
 async function withTimelyLoop(found: PropertyReport, name: string, attempt: Attempt): Promise<PropertyReport> {
   const { declared, earlier } = attempt
+  const tried = (version: Protocol, prematureTimeouts: number) =>
+    briefTrial(attempt, version.with({ prematureTimeouts }), name)
   let holds = false
   for (const budget of acceptsTrialTraces(attempt) ? [0, 1] : []) {
-    const trial = await tried(declared, budget, name, attempt)
+    const trial = await tried(declared, budget)
     const [timely] = await acceptedAmong(counterexampleOf(trial, name), attempt)
     if (timely) return timely.found
     if (trial.report?.properties[name].verdict !== 'holds') break
     holds = budget > 0
   }
   const faulty = holds ? earlier?.versionOf(name) : undefined
-  const hasOtherBug = faulty && (await tried(faulty, 1, name, attempt)).report?.properties[name].trace
+  const hasOtherBug = faulty && (await tried(faulty, 1)).report?.properties[name].trace
   const sentences = [
     'Each round needs a premature timeout.',
-    holds ? 'With `prematureTimeouts: 1`, the property holds.' : '`prematureTimeouts: 1` rules out such loops.',
+    ...(holds ? ['With `prematureTimeouts: 1`, the property holds.'] : []),
     ...(hasOtherBug ? [`This is not the bug of “${faulty.name}”, which is violated with that bound too.`] : []),
   ].join(' ')
   const trace = found.trace!
@@ -60,11 +58,4 @@ async function withTimelyLoop(found: PropertyReport, name: string, attempt: Atte
     text: `${found.text} ${sentences}`,
     trace: trace.reason ? { ...trace, reason: `${trace.reason} ${sentences}` } : trace,
   }
-}
-
-async function tried(version: Protocol, prematureTimeouts: number, name: string, attempt: Attempt): Promise<Turns> {
-  const trial = await inTask(() => trialOf(attempt, version.with({ prematureTimeouts }), [name], {}))
-  while (!trial.hasEnded && trial.work < maxPortions * attempt.thresholds.portion) await trial.runTurn()
-  await trial.stop()
-  return trial
 }

@@ -107,5 +107,5 @@ test('an interrupted check says how many states it has judged', async () => {
 test('a check that has judged no runs does not say that it found no violation', async () => {
   const report = await checkJob(forgotten, { done }, { storage: 'fingerprints', reductions: 'none' })
   assert.match(report.properties.done.text, /^The search has found [\d,]+ states, but has not judged the runs/)
-  assert.match(unknownSummaries(report)[0].extent, /but did not look for endless runs/)
+  assert.match(unknownSummaries(report)[0].extent, /but did not check liveness on them/)
 })

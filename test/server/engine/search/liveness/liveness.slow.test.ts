@@ -259,6 +259,6 @@ test('fairness can be given for one property only', async () => {
   // The input is fair as the protocol declares it.
   assert.match(
     text,
-    /Assumed for this property: weakly fair: timers, inputs; strongly fair: deliveries; need not happen: duplicates\.$/,
+    /Assumed for this property: weakly fair: timers, inputs; strongly fair: deliveries; duplicates are not guaranteed to happen\.$/,
   )
 })

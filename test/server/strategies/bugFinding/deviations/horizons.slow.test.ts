@@ -80,7 +80,7 @@ test('a scope names its horizon, and a timer that it cannot outlast', async () =
   )
   assert.match(
     establishedText(established!)!,
-    /^No violation while nothing fails or is late in the first 500 s\. In that time, `after 3600000` never ran out\.$/,
+    /^No violation while nothing fails or is late in the first 500 s \(in which `after 3600000` never ran out\)\.$/,
   )
 })
 
