@@ -1,11 +1,13 @@
 /** The `max` of an input counts for its whole role. So it may start fewer nodes than a violation needs. */
+
 import type { Untested } from '../../common/report/untested.js'
 import { distinctBy, sumOf } from '../../common/util/collections.js'
 import { writesOutside } from '../../engine/code/effects/reader.js'
+import { type AnyTransition, transitionsOf } from '../../engine/confinement/effects/stateNodes.js'
 import { pure, tryBriefly } from '../../engine/confinement/index.js'
 import { baselineOf, type KnownProperty } from '../../engine/properties/index.js'
 import type { Search } from '../../engine/search/index.js'
-import { membersReadBy } from '../../engine/semantics/index.js'
+import { type Model, membersReadBy } from '../../engine/semantics/index.js'
 import { anyRange, canFail, type Range } from './anyState.js'
 import { literalsOf } from './literals.js'
 
@@ -32,9 +34,25 @@ export function scarceInputs(property: KnownProperty, search: Search): Untested[
   const briefly = (test: () => boolean) => pure(() => tryBriefly(test)) ?? true
   return roles.flatMap((role): Untested | [] => {
     const { max, waiting } = withoutInputs(role, membersReadBy([property]), search)
+    if (mayStartOtherwise(role, waiting, model)) return []
     if (max === 0 || max >= (nodes[role].count ?? 1) || briefly(() => failsIf(role, max, waiting))) return []
     return briefly(() => failsIf(role, max)) ? { kind: 'scarceInputs', role, max } : []
   })
+}
+
+/**
+ * Could a transition that no run takes start a waiting node? Then it is the protocol that keeps the node waiting, as when
+ * one server's crash does not spread to the others.
+ */
+function mayStartOtherwise(role: string, { charts = [], values }: Range, { protocol, coverage }: Model): boolean {
+  const active = new Set(charts.flatMap((chart) => chart?._nodes ?? []))
+  const isOnInput = ({ eventType }: AnyTransition) =>
+    protocol.inputs[role].some(({ event }) => event.type === eventType)
+  const mayLeave = ({ target = [], actions }: AnyTransition) =>
+    target.some((state) => !active.has(state)) || (values.size > 0 && actions.length > 0)
+  return [...active]
+    .flatMap(transitionsOf)
+    .some((each) => !coverage.hasTaken(each) && !isOnInput(each) && mayLeave(each))
 }
 
 /**

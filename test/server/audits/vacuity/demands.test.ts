@@ -162,6 +162,24 @@ test('mutual exclusion is vacuous if the inputs can start only one client', asyn
   assert.deepEqual(await outcomesWith(careful, 2), ['holds', 'holds', 'holds'])
 })
 
+test('a failure that does not spread is not vacuous, although inputs start it at only one node', async () => {
+  const outcomesWith = (isFragile: boolean) => {
+    const machine = createMachine({
+      initial: 'up',
+      states: {
+        up: { on: { crash: 'down', load: [{ guard: () => !isFragile, actions: () => {} }, { target: 'down' }] } },
+        down: { entry: broadcast({ type: 'load' }) },
+      },
+    } as never)
+    const definition = { nodes: { server: { machine, count: 3 } }, inputs: { server: [given('crash', 1)] } }
+    return outcomesOf(definition, ({ always }) => [
+      always(({ server }) => server.filter((node) => node.matches('down')).length <= 1),
+    ])
+  }
+  assert.deepEqual(await outcomesWith(true), ['violated'])
+  assert.deepEqual(await outcomesWith(false), ['holds'])
+})
+
 test('an input whose `when` is never true takes the check mark only of a property that it could violate', async () => {
   const resign = given('resign', 1, { when: ({ server }: AnyView) => !server[0].up })
   const server = createMachine({
