@@ -1,7 +1,16 @@
 /** The premises inside a predicate. Its source shows where they are, and its instrumented copy whether they are met. */
-import type { AnyFunction } from '../../engine/code/functions.js'
+import { type AnyFunction, syntaxOf } from '../../engine/code/functions.js'
+import { isOfKernel } from '../../engine/code/originals.js'
+import type { AnyNode } from '../../engine/code/syntax.js'
 import { functionsReachedBy } from '../../engine/semantics/index.js'
-import { type Instrumented, instrumentedOf, type ValueReporter } from '../../engine/traces/index.js'
+import {
+  type Callable,
+  instrumenter,
+  isOrdinary,
+  rowsBelow,
+  type SubExpression,
+  subExpressionsOf,
+} from '../../engine/traces/index.js'
 
 /** The operand number `index` of `count`, in the conjunction that is the sub-expression `of`. */
 export interface Conjunct {
@@ -18,12 +27,11 @@ export interface NamedCondition {
   readonly condition: Condition
 }
 
-/** The conditions in `!p || q`, `list.every(q)`, `p ? q : true` and `if (p) return q`. Empty if the source of the function is not known. */
+/** The conditions in `!p || q`, `list.every(q)`, `p ? q : true` and `if (p) return q`. Empty outside a notebook. */
 export function implications(predicate: Condition): NamedCondition[] {
-  const own = instrumentedOf(predicate)
+  const rows: SubExpression[] = []
+  const own = inlined([predicate], -1, rows)
   if (!own) return []
-  const instrumented = withCallbacks(own, [predicate])
-  const { rows } = instrumented
   const asked = new Set(
     rows.flatMap(({ kind }, row) => {
       const parts = [...rows.keys()].filter((each) => rows[each].parent === row)
@@ -33,7 +41,7 @@ export function implications(predicate: Condition): NamedCondition[] {
   )
   const when = (at: number, text: string, isMet: IsMet): NamedCondition => ({
     text,
-    condition: sometimes(instrumented, isMet),
+    condition: sometimes(own, isMet),
     conjunct: conjunctAt(rows, at),
   })
   return [
@@ -50,38 +58,43 @@ export function implications(predicate: Condition): NamedCondition[] {
   ]
 }
 
+/** Source text of the result of a function, if it has only one. */
+export function resultTextOf(condition: Condition): string | undefined {
+  const results = tableOf(condition)?.rows.filter(({ result, owner }) => result && owner < 0) ?? []
+  return results.length === 1 ? results[0].text : undefined
+}
+
+/** Only a kernel knows that the running code has the shape in which it was written. A bundler may have changed it. */
+function tableOf(code: AnyFunction): ReturnType<typeof subExpressionsOf> | undefined {
+  const root = isOfKernel(code) ? syntaxOf(code) : undefined
+  return isOrdinary(root) ? subExpressionsOf(code, root) : undefined
+}
+
+/** A function whose sub-expressions are among the rows of a predicate. */
+interface Inlined {
+  readonly code: AnyFunction
+  readonly rowOf: (node: AnyNode) => number | undefined
+  /** By the row of the call that names them. */
+  readonly callbacks: ReadonlyMap<number | undefined, Inlined>
+}
+
 /**
- * A function as if the callbacks that it names were written in place.
+ * Adds the rows of a function, as if the callbacks that it names were written in place.
  * @param path the function, and those whose callback it is
  */
-function withCallbacks(own: Instrumented, path: readonly AnyFunction[]): Instrumented {
-  const rows = [...own.rows]
-  const helpers = own.rows.some(({ callback }) => callback) ? functionsReachedBy([path[0]]) : []
-  const inlined = new Map<number, { helper: unknown; make: Instrumented['make']; first: number }>()
-  for (const [call, { callback }] of own.rows.entries()) {
+function inlined(path: readonly AnyFunction[], call: number, rows: SubExpression[]): Inlined | undefined {
+  const [code] = path
+  const [table, first] = [tableOf(code), rows.length]
+  if (!table) return undefined
+  rows.push(...rowsBelow(table.rows, call, first))
+  const helpers = table.rows.some(({ callback }) => callback) ? functionsReachedBy([code]) : []
+  const callbacks = new Map<number, Inlined>()
+  for (const [index, { callback }] of table.rows.entries()) {
     const helper = helpers.find((each) => each.name === callback && !path.includes(each))
-    const found = instrumentedOf(helper)
-    if (!helper || !found) continue
-    const [inner, first] = [withCallbacks(found, [helper, ...path]), rows.length]
-    const moved = (row: number) => (row < 0 ? call : first + row)
-    for (const { parent, owner, declared, ...row } of inner.rows)
-      rows.push({
-        ...row,
-        parent: moved(parent),
-        owner: moved(owner),
-        ...(declared !== undefined && { declared: moved(declared) }),
-      })
-    inlined.set(call, { helper, make: inner.make, first })
+    const inner = helper && inlined([helper, ...path], first + index, rows)
+    if (inner) callbacks.set(first + index, inner)
   }
-  const make = (reporter: ValueReporter) => {
-    const n: ValueReporter['n'] = (call, called) => {
-      const found = inlined.get(call)
-      if (!found || found.helper !== called) return reporter.n(call, called)
-      return found.make(reporterOf((row, value) => reporter.v(found.first + row, value))) as ReturnType<typeof n>
-    }
-    return own.make({ ...reporter, n })
-  }
-  return { ...own, rows, make }
+  return { code, callbacks, rowOf: (node) => (table.indexes.has(node) ? first + table.indexes.get(node)! : undefined) }
 }
 
 /** A result of a function, or a branch of `?:`, where a literal has no row. */
@@ -91,7 +104,7 @@ type Branch = number | boolean
  * The choices between `true` and a demand, whether `?:` or `if` makes them: those of the function, of a callback of
  * `every`, and of an operand of `&&`. A choice that may give `false` tests something without that demand.
  */
-function demandsIn(rows: Instrumented['rows']): { text: string; demands: number[] }[] {
+function demandsIn(rows: readonly SubExpression[]): { text: string; demands: number[] }[] {
   const all = [...rows.keys()]
   const partsOf = (row: number, slot: string) =>
     all.filter((each) => rows[each].parent === row && rows[each].slot === slot)
@@ -126,7 +139,7 @@ function demandsIn(rows: Instrumented['rows']): { text: string; demands: number[
 }
 
 /** The operand of the outermost `&&` that contains a sub-expression. */
-function conjunctAt(rows: Instrumented['rows'], row: number): Conjunct | undefined {
+function conjunctAt(rows: readonly SubExpression[], row: number): Conjunct | undefined {
   const chain = [row]
   for (let at = row; at >= 0; chain.unshift(at)) at = rows[at].parent >= 0 ? rows[at].parent : rows[at].owner
   const of = chain.slice(0, -1).find((at) => rows[at]?.kind === 'and')
@@ -138,7 +151,7 @@ function conjunctAt(rows: Instrumented['rows'], row: number): Conjunct | undefin
 }
 
 /** The filters in `filter(p).length <= 1`, where one item is allowed. States are left to `ingredientsOf`. */
-const countedIn = (rows: Instrumented['rows']): number[] =>
+const countedIn = (rows: readonly SubExpression[]): number[] =>
   rows.flatMap(({ parent, declared }, row) => {
     const { kind, text } = rows[declared ?? row]
     const rest = rows[rows[parent]?.parent]?.text.replace(rows[row].text, '') ?? ''
@@ -150,24 +163,29 @@ const countedIn = (rows: Instrumented['rows']): number[] =>
 type IsMet = (row: number, value: unknown) => boolean
 
 /** Builds a condition that is true if some sub-expression meets a test at least once during a call. */
-function sometimes({ make }: Instrumented, isMet: IsMet): Condition {
+function sometimes(predicate: Inlined, isMet: IsMet): Condition {
   let isTrue = false
-  const copy = make(
-    reporterOf((row, value) => {
-      if (isMet(row, value)) isTrue = true
-      return value
-    }),
-  )
+  const copy = copyOf(predicate, (row, value) => {
+    isTrue ||= isMet(row, value)
+  })
   return (state) => {
     isTrue = false
-    copy(state)
-    return isTrue
+    copy?.(state)
+    // Without a copy, nothing shows that the premise is missing.
+    return isTrue || !copy
   }
 }
 
-const reporterOf = (note: ValueReporter['v']): ValueReporter => ({
-  v: note,
-  c: (row, called, ...given) => note(row, (called as (...given: unknown[]) => unknown)(...given)),
-  e: (_, called) => called as (...given: unknown[]) => unknown,
-  n: (_, called) => called as (...given: unknown[]) => unknown,
-})
+function copyOf(
+  { code, rowOf, callbacks }: Inlined,
+  note: (row: number, value: unknown) => void,
+): Callable | undefined {
+  const copies = new Map([...callbacks].map(([call, callback]) => [call, copyOf(callback, note)]))
+  return instrumenter({
+    value(node, value) {
+      const row = rowOf(node)
+      if (row !== undefined) note(row, value)
+    },
+    helper: (call, helper) => (callbacks.get(rowOf(call))?.code === helper ? copies.get(rowOf(call)) : undefined),
+  })(code)
+}

@@ -8,8 +8,8 @@ import { pure, stateNodes, transitionsOf } from '../../engine/confinement/index.
 import { awaitsAtStart, baselineOf, type KnownProperty, StatePredicate } from '../../engine/properties/index.js'
 import type { Search } from '../../engine/search/index.js'
 import { copyOf, isViolation, Views } from '../../engine/semantics/index.js'
-import { antecedentOf, instrumentedOf } from '../../engine/traces/index.js'
-import { type Condition, type Conjunct, implications, type NamedCondition } from './implications.js'
+import { antecedentOf } from '../../engine/traces/index.js'
+import { type Condition, type Conjunct, implications, type NamedCondition, resultTextOf } from './implications.js'
 
 export interface Premise {
   readonly text: string
@@ -174,12 +174,6 @@ function conditionsOf(property: KnownProperty): NamedCondition[] {
     return [{ text: 'there are two values, not all undefined', condition }]
   }
   const condition = antecedentOf(property)
-  if (condition) return [{ text: textOf(condition), condition }]
+  if (condition) return [{ text: resultTextOf(condition) ?? 'its condition', condition }]
   return property.decidedBy === 'state' && !property.decisive ? implications(property.predicate) : []
-}
-
-/** Source text of a function, if it is known. */
-function textOf(condition: Condition): string {
-  const results = instrumentedOf(condition)?.rows.filter(({ result, owner }) => result && owner < 0) ?? []
-  return results.length === 1 ? results[0].text : 'its condition'
 }

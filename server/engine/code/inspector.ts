@@ -119,6 +119,11 @@ export function urlOf(script: string): string {
   return urls.get(script)!
 }
 
+const sourceMapUrls = new Map<string, string>()
+
+/** What the comment `sourceMappingURL` of a script says. Call {@link urlOf} first. */
+export const sourceMapUrlOf = (script: string): string | undefined => sourceMapUrls.get(script)
+
 /** Says under which name a function was compiled, which saves {@link urlOf} from listing all scripts again. */
 export const noteScript = (value: AnyFunction, url = ''): void => void urls.set(closureOf(value).script ?? '', url)
 
@@ -285,7 +290,10 @@ function listScripts(session: Session): Debugger.ScriptParsedEventDataType[] {
   const scripts: Debugger.ScriptParsedEventDataType[] = []
   session.on('Debugger.scriptParsed', ({ params }) => scripts.push(params))
   post(session, 'Debugger.enable', {})
-  for (const { scriptId, url } of scripts) urls.set(scriptId, url.replaceAll('\\', '/'))
+  for (const { scriptId, url, sourceMapURL } of scripts) {
+    urls.set(scriptId, url.replaceAll('\\', '/'))
+    if (sourceMapURL) sourceMapUrls.set(scriptId, sourceMapURL)
+  }
   return scripts
 }
 

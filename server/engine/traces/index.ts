@@ -2,19 +2,13 @@
 import { invariant } from '../../common/util/invariant.js'
 import type * as Writer from './writer.js'
 
-export {
-  type ExpressionKind,
-  type Instrumented,
-  instrumentedOf,
-  registerInstrumented,
-  type SubExpression,
-  type ValueReporter,
-} from './explain/instrumented.js'
 export { isMinimal, type MinimalRun, Minimiser } from './explain/minimise.js'
 export { antecedentOf, functionsOf } from './explain/propertyFunctions.js'
 export type { Replayed } from './explain/replayed.js'
+export { rowsBelow, type SubExpression, subExpressionsOf } from './explain/subExpressions.js'
 export { narratorOf } from './narrator.js'
 export { lanesOf, machinesOf, namedStatesOf, outlineOf } from './outline.js'
+export { type Callable, instrumenter, isOrdinary } from './rules/instrumenter.js'
 export { findPlacesWith, placeIn, placeOf, placeOfFunction } from './sourcePlaces.js'
 
 let writer: typeof Writer | undefined

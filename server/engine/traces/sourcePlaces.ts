@@ -1,11 +1,8 @@
 /** Source locations in the user's code, for messages in traces. */
-// biome-ignore lint/style/noRestrictedImports: the inspector makes its URLs as Node.js does
-import { fileURLToPath } from 'node:url'
-import { runInThisContext } from 'node:vm'
 import type { SourcePosition } from '../../common/report/sourcePosition.js'
 import { type AnyFunction, syntaxOf } from '../code/functions.js'
-import { type Closure, closureOf, urlOf } from '../code/inspector.js'
-import { parsedTextOf } from '../code/recompile.js'
+import { positionIn, stackAt } from '../code/scripts.js'
+import type { AnyNode } from '../code/syntax.js'
 
 export interface SourcePlace {
   /** Human-readable location, such as `raft.protocol.md:44`. */
@@ -40,19 +37,11 @@ export function placeIn(...stacks: readonly (string | undefined)[]): string {
 
 export function placeOfFunction(value: AnyFunction): SourcePlace | undefined {
   const root = syntaxOf(value)
-  return root && placeInFunction(value, closureOf(value), root.body.start)
+  return root && placeInFunction(value, root.body)
 }
 
-/** Location of a part of a function. @param offset as in the function's syntax */
-export function placeInFunction(value: AnyFunction, closure: Closure, offset: number): SourcePlace | undefined {
-  const [text, root, url] = [parsedTextOf(value), syntaxOf(value)!, urlOf(closure.script ?? '')]
-  if (!url) return undefined
-  const parameters = root.type === 'ArrowFunctionExpression' ? root.start : text.indexOf('(', root.start)
-  const lines = text.slice(parameters, offset).split('\n')
-  const lineOffset = closure.line + lines.length - 1
-  const columnOffset = lines.at(-1)!.length + (lines.length === 1 ? closure.column : 0)
-  // An error that seems to come from there goes through the source maps, as any other does.
-  const placeAs = (filename: string) =>
-    placeOf(runInThisContext('new Error()', { filename, lineOffset, columnOffset }).stack.split('\n', 2).join('\n'))
-  return (url.startsWith('file:') && placeAs(fileURLToPath(url))) || placeAs(url)
+/** Location of a node of a function's syntax. */
+export function placeInFunction(value: AnyFunction, node: AnyNode): SourcePlace | undefined {
+  const position = positionIn(value, node)
+  return position.url ? placeOf(stackAt(position)) : undefined
 }

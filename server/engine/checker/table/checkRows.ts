@@ -58,7 +58,7 @@ export async function checkRows(
     await waitForRowOrHeadStart(running[index])
   }
   await Promise.all(running)
-  blameDifferingRules(rows.map(({ protocol }, index) => ({ protocol, report: table.rows[index].report })))
+  await blameDifferingRules(rows.map(({ protocol }, index) => ({ protocol, report: table.rows[index].report })))
   onChange?.(table)
   if (errors.size > 0) throw errors.get(Math.min(...errors.keys()))
   const reports = Object.fromEntries(table.rows.map(({ protocol, report }) => [protocol, report!]))

@@ -3,8 +3,11 @@ import { isDeepStrictEqual } from 'node:util'
 import { mapValues } from 'es-toolkit'
 import type { Protocol } from '../../../../protocols/model/index.js'
 import type { CheckReport } from '../../../common/report/report.js'
-import type { Trace, TraceRule } from '../../../common/report/trace/trace.js'
+import { isShown } from '../../../common/report/trace/shownSteps.js'
+import type { Trace, TraceRule, TraceStep } from '../../../common/report/trace/trace.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { isFunction } from '../../code/functions.js'
+import { briefTimeoutMs, pure, withTimeout } from '../../confinement/index.js'
 import { placeOfFunction } from '../../traces/index.js'
 
 interface CheckedRow {
@@ -13,7 +16,7 @@ interface CheckedRow {
 }
 
 /** Annotates the traces in place, because a report must keep its identity and its custom printing. */
-export function blameDifferingRules(rows: readonly CheckedRow[]): void {
+export async function blameDifferingRules(rows: readonly CheckedRow[]): Promise<void> {
   for (const { protocol, report } of rows)
     for (const [property, { trace }] of Object.entries(report?.properties ?? {})) {
       if (trace?.purpose !== 'violation' || trace.steps.length === 0) continue
@@ -24,7 +27,7 @@ export function blameDifferingRules(rows: readonly CheckedRow[]): void {
       )
       if (!right) continue
       const [[name, code]] = differences(protocol, right.protocol)!
-      Object.assign(trace, { rules: [differingRuleNote(trace, right.protocol.name, name, code)] })
+      Object.assign(trace, { rules: [await differingRuleNote(trace, protocol, right.protocol, name, code)] })
     }
 }
 
@@ -43,18 +46,40 @@ function differences(own: Protocol, other: Protocol): [name: string, code: unkno
   return [...new Map(all)]
 }
 
-function differingRuleNote({ steps, conditions = [] }: Trace, right: string, name: string, code: unknown): TraceRule {
-  const tested = conditions.findLast((each) => each.name === name)
-  const text = `Of the machines' rules, only \`${name}\` differs from “${right}”, where the property holds.`
-  if (tested)
-    return {
-      step: tested.step,
-      text: `${text} In step ${tested.step}, ${tested.text}.`,
-      note: tested.text,
-      ...(tested.place && { place: tested.place }),
-    }
+async function differingRuleNote(
+  trace: Trace,
+  own: Protocol,
+  right: Protocol,
+  name: string,
+  code: unknown,
+): Promise<TraceRule> {
   const { assignment, collect } = Object(code)
-  const own = [assignment ?? collect ?? code, ...Object.values(assignment ?? {})].find(isFunction)
-  const place = own && placeOfFunction(own)
-  return { step: steps.length, text, ...(place && { place }) }
+  const written = [assignment ?? collect ?? code, ...Object.values(assignment ?? {})].find(isFunction)
+  const place = written && placeOfFunction(written)
+  const text = `Of the machines' rules, only \`${name}\` differs from “${right.name}”, where the property holds.`
+  const withoutStep = { step: trace.steps.length, text, ...(place && { place }) }
+  const parting = await firstDifference(trace, own, right)
+  if (!parting || !isShown(trace, parting.step)) return withoutStep
+  const [note, other] = parting.steps.map(({ refusal, condition = refusal }) => condition?.text)
+  const there = other && other !== note ? ` There, “${right.name}” finds that ${other}.` : ''
+  return {
+    ...withoutStep,
+    step: parting.step,
+    text: `${text} The two first differ in step ${parting.step}${note ? `, where ${note}` : ''}.${there}`,
+    ...(note && { note }),
+  }
+}
+
+/** Takes the run with the machines of both protocols, until a step has two results. */
+async function firstDifference(trace: Trace, own: Protocol, right: Protocol) {
+  const { followInEdited } = await import('../../following/index.js')
+  const [one, other] = [own, right].map(({ nodes }) =>
+    unlessThrown(() => withTimeout(3 * briefTimeoutMs, () => pure(() => followInEdited({ ...own, nodes }, trace)))),
+  )
+  if (!one || !other || !isDeepStrictEqual(one.after.initial, other.after.initial)) return undefined
+  const resultOf = ({ nodes, sent, observed }: TraceStep) => [nodes, sent, observed]
+  const index = one.after.steps
+    .slice(0, Math.min(one.same, other.same))
+    .findIndex((step, at) => !isDeepStrictEqual(resultOf(step), resultOf(other.after.steps[at])))
+  return index < 0 ? undefined : { step: index + 1, steps: [one.after.steps[index], other.after.steps[index]] }
 }

@@ -241,8 +241,6 @@ export class Walker {
 
   #call(node: CallExpression | NewExpression, scope: Scope, isUsed: boolean): Things {
     const callee = unchained(node.callee)
-    // Our compiler wraps this call around a function, to register its instrumented copy.
-    if (callee.type === 'Identifier' && callee.name === '__twin') return this.#visit(node.arguments[0], scope)
     const isNew = node.type === 'NewExpression'
     const method = callee.type === 'MemberExpression' && !isNew ? callee : undefined
     const target =

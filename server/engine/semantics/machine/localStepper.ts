@@ -300,6 +300,11 @@ export class LocalStepper {
     )
   }
 
+  /** Like {@link step}, without the reruns in which the user's code sees other ids. */
+  stepOnce(snapshot: AnyMachineSnapshot, event: EventObject): LocalStep {
+    return this.#heedingStep({ snapshot, event, timers: [] }, undefined)
+  }
+
   /** Like {@link step}, on data that the node owns. Nothing is copied, so the step may change all that it is given. */
   stepInPlace(given: StepInput, owner: Owner): LocalStep {
     this.#owner = owner

@@ -1,8 +1,11 @@
 /** Says in words why an expression is true or false: names the parts that decided it. */
-import type { Frame, Recorded, RecordedExpression } from './recording.js'
+import { shortened } from '../../../common/util/amounts.js'
+import type { Frame, Recorded } from './recording.js'
+import type { SubExpression } from './subExpressions.js'
 
 /** Maximum number of reasons to list. The rest are summarised as a count. */
 const maxReasons = 4
+export const maxQuotedChars = 200
 
 interface Reason {
   readonly text: string
@@ -14,7 +17,7 @@ export class Because {
   /** The sub-expressions that decided the value, as indices into `Recording.rows`. */
   readonly decisive = new Set<number>()
 
-  constructor(readonly rows: readonly RecordedExpression[]) {}
+  constructor(readonly rows: readonly SubExpression[]) {}
 
   /**
    * Reason why a function returned its value; `undefined` if it is not known.
@@ -44,7 +47,8 @@ export class Because {
       case 'some':
         return this.#quantified(row, frame)
       case 'call': {
-        const called = frame.within.get(row)?.at(-1)
+        // The last call of a callback does not explain what an unknown function makes of all its results.
+        const called = frame.within.get(row)?.findLast(({ label }) => label === undefined)
         return (called && this.returned(called, row)) ?? { text: this.#plain(row, value) }
       }
       case 'compare':
@@ -123,9 +127,9 @@ export class Because {
   /** Explains why a literal was returned, using the last `if` condition evaluated before it. */
   #conditions(row: number, frame: Frame): Reason {
     const { parent, owner } = this.rows[row]
-    const asked = [...this.rows.keys()].filter((index) => {
+    const asked = [...frame.values.keys()].filter((index) => {
       const each = this.rows[index]
-      return each.slot === 'condition' && each.parent === parent && each.owner === owner && frame.values.has(index)
+      return each.slot === 'condition' && each.parent === parent && each.owner === owner
     })
     return this.#joined(asked.slice(-1), frame)
   }
@@ -139,7 +143,7 @@ export class Because {
   }
 }
 
-const quoted = (text: string): string => `“${text}”`
+const quoted = (text: string): string => `“${shortened(text, maxQuotedChars)}”`
 
 /** The list that is iterated: `server` in `server.some((n) => ...)`. */
 function receiverOf(text: string): string {

@@ -8,12 +8,11 @@ import type { Property } from '../../../../protocols/model/index.js'
 import { traitsOf } from '../../../common/report/propertyKinds.js'
 import type { ExplainedExpression, ExplainedValue, Explanation } from '../../../common/report/trace/explanation.js'
 import type { Trace } from '../../../common/report/trace/trace.js'
-import { listed } from '../../../common/util/amounts.js'
+import { listed, shortened } from '../../../common/util/amounts.js'
 import { unlessThrown } from '../../../common/util/errors.js'
 import type { KnownProperty } from '../../properties/index.js'
 import { Causality, Views } from '../../semantics/index.js'
-import { Because } from './because.js'
-import { instrumentedOf, isAnyInstrumented } from './instrumented.js'
+import { Because, maxQuotedChars } from './because.js'
 import { type AnyFunction, functionsOf } from './propertyFunctions.js'
 import { type Frame, Recording, shownValue } from './recording.js'
 import { decidedIn, type Replayed } from './replayed.js'
@@ -29,11 +28,11 @@ interface Judged {
   readonly frames: readonly (Frame | undefined)[]
 }
 
-/** @returns `undefined` if the property has no function, or if no code in this process is instrumented */
+/** @returns `undefined` if the property has no function */
 export function explanationOf(trace: Trace, replayed: Replayed): Explanation | undefined {
   const property = decidedIn(replayed)!
   const functions = functionsOf(property)
-  if (functions.length === 0 || !isAnyInstrumented()) return undefined
+  if (functions.length === 0) return undefined
   const judged = judgedAlong(property, replayed)
   if (judged.length < functions.length) {
     const text = `The function of “${trace.property}” cannot be analysed, so its subexpressions are not shown.`
@@ -47,7 +46,7 @@ export function explanationOf(trace: Trace, replayed: Replayed): Explanation | u
 }
 
 /**
- * Values of the sub-expressions of any property in each state of a run. Empty if its functions are not instrumented.
+ * Values of the sub-expressions of any property in each state of a run. Empty if its functions cannot be instrumented.
  */
 export function partsAlong(name: string, replayed: Replayed): ExplainedExpression[] {
   const { model, states, actions, coded } = replayed
@@ -107,9 +106,7 @@ function judge(
   states: number,
   condition: Judged | undefined,
 ): Judged | undefined {
-  const instrumented = instrumentedOf(predicate)
-  if (!instrumented) return undefined
-  const recording = new Recording(instrumented)
+  const recording = new Recording(predicate)
   const frames = Array.from({ length: states }, (_, state): Frame | undefined => {
     const values = given(state)
     // A failing instrumented copy only costs the explanation: no verdict depends on it.
@@ -194,13 +191,12 @@ function expressionsOf({ recording, frames, role, because }: Judged, first: numb
   const places = new Map(order.map((row, index) => [row, first + index]))
   const depths = new Map<number, number>()
   return order.map((row) => {
-    const { text, uri, parent, at } = recording.rows[row]
-    const [line, column, endLine, endColumn] = at
+    const { text, parent, at } = recording.rows[row]
     const depth = parent < 0 ? 0 : depths.get(parent)! + 1
     depths.set(row, depth)
     return {
-      text,
-      at: { uri, line, column, endLine, endColumn },
+      text: shortened(text, maxQuotedChars),
+      at,
       ...(parent >= 0 ? { parent: places.get(parent)! } : role && { role }),
       depth,
       decides: because.decisive.has(row),

@@ -4,18 +4,12 @@
  */
 
 import { shortened } from '../../../common/util/amounts.js'
-import { appendTo } from '../../../common/util/collections.js'
+import { appendTo, getOrMake } from '../../../common/util/collections.js'
 import { codeText, itemText } from '../../../common/wording/values.js'
-import { isFunction, isNative } from '../../code/functions.js'
-import { type Instrumented, instrumentedOf, type SubExpression, type ValueReporter } from './instrumented.js'
-
-/**
- * An expression of a property, or of a function that the property calls. `parent`, `owner` and `declared` are indices
- * into {@link Recording.rows}.
- */
-export interface RecordedExpression extends SubExpression {
-  readonly uri: string
-}
+import { type AnyFunction, isNative, sourceOf, syntaxOf } from '../../code/functions.js'
+import { type AnyNode, descendantsOf } from '../../code/syntax.js'
+import { type Callable, type FunctionSyntax, instrumenter, isUsers } from '../rules/instrumenter.js'
+import { rowsBelow, type SubExpression, type SubExpressions, subExpressionsOf } from './subExpressions.js'
 
 /** Value of an expression in one run. */
 export interface Recorded {
@@ -29,6 +23,7 @@ export interface Recorded {
 export interface Frame {
   /** Text of the element that a callback is called for. */
   readonly label: string | undefined
+  /** In the order of their last evaluation. */
   readonly values: Map<number, Recorded>
   /** Recorded invocations of other functions, keyed by the index of the call expression in `Recording.rows`. */
   readonly within: Map<number, Frame[]>
@@ -36,30 +31,87 @@ export interface Frame {
   returned?: unknown
 }
 
-/** Largest depth of nested calls. Calls at a greater depth are not recorded. */
+/** Calls beyond these limits are not recorded. */
 const maxCallDepth = 20
+const maxRows = 500
+
+/** A function that reports its values. `root` is the syntax of `code`, or of a function in it. */
+interface Opened {
+  readonly code: AnyFunction
+  readonly root: FunctionSyntax
+  readonly copy: Callable
+}
+
+/** A function that is running. Its sub-expressions begin at index `first` of `Recording.rows`. */
+interface Scope extends SubExpressions {
+  readonly code: AnyFunction
+  readonly first: number
+}
 
 export class Recording {
-  readonly rows: RecordedExpression[] = []
+  readonly rows: SubExpression[] = []
   /** Source text of calls to functions that are not instrumented. */
   readonly unfollowed = new Set<string>()
-  /**
-   * Index in `rows` of a called function's first sub-expression, keyed by the call's index and then by the function.
-   */
-  readonly #bases = new Map<number, Map<Instrumented['rows'], number>>()
-  #frame: Frame = frameOf(undefined)
+  readonly #tables = new Map<AnyNode, SubExpressions>()
+  /** Index in `rows` of a called function's first sub-expression, by the call's index and the function's source. */
+  readonly #firsts = new Map<string, number>()
+  /** The functions that copies have created. */
+  readonly #literals = new WeakMap<AnyFunction, Opened>()
+  readonly #predicate: Opened | undefined
+  #scope!: Scope
+  #frame!: Frame
   #depth = 0
 
-  /** @param instrumented instrumented copy of the property's function */
-  constructor(readonly instrumented: Instrumented) {
-    this.#addRows(instrumented, -1, -1)
+  readonly #copyOf = instrumenter({
+    begin: (node) => {
+      if (!this.#frame.values.has(this.#rowOf(node))) return
+      for (const row of descendantsOf(node).map(this.#rowOf)) {
+        this.#frame.values.delete(row)
+        this.#frame.within.delete(row)
+      }
+    },
+    value: (node, value) => {
+      const row = this.#rowOf(node)
+      if (row < 0) return
+      const { values } = this.#frame
+      values.delete(row)
+      values.set(row, { text: shownValue(value), truth: Boolean(value), isTruth: typeof value === 'boolean' })
+    },
+    literal: (root, copy) => {
+      const [scope, call] = [this.#scope, this.#rowOf(root)]
+      const callback: Callable = (...given) => this.#inFrame(call, scope, labelOf(given), () => copy(...given))
+      this.#literals.set(callback, { code: scope.code, root, copy })
+      return callback
+    },
+    helper: (node, helper, isCallback) => {
+      const call = this.#rowOf(node)
+      if (call < 0 || (!isCallback && this.rows[call].kind !== 'call') || isNative(helper)) return undefined
+      const opened = this.#depth < maxCallDepth ? this.#opened(helper) : undefined
+      const scope = opened && this.#scopeOf(opened, call)
+      if (scope)
+        return (...given) =>
+          this.#inFrame(call, scope, isCallback ? labelOf(given) : undefined, () => opened.copy(...given))
+      const { text } = this.rows[call]
+      this.unfollowed.add(isCallback ? `${helper.name || 'a function'} in ${text}` : text)
+      return undefined
+    },
+  })
+
+  constructor(predicate: AnyFunction) {
+    this.#predicate = this.#opened(predicate)
   }
 
-  /** Records the values in one state. @throws any error that the function throws */
-  run(given: readonly unknown[]): Frame {
+  /**
+   * Records the values in one state.
+   * @returns `undefined` if the function cannot be instrumented
+   * @throws any error that the function throws
+   */
+  run(given: readonly unknown[]): Frame | undefined {
+    if (!this.#predicate) return undefined
     const frame = frameOf(undefined)
+    this.#scope = this.#scopeOf(this.#predicate, -1)!
     this.#frame = frame
-    frame.returned = this.instrumented.make(this.#reporter(0))(...(given as never[]))
+    frame.returned = this.#predicate.copy(...given)
     return frame
   }
 
@@ -70,67 +122,44 @@ export class Recording {
     return below(-1)
   }
 
-  #addRows({ rows, uri }: Instrumented, parent: number, owner: number): number {
-    const base = this.rows.length
-    const moved = (row: number, outside: number) => (row < 0 ? outside : row + base)
-    for (const row of rows) {
-      this.rows.push({
-        ...row,
-        uri,
-        parent: moved(row.parent, parent),
-        owner: moved(row.owner, owner),
-        ...(row.declared !== undefined && { declared: row.declared + base }),
-      })
-    }
-    return base
+  /** -1 if the running function has no row for the node. */
+  #rowOf = (node: AnyNode): number => {
+    const index = this.#scope.indexes.get(node)
+    return index === undefined ? -1 : this.#scope.first + index
   }
 
-  #reporter(base: number): ValueReporter {
-    const call = (row: number, called: unknown, given: readonly unknown[], label: string | undefined): unknown => {
-      const instrumented = this.#depth < maxCallDepth ? instrumentedOf(called) : undefined
-      if (!instrumented) {
-        const { text, kind } = this.rows[row]
-        const isOwn = isFunction(called) && !isNative(called)
-        if (isOwn) this.unfollowed.add(kind === 'call' ? text : `${called.name || 'a function'} in ${text}`)
-        return (called as (...given: readonly unknown[]) => unknown)(...given)
-      }
-      const known = this.#bases.get(row) ?? new Map<Instrumented['rows'], number>()
-      const first = known.get(instrumented.rows) ?? this.#addRows(instrumented, row, row)
-      this.#bases.set(row, known.set(instrumented.rows, first))
-      const copy = instrumented.make(this.#reporter(first))
-      return this.#inFrame(row, label, () => copy(...(given as never[])))
-    }
-    const report = <T>(row: number, value: T): T => {
-      const recorded = { text: shownValue(value), truth: Boolean(value), isTruth: typeof value === 'boolean' }
-      this.#frame.values.set(base + row, recorded)
-      return value
-    }
-    return {
-      v: report,
-      c: (row, called, ...given) => report(row, call(base + row, called, given, undefined)),
-      e:
-        (row, called) =>
-        (...given) =>
-          this.#inFrame(base + row, labelOf(given), () => called(...(given as never[]))),
-      n:
-        (row, called) =>
-        (...given) =>
-          call(base + row, called, given, labelOf(given)),
-    }
+  #opened(code: AnyFunction): Opened | undefined {
+    if (this.#literals.has(code)) return this.#literals.get(code)
+    const copy = isUsers(code) && this.#copyOf(code)
+    return copy ? { code, root: syntaxOf(code) as FunctionSyntax, copy } : undefined
   }
 
-  #inFrame(row: number, label: string | undefined, run: () => unknown): unknown {
-    const outer = this.#frame
+  /** The closures of one function share their rows. */
+  #scopeOf({ code, root }: Opened, call: number): Scope | undefined {
+    const table = getOrMake(this.#tables, root, () => subExpressionsOf(code, root))
+    const key = `${call} ${root.start} ${table.rows.length} ${sourceOf(code)}`
+    if (!this.#firsts.has(key)) {
+      if (this.rows.length > maxRows) return undefined
+      this.#firsts.set(key, this.rows.length)
+      this.rows.push(...rowsBelow(table.rows, call, this.rows.length))
+    }
+    return { ...table, code, first: this.#firsts.get(key)! }
+  }
+
+  #inFrame(call: number, scope: Scope, label: string | undefined, run: () => unknown): unknown {
+    const [outerFrame, outerScope] = [this.#frame, this.#scope]
     const frame = frameOf(label)
-    appendTo(outer.within, row, frame)
+    appendTo(outerFrame.within, call, frame)
     this.#frame = frame
+    this.#scope = scope
     this.#depth++
     try {
       frame.returned = run()
       return frame.returned
     } finally {
       this.#depth--
-      this.#frame = outer
+      this.#frame = outerFrame
+      this.#scope = outerScope
     }
   }
 }

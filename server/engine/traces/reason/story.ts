@@ -1,8 +1,9 @@
 /** Shared inputs and helpers for wording the reason of a trace. */
 
-import { valueIn } from '../../../common/report/trace/explanation.js'
+import { type ExplainedExpression, valueIn } from '../../../common/report/trace/explanation.js'
 import type { Trace } from '../../../common/report/trace/trace.js'
 import { capital } from '../../../common/util/amounts.js'
+import { unlessThrown } from '../../../common/util/errors.js'
 import { Views } from '../../semantics/index.js'
 import type { Replayed } from '../explain/replayed.js'
 import type { TraceObservation } from '../judgedHistory.js'
@@ -64,7 +65,8 @@ export class Story {
     const decision = this.decision(predicate, [state])
     if (!decision) return undefined
     const { facts } = decision
-    const wanted = this.trace.purpose === 'violation' ? this.#wanted(decision, state) : new Map()
+    const isWrong = this.trace.purpose === 'violation' && !predicate(this.states[state] as never)
+    const wanted = isWrong ? this.#wanted(decision, state) : new Map()
     const text = clausesOf(facts, { tense: 'now', states: [this.states[state]], wanted })
     return text ? { text, facts, state } : undefined
   }
@@ -91,20 +93,41 @@ export class Story {
     return `${beginsWithNode ? text : capital(text)}.`
   }
 
-  /** Finds the value that a numeric fact should have had, for an equality such as `sum === sumOf(1, upTo)`. */
+  /**
+   * Finds the value that a numeric fact should have had, for an equality such as `sum === sumOf(1, upTo)`. A value that
+   * only evades the premise of an implication is none, as 0 is in `acked === 0 || log.includes(acked)`.
+   */
   #wanted({ facts, flippingValues }: Decision, state: number): Map<Fact, number> {
-    const view = this.states[state]
-    const texts = (this.trace.explanation?.expressions ?? []).flatMap((each) => [each.text, valueIn(each, state)?.text])
+    const [start, view] = [this.states[0], this.states[state]]
+    const expressions = this.trace.explanation?.expressions ?? []
     const stated = facts.map((fact) => fact.valueIn(view))
-    const constants = [...new Set(texts.flatMap((text) => text?.match(/(?<![\w.])\d+(?![\w.])/g) ?? []).map(Number))]
+    const constants = numbersIn(expressions, state)
       .filter((constant) => !stated.includes(constant))
       .slice(0, maxConstants)
-    const hasChanged = (fact: Fact) => !isSameIn(fact, this.states[0], view)
+    const hasChanged = (fact: Fact) => !isSameIn(fact, start, view)
     const numbers = facts.filter((fact, index) => fact.kind === 'context' && typeof stated[index] === 'number')
     const [fact, ...others] = numbers.length > 1 ? numbers.filter(hasChanged) : numbers
     if (!fact || others.length > 0) return new Map()
     const [right, ...more] = flippingValues(fact, constants)
     const isOnly = right !== undefined && more.length === 0 && flippingValues(fact, [right - 1, right + 1]).length === 0
-    return new Map(isOnly ? [[fact, right]] : [])
+    // A premise is tested before its demand. If it is written after it, it is known by saying that nothing has happened.
+    const isDemand = numbersIn(lastTestIn(expressions, state), state).includes(right)
+    const isIdle = facts.length > 1 && unlessThrown(() => fact.valueIn(start)) === right
+    return new Map(isOnly && isDemand && !isIdle ? [[fact, right]] : [])
   }
+}
+
+/** The whole numbers in the texts and values of expressions. */
+function numbersIn(expressions: readonly ExplainedExpression[], state: number): number[] {
+  const texts = expressions.flatMap((each) => [each.text, valueIn(each, state)?.text])
+  return [...new Set(texts.flatMap((text) => text?.match(/(?<![\w.])\d+(?![\w.])/g) ?? []).map(Number))]
+}
+
+/** The last of the tests that have decided a property, with its parts. */
+function lastTestIn(expressions: readonly ExplainedExpression[], state: number): ExplainedExpression[] {
+  const last = expressions.findLastIndex(
+    (each) => each.decides && valueIn(each, state)?.truth !== undefined && !/^(true|false)$/.test(each.text),
+  )
+  const end = expressions.findIndex(({ depth }, index) => index > last && depth <= expressions[last]?.depth)
+  return last < 0 ? [] : expressions.slice(last, end < 0 ? undefined : end)
 }

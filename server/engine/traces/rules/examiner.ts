@@ -87,7 +87,7 @@ class Examiner {
       this.#throwing = undefined
       const own = faithfulCopyOf({ context, event }, (part) => stepper.inPlace!.isConstant(part)) as Given
       const snapshot = stepper.machine.resolveState({ value: chart.value, context: own.context })
-      return stepper.step(Object.assign(snapshot, tree && { tree }), own.event, [])
+      return stepper.stepOnce(Object.assign(snapshot, tree && { tree }), own.event)
     }
     let tried = 0
     for (const { result, choices } of everyOutcome(take)) {

@@ -1,37 +1,27 @@
-/**
- * Runs a copy of a guard or an action that reports its conditions and writes. The copy is made from the function's own
- * text and closure when a trace is explained, so that the machines of a check run nothing extra.
- */
+/** Runs an instrumented copy of a guard or an action, and collects its conditions and writes. */
 import { once, remove } from 'es-toolkit'
-import * as model from '../../../../protocols/model/index.js'
 import { getOrMake } from '../../../common/util/collections.js'
 import type { JsonValue } from '../../../common/util/json.js'
 import { toJson } from '../../../common/util/json.js'
-import { type AnyFunction, isFunction, isNative, referencesOf, syntaxOf } from '../../code/functions.js'
-import { type Closure, closureOf, urlOf } from '../../code/inspector.js'
-import { parsedTextOf, recompile } from '../../code/recompile.js'
-import {
-  type AnyNode,
-  childrenOf,
-  descendantsOf,
-  type FunctionNode,
-  memberOf,
-  memoize,
-  nameOf,
-  namesOf,
-  withChildren,
-} from '../../code/syntax.js'
+import { type AnyFunction, referencesOf, syntaxOf } from '../../code/functions.js'
+import { quotationOf } from '../../code/quotation.js'
+import { type AnyNode, descendantsOf, memberOf, operandsOf } from '../../code/syntax.js'
 import { toldValue } from '../explain/recording.js'
 import { placeInFunction, type SourcePlace } from '../sourcePlaces.js'
+import { type Callable, definitionIn, type FunctionSyntax, instrumenter, isUsers } from './instrumenter.js'
+import { isOnlyCalled, type Result, Roles, type Write } from './roles.js'
 import {
+  codeOf,
   type Evaluation,
-  expressionOf,
-  isTest,
-  operandsOf,
+  originOf,
   ownStatementOf,
+  pathTo,
+  type Seen,
   type Statement,
   statementsOf,
 } from './statements.js'
+
+export type { Result }
 
 /** Finding a place is slow, so it is done only for what is shown. */
 export type LazyPlace = () => SourcePlace | undefined
@@ -51,8 +41,10 @@ export interface Condition {
 /** An expression that may give a part of the context its value. */
 export interface Written {
   readonly text: string
+  /** Does the text say no more than the value? */
+  readonly isConstant: boolean
   readonly value: JsonValue
-  /** The keys that lead to that part. A computed one is empty. */
+  /** The keys that lead to that part. A computed key of an object literal is empty. */
   readonly keys: readonly string[]
   /** `false` for a member of an object literal, which may go elsewhere. */
   readonly isCertain: boolean
@@ -69,64 +61,9 @@ export interface Operand extends Statement {
 
 export interface Reports {
   readonly conditions: Condition[]
-  /** With those in helpers and callbacks. Each is there at most once with each value. */
+  /** With those in helpers and callbacks. Each is there once with each value, from the last such round. */
   readonly operands: Operand[]
   readonly writes: Written[]
-}
-
-/** What the result of a function is: a test, the value of the named key, or anything else. */
-export type Result = 'test' | { readonly key: string } | undefined
-
-const holdsExpressions =
-  /^(test|consequent|alternate|body|block|expression|expressions|argument|arguments|right|init|declarations|elements|properties|object|discriminant|cases)$/
-const isReported = ({ type }: AnyNode): boolean =>
-  /^(Identifier|Literal|TemplateLiteral|(Member|Chain|Call|New|Binary|Logical|Unary|Conditional|Array|Object|Update)Expression)$/.test(
-    type,
-  )
-
-/** The children that can be wrapped in a call without changing what a node means. */
-function wrappableIn(node: AnyNode): AnyNode[] {
-  if (node.type === 'ChainExpression' || /^(Update|Class)/.test(node.type)) return []
-  if (node.type === 'UnaryExpression' && /^(typeof|delete)$/.test(node.operator)) return []
-  if (node.type === 'Property') return node.shorthand ? [] : [node.value]
-  const own = Object.entries(node).flatMap(([key, part]) => (holdsExpressions.test(key) && part ? part : []))
-  const more = /^(Binary|Logical)/.test(node.type)
-    ? [Object(node).left]
-    : Object(node).computed
-      ? [Object(node).property]
-      : []
-  return [...own, ...more].filter((part) => typeof part?.type === 'string')
-}
-
-/** The nodes of a function, without those of the functions in it. */
-const ownNodes = (node: AnyNode): AnyNode[] => [
-  node,
-  ...childrenOf(node).flatMap((child) => ('params' in child ? [] : ownNodes(child))),
-]
-
-function returnsNothing(statement: AnyNode | undefined): boolean {
-  const last = statement?.type === 'BlockStatement' ? statement.body.at(-1) : statement
-  const result = last?.type === 'ReturnStatement' ? last.argument : last
-  return (last?.type === 'ReturnStatement' && !result) || (result?.type === 'ObjectExpression' && !result.properties[0])
-}
-
-/** The calls whose results are those of an expression, or parts of its test. */
-function callsDeciding(node: AnyNode): AnyNode[] {
-  if (node.type === 'CallExpression') return [node]
-  const isPassedOn = /^(Logical|Conditional)Expression$/.test(node.type) || Object(node).operator === '!'
-  return isPassedOn ? childrenOf(node).flatMap(callsDeciding) : []
-}
-
-/** The tests that a node is or has, also in a callback. */
-function testsIn(node: AnyNode): AnyNode[] {
-  if (node.type === 'IfStatement' || node.type === 'ConditionalExpression') return [node.test]
-  const takesPredicate = node.type === 'CallExpression' && /^(filter|some|every|find\w*)$/.test(memberOf(node.callee))
-  const [callback] = takesPredicate ? node.arguments : []
-  return callback?.type === 'ArrowFunctionExpression' && callback.expression
-    ? [callback.body]
-    : isTest(node)
-      ? [node]
-      : []
 }
 
 const isObject = (value: unknown): boolean => typeof value === 'object' && value !== null
@@ -135,215 +72,189 @@ const isObject = (value: unknown): boolean => typeof value === 'object' && value
 const headOf = (value: unknown): unknown =>
   Array.isArray(value) ? value.slice(0, 30) : value instanceof Set ? new Set(value.values().take(30)) : value
 
-const library = new Set<unknown>(Object.values(model))
+/** Finding the paths of a statement or a write takes as long as the context is large, so a long loop is cut short. */
+const maxRounds = 100
 
-const isUsers = memoize(
-  (helper: AnyFunction): boolean =>
-    !library.has(helper) && !isNative(helper) && !urlOf(closureOf(helper).script ?? '').includes('/node_modules/'),
-)
-
-interface Frame extends Evaluation {
-  readonly values: Map<AnyNode, unknown>
-  readonly texts: Map<AnyNode, string>
-  readonly opened: Map<AnyNode, readonly Statement[]>
-  readonly reports: Reports
-}
-
-class Copy {
-  /** `undefined` if the function cannot be copied. */
-  readonly #copy: AnyFunction | undefined
-  readonly #source: string
-  readonly #closure: Closure
-  readonly #reported: AnyNode[] = []
-  /** The tests, each with the values at which it ends the function early. */
-  readonly #tests = new Map<AnyNode, readonly boolean[]>()
-  /** The tests whose results are kept or sent. */
-  readonly #values = new Set<AnyNode>()
-  readonly #operands = new Set<AnyNode>()
-  readonly #writes = new Map<AnyNode, Pick<Written, 'keys' | 'isCertain'>>()
-  /** The calls that may lead into a helper, and whether their results are tests. */
-  readonly #calls = new Map<AnyNode, boolean>()
-  /** The variables of the blocks, the inner ones last. Only a constant has a definition. */
-  readonly #declared: { readonly name: string; readonly block: AnyNode; readonly definition: AnyNode | undefined }[] =
-    []
-  readonly #outer: ReadonlySet<string>
+/** The source of one function. */
+class Source {
+  readonly #outer: ReadonlySet<unknown>
+  readonly #quotes = new Map<AnyNode, string | undefined>()
   readonly #places = new Map<AnyNode, LazyPlace>()
-  #frame!: Frame
+  readonly #roles = new Map<string, Roles>()
 
   constructor(
-    readonly copies: Copies,
-    readonly original: AnyFunction,
-    root: AnyNode & FunctionNode,
-    result: Result,
+    readonly code: AnyFunction,
+    readonly root: FunctionSyntax,
   ) {
-    const nodes = ownNodes(root.body)
-    this.#source = parsedTextOf(original)
-    this.#closure = closureOf(original)
-    this.#outer = new Set(referencesOf(original).map(({ name }) => name))
-    const results = root.expression
-      ? [root.body]
-      : nodes.flatMap((node) => (node.type === 'ReturnStatement' && node.argument) || [])
-    for (const node of results) {
-      if (result === 'test') this.#tests.set(node, [])
-      else if (result) this.#writes.set(node, { keys: [result.key], isCertain: true })
-      else for (const call of callsDeciding(node)) this.#calls.set(call, false)
-    }
-    for (const node of nodes) this.#classify(node)
-    for (const test of this.#values) this.#tests.set(test, [])
-    for (const test of this.#tests.keys()) for (const call of callsDeciding(test)) this.#calls.set(call, true)
-    const tests = [...this.#tests.keys(), ...descendantsOf(root.body).flatMap(testsIn)]
-    for (const operand of tests.flatMap(operandsOf)) this.#operands.add(operand)
-    const print = () => withChildren(this.#source, root, (child) => this.#print(child, child === root.body))
-    this.#copy = recompile(original, this.#closure, print, { __report: this.#report, __helper: this.#helper })
+    this.#outer = new Set(referencesOf(code).map(({ node }) => node))
   }
 
-  run(args: readonly unknown[], given: Evaluation['given'], reports: Reports): unknown {
+  rolesFor = (result: Result): Roles =>
+    getOrMake(this.#roles, JSON.stringify([result]), () => new Roles(this.root, result))
+
+  placeOf = (node: AnyNode): LazyPlace =>
+    getOrMake(this.#places, node, () => once(() => placeInFunction(this.code, node)))
+
+  quote = (node: AnyNode): string | undefined => getOrMake(this.#quotes, node, () => quotationOf(this.code, node)?.text)
+
+  definitionOf = (node: AnyNode): AnyNode | undefined => definitionIn(this.root, node)
+
+  varies = (node: AnyNode): boolean =>
+    node.type === 'Identifier'
+      ? !this.#outer.has(node) && node.name !== 'undefined'
+      : (node.type === 'CallExpression' && node.arguments.length === 0) || operandsOf(node).some(this.varies)
+}
+
+/** One call of a function, or of a function that is written inside it. */
+class Frame implements Evaluation {
+  readonly values = new Map<AnyNode, Seen>()
+  /** What has decided the helper that returned last. */
+  opened: readonly Statement[] | undefined
+
+  /** @param outer the call that has created this function */
+  constructor(
+    readonly source: Source,
+    readonly roles: Roles,
+    readonly given: Evaluation['given'],
+    readonly reports: Reports,
+    readonly outer?: Frame,
+  ) {}
+
+  seen = (node: AnyNode): Seen | undefined => this.values.get(node) ?? this.outer?.seen(node)
+  quote = (node: AnyNode) => this.source.quote(node)
+  varies = (node: AnyNode) => this.source.varies(node)
+  definitionOf = (node: AnyNode) => this.source.definitionOf(node)
+}
+
+export class Copies {
+  readonly #sources = new Map<AnyFunction, Source>()
+  /** How often an expression has been reported since a guard or an action was called. */
+  readonly #rounds = new Map<AnyNode, number>()
+  /** The functions that copies have created. They report by themselves. */
+  readonly #literals = new WeakSet<AnyFunction>()
+  #frame!: Frame
+
+  readonly #copyOf = instrumenter({
+    opens: isOnlyCalled,
+    begin: (node) => {
+      const { values } = this.#frame
+      if (values.has(node)) for (const part of descendantsOf(node)) values.delete(part)
+    },
+    value: (node, value) => this.#report(node, value),
+    literal: (node, created) => this.#literal(node, created),
+    helper: (call, helper, isCallback): Callable | undefined => {
+      // `enqueue` is a new function in each step, and it is slow to ask who has made one.
+      if (!isCallback && this.#frame.varies(call.callee)) return undefined
+      if (this.#literals.has(helper) || !isUsers(helper) || !this.#copyOf(helper)) return undefined
+      const decides = isCallback ? undefined : this.#frame.roles.calls.get(call)
+      return (...args) => this.#help(helper, decides, args)
+    },
+  })
+
+  /** Calls a guard or an action, and adds what it reports. One without source is only called. */
+  run(original: AnyFunction, result: Result, args: readonly unknown[], reports: Reports): unknown {
+    this.#rounds.clear()
+    return this.#call(original, result, args, reports, Object(args[0]))
+  }
+
+  #call(code: AnyFunction, result: Result, args: readonly unknown[], reports: Reports, given: Evaluation['given']) {
+    const copy = this.#copyOf(code)
+    if (!copy) return code(...(args as never))
+    const source = getOrMake(this.#sources, code, () => new Source(code, syntaxOf(code) as FunctionSyntax))
+    return this.#inFrame(new Frame(source, source.rolesFor(result), given, reports), () => copy(...args))
+  }
+
+  #inFrame(frame: Frame, run: () => unknown): unknown {
+    const before = this.#frame
+    this.#frame = frame
+    try {
+      return run()
+    } finally {
+      this.#frame = before
+    }
+  }
+
+  #literal(node: FunctionSyntax, created: Callable): Callable {
     const outer = this.#frame
-    const own = { source: this.#source, varies: this.#varies, definitionOf: this.#definitionOf }
-    this.#frame = { ...own, values: new Map(), texts: new Map(), opened: new Map(), given, reports }
-    const result = (this.#copy ?? this.original)(...(args as never))
-    this.#frame = outer
+    const reporting: Callable = (...args) => {
+      // An earlier action may have replaced the context by the time that an enqueued `assign` runs.
+      const given = outer.roles.assigners.has(node) ? Object(args[0]) : outer.given
+      const frame = new Frame(outer.source, outer.roles, given, outer.reports, outer)
+      const result = this.#inFrame(frame, () => created(...args))
+      for (const part of descendantsOf(node)) {
+        if (frame.values.has(part)) outer.values.set(part, frame.values.get(part)!)
+      }
+      return result
+    }
+    this.#literals.add(reporting)
+    return reporting
+  }
+
+  /**
+   * A call with simple arguments says more than the code of its helper does: `between(id, node, from)`.
+   * @param decides whether the result is a test; `undefined` if it is only a part of an expression
+   */
+  #help(helper: AnyFunction, decides: boolean | undefined, args: readonly unknown[]): unknown {
+    const frame = this.#frame
+    const { given, reports } = frame
+    if (decides === false && args.some(isObject)) return this.#call(helper, undefined, args, reports, given)
+    const inner: Reports = { conditions: [], operands: reports.operands, writes: [] }
+    const result = this.#call(helper, decides ? 'test' : undefined, args, inner, given)
+    reports.writes.push(...inner.writes.filter(({ isCertain, keys }) => isCertain || keys[0] === '(message)'))
+    const statements = inner.conditions.flatMap((each) => each.statements)
+    const isGiven = (arg: unknown) => arg === given || arg === given.context || arg === given.event
+    if (decides && args.some(isGiven) && statements.length > 0) frame.opened = statements
     return result
   }
 
-  /** Outer nodes come first. */
-  #classify(node: AnyNode): void {
-    for (const child of childrenOf(node))
-      if (child.type === 'VariableDeclaration')
-        for (const { id, init } of child.declarations) {
-          const definition = child.kind === 'const' && id.type === 'Identifier' ? (init ?? undefined) : undefined
-          this.#declared.push(...namesOf(id).map((name) => ({ name, block: node, definition })))
-        }
-    const value = node.type === 'VariableDeclarator' ? node.init : node.type === 'AssignmentExpression' && node.right
-    for (const call of value ? callsDeciding(value) : []) this.#calls.set(call, false)
-    if (node.type === 'IfStatement' || node.type === 'ConditionalExpression') {
-      const endsAt = (value: boolean) => returnsNothing((value ? node.consequent : node.alternate) ?? undefined)
-      this.#tests.set(node.test, [true, false].filter(endsAt))
-    } else if (node.type === 'WhileStatement' || node.type === 'DoWhileStatement') this.#tests.set(node.test, [])
-    else if (node.type === 'ObjectExpression') {
-      const isMessage = node.properties.some((each) => nameOf(each) === 'type')
-      const { keys = isMessage ? ['(message)'] : [], isCertain = false } = this.#writes.get(node) ?? {}
-      this.#writes.delete(node)
-      for (const each of node.properties.filter((each) => each.type === 'Property')) {
-        if (isTest(each.value)) this.#values.add(each.value)
-        else this.#writes.set(each.value, { keys: [...keys, each.computed ? '' : nameOf(each)], isCertain })
-      }
-    } else if (node.type === 'AssignmentExpression' && node.operator === '=') {
-      const [root, ...keys] = keysOf(node.left)
-      if (root === 'context') this.#writes.set(node.right, { keys, isCertain: true })
-    } else if (node.type === 'ExpressionStatement' && node.expression.type === 'CallExpression')
-      this.#calls.set(node.expression, false)
-  }
-
-  /** @param isWrappable may the node be wrapped in a call? */
-  #print(node: AnyNode, isWrappable: boolean): string {
-    if (!isWrappable || 'params' in node) return this.#source.slice(node.start, node.end)
-    const wrappable = wrappableIn(node)
-    const callee = node.type === 'CallExpression' ? node.callee : undefined
-    const isMethod = callee?.type === 'MemberExpression' && this.#varies(callee.object)
-    const text = withChildren(this.#source, node, (child) => {
-      if (child === callee && isMethod)
-        return withChildren(this.#source, child, (part) => this.#print(part, part === Object(child).object))
-      if (child === callee && !this.#varies(child) && (this.#calls.has(node) || child.type === 'Identifier'))
-        return ` __helper(${this.#reported.push(node) - 1}, (${this.#print(child, false)}))`
-      // An enqueued function may be a plain action, which is skipped if it calls anything unknown.
-      const isCallback = 'params' in child && isMethod && !this.#source.startsWith('enqueue', node.start)
-      if (isCallback) return withChildren(this.#source, child, (part) => this.#print(part, part === child.body))
-      return this.#print(child, wrappable.includes(child))
-    })
-    return isReported(node) ? this.#wrapped(node, text) : text
-  }
-
-  #wrapped(node: AnyNode, text: string): string {
-    return ` __report(${this.#reported.push(node) - 1}, (${text}))`
-  }
-
-  #report = (index: number, value: unknown): unknown => {
-    const [node, frame] = [this.#reported[index], this.#frame]
-    frame.values.set(node, value)
-    const isWhole = value === frame.given.context || value === frame.given.event
-    if (isObject(value) && !isWhole) frame.texts.set(node, toldValue(headOf(value)))
-    else frame.texts.delete(node)
-    const [endsAt, write] = [this.#tests.get(node), this.#writes.get(node)]
-    if (!endsAt && !write && !this.#operands.has(node)) return value
-    const place = getOrMake(this.#places, node, () =>
-      once(() => placeInFunction(this.original, this.#closure, node.start)),
-    )
-    const { operands } = frame.reports
-    if (this.#operands.has(node) && !operands.some((each) => each.place === place && each.value === Boolean(value))) {
+  #report(node: AnyNode, value: unknown): void {
+    const frame = this.#frame
+    const { source, roles, given, reports, opened } = frame
+    const mayChange = isObject(value) && value !== given.context && value !== given.event && source.varies(node)
+    frame.values.set(node, { value, opened, text: mayChange ? toldValue(headOf(value)) : undefined })
+    frame.opened = undefined
+    const [endsAt, write] = [roles.tests.get(node), roles.writes.get(node)]
+    if (!endsAt && !write && !roles.operands.has(node)) return
+    const round = (this.#rounds.get(node) ?? 0) + 1
+    this.#rounds.set(node, round)
+    const place = source.placeOf(node)
+    const isAlike = (earlier: Condition | Operand) => earlier.place === place && earlier.value === Boolean(value)
+    if (roles.operands.has(node) && (round < maxRounds || !reports.operands.some(isAlike))) {
       const statement = ownStatementOf(node, frame)
-      if (statement) operands.push({ ...statement, value: Boolean(value), place })
+      remove(reports.operands, isAlike)
+      if (statement) reports.operands.push({ ...statement, value: Boolean(value), place })
     }
     if (endsAt) {
-      const statements = statementsOf(node, frame)
       // Of a test in a loop, the last round with each result is kept.
-      remove(frame.reports.conditions, (earlier) => earlier.place === place && earlier.value === Boolean(value))
-      frame.reports.conditions.push({
+      remove(reports.conditions, isAlike)
+      reports.conditions.push({
         value: Boolean(value),
         endsEarly: endsAt.includes(Boolean(value)),
-        isValue: this.#values.has(node),
-        statements,
+        isValue: roles.values.has(node),
+        statements: statementsOf(node, frame),
         place,
       })
     }
-    const text = write && expressionOf(node, frame)
-    if (text) frame.reports.writes.push({ ...write, text, value: toJson(value), place })
-    return value
+    const written = write && round < maxRounds && writtenBy(node, write, frame)
+    if (written) reports.writes.push(written)
   }
-
-  /** A call with simple arguments says more than the code of its helper does: `between(id, node, from)`. */
-  #helper =
-    (index: number, helper: AnyFunction) =>
-    (...args: unknown[]): unknown => {
-      const [call, { given, reports, opened }] = [this.#reported[index], this.#frame]
-      const isGiven = (arg: unknown) => arg === given || arg === given.context || arg === given.event
-      const decides = this.#calls.get(call)
-      if (!isUsers(helper)) return helper(...(args as never))
-      if (decides === false && args.some(isObject)) return this.copies.run(helper, undefined, args, reports, given)
-      const inner: Reports = { conditions: [], operands: reports.operands, writes: [] }
-      const result = this.copies.run(helper, decides ? 'test' : undefined, args, inner, given)
-      const statements = inner.conditions.flatMap((each) => each.statements)
-      if (decides && args.some(isGiven) && statements.length > 0) opened.set(call, statements)
-      return result
-    }
-
-  #varies = (node: AnyNode): boolean =>
-    node.type === 'Identifier'
-      ? !this.#outer.has(node.name) && node.name !== 'undefined'
-      : (node.type === 'CallExpression' && node.arguments.length === 0) || readIn(node).some(this.#varies)
-
-  #definitionOf = (node: AnyNode): AnyNode | undefined =>
-    node.type === 'Identifier'
-      ? this.#declared.findLast(
-          ({ name, block }) => name === node.name && block.start <= node.start && node.end <= block.end,
-        )?.definition
-      : undefined
 }
 
-/** The children of an expression, without the names of members. */
-const readIn = (node: AnyNode): AnyNode[] =>
-  node.type === 'MemberExpression' && !node.computed ? [node.object] : childrenOf(node)
-
-/** `one`, `acks` and an empty key, for `one.acks[ballot]`. */
-const keysOf = (node: AnyNode): string[] =>
-  node.type === 'MemberExpression' ? [...keysOf(node.object), node.computed ? '' : nameOf(node)] : [nameOf(node)]
-
-export class Copies {
-  readonly #copies = new Map<AnyFunction, Map<string, Copy | undefined>>()
-
-  /** Calls a function, and adds what it reports. One without source is only called. */
-  run(
-    original: AnyFunction,
-    result: Result,
-    args: readonly unknown[],
-    reports: Reports,
-    given = Object(args[0]),
-  ): unknown {
-    const root = isFunction(original) ? syntaxOf(original) : undefined
-    const byResult = getOrMake(this.#copies, original, () => new Map<string, Copy | undefined>())
-    const copy = getOrMake(byResult, JSON.stringify([result]), () =>
-      root && 'params' in root ? new Copy(this, original, root, result) : undefined,
-    )
-    return copy ? copy.run(args, given, reports) : original(...(args as never))
+function writtenBy(node: AnyNode, write: Write, frame: Frame): Written | undefined {
+  const { target, keys, isCertain = false, isMessage, isOfWhole } = write
+  const origin = originOf(node, frame)
+  const text = codeOf(origin, frame)
+  if (!text) return undefined
+  const { value } = frame.seen(node)!
+  const told = { text, isConstant: !frame.varies(origin), place: frame.source.placeOf(origin) }
+  const object = target && frame.seen(target.object)?.value
+  const path = target && pathTo(frame.given.context, object)?.map(({ key }) => key)
+  if (!path) {
+    const whole = isMessage ? ['(message)', ...keys] : keys
+    return keys.length > 0 ? { ...told, keys: whole, isCertain, value: toJson(value) } : undefined
   }
+  if (isOfWhole) return { ...told, keys: path, isCertain: true, value: toJson(object) }
+  const key = String(target!.computed ? frame.seen(target!.property)?.value : memberOf(target!))
+  const after = node.type === 'UpdateExpression' ? Object(object)[key] : value
+  return { ...told, keys: [...path, key, ...keys], isCertain: true, value: toJson(after) }
 }

@@ -1,19 +1,25 @@
 /** Says what was true of an expression, with the values of its operands: "`event.term` (1) < `context.term` (2)". */
 import { listed, shortened } from '../../../common/util/amounts.js'
-import { type AnyNode, childrenOf, descendantsOf, nameOf, namesOf, rewritten, writtenText } from '../../code/syntax.js'
+import { type AnyNode, childrenOf, descendantsOf, nameOf, namesOf } from '../../code/syntax.js'
 import { shownValue, toldValue } from '../explain/recording.js'
 
-/** One call of a function, with the last value of each of its expressions. */
+/** The last evaluation of an expression. */
+export interface Seen {
+  readonly value: unknown
+  /** An object as it was then. The function may go on to change it. */
+  readonly text?: string | undefined
+  /** For the call of a helper that was followed: what decided its result. */
+  readonly opened?: readonly Statement[] | undefined
+}
+
+/** One call of a function. */
 export interface Evaluation {
-  /** The text to which the offsets of the expressions refer. */
-  readonly source: string
-  readonly values: ReadonlyMap<AnyNode, unknown>
-  /** Those that are objects, as they were then. The function may go on to change them. */
-  readonly texts: ReadonlyMap<AnyNode, string>
-  /** For the calls of helpers that were followed: what decided their results. */
-  readonly opened: ReadonlyMap<AnyNode, readonly Statement[]>
   /** The arguments of the guard or action. */
   readonly given: { readonly context?: unknown; readonly event?: unknown }
+  /** `undefined` if the expression has not been evaluated, or was skipped in the last round. */
+  seen(node: AnyNode): Seen | undefined
+  /** The user's text of an expression; `undefined` if a compiler has made it up. */
+  quote(node: AnyNode): string | undefined
   /** Does an expression depend on more than the constants around the function? */
   varies(node: AnyNode): boolean
   /** The expression that a constant of the function was declared with. */
@@ -73,56 +79,52 @@ export function statementsOf(node: AnyNode, run: Evaluation): Statement[] {
   if (node.type === 'ConditionalExpression') return within(branchOf(node, run))
   if (isJunction(node)) {
     // A true `and` needs both its parts, and so does a false `or`. Otherwise the last evaluated part decides.
-    const goesOn = (part: AnyNode) => Boolean(run.values.get(part)) === (node.operator === '&&')
+    const goesOn = (part: AnyNode) => Boolean(run.seen(part)?.value) === (node.operator === '&&')
     return goesOn(node.left) ? within(...(goesOn(node.right) ? [node.left] : []), node.right) : within(node.left)
   }
   const definition = definitionOfTest(node, run)
   if (definition) return within(definition)
   const own = ownStatementOf(node, run)
-  return own ? [own] : [...(run.opened.get(node) ?? [])]
+  return own ? [own] : [...(run.seen(node)?.opened ?? [])]
 }
 
 const definitionOfTest = (node: AnyNode, run: Evaluation): AnyNode | undefined =>
-  typeof run.values.get(node) === 'boolean' ? run.definitionOf(node) : undefined
+  typeof run.seen(node)?.value === 'boolean' ? run.definitionOf(node) : undefined
 
 /** @returns `undefined` if an operand says nothing, or less than the tests that it stands for */
 export function ownStatementOf(node: AnyNode, run: Evaluation): Statement | undefined {
   const definition = definitionOfTest(node, run)
-  if ((definition && isTest(definition)) || run.opened.has(node) || !run.varies(node) || onlyNarrows(node, run))
-    return undefined
-  return { text: comparisonText(node, run) ?? truthText(node, run), ...readsOf(node, run) }
+  if ((definition && isTest(definition)) || run.seen(node)?.opened || !run.varies(node)) return undefined
+  const code = codeOf(node, run)
+  if (!run.seen(node) || !code || onlyNarrows.test(code)) return undefined
+  return { text: comparisonText(node, run) ?? truthText(node, code, run), ...readsOf(node, run) }
 }
 
-/** An expression whose value is written somewhere; `undefined` if it says no more than its value. */
-export function expressionOf(node: AnyNode, run: Evaluation): string | undefined {
-  const text = codeOf(node, run)
-  return !run.varies(node) || text.length > maxCodeChars ? undefined : text
+/** A test that is only there for the compiler, as `event.type === 'vote'` is. A guard that `check` runs speaks for itself. */
+const onlyNarrows = /^(event\.type ?[!=]==?|['"]\w+['"] in event$|check\()/
+
+/** The expression that has computed a written value: of a constant its definition, and of a long `?:` its branch. */
+export function originOf(node: AnyNode, run: Evaluation): AnyNode {
+  const definition = run.definitionOf(node)
+  const [then, now] = [definition && run.seen(definition), run.seen(node)!]
+  if (definition && then && then.text === now.text && run.quote(definition)) return originOf(definition, run)
+  const isLong = node.type === 'ConditionalExpression' && (run.quote(node)?.length ?? 0) > maxCodeChars
+  return isLong && run.seen(branchOf(node, run)) ? originOf(branchOf(node, run), run) : node
 }
 
-const valueText = (node: AnyNode, { texts, values }: Evaluation): string =>
-  texts.get(node) ?? toldValue(values.get(node))
-
-const branchOf = (node: AnyNode & { type: 'ConditionalExpression' }, { values }: Evaluation): AnyNode =>
-  values.get(node.test) ? node.consequent : node.alternate
-
-/**
- * Is a test only there for the compiler, as `event.type === 'vote'` is? A guard that `check` runs speaks for itself.
- */
-function onlyNarrows(node: AnyNode, run: Evaluation): boolean {
-  const text = codeOf(node, run)
-  return /^(event\.type [!=]==? |['"]\w+['"] in event$|check\()/.test(text)
+function valueText(node: AnyNode, run: Evaluation): string {
+  const { text, value } = run.seen(node)!
+  return text ?? toldValue(value)
 }
 
-/** With the branch that was taken in the place of each `?:`. */
-function codeOf(node: AnyNode, run: Evaluation): string {
-  const print = (whole: AnyNode): string =>
-    rewritten(run.source, whole, (part) =>
-      part.type === 'ConditionalExpression' && run.values.has(part.test) ? print(branchOf(part, run)) : undefined,
-    )
-  const text = print(node)
-  return writtenText({ text }, { start: 0, end: text.length })
-    .replaceAll('`', "'")
-    .replace(/(?<![\w$)\]])\(([\w$.]+(?:\(\))?)\)(?! =>)/g, '$1')
+const branchOf = (node: AnyNode & { type: 'ConditionalExpression' }, run: Evaluation): AnyNode =>
+  run.seen(node.test)?.value ? node.consequent : node.alternate
+
+/** The user's text, or its beginning. That does not end inside a template, whose backtick would end a code span. */
+export function codeOf(node: AnyNode, run: Evaluation): string | undefined {
+  const text = run.quote(node)
+  const short = text && shortened(text, maxCodeChars)
+  return short && short.split('`').length % 2 === 0 ? `${short.slice(0, short.lastIndexOf('`'))}…` : short
 }
 
 /** `a < b` and `a >= b` are both false if one is `undefined` or `NaN`. */
@@ -131,43 +133,42 @@ const areOrdered = (left: unknown, right: unknown): boolean =>
 
 /** A false comparison is turned round. @returns `undefined` unless that gives a true one */
 function comparisonText(node: AnyNode, run: Evaluation): string | undefined {
-  if (!isComparison(node) || !childrenOf(node).every((operand) => run.values.has(operand))) return undefined
-  const isTrue = run.values.get(node)
-  if (!isTrue && /[<>]/.test(node.operator) && !areOrdered(run.values.get(node.left), run.values.get(node.right)))
-    return undefined
+  if (!isComparison(node) || !childrenOf(node).every((each) => run.seen(each) && run.quote(each))) return undefined
+  const isTrue = run.seen(node)!.value
+  const [one, other] = childrenOf(node).map((operand) => run.seen(operand)!.value)
+  if (!isTrue && /[<>]/.test(node.operator) && !areOrdered(one, other)) return undefined
   const [left, right] = childrenOf(node).map((operand) => {
-    const text = shortened(codeOf(operand, run), maxCodeChars)
-    const isLiteral = operand.type === 'Literal' || text === shownValue(run.values.get(operand))
-    return isLiteral ? text : `\`${text}\` (${valueText(operand, run)})`
+    const code = codeOf(operand, run)!
+    const isLiteral =
+      code === shownValue(run.seen(operand)!.value) || (operand.type === 'Literal' && /^[\d'"]/.test(code))
+    return isLiteral ? code : `\`${code}\` (${valueText(operand, run)})`
   })
   return `${left} ${isTrue ? node.operator : opposites[node.operator]} ${right}`
 }
 
-function truthText(node: AnyNode, run: Evaluation): string {
-  const inputs = isPlace(node) ? [] : placesIn(node, run).filter(run.varies)
+function truthText(node: AnyNode, code: string, run: Evaluation): string {
+  const inputs = isPlace(node) ? [] : placesIn(node, run).filter((place) => run.varies(place) && run.quote(place))
   const texts = inputs.flatMap((input) => {
-    const value = run.values.get(input)
+    const { value } = run.seen(input)!
     const isWhole = value === run.given.context || value === run.given.event || typeof value === 'function'
     return isWhole ? [] : `\`${codeOf(input, run)}\` (${valueText(input, run)})`
   })
   const given = texts.length > 0 ? ` for ${listed([...new Set(texts)].slice(0, maxInputs))}` : ''
-  return `\`${shortened(codeOf(node, run), maxCodeChars)}\` is ${valueText(node, run)}${given}`
+  return `\`${code}\` is ${valueText(node, run)}${given}`
 }
 
 /** The outermost variables and members in an expression that were evaluated. */
 function placesIn(node: AnyNode, run: Evaluation): AnyNode[] {
-  if (isPlace(node) && run.values.has(node)) return [node]
+  if (isPlace(node) && run.seen(node)) return [node]
+  const places = childrenOf(node).flatMap((part) => placesIn(part, run))
+  if (!('params' in node)) return places
   // What a callback reads of its parameters differs from call to call.
-  if ('params' in node) {
-    const own = descendantsOf(node)
-      .flatMap((each) => ('params' in each ? each.params : (Object(each).id ?? [])))
-      .flatMap(namesOf)
-    return placesIn(node.body, run).filter(
-      (place) => !descendantsOf(place).some((each) => each.type === 'Identifier' && own.includes(each.name)),
-    )
-  }
-  const isChoice = node.type === 'ConditionalExpression' && run.values.has(node.test)
-  return (isChoice ? [branchOf(node, run)] : childrenOf(node)).flatMap((part) => placesIn(part, run))
+  const own = descendantsOf(node)
+    .flatMap((each) => ('params' in each ? each.params : (Object(each).id ?? [])))
+    .flatMap(namesOf)
+  return places.filter(
+    (place) => !descendantsOf(place).some((each) => each.type === 'Identifier' && own.includes(each.name)),
+  )
 }
 
 function readsOf(node: AnyNode, run: Evaluation): Pick<Statement, 'paths' | 'fields'> {
@@ -184,21 +185,21 @@ function readsOf(node: AnyNode, run: Evaluation): Pick<Statement, 'paths' | 'fie
 /** The path in the context or the event from which a value was read. A variable counts if a key has its name and value. */
 function pathOf(place: AnyNode, root: unknown, run: Evaluation): string | undefined {
   if (place.type === 'ChainExpression') return pathOf(place.expression, root, run)
-  const [name, value] = [nameOf(place), run.values.get(place)]
+  const [name, value] = [nameOf(place), run.seen(place)?.value]
   if (place.type !== 'MemberExpression') return name in Object(root) && Object(root)[name] === value ? name : undefined
-  const object = run.values.get(place.object)
   const isField = name !== '' && name !== 'size' && name !== 'length'
-  return (isField && pathTo(root, object, name)) || pathOf(place.object, root, run)
+  const path = isField ? pathTo(root, run.seen(place.object)?.value) : undefined
+  if (!path) return pathOf(place.object, root, run)
+  return [...path.map(({ key, isIndex }) => (isIndex ? `[${key}]` : `.${key}`)), `.${name}`].join('').replace(/^\./, '')
 }
 
-/** The path of a member of an object inside another one, such as `owners[0].epoch`. */
-function pathTo(root: unknown, object: unknown, key: string, depth = 4): string | undefined {
+/** The keys that lead to an object inside another one. */
+export function pathTo(root: unknown, object: unknown, depth = 4): { key: string; isIndex: boolean }[] | undefined {
   if (typeof root !== 'object' || root === null || depth < 0) return undefined
-  if (root === object) return key
-  for (const [name, part] of root instanceof Map ? root : Object.entries(root)) {
-    const inner = pathTo(part, object, key, depth - 1)
-    const outer = root instanceof Map || Array.isArray(root) ? `[${name}]` : name
-    if (inner) return inner.startsWith('[') ? outer + inner : `${outer}.${inner}`
+  if (root === object) return []
+  for (const [key, part] of root instanceof Map ? root : Object.entries(root)) {
+    const inner = pathTo(part, object, depth - 1)
+    if (inner) return [{ key: String(key), isIndex: root instanceof Map || Array.isArray(root) }, ...inner]
   }
   return undefined
 }

@@ -34,7 +34,6 @@ import {
   withoutShows,
 } from './importedNotebook.js'
 import { wrapPackageCalls } from './packageCalls.js'
-import { addTwins } from './twins.js'
 import { withoutRuns } from './withoutRuns.js'
 
 /**
@@ -46,7 +45,7 @@ export function compileCell(cell: LinkedCell): CompiledCell {
   const { prefix, text } = moduleOf(cell, cellSpecifier)
   const declaredLast: string[] = []
   const change = (file: ts.SourceFile) => withoutReexports(showLast(file, declaredLast))
-  const { diagnostics: _, ...module } = compile(text, asCell, change, prefix)
+  const { diagnostics: _, ...module } = compile(text, asCell, change)
   return { ...module, prefix, id: cell.id, declaredLast }
 }
 
@@ -162,16 +161,15 @@ function compilePart(path: string, part: string, importer: string, keepsShows: b
     const text = textOfNames(path, cells, part === '' ? [] : part.split(','))
     return { text, compiled: compile(text, asCell) }
   }
-  const { prefix, text } = moduleOf(cell, (id) => `./${basename(path)}#${id}`)
+  const { text } = moduleOf(cell, (id) => `./${basename(path)}#${id}`)
   const own = new Set(declaringCells(cells).keys())
-  return { text, compiled: compile(text, asCell, (file) => (keepsShows ? file : withoutShows(file, own)), prefix) }
+  return { text, compiled: compile(text, asCell, (file) => (keepsShows ? file : withoutShows(file, own))) }
 }
 
 function compile(
   text: string,
   { fileName, options, path }: Dialect,
   change = (file: ts.SourceFile, _context: ts.TransformationContext) => file,
-  prefix = 0,
 ): CompiledModule & { diagnostics: readonly ts.Diagnostic[] } {
   const requires: Requires = { all: new Set(), nested: new Set() }
   const lazyImports = new Set<string>()
@@ -184,11 +182,12 @@ function compile(
       esModuleInterop: true,
       allowJs: true,
       sourceMap: true,
+      inlineSources: true,
     },
     reportDiagnostics: true,
     transformers: {
       before: [
-        (context) => (file) => nameImports(addTwins(change(file, context), { file, prefix, context }), context),
+        (context) => (file) => nameImports(change(file, context), context),
         (context) => (file) => fillEmptyLoops(markEarlyChoices(file, context), context),
         (context) => (file) =>
           replaceImports(

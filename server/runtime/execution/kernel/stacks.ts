@@ -6,6 +6,7 @@ import { cureOf, subjectOf } from '../../../../protocols/model/errorSubject.js'
 import type { CellError, StackFrame } from '../../../common/report/output.js'
 import type { SourcePosition } from '../../../common/report/sourcePosition.js'
 import { unlessThrown } from '../../../common/util/errors.js'
+import { noteCompiled } from '../../../engine/code/originals.js'
 import { findPlacesWith } from '../../../engine/traces/index.js'
 import { type NotebookLayout, placeName } from '../placeNames.js'
 import type { CompiledModule } from './kernelMessages.js'
@@ -30,13 +31,15 @@ export function setLayout(current: NotebookLayout | undefined): void {
 }
 
 /**
- * Registers a script, so that stack traces show positions in its source.
+ * Registers a script, so that stack traces and quotations refer to its source.
  * @param file file name of the script in the engine
  * @param uri URI of the cell or file
  * @param shown name of the script in stack traces
  */
 export function registerScript(file: string, { map, prefix }: CompiledModule, uri: string, shown: string): void {
-  scripts.set(file, { map: new TraceMap(map), prefix, uri, shown })
+  const script = { map: new TraceMap(map), prefix, uri, shown }
+  scripts.set(file, script)
+  noteCompiled(file, script)
   uris.set(shown, uri)
 }
 

@@ -20,7 +20,6 @@ import {
   noteLoading,
   running,
 } from '../../../engine/confinement/index.js'
-import { registerInstrumented } from '../../../engine/traces/index.js'
 import { authorsCode, cellModules, cellScripts } from '../../../tools/simulator/index.js'
 import type { FoundFile } from '../../language/project/findImport.js'
 import { isXState, type XStateCopy, xstateAt } from '../../language/project/xstateCopy.js'
@@ -139,7 +138,6 @@ export class Modules {
       exports,
       __meta: { url: pathToFileURL(this.#notebook).href, dirname: dirname(this.#notebook), env, glob },
       __show: showLast,
-      __twin: registerInstrumented(id),
     }).finally(() => delete loadingScope.sources)
     return exports
   }
@@ -323,7 +321,6 @@ export class Modules {
       __filename: path,
       __dirname: folder,
       __meta: { url: pathToFileURL(path).href, filename: path, dirname: folder, env, glob },
-      __twin: registerInstrumented(fileAddress(path)),
       __attempt: (specifier: string, call: () => unknown) =>
         isInstalled(file) ? call() : attemptCall(source, specifier, call),
       __count: createCount(relative(dirname(this.#notebook), path).replaceAll(sep, '/')),

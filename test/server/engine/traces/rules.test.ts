@@ -180,7 +180,10 @@ test('in a table, the only guard that differs from a right row is named', async 
   const ruleIn = async (...rows: unknown[]) =>
     (await check(rows as Protocol[], { threads: 1 })).Wrong.properties.right.trace!.rules?.[0]
   const rule = await ruleIn(wrong, right)
-  assert.match(rule!.text, /only `mayVote` differs from “Right”.* `context.votedFor` \(candidate\d\) !== `event.from`/)
+  assert.match(
+    rule!.text,
+    /only `mayVote` differs from “Right”.* in step 2, where `context.votedFor` \(candidate\d\) !== `event.from`/,
+  )
   assert.match(lineOf(rule!), /design\('Wrong'/)
   assert.equal(
     await ruleIn(

@@ -1,10 +1,8 @@
 /** Explanations of a property's value, which are found in the source of cells for every kind of property. */
 import assert from 'node:assert/strict'
-import { check, protocol } from '../../../../server/api.js'
 import type { Trace } from '../../../../server/common/report/trace/trace.js'
 import { longTest, test } from '../../../effort.js'
 import { Recording } from './recording.js'
-import { toggles } from './toggles.js'
 
 const lamps = `import { assign, setup } from 'xstate'
 import { check, protocol } from 'protocol-notebook'
@@ -172,18 +170,6 @@ longTest(
     assert.equal(filter!.parent, 0)
   },
 )
-
-longTest('a property that is not compiled from a cell has no explained parts', async () => {
-  const plain = protocol({
-    name: 'plain',
-    nodes: { lamp: { machine: toggles } },
-    inputs: { lamp: [{ event: { type: 'toggle' }, max: 1 }] },
-    properties: ({ always }) => ({ off: always(({ lamp }) => lamp.every((each) => each.matches('off'))) }),
-  })
-  const { trace } = (await check(plain)).properties.off
-  assert.equal(trace?.steps.length, 1)
-  assert.equal(trace?.explanation, undefined)
-})
 
 longTest('conditions of implications that were never true are named as they were written', async (context) => {
   const notebook = new Recording(context)

@@ -1,20 +1,16 @@
-/**
- * The twin of a function reports the value of every part of the function. Each value must be that of the part evaluated
- * alone.
- */
+/** The copy of a function reports the value of every part of it. Each value must be that of its quotation, evaluated alone. */
 import assert from 'node:assert/strict'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { compileFunction } from 'node:vm'
+import { TraceMap } from '@jridgewell/trace-mapping'
 import * as fc from 'fast-check'
 import ts from 'typescript'
-import { readAction } from '../../../../server/engine/code/effects/reader.js'
-import {
-  instrumentedOf,
-  registerInstrumented,
-  type SubExpression,
-  type ValueReporter,
-} from '../../../../server/engine/traces/explain/instrumented.js'
+import { syntaxOf } from '../../../../server/engine/code/functions.js'
+import { noteCompiled } from '../../../../server/engine/code/originals.js'
+import { type SubExpression, subExpressionsOf } from '../../../../server/engine/traces/explain/subExpressions.js'
+import { type FunctionSyntax, instrumenter } from '../../../../server/engine/traces/rules/instrumenter.js'
 import { compileFile } from '../../../../server/runtime/execution/compile/compile.js'
 import { effort, scaledTest, test, trials } from '../../../effort.js'
 
@@ -30,14 +26,15 @@ type Predicate = (state: State) => unknown
 
 /** Exports of a source, compiled as in the kernel. */
 function evaluated(source: string): Record<string, Predicate> {
-  const folder = mkdtempSync(join(tmpdir(), 'twins-'))
+  const folder = mkdtempSync(join(tmpdir(), 'instrumenter-'))
   try {
     const path = join(folder, 'source.ts')
     writeFileSync(path, source)
     const result = compileFile(path, '')
     assert.ok('compiled' in result, JSON.stringify(result))
     const exports = {}
-    new Function('exports', '__twin', result.compiled.code)(exports, registerInstrumented('test:source'))
+    noteCompiled(path, { map: new TraceMap(result.compiled.map), prefix: 0, uri: 'test:source' })
+    compileFunction(result.compiled.code, ['exports'], { filename: path })(exports)
     return exports
   } finally {
     rmSync(folder, { recursive: true })
@@ -57,25 +54,21 @@ const attempt = (run: () => unknown): Outcome => {
   }
 }
 
-/** Result of a function's twin, with the values of its rows. The test does not follow calls. */
-function twinResult(
+const tableOf = (predicate: Predicate) => subExpressionsOf(predicate, syntaxOf(predicate) as FunctionSyntax)
+
+/** Result of a function's copy, with the values of its rows. The test does not follow calls. */
+function resultOfCopy(
   predicate: Predicate,
   state: State,
 ): { outcome: Outcome; rows: readonly SubExpression[]; values: Map<number, unknown> } {
-  const twin = instrumentedOf(predicate)
-  assert.ok(twin, String(predicate))
+  const { rows, indexes } = tableOf(predicate)
   const values = new Map<number, unknown>()
-  const note = <T>(row: number, value: T): T => {
-    values.set(row, value)
-    return value
-  }
-  const listener: ValueReporter = {
-    v: note,
-    c: (row, called, ...given) => note(row, (called as (...given: unknown[]) => unknown)(...given)),
-    e: (_, called) => called as never,
-    n: (_, called) => called as never,
-  }
-  return { outcome: attempt(() => twin.make(listener)(state as never)), rows: twin.rows, values }
+  const copy = instrumenter({
+    value: (node, value) => indexes.has(node) && values.set(indexes.get(node)!, value),
+    helper: () => undefined,
+  })(predicate)
+  assert.ok(copy, String(predicate))
+  return { outcome: attempt(() => copy(state)), rows, values }
 }
 
 const { number, truth } = fc.letrec<{ number: string; truth: string }>((tie) => ({
@@ -158,8 +151,8 @@ function isLarge(x: { n: number }): boolean { return x.n > 2 }
 `
 const inText = `const double = (x) => x * 2; const isLarge = (x) => x.n > 2;`
 
-scaledTest('a twin returns the value of its function, and reports the value of each part', async () => {
-  const counts = { compared: 0, skipped: 0 }
+scaledTest('a copy returns the value of its function, and reports the value of each part', async () => {
+  let compared = 0
   await fc.assert(
     fc.property(
       fc.array(body, { minLength: 20, maxLength: 20 }),
@@ -170,7 +163,7 @@ scaledTest('a twin returns the value of its function, and reports the value of e
         for (const [index, text] of bodies.entries()) {
           const predicate = functions[`p${index}`]!
           for (const s of states) {
-            const { outcome, rows, values } = twinResult(predicate, s)
+            const { outcome, rows, values } = resultOfCopy(predicate, s)
             assert.deepEqual(
               outcome,
               attempt(() => predicate(s)),
@@ -179,11 +172,8 @@ scaledTest('a twin returns the value of its function, and reports the value of e
             for (const [row, value] of values) {
               const { text: part, owner } = rows[row]!
               // Other parts use names of a function around them, so they cannot be evaluated alone.
-              if (owner >= 0 || /\\b(known|isKnown)\\b/.test(part) || part.endsWith('…') || text.startsWith('{')) {
-                counts.skipped++
-                continue
-              }
-              counts.compared++
+              if (owner >= 0 || text.startsWith('{')) continue
+              compared++
               const plain = ts.transpile(`part = (${part})`, { target: ts.ScriptTarget.ES2022 })
               const apart = attempt(() => new Function('s', `${inText} let part; ${plain}; return part`)(s))
               assert.deepEqual(value, apart.value, `${part} in ${text}`)
@@ -200,14 +190,14 @@ scaledTest('a twin returns the value of its function, and reports the value of e
       plugins: [fc.defaultReporter({ includeErrorInReport: true })],
     },
   )
-  assert.deepEqual(counts, effort({ compared: 212, skipped: 479 }, { compared: 675, skipped: 4319 }))
+  assert.ok(compared >= effort(238, 675), `${compared} parts were compared`)
 })
 
 test('parts know their place, the part that contains them, and the list whose elements they are evaluated for', () => {
   const source = `export const p = (s: any) =>
   s.list.every((x: any) => x.n > 1) &&
   !s.flag`
-  const rows = instrumentedOf(evaluated(source).p)!.rows
+  const rows = tableOf(evaluated(source).p).rows
   assert.deepEqual(
     rows.map(({ kind, text, parent, owner }) => [kind, text, parent, owner]),
     [
@@ -219,26 +209,14 @@ test('parts know their place, the part that contains them, and the list whose el
       ['value', 's.flag', 4, -1],
     ],
   )
-  assert.deepEqual(rows[2]!.at, [1, 27, 1, 34])
-  assert.deepEqual(rows[5]!.at, [2, 3, 2, 9])
+  assert.deepEqual(rows[2]!.at, { uri: 'test:source', line: 1, column: 27, endLine: 1, endColumn: 34 })
+  assert.deepEqual(rows[5]!.at, { uri: 'test:source', line: 2, column: 3, endLine: 2, endColumn: 9 })
 })
 
-test('code that cannot run twice, or changes its meaning when copied, has no twin', () => {
-  const { waits, own, given } = evaluated(`
+test('code that does not end in one call, or changes its meaning when copied, has no copy', () => {
+  const { waits, own } = evaluated(`
 export const waits = async (s: any) => s.flag
-export function own(this: any) { return this }
-export function given() { return arguments.length }`)
-  for (const each of [waits, own, given]) assert.equal(instrumentedOf(each), undefined)
-})
-
-test('the twin of a curried function is no side effect of an action that calls it', () => {
-  const { asserts, stores } = evaluated(`
-    const seen: number[] = []
-    const below = (most: number) => (n: number) => { if (n >= most) throw new Error('too many') }
-    const into = (list: number[]) => (n: number) => list.push(n)
-    export const asserts = ({ context }: any) => below(3)(context.n)
-    export const stores = ({ context }: any) => into(seen)(context.n)
-  `)
-  assert.equal(readAction(asserts, undefined, 'nobody').touches, undefined)
-  assert.match(String(readAction(stores, undefined, 'nobody').touches), /changes list/)
+export function own(this: any) { return this }`)
+  const copyOf = instrumenter({ value() {}, helper: () => undefined })
+  for (const each of [waits, own]) assert.equal(copyOf(each), undefined)
 })
