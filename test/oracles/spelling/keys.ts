@@ -33,6 +33,8 @@ export const keys: Rule = (project, { did }) => {
   const declared = new Set(contexts.flatMap(({ properties }) => properties.map(nameOf)))
   // `broadcast` reads this one.
   declared.delete('peers')
+  // A log shows the keys of the nodes by their names.
+  if (project.nodes.some((node) => isCallOf(node, /^openLog$/))) declared.clear()
   const isExact = namesAllKeys(project)
   const unused = isExact ? ambiguousNames.filter((name) => !declared.has(name)) : []
   const names = new Map<string, string>()
