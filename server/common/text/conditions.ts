@@ -2,6 +2,7 @@
 
 import type { Trace } from '../report/trace/trace.js'
 import { conditionsByStep, conditionsTitle } from '../wording/trace/conditions.js'
+import { numberOf } from '../wording/trace/stepNumbers.js'
 import { toLeft } from './columns.js'
 import { type Layout, wrap } from './style.js'
 
@@ -9,7 +10,7 @@ export function conditionLines(
   trace: Trace,
   { width, file: named, verbose }: Pick<Layout, 'width' | 'file' | 'verbose'>,
 ): string[] {
-  const digits = String(trace.steps.length).length
+  const digits = String(numberOf(trace, trace.steps.length)).length
   let lastFile = named
   const placeText = (place: string) => {
     const [, file, line] = /^(.*?):(\d+)(?::\d+)?$/.exec(place) ?? []
@@ -22,7 +23,7 @@ export function conditionLines(
     if (verbose === false && conditions.length === 0) return []
     const texts = conditions.map(({ text, place }) => (place ? `${text} (${placeText(place.text)})` : text))
     const text = texts.length > 0 ? `${subject}: ${texts.join('; ')}` : subject
-    return wrap(text, width, `${toLeft(String(step), digits)}  `, ' '.repeat(digits + 4))
+    return wrap(text, width, `${toLeft(String(numberOf(trace, step)), digits)}  `, ' '.repeat(digits + 4))
   })
   return lines.length > 0 ? [`${conditionsTitle()}:`, ...lines] : []
 }

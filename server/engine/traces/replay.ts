@@ -46,7 +46,6 @@ import {
   vectorsOf,
 } from '../semantics/index.js'
 import { withBlame } from './blame/blame.js'
-import { withDecidingData, withListedConditions } from './data/decidingData.js'
 import { datedStep } from './datedStep.js'
 import { coneOf } from './explain/cone.js'
 import { explanationOf } from './explain/explanation.js'
@@ -62,7 +61,8 @@ import { lanesOf } from './outline.js'
 import { Pictures } from './pictures.js'
 import { withReason } from './reason/reason.js'
 import { lostText, type ShownAction, shownAction, shownInput, shownTimer, withCause } from './shownActions.js'
-import { untilFirstRound, withLassoStall } from './stall/stall.js'
+import { withSlice } from './slice/withSlice.js'
+import { lassoStall, type Stall, untilFirstRound } from './stall/stall.js'
 import { clockChange, clocksIn, clocksText, relatedChoices, startText } from './stateTexts.js'
 import { withStuckMessages } from './stuckMessages.js'
 import { isUnexplained } from './unexplained.js'
@@ -184,7 +184,8 @@ export function* lassoTraceOf(
     loop: replay.given.length + stem.length - 1,
     ...(Object.keys(renewed).length > 0 && { renewed }),
   }
-  return withLassoStall(yield* explained(replay, withHistory(replay, { ...trace, ...repeated })), repeated.loop)
+  const lasso = withHistory(replay, { ...trace, ...repeated })
+  return yield* explained(replay, lasso, (reasoned) => lassoStall(reasoned, repeated.loop))
 }
 
 /** Trace of a run that violates `alwaysPossible`. For the parameters, see {@link lassoTraceOf}. */
@@ -218,7 +219,8 @@ export function* plainTraceOf(
   const { trace, left } = yield* replayStem(replay, { stem }, text, false)
   if (left.length > 0) return yield* endOf(replay, trace, left)
   if (stuckAfter === undefined) return withGivenSteps(replay, trace)
-  return withGivenSteps(replay, withListedConditions(untilFirstRound(trace, replay.given.length + stuckAfter), replay))
+  const { trace: cut, stall } = untilFirstRound(trace, replay.given.length + stuckAfter)
+  return withGivenSteps(replay, yield* withSlice(cut, replay, stall))
 }
 
 type Stem = Pick<FairViolation, 'stem' | 'least' | 'run'> & Pick<Replayed, 'instance'>
@@ -276,24 +278,30 @@ export function withHistory({ model, property, observed }: Replay, trace: Trace)
  * The trace with its causal cone, explanation, reason, and the deviations and data that decide it, if time allows.
  * These name steps by their numbers, also within sentences, so no step may be added or removed afterwards.
  */
-export function* explained(replay: Replay, trace: Trace): Hurriable<Trace> {
-  const result = (yield* unlessLate(withExplanations(replay, trace))) ?? trace
+export function* explained(replay: Replay, trace: Trace, stallOf?: StallOf): Hurriable<Trace> {
+  const result = (yield* unlessLate(withExplanations(replay, trace, stallOf))) ?? trace
   const start = replay.startText(relatedChoices(result))
   return withGivenSteps(replay, start ? { ...result, text: `${result.text} ${start}` } : result)
 }
 
-function* withExplanations(replay: Replay, trace: Trace): Generator<undefined, Trace> {
-  if (isUnexplained(replay.model.protocol)) return yield* replay.withReason(trace)
+/** A stall depends on what the property reads, which only the reason finds. */
+type StallOf = (reasoned: Trace) => Stall | undefined
+
+function* withExplanations(replay: Replay, trace: Trace, stallOf?: StallOf): Generator<undefined, Trace> {
+  const reasoned = replay.withReason(
+    isUnexplained(replay.model.protocol) ? trace : yield* withExperiments(replay, trace),
+  )
+  yield
+  return yield* withSlice(reasoned, replay, stallOf?.(reasoned))
+}
+
+function* withExperiments(replay: Replay, trace: Trace): Generator<undefined, Trace> {
   const { inside, ...cone } = yield* coneOf(trace, replay)
   const steps = trace.steps.map((step, index) => ({ ...step, inCone: inside.has(index) }))
   yield
   const explanation = explanationOf(trace, replay)
   yield
-  const blamed = yield* withBlame({ ...trace, steps, cone, ...(explanation && { explanation }) }, replay)
-  yield
-  const result = yield* replay.withReason(blamed)
-  yield
-  return withDecidingData(result, replay)
+  return yield* withBlame({ ...trace, steps, cone, ...(explanation && { explanation }) }, replay)
 }
 
 /** A search has only chosen the steps after the prefix, so a run without the prefix may be smaller. */
@@ -347,7 +355,7 @@ export class Replay implements Replayed {
    * Adds the reason to a trace. If a node has failed in the last state, adds its error too, because an error often
    * explains the violation of other properties.
    */
-  *withReason(replayed: Trace): Generator<undefined, Trace> {
+  withReason(replayed: Trace): Trace {
     const steps = replayed.steps.map((step) => this.#annotator?.updated(step) ?? step)
     const trace = withStuckMessages({ ...replayed, steps }, this)
     const { locals, network } = this.states[this.states.length - 1]
@@ -355,10 +363,10 @@ export class Replay implements Replayed {
     const failure =
       mayHaveFailed &&
       failureIn(this.model, this.property, this.views.of(locals, network), (node) => this.#failures[node]?.())
-    if (!failure) return yield* withReason(trace, this, undefined)
+    if (!failure) return withReason(trace, this, undefined)
     const isAboutErrors = propertyOf(this.model.protocol, this.property)?.kind === 'noUnhandledError'
     const text = isAboutErrors ? failure.text : `${trace.text} ${failure.text}`
-    return yield* withReason({ ...trace, ...failure, text }, this, failure.text)
+    return withReason({ ...trace, ...failure, text }, this, failure.text)
   }
 
   /** Sentence about the initial state; empty if the protocol has only one. */

@@ -9,7 +9,7 @@ import { ActionKind, type CodedAction, Successors, stepsFrom } from '../semantic
 import type { Replayed } from './explain/replayed.js'
 import type { MessagesInFlight } from './messagesInFlight.js'
 import { apart } from './reason/deciding.js'
-import { StepTrials } from './reason/stepTrials.js'
+import { StepTrials } from './slice/stepTrials.js'
 
 type Run = Replayed & { readonly messages: MessagesInFlight }
 type Stuck = Pick<TraceMessage, 'stuck' | 'deciding'>

@@ -1,6 +1,5 @@
 /** Turns a finding into a trace with an explanation. A check loads this on demand, through `index.ts`. */
 
-export { withStepConditions } from './data/decidingData.js'
 export { partsAlong } from './explain/explanation.js'
 export { directlyBefore } from './explain/happensBefore.js'
 export { attachRun, failureIn, runTo } from './failure.js'
@@ -19,7 +18,8 @@ export {
 } from './replay.js'
 export { examine } from './rules/examiner.js'
 export { erasedKeyOf } from './rules/namedRule.js'
-export { refusingIn, shownCondition } from './rules/stepRules.js'
+export { refusingIn, shownCondition, withStepConditions } from './rules/stepRules.js'
 export { type ShownAction, shownAction, shownInput, shownPartition, shownTimer, withCause } from './shownActions.js'
-export { withTimedStall } from './stall/stall.js'
+export { withSlice } from './slice/withSlice.js'
+export { timedStall } from './stall/stall.js'
 export { clocksIn, initialText, startText } from './stateTexts.js'

@@ -9,7 +9,15 @@ import type { TakenStep } from '../../engine/following/index.js'
 import type { StateSpace } from '../../engine/properties/index.js'
 import { vectorsOf } from '../../engine/semantics/index.js'
 import { lanesOf } from '../../engine/traces/index.js'
-import { explained, Replay, type ShownAction, withDeadlineReason, withHistory } from '../../engine/traces/writer.js'
+import {
+  explained,
+  Replay,
+  type ShownAction,
+  timedStall,
+  withDeadlineReason,
+  withHistory,
+  withSlice,
+} from '../../engine/traces/writer.js'
 import type { LoggedStep } from './logSteps.js'
 
 /** Maximum number of steps in a trace. A longer run is cut to its end for a violation, and otherwise to its start. */
@@ -50,7 +58,7 @@ export function* traceSteps(
   steps: readonly RunEntry[],
   caption: Caption,
   earlier = 0,
-  missed?: { readonly deadline: Deadline<never> | undefined },
+  missed?: { readonly atMs: number; readonly deadline: Deadline<never> | undefined },
 ): Generator<undefined, Trace> {
   const replay = new Replay(states, caption.property)
   const start = steps[0]?.from ?? states.start
@@ -64,37 +72,43 @@ export function* traceSteps(
     yield
   }
   const { protocol } = states.model
-  let trace: Trace = { ...caption, shortest: false, ...lanesOf(protocol), initial: part.initial(), steps: shown }
+  const trace: Trace = { ...caption, shortest: false, ...lanesOf(protocol), initial: part.initial(), steps: shown }
   const [before, of] = [earlier + first, earlier + steps.length]
+  // Only properties of the protocol have a causal cone. For other verdicts, such as that the run can
+  // be taken, every step matters.
+  const isOfProperty = caption.property in protocol.properties
   if (shown.length < of) {
-    const result = yield* replay.withReason({ ...trace, part: { before, of } })
+    const reasoned = replay.withReason({ ...trace, part: { before, of } })
+    const result = isOfProperty ? yield* withSlice(reasoned, replay) : reasoned
     const which = `the ${before > 0 ? 'last' : 'first'} ${number(shown.length)}`
     return { ...result, text: `${result.text} Of ${plural(of, 'step')} ${which} are shown.` }
   }
-  // Only properties of the protocol have a causal cone. For other verdicts, such as that the run can
-  // be taken, every step matters.
-  if (caption.property in protocol.properties)
-    trace = yield* of > maxSteps ? replay.withReason(trace) : explained(replay, withHistory(replay, trace))
-  return missed?.deadline ? yield* withDeadlineReason(trace, replay, missed.deadline.predicate) : trace
+  const stallOf = (reasoned: Trace) => missed && timedStall(reasoned, missed.atMs)
+  const deadline = missed?.deadline?.predicate
+  if (!deadline && of <= maxSteps)
+    return isOfProperty ? yield* explained(replay, withHistory(replay, trace), stallOf) : trace
+  const reasoned = deadline ? withDeadlineReason(trace, replay, deadline) : replay.withReason(trace)
+  return yield* withSlice(reasoned, replay, stallOf(reasoned))
 }
 
-/** The part of a long violation that explains its stall, or else its end. So long a run has no other explanations. */
+/** The part of a long violation that explains its stall, or else its end. */
 export function partOf(trace: Trace): Trace {
-  const { steps, stall, reasonSteps } = trace
+  const { steps, stall, reasonSteps, shown, conditions = [], rules = [] } = trace
   if (steps.length <= maxSteps) return trace
-  const lastShown = Math.max(stall?.progress ?? 0, ...(stall?.shown ?? []))
+  const lastShown = Math.max(stall?.progress ?? 0, stall?.round ?? 0, conditions.at(-1)?.step ?? 0)
   const before = Math.max(0, (stall ? Math.min(lastShown + stepsAfterStall, steps.length) : steps.length) - maxSteps)
   const part = new Part(trace.initial)
   for (const step of steps.slice(0, before)) part.pass(step)
   const range = `steps ${number(before + 1)} to ${number(before + maxSteps)}`
   const which = before + maxSteps === steps.length ? `the last ${number(maxSteps)}` : range
-  const inPart = (step: number) => (step > before && step <= before + maxSteps ? step - before : [])
+  const inPart = (step: number) => (step > before && step <= before + maxSteps ? [step - before] : [])
   const shifted = stall && {
     ...stall,
     progress: Math.max(0, stall.progress - before),
     ...(stall.round !== undefined && { round: stall.round - before }),
-    shown: stall.shown?.flatMap(inPart),
   }
+  const rowsInPart = <Row extends { readonly step: number }>(rows: readonly Row[]) =>
+    rows.flatMap((row) => inPart(row.step).map((step) => ({ ...row, step })))
   return {
     ...trace,
     text: `${trace.text} Of ${plural(steps.length, 'step')} ${which} are shown.`,
@@ -102,6 +116,9 @@ export function partOf(trace: Trace): Trace {
     steps: steps.slice(before, before + maxSteps),
     part: { before, of: steps.length },
     ...(reasonSteps && { reasonSteps: reasonSteps.flatMap(inPart) }),
+    ...(shown && { shown: shown.flatMap(inPart) }),
+    ...(trace.conditions && { conditions: rowsInPart(conditions) }),
+    rules: rowsInPart(rules),
     ...(shifted && { stall: shifted }),
   }
 }

@@ -3,6 +3,7 @@
 import { useState } from 'preact/hooks'
 import type { Trace } from '../../../../server/common/report/trace/trace.js'
 import { conditionsByStep, conditionsTitle } from '../../../../server/common/wording/trace/conditions.js'
+import { numberOf } from '../../../../server/common/wording/trace/stepNumbers.js'
 import { type Host, useHost } from '../../host.js'
 import { Code } from '../../report/Code.js'
 import { useOwnId } from '../../useOwnId.js'
@@ -60,7 +61,7 @@ export function Conditions({ protocol, trace, select }: ListedTrace) {
           // biome-ignore lint/a11y/useKeyWithClickEvents: the listbox takes the keys for its options
           // biome-ignore lint/a11y/useFocusableInteractive: the listbox has the focus, and names the active option
           <div id={`${id}-${index}`} role="option" aria-selected={index === active} onClick={() => open(index)}>
-            <span class="pn-muted">{subject !== undefined && step}</span>
+            <span class="pn-muted">{subject !== undefined && numberOf(trace, step)}</span>
             <span>
               <Code text={[subject, text].filter(Boolean).join(': ')} /> <span class="pn-muted">{place?.text}</span>
             </span>

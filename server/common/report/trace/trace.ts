@@ -314,6 +314,8 @@ export interface TraceStep {
   readonly refusal?: TraceRefusal
   /** For any other step: the guards and `if`s that make it go as it does. */
   readonly condition?: TraceRefusal
+  /** True if it is the last step to change something that decides the property, such as a state or a key. */
+  readonly judged?: true
   /** New local states of the nodes that changed, mostly of one node. */
   readonly nodes: { readonly [id: NodeId]: NodeState }
   /** What the step changed in each node, for display. */
@@ -399,7 +401,7 @@ export interface TraceStall {
   readonly text: string
   /** In a simulated run: number of the state after which one round of what repeats is shown. */
   readonly round?: number
-  /** The steps that explain the stall, in order. `undefined` if the trace is short enough to read whole. */
+  /** Only in reports up to release 0.9.0, in place of the trace's `shown`. */
   readonly shown?: readonly number[]
 }
 
@@ -434,7 +436,7 @@ export interface Trace {
   readonly blame?: TraceBlame
   /** At most one, and only of a kind that is nearly always the mistake. Release 0.8.0 has up to three guesses. */
   readonly rules?: readonly TraceRule[]
-  /** The code that the violation depends on, in the order of the steps. A long run has only the last of it. */
+  /** The code that the violation depends on, in the order of the steps. A long run has only the nearest of it. */
   readonly conditions?: readonly TraceCondition[]
   /** The steps that tell the story of a long counterexample, in order. `undefined` if it is short enough to read whole. */
   readonly shown?: readonly number[]

@@ -1,6 +1,6 @@
 /** Says what the folded steps of an abridged trace consist of. */
 
-import { messagesOf } from '../../report/trace/actions.js'
+import { actsOn, messagesOf } from '../../report/trace/actions.js'
 import type { Trace, TraceStep } from '../../report/trace/trace.js'
 import { moment } from '../../util/amounts.js'
 import { sumOf } from '../../util/collections.js'
@@ -18,21 +18,26 @@ export function foldText(trace: Trace, first: number, last: number): string {
   const passed = sumOf(all, ({ action }) => (action.type === 'tick' ? action.milliseconds : 0))
   const steps = all.filter(({ action }) => action.type !== 'tick')
   if (steps.length === 0) return l10n.t('Time passes: {0} ms', passed)
-  const nameOf = ({ action, sent }: TraceStep): string =>
-    'message' in action
-      ? messagesOf(trace).get(action.message)!.type
-      : (sent[0]?.type ?? Object(action).timer?.replace(/^\d/, 'after $&') ?? Object(action).event?.type ?? action.type)
-  const byName = [...Map.groupBy(steps, nameOf)]
+  const nameOf = ({ action, sent }: TraceStep): string => {
+    const { type, message, timer, event } = Object(action)
+    const name = messagesOf(trace).get(message)?.type ?? sent[0]?.type ?? timer?.replace(/^\d/, 'after $&')
+    return type === 'lose' ? l10n.t('lost {0}', name) : (name ?? event?.type ?? type)
+  }
+  const namesOf = (some: readonly TraceStep[]) => {
+    const names = [...new Set(some.map(nameOf))]
+    return names.toSpliced(maxNames, names.length, ...(names[maxNames] ? '…' : '')).join(', ')
+  }
   const timers = Map.groupBy(
     steps.filter(({ action }) => action.type === 'timer'),
     ({ action }) => JSON.stringify(action),
   )
-  const [rounds = []] = [...timers.values()].sort((a, b) => b.length - a.length)
-  const others = byName.filter(([, { length }]) => length < minRounds).length
-  const names = byName.map(([name]) => name)
-  const repeated = rounds.length >= minRounds && l10n.t('{0} rounds of {1}', rounds.length, nameOf(rounds[0]))
-  const text = repeated
-    ? `${repeated}${others > 0 ? ` + ${count(others)}` : ''}`
-    : `${count(all.length)}: ${[...names.slice(0, maxNames), ...(names.length > maxNames ? ['…'] : [])].join(', ')}`
+  const rounds = Math.max(...[...timers.values()].map(({ length }) => length))
+  const alike = Map.groupBy(steps, (step) => [nameOf(step), step.action.type, actsOn(step.action)].join())
+  const repeated = [...alike.values()].filter(({ length }) => length >= minRounds).flat()
+  const others = steps.length - repeated.length
+  const text =
+    rounds >= minRounds && repeated.length > others
+      ? l10n.t('{0} rounds of {1}', rounds, namesOf(repeated)) + (others > 0 ? ` + ${count(others)}` : '')
+      : `${count(all.length)}: ${namesOf(steps)}`
   return passed > 0 ? `${text}, ${moment(passed)}` : text
 }

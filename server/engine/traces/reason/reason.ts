@@ -15,11 +15,11 @@ import { baselineOf, hasOnlyExpiries, type KnownProperty } from '../../propertie
 import { Causality, type Seen, watchObject } from '../../semantics/index.js'
 import { decidedIn, instanceIn } from '../explain/replayed.js'
 import { narratorOf } from '../narrator.js'
-import { withCauses } from './causes.js'
 import { clausesOf } from './clauses.js'
 import { apart, type Predicate } from './deciding.js'
 import { nodeIn, placesIn } from './facts.js'
 import { hasValue, neverTrue, repeatedText } from './forEver.js'
+import { withJudged } from './judged.js'
 import { spentInputText } from './spentInputs.js'
 import { type Reason, Story } from './story.js'
 import { unfairText } from './unfair.js'
@@ -29,11 +29,7 @@ import { code, differingIn, few, groupsOf, keyWithValue, placeKey, placeText } f
  * @param replayed the run, of which the trace may show only the end
  * @param failure sentences about a node that has stopped with an error; `undefined` if none has
  */
-export function* withReason(
-  trace: Trace,
-  replayed: Story['replayed'],
-  failure: string | undefined,
-): Generator<undefined, Trace> {
+export function withReason(trace: Trace, replayed: Story['replayed'], failure: string | undefined): Trace {
   const property = decidedIn(replayed)
   if (!property) return trace
   const story = new Story(trace, replayed)
@@ -60,7 +56,7 @@ export function* withReason(
   const reason = label ? naming(label, plain ?? sentencesOf(trace.text)[0]) : plain
   const reasonSteps = written || !lead ? [] : [...(why?.steps ?? []), misreported?.step ?? 0].filter(Boolean)
   return {
-    ...(yield* withCauses(trace, story, why?.facts ?? [])),
+    ...withJudged(trace, story, why?.facts ?? []),
     text: joined(trace.text, fault, ...(written || !lead ? more : [])),
     ...(reason && { reason }),
     ...(reasonSteps.length > 0 && { reasonSteps }),
@@ -106,14 +102,10 @@ function lastMisreported(trace: Trace): { step: number; text: string } | undefin
 }
 
 /** As {@link withReason}, for a deadline of a simulation. @param awaited what had to become true */
-export function* withDeadlineReason(
-  trace: Trace,
-  replayed: Story['replayed'],
-  awaited: Predicate,
-): Generator<undefined, Trace> {
+export function withDeadlineReason(trace: Trace, replayed: Story['replayed'], awaited: Predicate): Trace {
   const story = new Story(trace, replayed)
   const why = apart(() => overdue(story, awaited))
-  return why ? { ...omit(yield* withCauses(trace, story, why.facts), ['reasonSteps']), reason: why.text } : trace
+  return why ? { ...omit(withJudged(trace, story, why.facts), ['reasonSteps']), reason: why.text } : trace
 }
 
 /** The time limit that a simulated run has missed, and what is wrong in its last state. */

@@ -1,63 +1,88 @@
 /**
- * Lists the code that a violation depends on: for the steps of its causal cone, the conditions that they have tested
- * and the expressions that they have written. Nothing here guesses which of them is the mistake.
+ * Lists the code that a violation depends on: for the steps of its slice, the conditions that they have tested, and the
+ * expressions that they have written or sent. Nothing here guesses which of them is the mistake.
  */
 import { isDeepStrictEqual } from 'node:util'
-import { actsOn } from '../../../common/report/trace/actions.js'
-import { placesOf } from '../../../common/report/trace/changes.js'
-import type { Trace, TraceCondition } from '../../../common/report/trace/trace.js'
+import { actionName, actsOn } from '../../../common/report/trace/actions.js'
+import { keyOfChange, placesOf } from '../../../common/report/trace/changes.js'
+import type { Change, Trace, TraceCondition, TraceStep } from '../../../common/report/trace/trace.js'
 import { shortened } from '../../../common/util/amounts.js'
 import { getOrMake, sumOf } from '../../../common/util/collections.js'
-import { evidenceOf, keyOfPath } from '../../../common/wording/trace/notes/evidence.js'
+import type { JsonValue } from '../../../common/util/json.js'
+import { evidenceOf, keyOfPath, overlaps } from '../../../common/wording/trace/notes/evidence.js'
 import { changesText, itemText } from '../../../common/wording/values.js'
+import type { Dependency } from '../slice/slice.js'
 import type { Operand, Written } from './reporting.js'
 import type { ExaminedSteps } from './stepRules.js'
 
 /** Approximate size of a screen, in lines and characters per line. */
-const screen = { lines: 22, width: 100 }
+const screen = { lines: 24, width: 100 }
 /** What a step's line takes beside its conditions, and a condition beside its text. */
 const overheadChars = { step: 35, condition: 12 }
 const maxValueChars = 40
+/** Code that changes what the property reads is listed for this many steps. More of them are rounds that repeat. */
+const maxJudgedAlike = 3
 
-/** Code that several steps run with the same result is listed once, at the last of them. */
-export function conditionsOf(trace: Trace, examined: ExaminedSteps): TraceCondition[] {
-  const listed = new Map<unknown, Set<unknown>>()
-  const isNew = (code: unknown, result?: unknown) => {
-    const results = getOrMake(listed, code, () => new Set())
-    return !results.has(result) && Boolean(results.add(result))
-  }
-  /** The keys that the property or a later condition reads, each with its node. */
-  const read = new Set(Object.entries(trace.judged ?? {}).flatMap(([node, paths]) => paths.map(keyAt(node))))
+/** Code that several steps run with the same result is listed once, at the one that is nearest to the violation. */
+export function conditionsOf(trace: Trace, slice: readonly Dependency[], examined: ExaminedSteps): TraceCondition[] {
+  const listed = new Map<unknown, unknown[]>()
   const all: TraceCondition[] = []
-  for (let step = trace.steps.length, room = screen.lines; step > 0; step--) {
-    const { action, inCone, taken = [], changes } = trace.steps[step - 1]
-    const node = actsOn(action)
-    if (!node || inCone === false) continue
+  let room = screen.lines
+  for (const { step, keys } of slice) {
+    const own = trace.steps[step - 1]
+    const { action, taken = [] } = own
+    const node = actsOn(action)!
+    const changes = own.changes[node] ?? []
+    const judged = changes.filter(({ path }) => trace.judged?.[node]?.some((read) => overlaps(`context.${read}`, path)))
+    const isNew = (code: unknown, result?: unknown) => {
+      const results = getOrMake(listed, code, () => [])
+      const times = results.filter((each) => each === result).length
+      return times < (own.judged || judged.length > 0 ? maxJudgedAlike : 1) && results.push(result) > 0
+    }
     const { operands = [], writes = [] } = examined.get(step) ?? {}
-    const written = writtenIn(trace, step, writes).findLast(({ path }) => read.has(keyAt(node)(path)))
-    for (const path of operands.flatMap(({ paths }) => paths)) read.add(keyAt(node)(path))
     // Of a test in a loop or a callback, the result that came last has ended it.
     const tested = operands.filter((each) => operands.findLast(({ place }) => place === each.place) === each)
-    const own = byLine([...tested, ...(written ? [written] : [])])
-      .filter((parts) => parts.filter(({ place, value }) => isNew(place, value)).length > 0)
+    const written = writtenIn(trace, step, writes).filter(({ path }) => keys.has(keyOfPath(path)))
+    const lines = byLine([...tested, ...written, ...sentIn(own, writes)])
+    const fresh = lines.filter((parts) => parts.filter(({ place, value }) => isNew(place, value)).length > 0)
+    // A step that is listed always says why it turns its message down.
+    const refuses = ({ text }: Part) => fresh.length > 0 && own.refusal?.text.includes(text)
+    const rows = lines
+      .filter((parts) => fresh.includes(parts) || parts.some(refuses))
       .map((parts): TraceCondition => {
         const [{ name }, place] = [parts[0], parts[0].place()]
-        return { step, text: parts.map(({ text }) => text).join(', '), ...(name && { name }), ...(place && { place }) }
+        const text = parts.map((part) => part.text).join(', ')
+        return { step, node, text, ...(name && { name }), ...(place && { place }) }
       })
-    const lost = (changes[node] ?? []).filter(
-      ({ path, decides }) => path === 'error' || (decides && action.type === 'crash'),
-    )
-    if (lost.length > 0) own.push({ step, text: `${action.type === 'crash' ? 'crashes, ' : ''}${changesText(lost)}` })
     const { role } = trace.nodes.find(({ id }) => id === node)!
+    const isQuoted = ({ path }: Change) => written.some((each) => overlaps(`context.${each.path}`, path))
+    const unquoted = judged.filter((change) => !isQuoted(change) && isNew(role, keyOfChange(change)))
+    const rest = action.type === 'crash' ? crashText(own, changes, keys) : otherChangesText(changes, unquoted)
+    if (rest) rows.push({ step, node, text: rest })
     const takesNew = taken.filter((id) => isNew(role, [id.actor, id.state, id.on, id.order].join())).length > 0
-    if (own.length === 0 && !takesNew) continue
-    const chars = overheadChars.step + sumOf(own, ({ text }) => text.length + overheadChars.condition)
+    if (rows.length === 0 && !takesNew) continue
+    const chars = overheadChars.step + sumOf(rows, ({ text }) => text.length + overheadChars.condition)
     room -= Math.ceil(chars / screen.width)
     if (room < 0 && all.length > 0) break
-    all.unshift(...(own.length > 0 ? own : [{ step, text: '' }]).map((each) => ({ ...each, node })))
+    all.push(...(rows.length > 0 ? rows : [{ step, node, text: '' }]))
   }
-  return all
+  return all.sort((one, other) => one.step - other.step)
 }
+
+const shownValue = (value: JsonValue): string => shortened(itemText(value), maxValueChars)
+
+function crashText({ action }: TraceStep, changes: readonly Change[], keys: ReadonlySet<string>): string {
+  const erased = changes.filter((change) => keys.has(keyOfChange(change)!))
+  return [actionName(action) === 'leave' ? 'leaves' : 'crashes', changesText(erased, shownValue)]
+    .filter(Boolean)
+    .join(', ')
+}
+
+/** An error, and the changes of what the property reads for which there is no expression to quote. */
+const otherChangesText = (changes: readonly Change[], unquoted: readonly Change[]): string =>
+  [changesText(unquoted, shownValue), changesText(changes.filter(({ path }) => path === 'error'))]
+    .filter(Boolean)
+    .join(', ')
 
 type Part = Pick<Operand, 'text' | 'place' | 'name'> & { readonly value?: boolean }
 
@@ -67,25 +92,47 @@ function byLine(parts: readonly Part[]): Part[][] {
   return [...Map.groupBy(parts, lineOf).values()]
 }
 
-const keyAt = (node: string) => (path: string) => `${node} ${keyOfPath(path)}`
+/** The paths in a context or a message that have the value of a write, and its keys. */
+const targetsIn = (whole: JsonValue, keys: readonly string[], value: JsonValue): string[] =>
+  [...placesOf(whole)].flatMap(([path, part]) => {
+    const own = path.split(/[.[\]]+/).filter(Boolean)
+    const isTarget = own.length === keys.length && keys.every((key, at) => !key || key === own[at])
+    return isTarget && isDeepStrictEqual(part, value) ? path : []
+  })
 
 /** The writes whose values are in the context after the step. */
 function writtenIn(trace: Trace, step: number, writes: readonly Written[]) {
-  if (writes.length === 0) return []
   const node = actsOn(trace.steps[step - 1].action)!
-  const [before, after] = [step - 1, step].map((at) => placesOf(evidenceOf(trace).states[at][node].context))
-  const isChanged = (path: string) => !isDeepStrictEqual(before.get(path), after.get(path))
-  return writes.flatMap(({ keys, value, isCertain, text, place }) => {
-    const isTarget = (path: string) => {
-      const own = path.split(/[.[\]]+/).filter(Boolean)
-      return own.length === keys.length && keys.every((key, at) => !key || key === own[at])
-    }
+  const [before, after] = [step - 1, step].map((at) => evidenceOf(trace).states[at][node].context)
+  const found = writes.flatMap(({ keys, value, isCertain, text, place }) => {
+    const isChanged = (path: string) => !isDeepStrictEqual(placesOf(before).get(path), value)
     const isExact = isCertain && keys.every(Boolean)
-    const paths = [...after.keys()].filter(
-      (path) => isTarget(path) && isDeepStrictEqual(after.get(path), value) && (isExact || isChanged(path)),
-    )
-    if (paths.length !== 1 || paths[0] === text) return []
-    const shown = shortened(itemText(value), maxValueChars)
-    return { path: paths[0], text: `sets \`${paths[0]}\` to ${shown} (\`${text}\`)`, place }
+    const paths = targetsIn(after, keys, value).filter((path) => isExact || isChanged(path))
+    if (paths.length !== 1) return []
+    return {
+      path: paths[0],
+      text: `sets \`${paths[0]}\` to ${shownValue(value)}${sourceText(text, paths[0], value)}`,
+      place,
+    }
   })
+  return [...new Map(found.map((each) => [each.path, each])).values()]
 }
+
+/** The deciding fields of the messages that the step sends. */
+function sentIn({ sent }: TraceStep, writes: readonly Written[]): Part[] {
+  const found = writes.flatMap(({ keys: [root, ...keys], value, text, place }) =>
+    (root === '(message)' ? sent : []).flatMap(({ type, event, deciding = [] }) =>
+      targetsIn(event, keys, value)
+        .filter((path) => deciding.some((field) => overlaps(field, path)))
+        .map((path) => ({
+          text: `sends \`${type}\` with \`${path}\` ${shownValue(value)}${sourceText(text, path, value)}`,
+          place,
+        })),
+    ),
+  )
+  return [...new Map(found.map((each) => [each.text, each])).values()]
+}
+
+/** An expression is left out if it only repeats the name or the value. */
+const sourceText = (text: string, path: string, value: JsonValue): string =>
+  text === path || text === itemText(value) ? '' : ` (\`${text}\`)`

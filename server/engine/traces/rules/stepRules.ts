@@ -11,20 +11,27 @@ import type { Statement } from './statements.js'
 /** By the number of a step. */
 export type ExaminedSteps = ReadonlyMap<number, Examined>
 
-/** Steps at the end of a run that are examined. */
+/** So many steps at the end of a run are examined, and as many of those that are asked for. */
 const maxExamined = 100
 const maxStatements = 3
 /** Statements after the first are shown only while all fit into this. */
 const maxChars = 170
 
-export function examinedSteps({ steps }: Trace, { model, states, coded }: Replayed): ExaminedSteps {
+/** @param asked numbers of steps, the most wanted first */
+export function examinedSteps(
+  { steps }: Trace,
+  { model, states, coded }: Replayed,
+  asked: readonly number[] = [],
+): ExaminedSteps {
   const events = [...steps.keys()].flatMap((index) => {
     const local = steps[index].inCone !== false && localEventOf(model, coded[index], states[index].locals)
     return local ? { ...local, index } : []
   })
   const examined = new Map<number, Examined>()
+  const wanted = new Set(asked.slice(0, maxExamined))
+  const chosenEvents = events.filter(({ index }, at) => at >= events.length - maxExamined || wanted.has(index + 1))
   apart(() => {
-    for (const { node, event, index } of events.slice(-maxExamined)) {
+    for (const { node, event, index } of chosenEvents) {
       const { taken = [], chosen } = steps[index]
       const isChosen = (values: readonly unknown[]) => isDeepStrictEqual(values.map(toJson), chosen)
       const found = examine(model, states[index].locals[node], event, {
@@ -105,3 +112,7 @@ export function withConditions(trace: Trace, examined: ExaminedSteps): Trace {
   })
   return { ...trace, steps }
 }
+
+/** The same, for a run that decides nothing. */
+export const withStepConditions = (trace: Trace, replayed: Replayed): Trace =>
+  withConditions(trace, examinedSteps(trace, replayed))

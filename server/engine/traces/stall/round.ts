@@ -2,8 +2,8 @@
  * Finds one round of what a simulated run keeps doing. Such a run never repeats exactly, because its delays and faults
  * are random. So a round is the shortest stretch that has every kind of step that keeps recurring.
  */
-import { messagesOf } from '../../../common/report/trace/actions.js'
-import type { Trace, TraceStep } from '../../../common/report/trace/trace.js'
+import type { Trace } from '../../../common/report/trace/trace.js'
+import { kindsOf } from '../stepKinds.js'
 import { ownChanges, type Recurs } from './progress.js'
 
 export interface Round {
@@ -40,18 +40,3 @@ export function roundAfter(trace: Trace, after: number, recurs: Recurs): Round |
 
 const ascending = (a: number, b: number): number => a - b
 const spanOf = (steps: readonly number[]): number => steps.at(-1)! - steps[0]
-
-/** For each step, a key that it shares with like steps of the same role. */
-function kindsOf(trace: Trace): string[] {
-  const roles = new Map(trace.nodes.map(({ id, role }) => [id, role]))
-  const messages = messagesOf(trace)
-  const kindOf = (step: TraceStep) => {
-    const { action, transitions, sent } = step
-    const cause = 'message' in action ? messages.get(action.message)!.type : Object(action).timer
-    const who = 'node' in action && roles.get(action.node)
-    const paths = ownChanges(step).map(([, { path }]) => path.replace(/\d+/g, ''))
-    const type = action.type === 'duplicate' ? 'deliver' : action.type
-    return JSON.stringify([type, who, cause, transitions, [...new Set(sent.map(({ type }) => type))], paths])
-  }
-  return trace.steps.map(kindOf)
-}

@@ -1,7 +1,7 @@
 /** Explains a run that gets nowhere: its last progress, the faults that may have ended it, and what repeats instead. */
 
 import { messagesOf } from '../../../common/report/trace/actions.js'
-import type { Trace, TraceStep } from '../../../common/report/trace/trace.js'
+import type { Trace, TraceStall } from '../../../common/report/trace/trace.js'
 import { listed, moment, plural } from '../../../common/util/amounts.js'
 import { numbersText } from '../../../common/wording/trace/mergedTicks.js'
 import { stateText } from '../../../common/wording/values.js'
@@ -10,56 +10,50 @@ import { type Fault, lastingFaults, missedIn, type Outage, outagesOf, unheardMes
 import { ownChanges, type Progress, pausesBetween, progressOf, type Recurs, recursUntil } from './progress.js'
 import { type Round, roundAfter } from './round.js'
 
-/** A trace with no more steps than this is shown whole. */
-const maxWholeSteps = 50
-/** If the last progress comes no later than this step, all steps up to it are shown. */
-const maxWholeStart = 8
+/** A stall, with the steps that its text names. */
+export type Stall = TraceStall & { readonly steps: readonly number[] }
+
 const maxFaults = 3
 /** A fault is not named if more steps than this lie between it and the last progress. Ticks do not count. */
 const maxFaultDistance = 500
 
-/** Adds `stall` to a trace with a loop. Its reason already says what repeats. */
-export function withLassoStall(trace: Trace, loop: number): Trace {
+/** The stall of a trace with a loop. Its reason already says what repeats. */
+export function lassoStall(trace: Trace, loop: number): Stall | undefined {
   const recurs: Recurs = (steps) => steps.at(-1)! > loop
   const matters = ({ step }: { readonly step: number }) => step <= loop && trace.steps[step - 1].inCone !== false
   const progress = progressOf(trace, recurs).findLast(matters)
   const outages = outagesAround(outagesOf(trace).filter(matters), progress, recurs)
   const faults = withOutages(trace, lastingFaults(trace, missedIn(trace, recurs)).filter(matters), outages, progress)
   // A run that simply ends has not stalled.
-  if (faults.length === 0 && (!progress || loop === trace.steps.length)) return trace
-  const repeated = Array.from(trace.steps.slice(loop), (_, index) => loop + index + 1)
-  const stall = {
-    progress: progress?.step ?? 0,
-    text: onsetText(trace, progress, faults),
-    ...(loop > maxWholeSteps && { shown: shownSteps(trace, progress, faults, repeated) }),
-  }
-  return { ...trace, stall }
+  if (faults.length === 0 && (!progress || loop === trace.steps.length)) return undefined
+  // The line of causes takes the place of the stall's text.
+  const steps = trace.blame ? [] : namedSteps(progress, faults)
+  return { progress: progress?.step ?? 0, text: onsetText(trace, progress, faults), steps }
 }
 
 /**
- * Adds `stall` to the trace of a simulated run that has missed a goal, unless the run was merely slow.
+ * The stall of a simulated run that has missed a goal, unless the run was merely slow.
  *
  * @param endMs time at which the goal was missed
  */
-export function withTimedStall(trace: Trace, endMs: number): Trace {
+export function timedStall(trace: Trace, endMs: number): Stall | undefined {
   const { steps } = trace
   const recurs = recursUntil(trace, endMs)
   const all = progressOf(trace, recurs)
   const times = [0, ...all.map(({ step }) => steps[step - 1].time!)]
-  if (steps.length === 0 || endMs - times.at(-1)! <= 2 * longPause(times)) return trace
+  if (steps.length === 0 || endMs - times.at(-1)! <= 2 * longPause(times)) return undefined
   const progress = all.at(-1)
   const isMissed = missedIn(trace, recurs)
   const outages = outagesAround(outagesOf(trace), progress, recurs)
   const lasting = withOutages(trace, lastingFaults(trace, isMissed), outages, progress)
   const faults = lasting.length > 0 ? lasting : nearest(trace, unheardMessages(trace, isMissed), progress)
   const round = roundAfter(trace, Math.max(progress?.step ?? 0, ...faults.flatMap(stepsOf)), recurs)
-  const stall = {
+  return {
     progress: progress?.step ?? 0,
     text: `${onsetText(trace, progress, faults)} ${round ? roundText(trace, round, `repeat until the end, ${timesText(round)}`) : restText(trace)}`.trim(),
     ...(round && { round: round.steps[0] - 1 }),
-    ...(steps.length > maxWholeSteps && { shown: shownSteps(trace, progress, faults, round?.steps ?? []) }),
+    steps: namedSteps(progress, faults, round),
   }
-  return { ...trace, stall }
 }
 
 /**
@@ -67,15 +61,20 @@ export function withTimedStall(trace: Trace, endMs: number): Trace {
  *
  * @param after the step after which the run gets nowhere
  */
-export function untilFirstRound(trace: Trace, after: number): Trace {
+export function untilFirstRound(trace: Trace, after: number): { readonly trace: Trace; readonly stall?: Stall } {
   const recurs: Recurs = (steps) => steps.length > 2 && steps.at(-1)! > (after + trace.steps.length) / 2
   const progress = progressOf(trace, recurs).at(-1)
   const round = roundAfter(trace, Math.max(after, progress?.step ?? 0), recurs)
-  if (!round) return { ...trace, steps: trace.steps.slice(0, after) }
+  if (!round) return { trace: { ...trace, steps: trace.steps.slice(0, after) } }
   const steps = trace.steps.slice(0, round.steps.at(-1))
   const text = `${onsetText(trace, progress, [])} ${roundText(trace, round, 'keep repeating')}`.trim()
-  const shown = steps.length > maxWholeSteps && { shown: shownSteps(trace, progress, [], round.steps) }
-  return { ...trace, steps, stall: { progress: progress?.step ?? 0, text, round: round.steps[0] - 1, ...shown } }
+  const stall = {
+    progress: progress?.step ?? 0,
+    text,
+    round: round.steps[0] - 1,
+    steps: namedSteps(progress, [], round),
+  }
+  return { trace: { ...trace, steps }, stall }
 }
 
 /** Nine in ten pauses are no longer than this. The longest one may have been a stall as well. */
@@ -128,37 +127,11 @@ function withOutages(
 
 const stepsOf = ({ step, end }: Fault): number[] => (end === undefined ? [step] : [step, end])
 
-/** The steps that explain a stall, with those that sent the messages that its faults hit. */
-function shownSteps(
-  trace: Trace,
-  progress: Progress | undefined,
-  faults: readonly Fault[],
-  repeated: readonly number[],
-): number[] {
-  const at = progress?.step ?? 0
-  const { steps } = trace
-  const messages = faults.map(({ message }) => message)
-  const senders = steps.flatMap(({ sent }, index) => (sent.some(({ id }) => messages.includes(id)) ? index + 1 : []))
-  const start = at <= maxWholeStart ? Array.from({ length: at }, (_, index) => index + 1) : [at]
-  // Folding a single step of the loop saves no room.
-  const between = repeated.flatMap((step) => (repeated.includes(step + 2) ? step + 1 : []))
-  const named = [...namedSteps(trace), ...senders, ...faults.flatMap(stepsOf)]
-  return [...new Set([...start, ...named, ...repeated, ...between])].sort((a, b) => a - b)
-}
-
-/** The steps that the reason is about: by their number, a stuck message, or the last change of what the property sees. */
-function namedSteps({ steps, reasonSteps = [], judged = {} }: Trace): number[] {
-  const last = (fits: (step: TraceStep) => unknown) => steps.findLastIndex(fits) + 1
-  const lastChanges = Object.entries(judged).flatMap(([node, paths]) =>
-    paths.map((read) => last(({ changes }) => changes[node]?.some(({ path }) => path.startsWith(`context.${read}`)))),
-  )
-  return [
-    ...reasonSteps,
-    ...steps.flatMap(({ sent }, index) => (sent.some((each) => each.stuck || each.judged) ? index + 1 : [])),
-    ...lastChanges,
-    last(({ watcherChanges }) => watcherChanges?.some(({ path }) => path.startsWith('value'))),
-  ].filter((step) => steps[step - 1])
-}
+const namedSteps = (progress: Progress | undefined, faults: readonly Fault[], round?: Round): number[] => [
+  ...(progress ? [progress.step] : []),
+  ...faults.flatMap(stepsOf),
+  ...(round?.steps ?? []),
+]
 
 function onsetText(trace: Trace, progress: Progress | undefined, faults: readonly Fault[]): string {
   const clauseOf = ({ step, end, text }: Fault) =>

@@ -96,7 +96,7 @@ export async function causesOf(
 function withoutUntimedClaims(cause: Cause): Cause {
   if (!cause.trace) return cause
   const steps = cause.trace.steps.map((step) => (step.inCone === false ? { ...step, inCone: true } : step))
-  const trace = omit(cause.trace, ['blame', 'shown'])
+  const trace = omit(cause.trace, ['blame'])
   return { ...cause, trace: mapMessages({ ...trace, steps }, ({ lateFor: _, ...message }) => message) }
 }
 

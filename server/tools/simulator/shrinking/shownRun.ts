@@ -7,7 +7,7 @@ import type { Trace, TraceStep } from '../../../common/report/trace/trace.js'
 import { propertyOf, StateSpace } from '../../../engine/properties/index.js'
 import { pairOf } from '../../../engine/search/index.js'
 import { follow, type Model } from '../../../engine/semantics/index.js'
-import { type ShownAction, shownPartition, withCause, withTimedStall } from '../../../engine/traces/writer.js'
+import { type ShownAction, shownPartition, withCause } from '../../../engine/traces/writer.js'
 import { partOf, type RunEntry, traceSteps } from '../../replay/index.js'
 import { type Happening, isLostToPartition } from '../record/eventLog.js'
 import { toMillis } from '../run/time.js'
@@ -65,12 +65,17 @@ export function* shownRun(
     count++
     yield
   }
-  const trace = yield* traceSteps(states, entries, { purpose: 'violation', property, text }, 0, missed)
+  const trace = yield* traceSteps(
+    states,
+    entries,
+    { purpose: 'violation', property, text },
+    0,
+    missed && { ...missed, atMs: toMillis(missed.at) },
+  )
   const simulated = missed ? 'unreplayable' : replayabilityOf(setting.protocol, trace, steps)
   // The schedule has only the start that the run has drawn.
   const initial = { ...trace.initial, ...(setting.memory.model.starts.areTooMany && { isOneOfTooMany: true as const }) }
-  const shown: Trace = { ...trace, simulated, initial }
-  return missed ? partOf(withTimedStall(shown, toMillis(missed.at))) : shown
+  return partOf({ ...trace, simulated, initial })
 }
 
 /** @param blocked the links that are cut before the action, as JSON */

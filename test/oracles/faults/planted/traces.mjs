@@ -56,7 +56,7 @@ export const traces = {
     test,
   },
   hidesNamedMessage: {
-    file: 'server/engine/traces/reason/causes.ts',
+    file: 'server/engine/traces/reason/judged.ts',
     replace: '{ ...sent, judged: true }',
     by: 'sent',
     trap,
@@ -77,8 +77,8 @@ export const traces = {
     test: 'on random protocols, a simulation folds nothing, and its shorter run obeys the conditions of inputs',
   },
   stallHidesBlamedMessage: {
-    file: 'server/engine/traces/stall/stall.ts',
-    replace: '...namedSteps(trace),',
+    file: 'server/engine/traces/slice/abridged.ts',
+    replace: '...endsOfNamedMessages(trace),',
     by: '',
     trap,
     test: 'a short stall is shown whole, and a long one keeps the message that its reason blames',

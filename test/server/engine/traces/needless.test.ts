@@ -263,8 +263,6 @@ test('a short stall is shown whole, and a long one keeps the message that its re
   const long = (await check(lateQuestion(70))).properties.asked.trace!
   assert.match(long.reason!, /`ask` from client1/)
   assert.equal(assertHidesNothing(lateQuestion(70) as never, long), 0)
-  // If no experiment has found the causes, the stall alone abridges the trace.
-  assert.equal(assertHidesNothing(lateQuestion(70) as never, { ...long, blame: undefined }), 0)
   assert.match(traceText(long, plainLayout), /rounds of after 10/)
   assert.doesNotMatch(traceText(long, plainLayout), /no part|left out/)
 })

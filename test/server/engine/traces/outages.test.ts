@@ -47,9 +47,9 @@ test('a stall shows the partition in force and a late crash, and its loop begins
     ...world,
     timeline: ({ at }) => [at(0).partition('caller2'), at(1000).crash('caller1')],
   })
-  const { stall, steps } = properties.heard.causes[0]!.trace!
+  const { stall, steps, shown } = properties.heard.causes[0]!.trace!
   const [cut, crash] = ['partition', 'crash'].map((type) => steps.findIndex(({ action }) => action.type === type) + 1)
-  assert.ok(stall!.shown!.includes(cut!) && stall!.shown!.includes(crash!) && stall!.round! >= crash!)
+  assert.ok(shown!.includes(cut!) && shown!.includes(crash!) && stall!.round! >= crash!)
   assert.match(stall!.text, /Afterwards, caller1 crashes/)
   assert.doesNotMatch(stall!.text, /is lost/)
 })

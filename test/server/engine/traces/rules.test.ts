@@ -223,12 +223,12 @@ test('a write is quoted with its own expression, and its whole path', async () =
   const nested = assign(({ event }) => ({ a: { n: event.term + 10 }, b: { n: event.term * 100 } }))
   assert.equal(
     await textsOfWrite({ a: { n: 0 }, b: { n: 0 } }, nested, ({ a }) => a.n !== 11),
-    'sets `a.n` to 11 (`event.term + 10`)',
+    'sets `a.n` to 12 (`event.term + 10`)\nsets `a.n` to 11 (`event.term + 10`)',
   )
   const element = acting(({ context, event }) => (context.log[event.term * 0] = event.value))
   assert.equal(
     await textsOfWrite({ log: [] }, element, ({ log }) => log[0] !== 'old'),
-    'sets `log[0]` to old (`event.value`)',
+    'sets `log[0]` to recent (`event.value`)\nsets `log[0]` to old (`event.value`)',
   )
 })
 

@@ -98,7 +98,7 @@ test('a missed deadline shows the last progress, the fault, and the loop once', 
   )
   const text = traceText(trace, plainLayout)
   assert.equal(text.match(/receives wait/g)!.length, 1)
-  assert.match(text, /← last progress.*crash.*repeats until the end.*steps not shown/s)
+  assert.match(text, /← last progress.*crash.*repeats until the end.*rounds of/s)
   assert.ok(traceText(trace, plainLayout, true).match(/receives wait/g)!.length > 100)
 })
 
@@ -108,10 +108,10 @@ test('a counter that rises for ever is no progress, and is named', async () => {
 })
 
 longTest('a very long run is cut around its stall', async () => {
-  const { stall, steps, part } = await crashed(job(420, { workers: 2 }), 44_050, 70_000)
+  const { stall, steps, part, shown } = await crashed(job(420, { workers: 2 }), 44_050, 70_000)
   assert.ok(part!.before > 0 && part!.before + steps.length < part!.of, `${stall?.text} ${JSON.stringify(part)}`)
   assert.ok(stall!.text.includes(`in step ${part!.before + stall!.progress},`))
-  assert.ok(stall!.shown!.some((step) => steps[step - 1]!.action.type === 'crash'))
+  assert.ok(shown!.some((step) => steps[step - 1]!.action.type === 'crash'))
 })
 
 test('a run that falls silent says so', async () => {
@@ -164,7 +164,7 @@ test('a monitor that waits in vain is a stall, and a late answer that is ignored
     /enters `polling`\. Afterwards, `result` from boss1 to worker1 arrives, but is ignored/,
   )
   assert.ok(trace.steps.length > 100)
-  assert.deepEqual(trace.stall!.shown, [1, 2, 3, 4, 5, 6])
+  assert.deepEqual(trace.shown, [1, 2, 3, 4, 5, 6])
 })
 
 test('a run that is merely slow has no stall', async () => {

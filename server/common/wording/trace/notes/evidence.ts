@@ -55,6 +55,12 @@ export const isMonitored = ({ initial }: Trace): boolean => initial.watcher?.rol
 /** `files` of `files[0].to`. */
 export const keyOfPath = (path: string): string => path.split(/[.[]/)[0]
 
+/** Is one of two paths inside the other? */
+export const overlaps = (a: string, b: string): boolean => {
+  const [outer, inner] = a.length < b.length ? [a, b] : [b, a]
+  return inner.startsWith(outer) && /^($|[.[])/.test(inner.slice(outer.length))
+}
+
 /** All nodes of a node's role. */
 export function peersOf({ nodes }: Trace, node: NodeId): NodeId[] {
   const role = nodes.find(({ id }) => id === node)?.role

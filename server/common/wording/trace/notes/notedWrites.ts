@@ -7,7 +7,7 @@ import { messagesOf } from '../../../report/trace/actions.js'
 import type { Change, NodeId, Trace, TraceStep } from '../../../report/trace/trace.js'
 import { appendTo, getOrMake, sumOf } from '../../../util/collections.js'
 import { eventText, isStateless, itemText, pathText } from '../../values.js'
-import { evidenceOf, isMonitored, keyOfPath, peersOf } from './evidence.js'
+import { evidenceOf, isMonitored, keyOfPath, overlaps, peersOf } from './evidence.js'
 import { certainFields } from './payloads.js'
 import { isLong, isSetBack, lossText, shortValueChars, type Write, writesOf, writeText } from './writes.js'
 
@@ -226,12 +226,6 @@ class Ranking {
   #historyOf({ node, key }: Pick<Candidate, 'node' | 'key'>): readonly Candidate[] {
     return this.#histories.get(`${node} ${key}`) ?? []
   }
-}
-
-/** Is one of two paths inside the other? */
-const overlaps = (a: string, b: string): boolean => {
-  const [outer, inner] = a.length < b.length ? [a, b] : [b, a]
-  return inner.startsWith(outer) && /^($|[.[])/.test(inner.slice(outer.length))
 }
 
 const isNested = ({ name, key, after }: Write): boolean => name !== key || (typeof after === 'object' && after !== null)

@@ -4,7 +4,7 @@ import { fieldAt } from '../../../common/report/trace/fields.js'
 import { getOrMake } from '../../../common/util/collections.js'
 import { localEventOf } from '../../semantics/index.js'
 import type { Replayed } from '../explain/replayed.js'
-import { distinct } from './deciding.js'
+import { distinct } from '../reason/deciding.js'
 
 /** Largest number of values that are taken from the run. */
 const maxValues = 3

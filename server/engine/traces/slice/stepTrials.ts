@@ -5,13 +5,16 @@ import { getOrMake } from '../../../common/util/collections.js'
 import { unlessThrown } from '../../../common/util/errors.js'
 import { runOnProxies } from '../../confinement/index.js'
 import { firstOutcome, Model, transitionId, watchObject } from '../../semantics/index.js'
-import { keyOf } from './facts.js'
+import { keyOf } from '../reason/facts.js'
 
 /** The values after the step that decide something later. */
-interface RelevantValues {
+export interface RelevantValues {
   readonly keys: readonly string[]
-  fieldsOfType(type: string): readonly string[]
+  /** `undefined` if nothing depends on the step as it is. Then only its effect on its node's state and keys counts. */
+  readonly fieldsOfType?: (type: string) => readonly string[]
 }
+
+type Context = Readonly<Record<string, unknown>>
 
 /** The outcome of a step that stops its node with an error. */
 const fails = 'fails'
@@ -22,6 +25,8 @@ const scratchModels = new WeakMap<Model, Model>()
 export class StepTrials {
   count = 0
   #actual: string | undefined
+  /** The context after the step as it is. */
+  #after: Context | undefined
 
   /** @param local the local state before the step */
   constructor(
@@ -44,6 +49,10 @@ export class StepTrials {
 
   turnsWithField(path: string, value: unknown): boolean {
     return this.#outcome({}, withValue(this.event, path.split('.'), value) as EventObject) !== this.#actual
+  }
+
+  timersSet() {
+    return this.#take({}, this.event).timersSet
   }
 
   /** Paths of the event's fields that the step reads. */
@@ -70,19 +79,25 @@ export class StepTrials {
   }
 
   /** @returns a text of all that matters after the step; `undefined` if it is refused */
-  #outcome(change: object, event: EventObject): string | undefined {
+  #outcome(change: Context, event: EventObject): string | undefined {
     const step = unlessThrown(() => this.#take(change, event))
     if (!step) return undefined
     const { snapshot, sent, observed, transitions } = step
     if (snapshot.status === 'error') return fails
     const { keys, fieldsOfType } = this.relevant
+    const before = this.model.localStates.all[this.local].context as Context
+    this.#after ??= snapshot.context as Context
+    // A step does not depend on a key that it merely leaves as it is.
+    const isKept = (key: string) =>
+      key in change && isSame(snapshot.context[key], change[key]) && isSame(this.#after![key], before[key])
+    const after = keys.map((key) => (isKept(key) ? before : snapshot.context)[key])
+    if (!fieldsOfType) return keyOf([snapshot.value, after])
     const messages = sent.map(({ to, event: each }) => [
       to,
       each.type,
       fieldsOfType(each.type).map((path) => fieldAt(each, path)),
     ])
-    const after = keys.map((key) => snapshot.context[key])
-    return keyOf([snapshot.value, transitions.map(transitionId), messages, observed, after])
+    return keyOf([snapshot.value, after, transitions.map(transitionId), messages, observed])
   }
 
   #take(change: object, event: EventObject) {
@@ -97,6 +112,8 @@ export class StepTrials {
     })
   }
 }
+
+const isSame = (one: unknown, other: unknown): boolean => one === other || keyOf(one) === keyOf(other)
 
 const withValue = (whole: unknown, [key, ...inner]: readonly string[], value: unknown): unknown =>
   key === undefined ? value : { ...Object(whole), [key]: withValue(Object(whole)[key], inner, value) }
