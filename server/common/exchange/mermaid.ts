@@ -3,6 +3,8 @@
 import { messagesOf } from '../report/trace/actions.js'
 import type { Trace, TraceMessage, TraceStep } from '../report/trace/trace.js'
 import { withSigns } from '../util/printable.js'
+import { timesOf } from '../wording/trace/mergedTicks.js'
+import { momentIn } from '../wording/trace/traceTexts.js'
 import { writtenNames } from './writtenNames.js'
 
 /** Makes Mermaid break long texts into lines. */
@@ -20,9 +22,11 @@ export function mermaidOf(trace: Trace): string {
     ([id, name]) => `participant ${name}${name === id ? '' : ` as ${caption(id).trimStart()}`}`,
   )
   const everyone = `Note over ${[...new Set([ids[0], ids[ids.length - 1]])].map((id) => names.get(id)).join(',')}`
+  const times = timesOf(trace)
   trace.steps.forEach((step, index) => {
     if (trace.loop === index) lines.push('loop for ever')
-    lines.push(lineOf(step, index + 1, { messages, names, everyone }))
+    const time = times[index + 1] === times[index] ? '' : ` [${momentIn(trace, times[index + 1])}]`
+    lines.push(lineOf(step, `${index + 1}.${time}`, { messages, names, everyone }))
   })
   const repeats = trace.loop !== undefined && trace.loop < trace.steps.length
   if (repeats) lines.push('end')
@@ -44,12 +48,12 @@ interface DiagramContext {
   readonly everyone: string
 }
 
-function lineOf({ action, text }: TraceStep, number: number, { messages, names, everyone }: DiagramContext) {
-  const note = (place: string) => `${place}:${caption(`${number}. ${text}`)}`
+function lineOf({ action, text }: TraceStep, head: string, { messages, names, everyone }: DiagramContext) {
+  const note = (place: string) => `${place}:${caption(`${head} ${text}`)}`
   if ('message' in action) {
     const message = messages.get(action.message)
     if (!message) return note(everyone)
-    const label = caption(`${number}. ${labelOf(message)}`)
+    const label = caption(`${head} ${labelOf(message)}`)
     const [from, to] = [message.from, message.to].map((id) => names.get(id))
     if (action.type === 'lose') return `${from}-x${to}:${label} (lost)`
     const copy = action.type === 'duplicate' ? ' (a copy stays)' : ''

@@ -15,7 +15,7 @@ import { eventText, nodeText } from '../wording/values.js'
 import { columnsOf } from './columns.js'
 import { type Arrow, arrowColumns, LaneRows, type LaneText } from './laneRows.js'
 import { changesNote, enteredText, latenessTexts, messageLabels, outputNotes, sentTexts } from './laneTexts.js'
-import { rowNumbers, rulesBefore, type TraceRow } from './traceRows.js'
+import { rowHeads, rulesBefore, type TraceRow } from './traceRows.js'
 
 /** Lanes are only narrower than `usual` if there is no room. */
 const laneColumns = { least: 10, usual: 14, forTexts: 28, forArrows: 40 }
@@ -48,7 +48,8 @@ export function laneLines(trace: Trace, all: readonly TraceRow[], maxColumns: nu
   const starts = trace.nodes.flatMap(({ id }): LaneText[] =>
     lanes.of(id).length > 1 ? [] : [[lanes.of(id)[0], nodeText(trace.initial.nodes[id])]],
   )
-  const margin = Math.max(...all.map((row) => rowNumbers(trace, row).length)) + 2
+  const heads = rowHeads(trace, all)
+  const margin = heads[0].length + 2
   const texts = [...starts, ...steps.flatMap(({ notes }) => notes)]
   const stuck = lanes.stuckArrows()
   const width = widthOf(lanes.names, texts, [...steps.flatMap(({ shapes }) => shapes), ...stuck], maxColumns - margin)
@@ -58,10 +59,10 @@ export function laneLines(trace: Trace, all: readonly TraceRow[], maxColumns: nu
   rows.texts([...lanes.names.entries()])
   rows.texts(starts)
   const loop = loopTexts(trace)
-  for (const row of steps) {
+  for (const [index, row] of steps.entries()) {
     const { step, shapes, notes } = row
     for (const rule of rulesBefore(trace, row)) rows.across(rule)
-    rows.beginStep(rowNumbers(trace, row))
+    rows.beginStep(heads[index])
     for (const shape of shapes) {
       if ('mark' in shape) rows.texts([shape.mark])
       else if ('across' in shape) rows.across(shape.across)
@@ -153,7 +154,7 @@ class Lanes {
         return arrow(action.message, 'node' in action ? ' turned away' : ' lost', '✗')
       case 'timer':
         if (failedCalls) return mark(action.node, `✗ ${failedCalls.map(failedCallText).join('; ')}`)
-        return mark(action.node, `${action.isOutcome ? '▷' : '◷'} ${action.timer}`)
+        return mark(action.node, `${action.isOutcome ? '▷' : '◷'} ${action.label ?? action.timer}`)
       case 'input':
         return mark(action.node, `▷ ${eventText(action.event)}`)
       case 'partition':

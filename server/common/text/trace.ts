@@ -6,7 +6,7 @@ import type { Trace, TraceStep } from '../report/trace/trace.js'
 import { plural } from '../util/amounts.js'
 import { failedCallText } from '../wording/trace/awaits.js'
 import { causeLines } from '../wording/trace/deviations.js'
-import { lengthText, type ShownStep } from '../wording/trace/mergedTicks.js'
+import { lengthText, type ShownStep, timesOf } from '../wording/trace/mergedTicks.js'
 import { idleText, remarksOf } from '../wording/trace/reason.js'
 import { skippedIn } from '../wording/trace/skippedActions.js'
 import { loopTexts, momentIn, refusalText, shortestText } from '../wording/trace/traceTexts.js'
@@ -65,7 +65,7 @@ function textOf(trace: Trace, reason: string | undefined, layout: Layout, isWhol
 export function runLines(trace: Trace, layout: Layout, isWhole = false): string[] {
   const all = rowsOf(trace, isWhole)
   const lanes = scheduleLines(trace, all, layout) ?? laneLines(trace, all, layout.width)
-  // The diagram alone is enough, unless the steps have times, which only the list shows.
+  // The diagram alone is enough, except for a simulated or recorded run, whose events only the list describes.
   const isDrawn = layout.verbose === false && lanes && trace.steps.every(({ time }) => time === undefined)
   const causes = causeLines(trace).flatMap((line) => wrap(line, layout.width))
   const rules = (trace.rules ?? []).flatMap(({ text, place }) =>
@@ -85,11 +85,14 @@ function listLines(trace: Trace, all: readonly TraceRow[], layout: Layout, isWho
   const loop = loopTexts(trace)
   const width = Math.max(1, ...all.map((row) => rowNumbers(trace, row).length))
   const rule = (text: string) => layout.style.bold(`${' '.repeat(width + 2)}── ${text} ──`)
+  const times = timesOf(trace)
   const linesOf = (row: TraceRow, index: number): string[] => {
     const number = rowNumbers(trace, row).padStart(width)
-    if (row.folded) return [layout.style.dim(`${number}  ${row.folded}`)]
+    const until = times[row.last] > times[row.first - 1] ? ` (until ${momentIn(trace, times[row.last])})` : ''
+    if (row.folded) return [layout.style.dim(`${number}  ${row.folded}${until}`)]
+    const step = row.step.action.type === 'tick' ? { ...row.step, text: row.step.text + until } : row.step
     const isIdle = isNeedless(row.step) && !storyOf(trace)
-    return isIdle ? idleLines(trace, all, index, width, layout) : stepLines(trace, row.step, number, layout)
+    return isIdle ? idleLines(trace, all, index, width, layout) : stepLines(trace, step, number, layout)
   }
   const steps = all.map((row, index) => [...rulesBefore(trace, row).map(rule), ...linesOf(row, index)])
   const first = isWhole || storyOf(trace) ? 0 : firstShown(steps)

@@ -90,9 +90,8 @@ export function duration(seconds: number): string {
 export const moment = (milliseconds: number, decimals = 3): string =>
   milliseconds < 1000 ? `${rounded(milliseconds, decimals + 1)} ms` : `${inSeconds(milliseconds, decimals)} s`
 
-/** Formats a moment of a recorded run with all its digits, down to nanoseconds: `1.0003 s`. */
-export const exactMoment = (milliseconds: number): string =>
-  milliseconds < 1000 ? `${Number(milliseconds.toFixed(6))} ms` : `${inSeconds(milliseconds, 9)} s`
+/** Formats a time in a trace. All are in milliseconds, like the delays in the user's code: `8,000 ms`. */
+export const inMs = (milliseconds: number): string => `${number(milliseconds)} ms`
 
 /** Formats a moment of virtual time for a running clock. Trailing zeros are kept, so that its width does not change. */
 export const clockTime = (milliseconds: number): string =>

@@ -24,12 +24,17 @@ export interface StepDetails {
   readonly state?: string
   /** True if the timer represents an actor's outcome, such as "charge rejects". Default: false. */
   readonly isOutcome?: boolean | undefined
+  /** What a timer is called in place of its name. */
+  readonly label?: string
   /** Length of a tick. */
   readonly milliseconds?: number | undefined
 }
 
 /** Describes a step in one sentence, without a full stop: `server2 receives vote(term 1) from server1`. */
-export function stepText(step: StepWords, { isIgnored, isOutcome, state, milliseconds }: StepDetails = {}): string {
+export function stepText(
+  step: StepWords,
+  { isIgnored, isOutcome, state, label, milliseconds }: StepDetails = {},
+): string {
   const { deliver, duplicate, lose, timer, input, partition, byzantine, seen, from, to, at } = step
   if (deliver !== undefined) return receivedText(to, deliver, from, isIgnored)
   if (duplicate !== undefined) return receivedText(to, duplicate, from, isIgnored) + copyStays()
@@ -38,7 +43,7 @@ export function stepText(step: StepWords, { isIgnored, isOutcome, state, millise
     return l10n.t('{0} from {1} to {2} is lost', eventText(lose), String(from), String(to))
   }
   if (timer !== undefined) {
-    const name = withShortIds(String(timer))
+    const name = withShortIds(String(label ?? timer))
     if (isOutcome) return `${String(at)}'s ${name}`
     if (!state) return l10n.t("{0}'s timer {1} fires", String(at), name)
     return l10n.t("{0}'s timer {1} fires in {2}", String(at), name, state)

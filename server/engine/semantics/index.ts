@@ -207,6 +207,15 @@ export { mayJump, ticksToNextTimer, worthJumping } from './timers/idleTime.js'
 export { anyTime, computedDistribution, computedRange } from './timers/randomDelays.js'
 export { withLooseTies } from './timers/ties.js'
 export { budgetedTimers, type Overdrawn } from './timers/timerBudgets.js'
-export { areRivals, changeTimers, isFailure, isFair, noChange, type Timer, type TimerChange } from './timers/timers.js'
+export {
+  areRivals,
+  changeTimers,
+  isFailure,
+  isFair,
+  isTimeout,
+  noChange,
+  type Timer,
+  type TimerChange,
+} from './timers/timers.js'
 export { clockTimes, driftOf, type Way } from './timers/ways.js'
 export { type InnerNodeView, Views } from './view.js'

@@ -5,7 +5,7 @@ import type { NodeId, TraceAction, TraceMessage, TraceStep } from '../../common/
 import { toJson } from '../../common/util/json.js'
 import { type StepDetails, stepText } from '../../common/wording/steps.js'
 import { eventText, stateText } from '../../common/wording/values.js'
-import type { LossCause, Model } from '../semantics/index.js'
+import type { LossCause, Model, Timer } from '../semantics/index.js'
 
 export type ShownAction = Pick<TraceStep, 'action' | 'text'>
 
@@ -39,6 +39,14 @@ export const shownInput = (node: NodeId, event: EventObject): ShownAction => ({
   text: stepText({ input: event, at: node }),
 })
 
+const maxLabelChars = 40
+
+/** The id of a delayed event only serves to cancel it, and is often a value such as the id of a node. */
+export function timerLabel({ id, event, name = event.type }: Timer): string {
+  if (name !== id || name === event.type) return name
+  return eventText(toJson(event)).length <= maxLabelChars ? eventText(toJson(event)) : event.type
+}
+
 /** @param index index among the timers of the local state */
 export function shownTimer(
   { localStates, nodes }: Model,
@@ -48,10 +56,12 @@ export function shownTimer(
 ): ShownAction {
   const { node, timers, chart } = localStates.all[local]
   const { name, outcome, held, event, to } = timers[index]
+  const label = outcome || held !== undefined ? name : timerLabel(timers[index])
   const action: TraceAction = {
     type: 'timer',
     node: nodes[node].id,
     timer: name,
+    ...(label !== name && { label }),
     ...(outcome && { isOutcome: true }),
     ...(isPremature && { isPremature }),
   }
@@ -59,7 +69,7 @@ export function shownTimer(
     const stepOutput = to === undefined ? 'completes a write' : `sends ${eventText(event)} to ${to}`
     return { action, text: `${action.node} ${stepOutput}` }
   }
-  const { text } = shownAction(action, { state: stateText(chart?.value), isOutcome: action.isOutcome })
+  const { text } = shownAction(action, { ...action, state: stateText(chart?.value) })
   return { action, text: isPremature ? `${text}, prematurely` : text }
 }
 

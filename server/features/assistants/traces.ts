@@ -75,7 +75,8 @@ export class Traces {
       const known = { trace, places: steps.map((step) => placeText(notebook, step.place)) }
       const name = `t${++this.#count}`
       this.#known.set(name, known)
-      const mishaps = deviationsOf(trace).map(({ step, text }) => `${step}. ${text}`)
+      const deviations = deviationsOf(trace).map(({ step, text }) => `${step}. ${text}`)
+      const mishaps = [...(trace.blame?.clocks ?? []), ...deviations]
       const rules = trace.rules?.map(({ text, place }) => (place ? `${text} (${place.text})` : text))
       return {
         ...described,

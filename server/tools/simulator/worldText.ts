@@ -97,7 +97,7 @@ function serviceText(service: NonNullable<NodeOptions['service']>): string {
 }
 
 /** `50% fast`, `1% slow`. */
-const paceText = (drift: number): string => `${percent(Math.abs(drift), 6)} ${drift < 0 ? 'slow' : 'fast'}`
+export const paceText = (drift: number): string => `${percent(Math.abs(drift), 6)} ${drift < 0 ? 'slow' : 'fast'}`
 
 /** Commands whose texts describe a state that continues, not an event. */
 const continuing: ReadonlySet<Entry['command']['kind']> = new Set(['partition', 'cut', 'slow', 'poison'])

@@ -1,8 +1,10 @@
 /** Background of the diagram: partitions, row numbers, the selected row, and the rows that decide the verdict. */
 import { walked } from '../../../../server/common/report/exploring/exploring.js'
 import type { Trace } from '../../../../server/common/report/trace/trace.js'
+import { inMs } from '../../../../server/common/util/amounts.js'
 import { l10n } from '../../../../server/common/util/l10n.js'
 import { namedDeviations } from '../../../../server/common/wording/trace/deviations.js'
+import { timesOf } from '../../../../server/common/wording/trace/mergedTicks.js'
 import { Icon } from '../../icons.js'
 import { type Extent, meets } from '../geometry/box.js'
 import { gutter } from '../geometry/lanes.js'
@@ -37,6 +39,7 @@ export function Background({ trace, layout, selected, pinned, differing, hatch, 
   // The verdict's icon goes beside a short step number, and below a long one.
   const isLong = slotNumber(slots[marked], trace.part?.before).length > 2
   const iconTop = rows[marked].y + (isLong ? 5 : -6)
+  const times = timesOf(trace)
   const stressed = namedDeviations(trace).map(({ step }) => slotOf[step])
   return (
     <>
@@ -90,6 +93,11 @@ export function Background({ trace, layout, selected, pinned, differing, hatch, 
                   ≠
                 </text>
               </g>
+            )}
+            {!differing?.has(row) && row > 0 && times[slot.last] !== times[slots[row - 1].last] && (
+              <text class="pn-time" x={2} y={y - 7}>
+                {inMs(times[slot.last])}
+              </text>
             )}
             <text
               class={`pn-rownumber ${row === selected ? 'pn-selected' : ''}${stressed.includes(row) ? ' pn-deviation' : ''}`}

@@ -20,6 +20,7 @@ export const drawingStyle = `
 .pn-down path { stroke: var(--pn-muted); stroke-dasharray: 3 3; fill: none; }
 .pn-partition .pn-tint { fill: var(--pn-open); opacity: .07; }
 .pn-partition path { stroke: var(--pn-open); stroke-width: 1.5; }
+.pn-drawing .pn-time { fill: var(--pn-muted); font-size: 9px; }
 .pn-drawing .pn-rownumber { fill: var(--pn-muted); text-anchor: end; font-variant-numeric: tabular-nums; font-size: 10px; }
 .pn-drawing .pn-rownumber.pn-selected { fill: var(--pn-fg); font-weight: 700; }
 .pn-drawing .pn-rownumber.pn-deviation { fill: var(--pn-bad); font-weight: 700; }

@@ -2,6 +2,7 @@
 
 import type { Clocks, Trace } from '../../../../server/common/report/trace/trace.js'
 import { l10n } from '../../../../server/common/util/l10n.js'
+import { tickText } from '../../../../server/common/wording/trace/mergedTicks.js'
 import { fitting, type Measure } from '../../textWidth.js'
 import { areApart } from '../reading/notes.js'
 import { type Slot, slotText } from '../reading/slots.js'
@@ -102,7 +103,7 @@ function noticeOf(
     case 'heal':
       return { kind: action.type, title: l10n.t('partition healed') }
     case 'tick':
-      return { kind: action.type, title: l10n.t('Time passes: {0} ms', action.milliseconds) }
+      return { kind: action.type, title: tickText(action.milliseconds) }
     case 'stabilise':
       return { kind: action.type, title: l10n.t('the network stabilises') }
     default:

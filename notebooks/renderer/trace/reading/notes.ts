@@ -132,10 +132,9 @@ function causeOf(action: TraceAction): string {
     case 'event':
       return action.label ?? ''
     case 'timer': {
-      const isNamed = action.isOutcome || /time(out|r)| /i.test(action.timer)
-      const text = isNamed
-        ? action.timer
-        : l10n.t(/^\d+$/.test(action.timer) ? 'timeout after {0} ms' : 'timer {0}', action.timer)
+      const name = action.label ?? action.timer
+      const isNamed = action.isOutcome || /time(out|r)| /i.test(name)
+      const text = isNamed ? name : l10n.t(/^\d+$/.test(name) ? 'timeout after {0} ms' : 'timer {0}', name)
       return action.isPremature ? l10n.t('premature {0}', text) : text
     }
     case 'input':

@@ -3,9 +3,8 @@
 import type { SourceLink } from '../../../../server/common/report/sourcePosition.js'
 import { type Abridged, storyOf } from '../../../../server/common/report/trace/shownSteps.js'
 import type { Trace } from '../../../../server/common/report/trace/trace.js'
-import { l10n } from '../../../../server/common/util/l10n.js'
 import { foldText } from '../../../../server/common/wording/trace/folds.js'
-import { numbersText } from '../../../../server/common/wording/trace/mergedTicks.js'
+import { numbersText, tickText, timePassingIn } from '../../../../server/common/wording/trace/mergedTicks.js'
 
 export interface Slot {
   /**
@@ -66,11 +65,6 @@ export const slotNumber = ({ kind, first, last, said }: Slot, before = 0): strin
 
 /** Text of a slot with several steps. */
 export function slotText({ kind, first, last }: Slot, trace: Trace): string {
-  if (kind === 'time') {
-    const passed = trace.steps.slice(first - 1, last).reduce((sum, { action }) => sum + timeOf(action), 0)
-    return l10n.t('Time passes: {0} ms', passed)
-  }
+  if (kind === 'time') return tickText(timePassingIn(trace.steps.slice(first - 1, last)))
   return kind === 'folded' ? foldText(trace, first, last) : ''
 }
-
-const timeOf = (action: Trace['steps'][number]['action']): number => (action.type === 'tick' ? action.milliseconds : 0)

@@ -148,11 +148,13 @@ export type TraceAction =
   /**
    * `isOutcome`: a promise settles, or a callback sends an event. `timer` then says so: "charge rejects".
    * `isPremature`: it spends the budget `prematureTimeouts`.
+   * `label`: its event, which is drawn in place of `timer` if that is an id: "expire(member consumer1)".
    */
   | {
       readonly type: 'timer'
       readonly node: NodeId
       readonly timer: string
+      readonly label?: string
       readonly isOutcome?: true
       readonly isPremature?: true
     }
@@ -272,6 +274,8 @@ export interface TraceBlame {
   readonly steps: readonly number[]
   /** Those of the steps whose deviation is a duration. */
   readonly timings?: readonly TraceTiming[]
+  /** Skew and drift, as clauses: "client1's clock is 30 ms behind server1's". */
+  readonly clocks?: readonly string[]
   /** Set if a run without any deviation violates the property: its inputs, such as "`stall` at member1". */
   readonly inputs?: readonly string[]
 }

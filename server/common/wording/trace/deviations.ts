@@ -2,7 +2,7 @@
 import { actionTraits } from '../../report/actionKinds.js'
 import { actionName, actsOn, messagesOf, writtenStep } from '../../report/trace/actions.js'
 import type { Trace, TraceAction, TraceMessage, TraceTiming } from '../../report/trace/trace.js'
-import { timeSpan } from '../../util/amounts.js'
+import { inMs } from '../../util/amounts.js'
 import { getOrMake } from '../../util/collections.js'
 import { l10n } from '../../util/l10n.js'
 import { stepClause } from '../steps.js'
@@ -33,7 +33,7 @@ export function causeLines(trace: Trace): string[] {
   const texts = [...Map.groupBy(namedDeviations(trace), ({ text }) => text)].map(
     ([text, same]) => `${text} (${stepsOf(same)})`,
   )
-  const named = texts.join('; ') + (deviationsOf(trace).length > maxNamed ? '; …' : '')
+  const named = [...(blame?.clocks ?? []), ...texts].join('; ') + (deviationsOf(trace).length > maxNamed ? '; …' : '')
   return [named && l10n.t('What goes wrong: {0}.', named), (!blame && stall?.text) || ''].filter(Boolean)
 }
 
@@ -74,8 +74,8 @@ const nameOf = (message: TraceMessage): string => l10n.t("{0}'s {1}", message.fr
 const namesOf = (messages: readonly TraceMessage[]): string => [...new Set(messages.map(nameOf))].join(', ')
 
 function timingText({ ms, beats }: TraceTiming, node: string, message: TraceMessage | undefined): string {
-  if (!beats) return l10n.t('{0} takes {1} to reach {2}', nameOf(message!), timeSpan(ms), node)
-  const [long, short] = [timeSpan(ms), timeSpan(beats.ms)]
+  if (!beats) return l10n.t('{0} takes {1} to reach {2}', nameOf(message!), inMs(ms), node)
+  const [long, short] = [inMs(ms), inMs(beats.ms)]
   return l10n.t("{0}'s timer of {1} runs out before {2}'s of {3}", node, long, beats.node, short)
 }
 

@@ -22,8 +22,8 @@ export function happeningText(trace: Trace, step: TraceStep): string {
 
 function detailsOf(trace: Trace, step: TraceStep): StepDetails {
   const { action } = step
-  if (action.type === 'tick' || (action.type === 'timer' && action.isOutcome)) return action
-  if (action.type === 'timer') return { state: stateBefore(trace, step, action.node) }
+  if (action.type === 'tick') return action
+  if (action.type === 'timer') return { ...action, state: stateBefore(trace, step, action.node) }
   return { isIgnored: 'handled' in action && !action.handled }
 }
 

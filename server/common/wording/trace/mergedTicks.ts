@@ -43,9 +43,18 @@ function merge(first: TraceStep, second: TraceStep): TraceStep | undefined {
   }
 }
 
+export const timePassingIn = (steps: readonly TraceStep[]): number =>
+  sumOf(steps, ({ action }) => Object(action).milliseconds ?? 0)
+
+/** By the number of a step, the time after it. The ticks before a part of a run are not known, so it stays at 0. */
+export function timesOf({ steps, part }: Pick<Trace, 'steps' | 'part'>): number[] {
+  let now = 0
+  return [0, ...steps.map((step) => (now = step.time ?? now + (part?.before ? 0 : timePassingIn([step]))))]
+}
+
 /** Describes the length of a trace: `25 steps`, or with passing time `25 steps, in 60 ms`. */
 export function lengthText({ steps }: Pick<Trace, 'steps'>): string {
-  const time = sumOf(steps, ({ action }) => (action.type === 'tick' ? action.milliseconds : 0))
+  const time = timePassingIn(steps)
   const length = l10n.count(steps.length, 'step')
   return time === 0 ? length : l10n.t('{0}, in {1} ms', length, number(time))
 }

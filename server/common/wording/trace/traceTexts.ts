@@ -1,7 +1,7 @@
 /** Texts about a trace as a whole: its title, its length and its loop. */
 import { walked } from '../../report/exploring/exploring.js'
 import type { Trace, TraceStep } from '../../report/trace/trace.js'
-import { exactMoment, moment, number } from '../../util/amounts.js'
+import { inMs, number } from '../../util/amounts.js'
 import { l10n } from '../../util/l10n.js'
 import { lengthText } from './mergedTicks.js'
 
@@ -79,4 +79,4 @@ export const conditionTexts = ({ rules: [rule] = [] }: Trace, step: number): str
 
 /** The time of a step. A recorded one keeps all its digits, because calls in a real system are microseconds apart. */
 export const momentIn = ({ purpose }: Trace, time: number): string =>
-  purpose === 'record' ? exactMoment(time) : moment(time)
+  purpose === 'record' ? `${Number(time.toFixed(6))} ms` : inMs(time)

@@ -145,6 +145,15 @@ export class Starts {
     return this.#possible
   }
 
+  /** The possible combination that differs from one only in that all clocks begin at 0. */
+  withEqualClocks(combination: number): number | undefined {
+    const wanted = this.inputs(combination).map((digit, node) => {
+      const setting = digit % this.#settings[node]
+      return digit - setting + (setting % this.localStates.nodes[node].inputs.length)
+    })
+    return this.#possible?.find((other) => this.inputs(other).every((digit, node) => digit === wanted[node]))
+  }
+
   /** Does the slowest clock begin at 0? Only differences between clocks matter. */
   #isFirst(combination: number): boolean {
     if (!this.clock?.timing.skew) return true

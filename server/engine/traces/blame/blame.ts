@@ -7,8 +7,9 @@ import { contentOf } from '../../search/index.js'
 import { ActionKind, actionOf, type Model } from '../../semantics/index.js'
 import type { Replayed } from '../explain/replayed.js'
 import { apartInPieces } from '../reason/deciding.js'
+import { clockErrors, exactStartOf, skewTexts } from './clockErrors.js'
 import { Experiments } from './experiments.js'
-import type { Suspect } from './run.js'
+import { Run, type Suspect } from './run.js'
 import type { Moment } from './sideSteps.js'
 import { suspectsOf } from './suspects.js'
 
@@ -24,16 +25,22 @@ export function* withBlame(trace: Trace, replayed: Replayed): Generator<undefine
   // A schedule's reason has its faults, and a simulated world may not allow what the fault-free schedule does.
   if (trace.purpose !== 'violation' || trace.services || model.localStates.isSampled) return trace
   const blamed: Suspect[] = []
+  const clocks: string[] = []
   function* experiment() {
-    const experiments = new Experiments(replayed)
-    const good = model.nodes.length > 1 ? violatingGoodRun(experiments) : undefined
-    if (!good || hasTie(model, good)) yield* findCulprits(trace, experiments, blamed)
+    const run = new Run(trace, new Experiments(replayed))
+    const exact = exactStartOf(run)
+    // The protocol itself demands this skew.
+    if (!exact) clocks.push(...skewTexts(trace.initial.clocks))
+    const good = exact && model.nodes.length > 1 ? violatingGoodRun(run.experiments, exact) : undefined
+    if (!good || hasTie(model, good)) yield* findCulprits(run, exact, blamed)
     return good && blamed.length === 0 ? inputsOf(model, good) : undefined
   }
   const inputs = yield* apartInPieces(experiment())
   const timings = blamed.flatMap(({ step, timing }) => (timing ? { step: step + 1, ...timing } : [])).reverse()
+  clocks.push(...blamed.flatMap((each) => each.clocks ?? []))
   const blame: TraceBlame = {
-    steps: [...new Set(blamed.map(({ step }) => step + 1))].reverse(),
+    steps: [...new Set(blamed.flatMap((each) => (each.clocks ? [] : each.step + 1)))].reverse(),
+    ...(clocks.length > 0 && { clocks }),
     ...(timings.length > 0 && { timings }),
     ...(inputs && { inputs }),
   }
@@ -44,8 +51,8 @@ export function* withBlame(trace: Trace, replayed: Replayed): Generator<undefine
 }
 
 /** @returns `undefined` unless a run without any deviation violates the property */
-function violatingGoodRun(experiments: Experiments): readonly Moment[] | undefined {
-  const { isViolated, isCertain, moments } = experiments.run(0, [])
+function violatingGoodRun(experiments: Experiments, first: Moment): readonly Moment[] | undefined {
+  const { isViolated, isCertain, moments } = experiments.run({ at: 0, instead: [], first })
   return isViolated && isCertain && moments.length > 1 ? moments : undefined
 }
 
@@ -69,21 +76,25 @@ function inputsOf(model: Model, moments: readonly Moment[]): string[] {
  * later steps. If either of two deviations is enough, none passes the second test. Then the last one that passes the
  * first is blamed, unless it is only another order of events.
  */
-function* findCulprits(trace: Trace, experiments: Experiments, blamed: Suspect[]): Generator<undefined, void> {
+function* findCulprits(run: Run, exact: Moment | undefined, blamed: Suspect[]): Generator<undefined, void> {
+  const { experiments } = run
   const { coded } = experiments.replayed
   const excused: Suspect[] = []
   const tried: TraceMessage[] = []
-  const isGoneWithoutFaults = ({ at, instead }: Suspect) => !experiments.run(at, instead).isViolated
-  for (const suspect of suspectsOf(trace, experiments)) {
-    const { at, instead, dropped, step, late, timing } = suspect
+  const isGoneWithoutFaults = (suspect: Suspect) => !experiments.run(suspect).isViolated
+  for (const suspect of [clockErrors(run, exact), suspectsOf(run)].values().flatMap((own) => own)) {
+    const { at, dropped, step, late, timing, hasExactTicks } = suspect
+    if (suspect.clock && blamed.some((other) => other.clock === suspect.clock)) continue
     if (timing && blamed.some((other) => other.step === step)) continue
     if (late) {
       if (blamed.some((other) => other.late && (other.step === step || isRepetition(other.late, late)))) continue
       if (tried.filter((other) => other === late).length === maxTries) continue
       tried.push(late)
     }
-    const kept = coded.filter((_, index) => index >= at && !dropped.includes(index))
-    if (kept.length > 0 && experiments.run(at, instead, kept).isViolated) excused.push(suspect)
+    const kept = coded
+      .filter((_, index) => index >= at && !dropped.includes(index))
+      .map((action) => (hasExactTicks && action.kind === ActionKind.tick ? { ...action, a: 0 } : action))
+    if (kept.length > 0 && experiments.run(suspect, kept).isViolated) excused.push(suspect)
     else if (isGoneWithoutFaults(suspect)) blamed.push(suspect)
     yield
   }

@@ -7,6 +7,7 @@ import { isFairLoop } from '../explain/fairLoop.js'
 import { isAboutPaths, violatesFrom } from '../explain/forbiddenAmong.js'
 import { decidedIn, type Replayed } from '../explain/replayed.js'
 import { Variants } from '../explain/variants.js'
+import type { Suspect } from './run.js'
 import { type Moment, SideSteps } from './sideSteps.js'
 
 /** Counts rather than times, so that a busy computer shows the same trace. */
@@ -54,15 +55,16 @@ export class Experiments {
   }
 
   /**
-   * @param at index of the first step of the counterexample that is not taken
-   * @param instead the moments that follow in its place
-   * @param kept actions that are taken after these, as far as they are possible
+   * @param kept actions that are taken after the change, as far as they are possible
    * @throws if the budget is spent, or if the user's code fails or does not end
    */
-  run(at: number, instead: readonly Moment[], kept: readonly CodedAction[] = []): ExperimentResult {
+  run(
+    { at, instead, first }: Pick<Suspect, 'at' | 'instead' | 'first'>,
+    kept: readonly CodedAction[] = [],
+  ): ExperimentResult {
     if (this.#steps > maxSteps.ofAll) throw new RangeError('Too many steps were taken.')
     return withTimeout(2 * briefTimeoutMs, () => {
-      const moments = this.moments.slice(0, at + 1)
+      const moments = first ? [first] : this.moments.slice(0, at + 1)
       const violates = (next: Moment) => this.#isViolatedBy(moments.at(-1)!, moments[moments.push(next) - 1])
       const violation = { isViolated: true, isCertain: true, moments }
       if (instead.some(violates)) return violation

@@ -10,11 +10,15 @@ import type { Moment } from './sideSteps.js'
 
 /** A deviation, with what happens if it goes well. */
 export interface Suspect {
-  /** Index of the step that goes wrong. */
+  /** Index of the step that goes wrong, or -1 for the start. */
   readonly step: number
   /** The message that the step comes too early for. */
   readonly late?: TraceMessage
   readonly timing?: Omit<TraceTiming, 'step'>
+  /** For an error of clocks, which belongs to no one step: what is wrong with each. */
+  readonly clocks?: readonly string[]
+  /** Of the suspects with the same one, such as "p1's clock is fast", only one is blamed. */
+  readonly clock?: string
   /** True if it is a deviation whatever its effect, and not just one of several possible orders. */
   readonly isSure?: boolean
   /** Index of the first step that is different if it goes well, and the moments in its place. */
@@ -22,6 +26,10 @@ export interface Suspect {
   readonly instead: readonly Moment[]
   /** Indices of the steps that do not happen then. */
   readonly dropped: readonly number[]
+  /** The moment in which the run then starts, if that is another one. */
+  readonly first?: Moment
+  /** True if all clocks then keep time. */
+  readonly hasExactTicks?: true
 }
 
 export class Run {

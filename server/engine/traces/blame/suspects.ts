@@ -4,16 +4,14 @@
  */
 import { actionTraits } from '../../../common/report/actionKinds.js'
 import { actionName, actsOn, messagesOf } from '../../../common/report/trace/actions.js'
-import type { Trace, TraceStep } from '../../../common/report/trace/trace.js'
+import type { TraceStep } from '../../../common/report/trace/trace.js'
 import { ActionKind, isFailure } from '../../semantics/index.js'
 import { earlyTimeouts } from './earlyTimeouts.js'
-import type { Experiments } from './experiments.js'
-import { Run, type Suspect } from './run.js'
+import type { Run, Suspect } from './run.js'
 
 /** The last ones come first, because a message is best named with the last step that it could have prevented. */
-export function* suspectsOf(trace: Trace, experiments: Experiments): Generator<Suspect> {
-  const run = new Run(trace, experiments)
-  for (const step of [...trace.steps.keys()].reverse()) {
+export function* suspectsOf(run: Run): Generator<Suspect> {
+  for (const step of [...run.trace.steps.keys()].reverse()) {
     const found = fault(run, step)
     yield* found ? [found] : earlyTimeouts(run, step)
     yield* slowMessages(run, step)

@@ -115,7 +115,9 @@ export function repeatedText(story: Story, loop: number): string {
     const ids = names(actions.flatMap((each) => (each.type === type && 'node' in each ? each.node : [])))
     return ids.length > 0 ? [`${few(ids)} ${ids.length > 1 ? type : actionKinds[type].words.verb}`] : []
   }
-  const timers = steps.flatMap(({ action }) => (action.type === 'timer' && !action.isOutcome ? action : []))
+  const timers = steps.flatMap(({ action }) =>
+    action.type === 'timer' && !action.isOutcome ? { ...action, timer: action.label ?? action.timer } : [],
+  )
   const inputs = actions.flatMap((each) => (each.type === 'input' ? each : []))
   const parts = [
     ...kindsWithNode.filter((kind) => actionTraits(kind).isFault).flatMap(nodes),

@@ -8,7 +8,7 @@ import type { Chaos, TimedFault } from '../../../../protocols/model/index.js'
 import { actionTraits, kindsWithNode } from '../../../common/report/actionKinds.js'
 import type { RunSummary } from '../../../common/report/simulation/simulation.js'
 import type { Trace } from '../../../common/report/trace/trace.js'
-import { plural } from '../../../common/util/amounts.js'
+import { inMs, plural } from '../../../common/util/amounts.js'
 import { needsClocks } from '../../../engine/confinement/index.js'
 import { propertyOf } from '../../../engine/properties/index.js'
 import { shorterLists } from '../../../engine/search/index.js'
@@ -20,6 +20,7 @@ import { eventsPerYield, Run } from '../run/run.js'
 import type { Start } from '../run/start.js'
 import { toMicros, toMillis } from '../run/time.js'
 import { type Options, Setting } from '../setting.js'
+import { paceText } from '../worldText.js'
 import type { Effort } from './effort.js'
 import { momentsOf, renumbered } from './possible.js'
 import { repairsIn } from './repairs.js'
@@ -100,7 +101,7 @@ function* smallTrace(
   const schedule = scheduleOf(first, property, small.actions)
   const violating = isSafety && (yield* schedule.violating(small.actions))
   const taken = violating || (yield* schedule.taken(small.actions))
-  const text = `${textOf(small)}${leftOutText(first, small)}`
+  const text = `${textOf(small)}${clocksText(small)}${leftOutText(first, small)}`
   const isOverdue = !violating && propertyOf(protocol, property)?.kind === 'monitor'
   const deadline = first.setting.options.deadlines?.[property]
   const missed = isOverdue || deadline || decidedBy === 'path' ? { at: small.at, deadline } : undefined
@@ -152,6 +153,24 @@ function textOf({ setting, start: { inputs, steps }, text: original }: Recorded,
   const { model } = setting.memory
   const start = startText(model, inputs, chosenAtStart(model, steps))
   return start ? `${text} ${start}` : text
+}
+
+const maxNamedClocks = 4
+
+/** A sentence about the clocks that are most wrong by the time of the violation; empty if all are right. */
+function clocksText({ setting, start: { clocks }, at }: Recorded): string {
+  const errors = setting.memory.model.nodes.map(({ id }, node) => ({
+    id,
+    lead: clocks.offsets[node],
+    drift: clocks.rates[node] - 1,
+  }))
+  const size = ({ lead, drift }: (typeof errors)[number]) => Math.abs(lead) + Math.abs(drift) * at
+  const worst = errors.filter((each) => size(each) > 0).sort((one, other) => size(other) - size(one))
+  const texts = worst.slice(0, maxNamedClocks).map(({ id, lead, drift }) => {
+    const offset = lead !== 0 && `${inMs(toMillis(Math.abs(lead)))} ${lead > 0 ? 'ahead' : 'behind'}`
+    return `${id}'s clock is ${[offset, drift !== 0 && paceText(drift)].filter(Boolean).join(' and ')}`
+  })
+  return texts.length > 0 ? ` At the start, ${texts.join('; ')}${worst.length > maxNamedClocks ? '; …' : ''}.` : ''
 }
 
 /** Text about faults of the script that were left out on purpose; empty if there are none. */

@@ -227,7 +227,7 @@ const lease = (held: unknown) =>
 
 test('a long timer that beats a short one is early', async () => {
   assert.deepEqual(causeLines(await traceOf(lease(500))), [
-    "What goes wrong: server1's timer of 1 s runs out before holder1's of 0.5 s (step 3).",
+    "What goes wrong: server1's timer of 1,000 ms runs out before holder1's of 500 ms (step 3).",
   ])
 })
 
@@ -286,7 +286,7 @@ test('a message that outlasts a lease is late', async () => {
   )
   assert.match(
     causeLines(trace).join(),
-    /^What goes wrong: server1's `granted` takes 3 s to reach holder1 \(step \d\)\.$/,
+    /^What goes wrong: server1's `granted` takes 3,000 ms to reach holder1 \(step \d\)\.$/,
   )
 })
 

@@ -105,7 +105,7 @@ test('a log is shown with all digits', () => {
   const { trace } = logReportOf(readLog(lines.join('\n'), 'run.log'))
   assert.deepEqual(
     trace.steps.map(({ time }) => momentIn(trace, time!)),
-    ['0 ms', '0.200001 ms', '1.0003 s'],
+    ['0 ms', '0.200001 ms', '1000.3 ms'],
   )
   assert.equal(trace.nodes[0].id, '1815000000000000001')
 })
