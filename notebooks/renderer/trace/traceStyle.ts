@@ -20,15 +20,7 @@ export const traceStyle = `
 .pn .pn-link:hover:enabled { background: none; text-decoration-thickness: 2px; }
 .pn-options { display: flex; flex-wrap: wrap; gap: 6px 12px; align-items: center; padding-top: 6px; font-size: 12px; color: var(--pn-muted); }
 .pn-options label { display: flex; gap: 5px; align-items: center; white-space: nowrap; min-width: 0; }
-.pn-playback { display: flex; gap: 3px; }
-.pn-options button { color: var(--pn-fg); } .pn-options .pn-others { width: 190px; }
-.pn .pn-filter { margin: 0; position: relative; }
-.pn-choices {
-  position: absolute; z-index: 5; top: 100%; left: 0; display: flex; gap: 8px 20px; align-items: flex-start; padding: 8px 12px; margin-top: 3px; color: var(--pn-fg); max-width: 86cqw; flex-wrap: wrap;
-  background: var(--vscode-editorWidget-background, var(--pn-bg)); border: 1px solid var(--vscode-editorWidget-border, var(--pn-border)); border-radius: 4px; box-shadow: 0 2px 8px var(--vscode-widget-shadow, #0005);
-}
-.pn fieldset { border: 0; margin: 0; padding: 0; min-width: 0; display: grid; gap: 2px; } .pn legend { padding: 0; color: var(--pn-muted); font-size: 11px; }
-.pn-choices input { margin: 0; accent-color: var(--pn-focus); }
+.pn-options button { color: var(--pn-fg); }
 .pn-keys { display: flex; flex-wrap: wrap; gap: 3px 16px; padding-top: 8px !important; font-size: 11px !important; }
 .pn-keys div { display: flex; gap: 5px; } .pn-keys dd { font-size: 11px !important; color: var(--pn-muted); }
 .pn-keys dt { font-size: 11px; font-family: var(--pn-code); border: 1px solid var(--pn-border); border-radius: 3px; padding: 0 4px; }

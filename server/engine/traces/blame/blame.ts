@@ -7,7 +7,7 @@ import { contentOf } from '../../search/index.js'
 import { ActionKind, actionOf, type Model } from '../../semantics/index.js'
 import type { Replayed } from '../explain/replayed.js'
 import { apartInPieces } from '../reason/deciding.js'
-import { clockErrors, exactStartOf, skewTexts } from './clockErrors.js'
+import { exactStartOf, skewTexts } from './clockErrors.js'
 import { Experiments } from './experiments.js'
 import { Run, type Suspect } from './run.js'
 import type { Moment } from './sideSteps.js'
@@ -82,7 +82,7 @@ function* findCulprits(run: Run, exact: Moment | undefined, blamed: Suspect[]): 
   const excused: Suspect[] = []
   const tried: TraceMessage[] = []
   const isGoneWithoutFaults = (suspect: Suspect) => !experiments.run(suspect).isViolated
-  for (const suspect of [clockErrors(run, exact), suspectsOf(run)].values().flatMap((own) => own)) {
+  for (const suspect of suspectsOf(run, exact)) {
     const { at, dropped, step, late, timing, hasExactTicks } = suspect
     if (suspect.clock && blamed.some((other) => other.clock === suspect.clock)) continue
     if (timing && blamed.some((other) => other.step === step)) continue

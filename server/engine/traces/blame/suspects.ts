@@ -6,11 +6,14 @@ import { actionTraits } from '../../../common/report/actionKinds.js'
 import { actionName, actsOn, messagesOf } from '../../../common/report/trace/actions.js'
 import type { TraceStep } from '../../../common/report/trace/trace.js'
 import { ActionKind, isFailure } from '../../semantics/index.js'
+import { clockErrors } from './clockErrors.js'
 import { earlyTimeouts } from './earlyTimeouts.js'
 import type { Run, Suspect } from './run.js'
+import type { Moment } from './sideSteps.js'
 
-/** The last ones come first, because a message is best named with the last step that it could have prevented. */
-export function* suspectsOf(run: Run): Generator<Suspect> {
+/** After the clocks, the last ones come first, because a message is best named with the last step that it could have prevented. */
+export function* suspectsOf(run: Run, exactStart: Moment | undefined): Generator<Suspect> {
+  yield* clockErrors(run, exactStart)
   for (const step of [...run.trace.steps.keys()].reverse()) {
     const found = fault(run, step)
     yield* found ? [found] : earlyTimeouts(run, step)
