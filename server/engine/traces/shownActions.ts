@@ -6,6 +6,7 @@ import { toJson } from '../../common/util/json.js'
 import { type StepDetails, stepText } from '../../common/wording/steps.js'
 import { eventText, stateText } from '../../common/wording/values.js'
 import type { LossCause, Model, Timer } from '../semantics/index.js'
+import { payloadOf } from './messagesInFlight.js'
 
 export type ShownAction = Pick<TraceStep, 'action' | 'text'>
 
@@ -44,7 +45,8 @@ const maxLabelChars = 40
 /** The id of a delayed event only serves to cancel it, and is often a value such as the id of a node. */
 export function timerLabel({ id, event, name = event.type }: Timer): string {
   if (name !== id || name === event.type) return name
-  return eventText(toJson(event)).length <= maxLabelChars ? eventText(toJson(event)) : event.type
+  const text = eventText(toJson(payloadOf(event)))
+  return text.length <= maxLabelChars ? text : event.type
 }
 
 /** @param index index among the timers of the local state */
@@ -56,7 +58,7 @@ export function shownTimer(
 ): ShownAction {
   const { node, timers, chart } = localStates.all[local]
   const { name, outcome, held, event, to } = timers[index]
-  const label = outcome || held !== undefined ? name : timerLabel(timers[index])
+  const label = outcome || held !== undefined || nodes[node].kind.isGenerated ? name : timerLabel(timers[index])
   const action: TraceAction = {
     type: 'timer',
     node: nodes[node].id,

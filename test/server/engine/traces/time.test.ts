@@ -134,7 +134,9 @@ test('a timer with an id is drawn by its event, and still replayed by its id', a
       nodes: {
         group: {
           machine: createMachine({
-            entry: enqueueActions(({ enqueue }) => enqueue.raise({ type: 'expire', member: 'a' }, { id, delay: 10 })),
+            entry: enqueueActions(({ enqueue }) =>
+              enqueue.raise({ type: 'expire', member: 'a' } as never, { id, delay: 10 }),
+            ),
             initial: 'open',
             states: { open: { on: { expire: 'closed' } }, closed: {} },
           }),
