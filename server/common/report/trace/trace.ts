@@ -274,7 +274,7 @@ export interface TraceBlame {
   readonly steps: readonly number[]
   /** Those of the steps whose deviation is a duration. */
   readonly timings?: readonly TraceTiming[]
-  /** Skew and drift, as clauses: "client1's clock is 30 ms behind server1's". */
+  /** Skew and drift, as clauses: "client1's clock starts 30 ms behind server1's". */
   readonly clocks?: readonly string[]
   /** Set if a run without any deviation violates the property: its inputs, such as "`stall` at member1". */
   readonly inputs?: readonly string[]

@@ -28,7 +28,7 @@ export function skewTexts(clocks: Clocks = {}): string[] {
   const [[reference] = [], ...others] = groups.sort((one, other) => other.length - one.length)
   return others.flat().map((id) => {
     const lead = clocks[id] - clocks[reference]
-    return `${id}'s clock is ${inMs(Math.abs(lead))} ${lead > 0 ? 'ahead of' : 'behind'} ${reference}'s`
+    return `${id}'s clock starts ${inMs(Math.abs(lead))} ${lead > 0 ? 'ahead of' : 'behind'} ${reference}'s`
   })
 }
 

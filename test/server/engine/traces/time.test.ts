@@ -76,7 +76,7 @@ const faultless = 'No fault or delay is needed for this.'
 test('a run that needs skew says whose clock is wrong, and one that does not says so', async () => {
   assert.match(
     await causesOf(dated({ skew: 10 }, 20)),
-    /^What goes wrong: (client1's clock is 10 ms behind|server1's clock is 10 ms ahead of) \w+'s\.$/,
+    /^What goes wrong: (client1's clock starts 10 ms behind|server1's clock starts 10 ms ahead of) \w+'s\.$/,
   )
   assert.equal(await causesOf(dated({ skew: 10 }, 30)), faultless)
 })
