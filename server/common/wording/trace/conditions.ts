@@ -17,8 +17,10 @@ export const conditionsTitle = (): string => l10n.t('The steps that lead there, 
 export const conditionsByStep = (trace: Trace): ListedStep[] =>
   [...Map.groupBy(storedConditions(trace), ({ step }) => step)].map(([step, own]) => {
     const { action, taken = [] } = trace.steps[step - 1]
-    const ignored = taken.length === 0 && messagesOf(trace).get(Object(action).message)
-    const sites = ignored ? [`on ${ignored.type}`] : taken.map((id) => (id.state ? siteText(id) : id.on))
+    // Eventless transitions only continue the step, and each condition has its own line.
+    const triggered = taken.filter(({ on }) => on !== 'always')
+    const message = triggered.length === 0 && messagesOf(trace).get(Object(action).message)
+    const sites = message ? [`on ${message.type}`] : triggered.map((id) => (id.state ? siteText(id) : id.on))
     const subject = [actsOn(action), ...new Set(sites)].join(', ')
     return { step, subject, conditions: own.filter(({ text }) => text) }
   })
