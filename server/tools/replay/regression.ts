@@ -183,7 +183,7 @@ function goneVerdict(run: PropertyReport, property: string, continued: CheckRepo
     return { ...open, text: `${isStuck ? 'Similar' : 'The'} steps can still be taken, and ${search}. ${advice}` }
   }
   const outcome = isStuck
-    ? `The steps before it do not violate “${property}”, nor was their nearest equivalent found to; other runs may.`
+    ? `The steps before it do not violate “${property}”, and no similar run was found that does; other runs may.`
     : after
       ? `“${property}” holds in every run that begins with them.`
       : `They do not violate “${property}”; other runs may.`

@@ -129,6 +129,8 @@ export function noEvidenceText({ hint, limit }: Situation): string {
 /** What to do if the evidence is all that can be had. */
 export function acceptText({ report, names, property, limit, hint }: Situation): string {
   if (property?.expected === 'unknown') return l10n.t('Nothing to change: this is the expected result.')
+  // Accepting the `unknown` would give up on a known bug.
+  if (property?.expected === 'violated') return l10n.t('Let the check run longer.')
   if (names.length === 0) return l10n.t('No smaller model is known to finish.')
   const hasLimit = limit('states') || (limit('seconds')?.value ?? seconds.endless) !== seconds.endless
   const verdicts = `{ ${names.map((name) => `${keyText(name)}: 'unknown'`).join(', ')} }`
