@@ -13,7 +13,7 @@ import { unlessThrown } from '../../common/util/errors.js'
 import type { Attempt, FollowUp } from '../../engine/checker/attempts/attempt.js'
 import { briefTrial } from '../../engine/checker/attempts/trialRuns.js'
 import { withWarnings } from '../../engine/checker/report.js'
-import { traceWriter } from '../../engine/traces/index.js'
+import { traceWriter, untriedFairnessIn } from '../../engine/traces/index.js'
 
 interface Remedy {
   readonly change: object
@@ -31,7 +31,7 @@ export const adviseRemedies: FollowUp = async (report, attempt) => {
     }
     for (const remedy of found.asExpected ? [] : defaultsBehind(found.trace, attempt.declared))
       if (await holdsWith(remedy)) getOrMake(fixedBy, remedy.text, () => []).push(`“${name}”`)
-    const trace = await withTriedFixes(found.trace, name, attempt)
+    const trace = await withTriedFairness(await withTriedFixes(found.trace, name, attempt), name, attempt)
     const isOverloaded = trace.steps.slice(trace.loop ?? trace.steps.length).some(isRejection)
     const more = isOverloaded && (await holdsWith(finiteRejections)) ? ` ${finiteRejections.text}` : ''
     properties[name] = { ...found, text: found.text + more, trace }
@@ -92,4 +92,14 @@ async function withTriedFixes(trace: Trace, name: string, attempt: Attempt): Pro
   const durable = [...(attempt.declared.nodes[role].durable ?? []), key]
   const tried = await resultWith({ nodes: { [role]: { durable } } }, name, attempt)
   return tried?.verdict === 'violated' ? { ...trace, rules: trace.rules!.map(({ fix: _, ...rule }) => rule) } : trace
+}
+
+/** Withdraws advice on fairness that opens a way to the goal, if the property is violated with it all the same. */
+async function withTriedFairness(trace: Trace, name: string, attempt: Attempt): Promise<Trace> {
+  const advice = untriedFairnessIn(trace)
+  if (!advice) return trace
+  const { report } = await briefTrial(attempt, advice.apply(attempt.declared), name)
+  if (report?.properties[name].verdict !== 'violated') return trace
+  const plain = (text: string) => text.replace(advice.text, () => advice.plainText)
+  return { ...trace, text: plain(trace.text), ...(trace.reason && { reason: plain(trace.reason) }) }
 }

@@ -2,8 +2,9 @@
  * Names a step that a counterexample of liveness starves, and the fairness that would force it. Almost any fairness
  * rules out the very same steps, but leaves a run that only takes a detour. So the advice is tried before it is given.
  */
+import { mapValues } from 'es-toolkit'
 import { overridden } from '../../../../protocols/model/fairness.js'
-import type { FairnessLevel } from '../../../../protocols/model/index.js'
+import type { Fairness, FairnessLevel, Protocol } from '../../../../protocols/model/index.js'
 import { listed } from '../../../common/util/amounts.js'
 import { getOrMake } from '../../../common/util/collections.js'
 import { eventText } from '../../../common/wording/values.js'
@@ -13,6 +14,7 @@ import { ActionKind, actionOf, indexIn, type Model } from '../../semantics/index
 import { isAboutPaths } from '../explain/forbiddenAmong.js'
 import { KnownSteps, type Loop, type LoopStep, outlookFrom } from './outlook.js'
 import type { Story } from './story.js'
+import { noteUntriedFairness } from './untriedFairness.js'
 import { code } from './words.js'
 
 /** What fairness can be declared for. `payloads` stands for the inputs of one type, each by itself. */
@@ -39,7 +41,7 @@ const maxTrials = 16
 const isAlike = (one: Subject, other: Subject): boolean => one.kind === other.kind && one.name === other.name
 
 /** A sentence; `undefined` if no fairness is known to remove the run. */
-export function unfairText({ replayed }: Story, property: KnownProperty, start: number): string | undefined {
+export function unfairText({ trace, replayed }: Story, property: KnownProperty, start: number): string | undefined {
   if (!isAboutPaths(property)) return undefined
   const { model, coded } = replayed
   const states = replayed.states.slice(start).map(({ locals, network }) => ({ configuration: locals, network }))
@@ -65,7 +67,11 @@ export function unfairText({ replayed }: Story, property: KnownProperty, start: 
       const [first, ...others] = tried
       const helping = starved.find((step) => isAlike(step, first) && onWay.some(({ text }) => text === step.text))
       const also = others.length > 0 ? ` It also takes ${listed(others.map(optionText))}.` : ''
-      return `${(helping ?? first).text}, but only ${optionText(first)} says that this must happen.${also}`
+      const step = (helping ?? first).text
+      const text = `${step}, but only ${optionText(first)} says that this must happen.${also}`
+      const apply = (protocol: Protocol) => tried.reduce(advisedProtocol, protocol)
+      if (!isComplete) noteUntriedFairness(trace, { text, plainText: `${step}, but that need not happen.`, apply })
+      return text
     }
   }
   return undefined
@@ -76,18 +82,28 @@ const including = (all: readonly Advice[], more: Advice): Advice[] =>
     ? all.map((each) => (isAlike(each, more) ? { ...each, level: more.level } : each))
     : [...all, more]
 
-function withAdvice({ model, fairness, inputLevels }: FairLabels, { kind, name, level }: Advice): FairLabels {
-  if (kind !== 'payloads')
-    return new FairLabels(
-      model,
-      overridden(fairness, { [kind]: name === undefined ? level : { [name]: level } }),
-      inputLevels,
-    )
-  const levels = inputLevels.map((own, input) =>
-    model.inputs[input].event.type === name && own !== 'strong' ? level : own,
-  )
-  return new FairLabels(model, fairness, levels)
+const advisedFairness = (fairness: Fairness, { kind, name, level }: Advice): Fairness =>
+  kind === 'payloads' ? fairness : overridden(fairness, { [kind]: name === undefined ? level : { [name]: level } })
+
+/** The fairness of one input. @param type that of its event */
+const advisedLevel = <Own>(own: Own, type: string, { kind, name, level }: Advice) =>
+  kind === 'payloads' && type === name && own !== 'strong' ? level : own
+
+function withAdvice({ model, fairness, inputLevels }: FairLabels, advice: Advice): FairLabels {
+  const levels = inputLevels.map((own, input) => advisedLevel(own, model.inputs[input].event.type, advice))
+  return new FairLabels(model, advisedFairness(fairness, advice), levels)
 }
+
+const advisedProtocol = (protocol: Protocol, advice: Advice): Protocol => ({
+  ...protocol,
+  fairness: advisedFairness(protocol.fairness, advice),
+  inputs: mapValues(protocol.inputs, (inputs) =>
+    inputs.map((input) => {
+      const fairness = advisedLevel(input.fairness, input.event.type, advice)
+      return fairness ? { ...input, fairness } : input
+    }),
+  ),
+})
 
 /** The steps that are possible in a loop, but that it never takes, unless they are as fair as they can be. */
 function starvedIn({ states, moves }: Loop, steps: KnownSteps, labels: FairLabels): Advice[] {

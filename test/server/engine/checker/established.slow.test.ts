@@ -81,7 +81,7 @@ test('an interrupted check keeps what its progress has shown, and only for the o
   assert.ok(mishaps! >= shown!.mishaps! && randomRuns >= shown!.randomRuns)
   // A bound comes first, if iterative deepening has had its turn by then.
   const [sentence] = linesOf(unknownSummaries(report)[0]).filter((line) => !line.startsWith('No violation for'))
-  assert.match(sentence, /^No violation with.* random runs? \(.* timeouts\)\. `epoch` /)
+  assert.match(sentence, /^No violation with.* random runs? \(.* timeouts\)\.$/)
   assert.ok(report.properties.natural.text.startsWith(sentence))
   assert.match(reportText(report), /Horizon: .*Not\s+varied: /s)
 })

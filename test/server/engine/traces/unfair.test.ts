@@ -80,3 +80,35 @@ test('among too many states, only a step on the way to the goal is advised', asy
     /\{ retry: 'weak' \} \}` says[^.]*\.$/,
   )
 })
+
+test('advice is withdrawn if the bug stays with it, however far ahead that shows', async () => {
+  const counting = (last: object): World => ({
+    nodes: {
+      a: node({
+        context: { count: 0 },
+        initial: 'start',
+        states: {
+          start: { on: { go: [{ guard: () => choose([true, false]), target: 'done' }, 'counting'] } },
+          counting: {
+            after: {
+              10: [
+                {
+                  guard: ({ context }) => context.count < 700,
+                  actions: assign({ count: ({ context }) => context.count + 1 }),
+                  target: 'counting',
+                  reenter: true,
+                },
+                last,
+              ],
+            },
+          },
+          lost: {},
+          done: {},
+        },
+      }),
+    },
+    inputs: { a: events(1, 'go') },
+  })
+  assert.match(await reasonOf(counting({ target: 'done' })), /only `fairness: \{ inputs: \{ go: 'weak' \} \}`/)
+  assert.match(await reasonOf(counting({ target: 'lost' })), /could get the input `go`, but that need not happen\.$/)
+})
