@@ -2,6 +2,7 @@
  * The deviations of a run, each with what happens if it goes well. Two concurrent messages may arrive in either order,
  * and a timer may run out while unrelated messages are in flight: such a race is no deviation.
  */
+import { range } from 'es-toolkit'
 import { actionTraits } from '../../../common/report/actionKinds.js'
 import { actionName, actsOn, messagesOf } from '../../../common/report/trace/actions.js'
 import type { TraceStep } from '../../../common/report/trace/trace.js'
@@ -85,7 +86,24 @@ function* overtakenMessages(run: Run, step: number): Generator<Suspect> {
       )
     }
     if (steps[sentIn]?.inCone === false || (sending !== undefined && !follows())) continue
-    const sooner = run.arrival(late, step)
-    if (sooner) yield { step, late, at: step, ...sooner }
+    // An earlier arrival mostly just moves a crash to a harmless moment. So what matters is what becomes of the message.
+    const end = action.type === 'crash' ? run.takenIn.get(late.id) : undefined
+    const fate = end === undefined ? undefined : steps[end].action
+    if (fate && 'handled' in fate && !fate.handled) continue
+    const change = fate && 'byCrash' in fate ? awaitedRestart(run, end!, late.to) : run.arrival(late, step)
+    if (change) yield { step, late, at: step, ...change }
   }
+}
+
+/** The steps up to the restart of a node, without the one that loses a message to it. */
+function awaitedRestart(run: Run, loss: number, node: string): Pick<Suspect, 'at' | 'instead' | 'dropped'> | undefined {
+  const { moments, sideSteps, replayed } = run.experiments
+  const restart = run.trace.steps.findIndex(({ action }, at) => at > loss && action.type === 'restart' && action.node === node)
+  if (restart < 0) return undefined
+  const instead: Moment[] = []
+  for (const action of replayed.coded.slice(loss + 1, restart + 1)) {
+    const next = sideSteps.repeat(instead.at(-1) ?? moments[loss], action)
+    if (next) instead.push(next)
+  }
+  return { at: loss, instead, dropped: range(loss, restart + 1) }
 }

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { assign, createMachine, setup } from 'xstate'
 import { type Protocol, protocol, reply, send } from '../../../../protocols/model/index.js'
+import { causeLines } from '../../../../server/common/wording/trace/deviations.js'
 import { check } from '../../../../server/engine/checker/index.js'
 
 const checked = (model: object) => check(model as Protocol, { threads: 1 })
@@ -76,4 +77,59 @@ test('a key is offered as durable only if the violation is gone with that', asyn
   const { text, fix } = await ruleIn(2)
   assert.match(text, /erases voter1's `votes`/)
   assert.equal(fix, undefined)
+})
+
+/** The copier saves a checkpoint of all items after the first, so after a crash it skips the rest. */
+function copying(losesMessages: boolean) {
+  const store = setup({ types: { context: {} as { items: number; isSaved: boolean } } }).createMachine({
+    context: { items: 0, isSaved: false },
+    on: {
+      load: { actions: reply(({ context }) => ({ type: context.isSaved ? 'nothing' : 'work' })) },
+      first: { actions: reply({ type: 'written' }) },
+      save: { actions: [assign({ isSaved: true }), reply({ type: 'saved' })] },
+      second: { actions: assign({ items: 2 }) },
+    },
+  })
+  const step = (type: string, answer: string, next: string) => ({
+    entry: send('store1', { type }),
+    on: { [answer]: next },
+  })
+  const copier = createMachine({
+    initial: 'loading',
+    states: {
+      loading: step('load', 'work', 'first'),
+      first: step('first', 'written', 'saving'),
+      saving: step('save', 'saved', 'second'),
+      second: { entry: send('store1', { type: 'second' }) },
+    },
+  } as never)
+  return protocol({
+    name: 'Copying',
+    nodes: { store: { machine: store }, copier: { machine: copier } },
+    faults: { crash: { max: 1, nodes: ['copier'], ...(!losesMessages && { losesMessages }) } },
+    fairness: { restarts: 'weak' },
+    properties: ({ eventually }) => ({ copied: eventually(({ store }) => store[0].context.items === 2) }),
+  })
+}
+
+test('a crash is not blamed on a message whose fate makes no difference', async () => {
+  for (const losesMessages of [true, false]) {
+    const { properties, warnings } = await checked(copying(losesMessages))
+    assert.match(String(causeLines(properties.copied.trace!)), /^What goes wrong: copier1 crashes \(step \d+\)\.$/)
+    assert.doesNotMatch(String(warnings), /losesMessages/)
+  }
+})
+
+test('a crash is named with a message whose loss is the cause', async () => {
+  const model = storing('crash', false).with({
+    faults: { crash: { nodes: ['store'], restart: true } },
+    fairness: { restarts: 'weak' },
+  })
+  const waiting = model.with({
+    nodes: {
+      store: { machine: createMachine({ initial: 'empty', states: { empty: { on: { put: 'full' } }, full: {} } }) },
+    },
+  } as never)
+  const { properties } = await checked(waiting)
+  assert.match(String(causeLines(properties.stored.trace!)), /store1 crashes, with client1's `put` still in flight/)
 })
